@@ -247,6 +247,15 @@ public enum FaultCatalog {
       summary: "datagrams to and from the host arrive out of order", target: .host,
       amounts: [.time(.milliseconds(50))], undo: "heal", effect: .links { .reorder(Int64($0[0])) }),
     FaultDefinition(
+      verb: "add", name: "add a machine", summary: "a new machine starts and then takes traffic",
+      extraSyntax: "KIND [xCOUNT] [in LOCATION]"),
+    FaultDefinition(
+      verb: "remove", name: "remove a machine", summary: "it finishes its work and leaves",
+      target: .host),
+    FaultDefinition(
+      verb: "resize", name: "resize a machine", summary: "it restarts with more or fewer workers",
+      target: .host, extraSyntax: "SIZE"),
+    FaultDefinition(
       verb: "set", name: "set", summary: "change a setting while the cluster runs",
       extraSyntax: "PATH VALUE"),
     FaultDefinition(

@@ -70,6 +70,10 @@ extension Simulation {
       try groups.engine!.splitShard(shard, action, source, &groups.servers, &world)
     case .moveShard(let shard, let group):
       try groups.engine!.moveShard(shard, group, action, source, &groups.servers, &world)
+    case .add(let kind, let count, let location):
+      try add(kind, count: count, in: location, action, source)
+    case .remove(let host): try remove(host, action, source)
+    case .resize(let host, let size): try resize(host, to: size, action, source)
     case .tier(let verb): try actOnTier(verb, action, source)
     case .set(let path, let value): try change(path, to: value, action, source)
     case .promote(let node, let group):

@@ -43,14 +43,7 @@ extension Simulation {
 
   private mutating func sampleUtilization() {
     for index in world.hosts.indices {
-      let workers =
-        switch world.hosts[index].kind {
-        case .storage: world.settings.host.workers
-        case .cache: world.settings.cache.workers
-        case .web: world.settings.path.workers
-        case .tier: tiers[Int(world.hosts[index].tier)]!.workers(at: NodeID(UInt16(index)))
-        default: 1
-        }
+      let workers = workers(of: NodeID(UInt16(index)))
       let capacity = Double(Metrics.samplePeriod.nanoseconds) * Double(max(1, workers))
       let share = min(1, Double(world.hosts[index].workers.recentWork) / capacity)
       world.hosts[index].utilization = (world.hosts[index].utilization + share) / 2

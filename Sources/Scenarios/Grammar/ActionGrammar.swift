@@ -76,6 +76,9 @@ extension ActionGrammar {
       case "burst": return .burst(factor: try burstFactor(), length: try length())
       case "hot-key": return .hotKey(share: try share(or: 0.5), length: try length())
       case "join": return try join()
+      case "add": return try add()
+      case "remove": return .remove(host: try name("a host", among: nil))
+      case "resize": return .resize(host: try name("a host", among: nil), size: try choice("size"))
       case "transfer": return .transfer(node: try node(), group: try groupNumber())
       case "split-shard": return .splitShard(shard: try shardNumber())
       case "move-shard":
@@ -337,6 +340,31 @@ extension ActionGrammar {
         weight = try number(try words.next("a weight"), 1...64, "a weight")
       }
       return .join(node: node, location: location, weight: weight)
+    }
+
+    private mutating func add() throws(LineError) -> Action {
+      let kind: MachineKind = try choice("kind of machine")
+      var count = 1
+      if words.peek?.hasPrefix("x") == true, let word = words.optional() {
+        guard let number = Int(word.text.dropFirst()), (1...64).contains(number) else {
+          throw unexpected(word, "a count from x1 to x64")
+        }
+        count = number
+      }
+      let location = words.consume("in") ? try name("a location", among: names?.locations) : nil
+      return .add(kind, count: count, location: location)
+    }
+
+    /// Parses one of an enum's raw values.
+    private mutating func choice<Choice: CaseIterable & RawRepresentable<String>>(
+      _ noun: String
+    ) throws(LineError) -> Choice {
+      let word = try words.next("the \(noun)")
+      if let choice = Choice(rawValue: word.text) { return choice }
+      throw LineError(
+        column: word.column,
+        message: Nearest.message(
+          noun, Sanitized.line(word.text), among: Choice.allCases.map(\.rawValue)))
     }
 
     private mutating func set() throws(LineError) -> Action {

@@ -34,7 +34,8 @@ struct LessonChanges {
 
   private mutating func track(_ action: Action) {
     switch action {
-    case .join, .reshard, .transfer, .promote, .splitShard, .moveShard, .tier:
+    case .join, .reshard, .transfer, .promote, .splitShard, .moveShard, .tier, .add, .remove,
+      .resize:
       others.append(action)
     case .decommission(let node):
       let index = others.firstIndex {

@@ -43,6 +43,12 @@ public enum Action: Hashable, Sendable {
   /// Moves a shard to another group. If `shard` is nil, the busiest shard is moved. If `group` is
   /// nil, the target is the group with the fewest keys.
   case moveShard(shard: Int?, group: Int?)
+  /// Adds `count` machines, or `count` shards. The first machine of a tier switches the tier on.
+  case add(MachineKind, count: Int = 1, location: String? = nil)
+  /// Drains and removes a machine. The name of a `MachineKind` means its newest machine.
+  case remove(host: String)
+  /// Restarts a machine with another size. The name of a `SystemTier` means each of its machines.
+  case resize(host: String, size: MachineSize)
   /// An action that only a certain tier offers, such as `purge-queue`.
   case tier(verb: String)
   // Changes a setting. The cases after this one perform a single read or write.
@@ -79,6 +85,11 @@ public enum Action: Hashable, Sendable {
     case .splitShard(let shard): "split-shard" + (shard.map { " \($0)" } ?? "")
     case .moveShard(let shard, let group):
       "move-shard" + (shard.map { " \($0)" } ?? "") + (group.map { " group \($0)" } ?? "")
+    case .add(let kind, let count, let location):
+      "add \(kind.rawValue)" + (count == 1 ? "" : " x\(count)")
+        + (location.map { " in \($0)" } ?? "")
+    case .remove(let host): "remove \(host)"
+    case .resize(let host, let size): "resize \(host) \(size.rawValue)"
     case .tier(let verb): verb
     case .set(let path, let value): "set \(path) \(value)"
     case .read(let key, let via): "read \(key)" + (via.map { " via \($0)" } ?? "")

@@ -1,0 +1,57 @@
+/// What the action `add` can add to a running system.
+public enum MachineKind: String, CaseIterable, Sendable {
+  case web, service, cache, edge, consumer, replica, shard
+  case sessionStore = "session-store"
+  case dataCenter = "data-center"
+}
+
+/// The sizes in which machines can be rented. Each has twice the workers of the one before.
+public enum MachineSize: String, CaseIterable, Sendable {
+  case small, medium, large, xlarge
+
+  public var workers: Int {
+    switch self {
+    case .small: 2
+    case .medium: 4
+    case .large: 8
+    case .xlarge: 16
+    }
+  }
+
+  /// The size with exactly this many workers, if there is one.
+  public init?(workers: Int) {
+    guard let size = Self.allCases.first(where: { $0.workers == workers }) else { return nil }
+    self = size
+  }
+}
+
+/// A group of machines with the same job, in the order in which a request reaches them.
+public enum SystemTier: String, CaseIterable, Sendable {
+  case cdn, proxy, balancer, web, sessions, services, cache, queue, database
+}
+
+/// The monthly price of every machine, in dollars. The prices are illustrative, not a vendor's.
+public enum PriceTable {
+  /// A machine with twice the workers costs this many times as much.
+  static let doublingFactor = 2.3
+
+  /// The price of a small machine.
+  private static func basePrice(_ tier: SystemTier) -> Double {
+    switch tier {
+    case .cdn: 60
+    case .proxy, .balancer: 20
+    case .web, .services, .sessions, .cache, .queue: 40
+    case .database: 200
+    }
+  }
+
+  public static func price(_ tier: SystemTier, workers: Int) -> Int {
+    var price = basePrice(tier)
+    var size = MachineSize.small.workers
+    while size < workers {
+      size *= 2
+      price *= doublingFactor
+    }
+    return Int((price / 5).rounded()) * 5
+  }
+}
