@@ -114,6 +114,11 @@ public enum NumberFormat {
     return "\(digits) \(unit)/s"
   }
 
+  /// A price: `$1,420`, `-$40`.
+  public static func dollars(_ amount: Int) -> String {
+    (amount < 0 ? "-$" : "$") + count(abs(amount))
+  }
+
   private static func powerOfTen(_ exponent: Int) -> Int {
     (0..<exponent).reduce(1) { power, _ in power * 10 }
   }
