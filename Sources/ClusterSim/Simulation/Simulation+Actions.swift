@@ -144,6 +144,7 @@ extension Simulation {
     if previous.workload != changed.workload {
       clients.sampler = Clients.sampler(for: changed, world.configuration.trace)
       clients.prepareQueries(&world)
+      Clients.distributeUsers(&world)
     }
     if changed.cache.capacity < previous.cache.capacity {
       for index in caches.servers.indices {

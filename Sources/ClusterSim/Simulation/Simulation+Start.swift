@@ -108,6 +108,7 @@ extension Simulation {
             seed: world.configuration.seed, purpose: StreamPurpose.arrivals.rawValue,
             index: UInt64(index))))
     }
+    Clients.distributeUsers(&world)
     webTier.addWebTier(&world)
     addTiers()
     for voter in world.configuration.voters {

@@ -16,6 +16,19 @@ extension Clients {
       time: world.now.nanoseconds + Int64(min(gap, 3.6e12)), kind: .arrival, a: UInt32(location))
   }
 
+  /// Sets each location's share of the requests. The locations that the scenario gives no weight
+  /// divide `workload.remote_share` equally, and the others keep their proportions.
+  static func distributeUsers(_ world: inout World) {
+    let weights = world.configuration.locations.map(\.weight)
+    let remoteCount = weights.count { $0 == 0 }
+    guard remoteCount > 0 else { return }
+    let share = world.settings.workload.remoteShare
+    let remoteWeight = weights.reduce(0, +) * share / Double(remoteCount)
+    for (index, weight) in zip(world.clients.indices, weights) {
+      world.clients[index].weight = weight == 0 ? remoteWeight : weight * (1 - share)
+    }
+  }
+
   /// The requests per second of all clients, including the greedy client that sends extra load.
   @inline(__always)
   private func totalRate(_ workload: Settings.Workload) -> Double {

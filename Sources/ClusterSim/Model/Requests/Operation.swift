@@ -90,7 +90,7 @@ struct ClientGroup {
   let caches: [NodeID]
   let cacheRing: HashRing?
   var loads: CacheLoads
-  let weight: Double
+  var weight: Double
   var arrivals: RandomStream
   /// When each host last responded to a ping. Servers start as if they had just responded.
   var lastPong: ContiguousArray<Int64> = []

@@ -440,6 +440,9 @@ extension SettingCatalog {
   static let workload: [SettingDefinition] = [
     number("workload.rate", \.workload.rate, 0...1_000_000, "operations started per second"),
     share("workload.read_share", \.workload.readShare, "share of operations that are reads"),
+    share(
+      "workload.remote_share", \.workload.remoteShare,
+      "share of operations that come from the locations with weight 0"),
     integer("workload.keys", \.workload.keys, 1...1_000_000, "keys in use", live: false),
     choice("workload.distribution", \.workload.distribution, "how clients choose a key"),
     number("workload.zipf_theta", \.workload.zipfTheta, 0.01...5, "skew of the zipf distribution"),

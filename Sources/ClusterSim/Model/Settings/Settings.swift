@@ -279,6 +279,8 @@ public struct Settings: Equatable, Sendable {
     public var rate = 600.0
     /// Operations per second that greedy clients, one in each location, send on top of `rate`.
     public var greedyRate = 0.0
+    /// Share of `rate` that comes from the locations whose weight is 0.
+    public var remoteShare = 0.0
     public var readShare = 0.9
     public var keys = 1000
     public var distribution = KeyChoice.zipf
