@@ -71,9 +71,13 @@ extension Simulation {
     case .moveShard(let shard, let group):
       try groups.engine!.moveShard(shard, group, action, source, &groups.servers, &world)
     case .add(let kind, let count, let location):
-      try add(kind, count: count, in: location, action, source)
-    case .remove(let host): try remove(host, action, source)
-    case .resize(let host, let size): try resize(host, to: size, action, source)
+      try atomically(action, source) { run throws(ActionError) in
+        try run.add(kind, count: count, in: location)
+      }
+    case .remove(let host):
+      try atomically(action, source) { run throws(ActionError) in try run.remove(host) }
+    case .resize(let host, let size):
+      try atomically(action, source) { run throws(ActionError) in try run.resize(host, to: size) }
     case .tier(let verb): try actOnTier(verb, action, source)
     case .set(let path, let value): try change(path, to: value, action, source)
     case .promote(let node, let group):
@@ -119,6 +123,9 @@ extension Simulation {
     guard changed.ring.scheme != .maglev || world.storageNodes.count <= 5000 else {
       throw ActionError("maglev supports at most 5,000 nodes")
     }
+    if changed.cache.enabled, !world.settings.cache.enabled, world.staying(.cache).isEmpty {
+      throw ActionError("every cache server has been removed; write `add cache`")
+    }
     let previous = world.settings
     world.settings = changed
     let ignored = SettingCatalog.find(path)!.ignored(in: changed)
@@ -148,8 +155,14 @@ extension Simulation {
     }
     if changed.cache.capacity < previous.cache.capacity {
       for index in caches.servers.indices {
-        caches.servers[index].store.shrink(to: changed.cache.capacity)
+        caches.servers[index].store.shrink(to: world.capacity(ofCache: caches.servers[index].host))
       }
+    }
+    if previous.host.workers != changed.host.workers {
+      setWorkerCount(changed.host.workers, of: .replica)
+    }
+    if previous.path.workers != changed.path.workers {
+      setWorkerCount(changed.path.workers, of: .web)
     }
     if previous.path != changed.path { webTier.changePath(previous.path, &world) }
     if previous.membership.detector != changed.membership.detector {

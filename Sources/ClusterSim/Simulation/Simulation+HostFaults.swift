@@ -39,12 +39,13 @@ extension Simulation {
       return Int(host.location) == locationIndex || zone.map { Int(host.zone) == $0 + 1 } ?? false
     }
     let running = servers.filter {
-      world.hosts[$0.index].state == .up || world.hosts[$0.index].state == .frozen
+      let host = world.hosts[$0.index]
+      return host.state == .up || host.state == .frozen || host.phase == .restarting
     }
     guard !running.isEmpty else { throw ActionError("nothing is running in \(location)") }
     world.note(source, action.text)
     for id in running where world.hosts[id.index].state == .frozen { endFaults(on: id) }
-    for id in running { stop(id) }
+    for id in running where world.hosts[id.index].state != .killed { stop(id) }
     beginFault(action, .outage(running))
   }
 
@@ -116,7 +117,7 @@ extension Simulation {
     bringUp(id)
     for fault in injected.activeFaults {
       if case .outage(let down) = fault.effect,
-        down.allSatisfy({ world.hosts[$0.index].state == .up })
+        down.allSatisfy({ [.up, .left].contains(world.hosts[$0.index].state) })
       {
         endFault(number: fault.timeline.number)
       }
@@ -156,7 +157,7 @@ extension Simulation {
     }
   }
 
-  private mutating func endFaults(
+  mutating func endFaults(
     on id: NodeID, where wanted: (ActiveFault) -> Bool = { _ in true }
   ) {
     for fault in injected.activeFaults where affectsOnly(fault, id) && wanted(fault) {
@@ -165,7 +166,7 @@ extension Simulation {
   }
 
   /// The process dies. Its memory, queued work and running requests are lost; the disk survives.
-  private mutating func stop(_ id: NodeID) {
+  mutating func stop(_ id: NodeID) {
     let index = id.index
     while let event = world.hosts[index].inbox.popFirst() { discard(event) }
     dropQueued(at: id)
@@ -218,6 +219,7 @@ extension Simulation {
   /// Lets a host run again once the fault that stopped it is over.
   mutating func bringUp(_ id: NodeID) {
     switch world.hosts[id.index].state {
+    case .killed where machineChanges.contains { $0.host == id && $0.step == .rebooting }: return
     case .killed: boot(id)
     case .frozen: thaw(id)
     case .up, .left: return

@@ -9,7 +9,7 @@ extension Simulation {
     }
     let servers =
       world.hosts[host.index].kind == .cache
-      ? world.settings.cache.workers : world.settings.host.workers
+      ? world.settings.cache.workers : world.hosts[host.index].workerCount
     if world.hosts[host.index].workers.occupy(of: servers) {
       beginJob(handle, at: host)
     } else if world.hosts[host.index].workers.waiting.count < world.settings.host.queue {

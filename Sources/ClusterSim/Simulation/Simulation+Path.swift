@@ -42,7 +42,7 @@ extension Simulation {
   }
 
   mutating func sampleWebTier() {
-    if hasWebTier { stageHistory.sample(stageCounts) }
+    if !webTier.servers.isEmpty { stageHistory.sample(stageCounts) }
     for index in webTier.servers.indices { webTier.servers[index].sample(Metrics.samplePeriod) }
   }
 }

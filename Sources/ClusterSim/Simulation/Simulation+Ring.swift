@@ -25,10 +25,7 @@ extension Simulation {
     let node = world.addHost(
       name, .storage, location: locationIndex, weight: weight, role: .joining)
     world.hosts[node.index].zone = zone
-    world.network.admit(node, beside: world.clientHosts[locationIndex])
-    for index in injected.activeFaults.indices {
-      injected.activeFaults[index].admit(node, beside: world.clientHosts[locationIndex])
-    }
+    admit(node)
     world.storageNodes.append(node)
     members.memberList = members.memberList.adding(node, now: world.now.nanoseconds)
     for other in world.storageNodes where other != node {
@@ -37,7 +34,6 @@ extension Simulation {
     }
     members.addMember(node, incarnation: 1, &world)
     members.startDetector(node, announce: false, &world)
-    for index in world.clients.indices { world.learnServer(node, location: index) }
     beginChange(.join(node))
   }
 

@@ -29,6 +29,7 @@ extension Simulation {
     }
     if world.metrics.samples.isMultiple(of: 2) { noteWork() }
     sampleUtilization()
+    if !machineChanges.isEmpty { advanceMachines() }
     sampleCaches()
     sampleWebTier()
     world.sharded?.sample(Metrics.samplePeriod)
@@ -47,6 +48,7 @@ extension Simulation {
       let capacity = Double(Metrics.samplePeriod.nanoseconds) * Double(max(1, workers))
       let share = min(1, Double(world.hosts[index].workers.recentWork) / capacity)
       world.hosts[index].utilization = (world.hosts[index].utilization + share) / 2
+      world.hosts[index].sampledWork += world.hosts[index].workers.recentWork
       world.hosts[index].workers.recentWork = 0
     }
   }

@@ -91,12 +91,9 @@ extension Simulation {
     }
     for (index, location) in locations.enumerated() {
       let names = Self.cacheNames(of: location.name, servers: world.settings.cache.servers)
-      let servers = names.map { name in
-        let cache = world.addHost(name, .cache, location: index)
-        world.hosts[cache.index].cacheIndex = caches.servers.count
-        world.cacheServers.append(cache)
-        caches.servers.append(CacheServer(host: cache))
-        return cache
+      let servers = names.map { addCacheServer($0, location: index) }
+      for (position, cache) in servers.enumerated() {
+        world.hosts[cache.index].tierIndex = position
       }
       let host = world.addHost(
         "clients-\(location.name)", .clients, location: index)
@@ -126,6 +123,15 @@ extension Simulation {
       }
       world.chooseCoordinators(location: location)
     }
+    emptyUnusedLocations()
+  }
+
+  mutating func addCacheServer(_ name: String, location: Int) -> NodeID {
+    let cache = world.addHost(name, .cache, location: location)
+    world.hosts[cache.index].cacheIndex = caches.servers.count
+    world.cacheServers.append(cache)
+    caches.servers.append(CacheServer(host: cache))
+    return cache
   }
 
   private mutating func preloadKeys() {

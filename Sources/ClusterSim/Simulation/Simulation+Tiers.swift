@@ -2,17 +2,32 @@
 extension Simulation {
   /// Adds the tiers last, so that enabling a tier doesn't change the IDs of other hosts.
   mutating func addTiers() {
-    for (index, type) in TierCatalog.types.enumerated() {
-      world.currentTier = UInt16(index)
-      let first = world.hosts.count
-      let tier = TierCatalog.isOn(type, world.settings) ? type.init(&world) : nil
-      tiers.append(tier)
-      if tier != nil, type.isCalledByWebServers { world.calledTiers.append(UInt16(index)) }
-      for host in first..<world.hosts.count {
-        world.hosts[host].tier = UInt16(index)
-        world.tierHosts.append(NodeID(UInt16(host)))
-      }
+    tiers = TierCatalog.types.map { _ in nil }
+    for index in tiers.indices where TierCatalog.isOn(TierCatalog.types[index], world.settings) {
+      _ = startTier(index)
     }
+  }
+
+  /// Creates the tiers that the settings have come to enable during the run.
+  mutating func startTiers() {
+    for index in tiers.indices
+    where tiers[index] == nil && TierCatalog.isOn(TierCatalog.types[index], world.settings) {
+      for host in startTier(index) { admit(host) }
+    }
+  }
+
+  /// Creates the tier with this index in the catalog, and returns the hosts that it added.
+  mutating func startTier(_ index: Int) -> [NodeID] {
+    let (type, first) = (TierCatalog.types[index], world.hosts.count)
+    world.currentTier = UInt16(index)
+    tiers[index] = type.init(&world)
+    if type.isCalledByWebServers {
+      world.calledTiers = (world.calledTiers + [UInt16(index)]).sorted()
+    }
+    let hosts = (first..<world.hosts.count).map { NodeID(UInt16($0)) }
+    for host in hosts { world.hosts[host.index].tier = UInt16(index) }
+    world.tierHosts += hosts
+    return hosts
   }
 
   @inline(never)
@@ -28,13 +43,17 @@ extension Simulation {
   }
 
   /// Sends a web server's request to the next tier that it must call. Returns false if none is
-  /// left.
+  /// left. The request's `slot` is the catalog index from which to continue.
   @inline(never)
   mutating func callNextTier(_ request: Message, of operation: UInt64) -> Bool {
-    guard request.failure == 0, Int(request.slot) < world.calledTiers.count else { return false }
-    let tier = world.calledTiers[Int(request.slot)]
+    guard request.failure == 0, let tier = world.calledTiers.first(where: { $0 >= request.slot })
+    else { return false }
+    var request = request
+    request.slot = UInt8(tier)
     switchTier(to: tier)
-    let first = world.tierHosts.first { world.hosts[$0.index].tier == tier }
+    let first = world.tierHosts.first {
+      world.hosts[$0.index].tier == tier && world.hosts[$0.index].phase == .serving
+    }
     if let first { world.traceStep(operation, .asked, by: NodeID(request.to), to: first) }
     tiers[Int(tier)]!.handleCall(request, at: NodeID(request.to), &world)
     return true

@@ -17,6 +17,8 @@ public struct Simulation {
   var webTier: WebTier
   /// The tiers in `TierCatalog` order, with nil for those that are disabled.
   var tiers: [(any Tier)?] = []
+  /// The machines that are being added, removed or resized, in the order of their actions.
+  var machineChanges: [MachineChange] = []
   var stageHistory = StageHistory()
   var clients: Clients
   var injected = InjectedFaults()

@@ -66,9 +66,8 @@ struct CDN: Tier {
       edges.append(Edge(host: world.addHost(name, .tier, location: index / count)))
     }
     for location in world.entryPoints.indices {
-      let first = edges[location * count].host.rawValue
-      world.entryPoints[location].append(
-        EntryPoint(hosts: first..<first + UInt16(count), isPinged: true))
+      world.addEntryPoint(
+        edges[location * count..<(location + 1) * count].map(\.host), in: location, isPinged: true)
     }
   }
 

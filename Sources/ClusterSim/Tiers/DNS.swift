@@ -68,7 +68,7 @@ struct DNS: Tier {
     for (location, name) in names.dropFirst().enumerated() {
       let host = world.addHost(name, .tier, location: location)
       resolvers.append(Resolver(host: host))
-      world.entryPoints[location].append(EntryPoint(hosts: host.rawValue..<host.rawValue + 1))
+      world.addEntryPoint([host], in: location)
     }
     world.setTimer(server, Timer.check, after: Self.interval)
   }

@@ -1,6 +1,6 @@
 /// The pods of one service. Each handles one call at a time; other calls wait in a queue.
 struct PodPool {
-  private(set) var pods: Int
+  var pods: Int
   /// Pods that are still starting.
   private var starting = 0
   private var busy = 0
@@ -12,6 +12,8 @@ struct PodPool {
   private static let maxPods = 1000
 
   init(pods: Int) { self.pods = pods }
+
+  var isIdle: Bool { busy == 0 && queue.isEmpty }
 
   /// Adds a job to the queue. Returns false if the queue is full.
   mutating func enqueue(_ job: UInt64) -> Bool {

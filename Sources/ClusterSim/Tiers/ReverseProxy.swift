@@ -95,9 +95,8 @@ struct ReverseProxy: Tier {
       if isPair { world.setTimer(host, Timer.heartbeat, after: Self.heartbeatInterval) }
     }
     for location in world.entryPoints.indices {
-      let first = proxies[location * count].host
-      world.entryPoints[location].append(
-        EntryPoint(hosts: first.rawValue..<first.rawValue + UInt16(count), holder: first))
+      let hosts = proxies[location * count..<(location + 1) * count].map(\.host)
+      world.addEntryPoint(hosts, in: location, holder: hosts[0])
     }
   }
 
@@ -246,7 +245,7 @@ struct ReverseProxy: Tier {
   private mutating func takeOverAddress(_ index: Int, _ world: inout World) {
     let host = proxies[index].host
     let location = Int(world.hosts[host.index].location)
-    let entryPoint = world.entryPoints[location].firstIndex { $0.hosts.contains(host.rawValue) }!
+    let entryPoint = world.entryPoints[location].firstIndex { $0.hosts.contains(host) }!
     world.entryPoints[location][entryPoint].holder = host
     proxies[index].hasAddress = true
   }

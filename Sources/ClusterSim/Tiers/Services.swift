@@ -2,8 +2,9 @@
 /// Without this tier the web servers do everything themselves, as a monolith.
 ///
 /// Callers use a timeout, a retry budget and a circuit breaker.
-struct Services: Tier {
+struct Services: ScalableTier {
   static let name = "services"
+  static let machineKind = MachineKind.service
   static let isCalledByWebServers = true
 
   enum TierMessage: UInt8 { case call, done, failed }
@@ -29,16 +30,28 @@ struct Services: Tier {
     let call: UInt64
     let index: Int
   }
+  /// One instance of a service.
   private struct Service {
     let host: NodeID
+    /// Which of the request's services the instance runs, numbered in the order of a chain.
+    let role: Int
     var pool: PodPool
     /// The circuit breakers and retry budgets, by caller.
     var breakers: [UInt16: CircuitBreaker] = [:]
     var budgets: [UInt16: Double] = [:]
     var received = 0
+    var hasLeft = false
   }
 
   private var services: [Service] = []
+  /// The services that a request needs, in ascending order.
+  private var roles: [Int] = []
+  /// The instances that get calls, by the caller's location and then by role.
+  private var rotations: [[Int: Rotation]] = []
+  private struct Rotation {
+    let instances: [Int]
+    var next = 0
+  }
   private var waits = Slab<Wait>()
   private var calls = Slab<Call>()
   private var jobs = Slab<Job>()
@@ -48,7 +61,7 @@ struct Services: Tier {
   private(set) var shortCircuited = 0
   private(set) var opened = 0
 
-  var pods: Int { services.reduce(0) { $0 + $1.pool.pods } }
+  var pods: Int { services.reduce(0) { $0 + ($1.hasLeft ? 0 : $1.pool.pods) } }
   /// Calls that reached a service.
   func received(by index: Int) -> Int { services[index].received }
 
@@ -59,39 +72,106 @@ struct Services: Tier {
 
   init(_ world: inout World) {
     let options = world.settings.tiers.services
-    for (index, name) in Self.hostNames(world.configuration).enumerated() {
-      let host = world.addHost(name, .tier, location: index / options.count)
-      services.append(Service(host: host, pool: PodPool(pods: options.pods)))
-      world.setTimer(host, Timer.scale, after: Autoscaler.period.nanoseconds)
+    for index in 0..<options.count * world.clients.count {
+      let host = world.addMachine("service\(index + 1)", .service, location: index / options.count)
+      world.hosts[host.index].workerCount = options.pods
+      add(host, role: index % options.count, &world)
+    }
+    if options.count > 0 { machinesChanged(&world) }
+  }
+
+  // MARK: Machines
+
+  func workers(of host: Host) -> Int { host.workerCount }
+
+  /// Adds an instance of the service that has the fewest pods in the host's location.
+  mutating func add(_ host: NodeID, _ world: inout World) {
+    if world.machines(.service) == [host] {
+      world.hosts[host.index].workerCount = world.settings.tiers.services.pods
+    }
+    var pods: [Int: Int] = [:]
+    for other in world.staying(.service, in: Int(world.hosts[host.index].location))
+    where other != host {
+      let service = services[world.hosts[other.index].tierIndex]
+      pods[service.role, default: 0] += service.pool.pods
+    }
+    add(host, role: roles.min { pods[$0] ?? 0 < pods[$1] ?? 0 } ?? 0, &world)
+  }
+
+  private mutating func add(_ host: NodeID, role: Int, _ world: inout World) {
+    world.hosts[host.index].tierIndex = services.count
+    services.append(
+      Service(host: host, role: role, pool: PodPool(pods: world.hosts[host.index].workerCount)))
+    world.setTimer(host, Timer.scale, after: Autoscaler.period.nanoseconds)
+  }
+
+  mutating func machinesChanged(_ world: inout World) {
+    var serving = world.clients.map { _ in [Int: [Int]]() }
+    for (index, service) in services.enumerated() {
+      let host = world.hosts[service.host.index]
+      services[index].hasLeft = host.state == .left
+      services[index].pool.pods = host.workerCount
+      if host.phase == .serving {
+        serving[Int(host.location)][service.role, default: []].append(index)
+      }
+    }
+    roles = Set(world.installed(.service).map { services[world.hosts[$0.index].tierIndex].role })
+      .sorted()
+    world.settings.tiers.services.count = roles.count
+    rotations = serving.indices.map { location in
+      var rotations: [Int: Rotation] = [:]
+      for role in roles {
+        guard let nearest = world.nearest(to: location, where: { serving[$0][role] != nil })
+        else { continue }
+        rotations[role] = Rotation(instances: serving[nearest][role]!)
+      }
+      return rotations
     }
   }
 
-  private func index(of service: NodeID) -> Int { service.index - services[0].host.index }
-
-  func workers(at host: NodeID) -> Int { services[index(of: host)].pool.pods }
+  func isIdle(_ host: NodeID, _ world: World) -> Bool {
+    services[world.hosts[host.index].tierIndex].pool.isIdle
+  }
 
   // MARK: Callers
 
   mutating func handleCall(_ request: Message, at web: NodeID, _ world: inout World) {
+    guard !roles.isEmpty else { return world.resume(request) }
     flow.enter()
-    let options = world.settings.tiers.services
-    let first = Int(world.hosts[web.index].location) * options.count
-    let indexes = first..<first + (options.calls == .chain ? 1 : options.count)
-    let wait = waits.insert(Wait(caller: web, request: request, job: nil, open: indexes.count))
-    for index in indexes { call(index, for: wait, attempt: 0, &world) }
+    let called = roles.prefix(world.settings.tiers.services.calls == .chain ? 1 : roles.count)
+    let wait = waits.insert(Wait(caller: web, request: request, job: nil, open: called.count))
+    for role in called { call(role, for: wait, attempt: 0, &world) }
+  }
+
+  /// Returns a service's next instance in round-robin order, skipping those whose circuit breaker
+  /// is open.
+  private mutating func chooseInstance(of role: Int, for caller: NodeID, _ world: inout World)
+    -> Int?
+  {
+    let location = Int(world.hosts[caller.index].location)
+    guard var rotation = rotations[location][role] else { return nil }
+    defer { rotations[location][role] = rotation }
+    for _ in rotation.instances {
+      let index = rotation.instances[rotation.next]
+      rotation.next = (rotation.next + 1) % rotation.instances.count
+      if !world.settings.tiers.services.breaker
+        || services[index].breakers[caller.rawValue, default: .init()].allows(
+          at: world.now.nanoseconds)
+      {
+        return index
+      }
+    }
+    shortCircuited += 1
+    return nil
   }
 
   private mutating func call(
-    _ index: Int, for wait: UInt64, attempt: Int, _ world: inout World
+    _ role: Int, for wait: UInt64, attempt: Int, _ world: inout World
   ) {
     let caller = waits[wait].caller
     let options = world.settings.tiers.services
-    if options.breaker,
-      !services[index].breakers[caller.rawValue, default: .init()].allows(at: world.now.nanoseconds)
-    {
-      shortCircuited += 1
-      finish(wait, .refused, &world)
-      return
+    guard let index = chooseInstance(of: role, for: caller, &world) else {
+      return finish(wait, .refused, &world)
     }
     if attempt == 0 {
       let saved = services[index].budgets[caller.rawValue] ?? Self.maxSavedRetries
@@ -118,7 +198,7 @@ struct Services: Tier {
       finish(call.wait, .passed, &world)
     } else if call.attempt < options.retries, spendRetry(caller, call.index, options) {
       retries += 1
-      self.call(call.index, for: call.wait, attempt: call.attempt + 1, &world)
+      self.call(services[call.index].role, for: call.wait, attempt: call.attempt + 1, &world)
     } else {
       finish(call.wait, .lost, &world)
     }
@@ -143,8 +223,9 @@ struct Services: Tier {
 
   private mutating func spendRetry(_ caller: NodeID, _ index: Int, _ options: Options) -> Bool {
     if options.retryBudget >= Double(options.retries) { return true }
-    guard services[index].budgets[caller.rawValue]! >= 1 else { return false }
-    services[index].budgets[caller.rawValue]! -= 1
+    let saved = services[index].budgets[caller.rawValue] ?? Self.maxSavedRetries
+    guard saved >= 1 else { return false }
+    services[index].budgets[caller.rawValue] = saved - 1
     return true
   }
 
@@ -171,7 +252,7 @@ struct Services: Tier {
     case .done: end(message.tag, ok: true, &world)
     case .failed: end(message.tag, ok: false, &world)
     case .call:
-      let index = index(of: host)
+      let index = world.hosts[host.index].tierIndex
       services[index].received += 1
       let job = jobs.insert(Job(caller: message.from, call: message.tag, index: index))
       if services[index].pool.enqueue(job) {
@@ -200,14 +281,14 @@ struct Services: Tier {
     let options = world.settings.tiers.services
     let index = jobs[job].index
     let host = services[index].host
-    let isLast = index % options.count == options.count - 1
-    if isLast {
+    guard let next = roles.first(where: { $0 > services[index].role }) else {
       let fails = options.errors > 0 && world.hosts[host.index].stream.unit() < options.errors
-      respond(job, ok: !fails, &world)
-    } else if options.calls == .chain {
+      return respond(job, ok: !fails, &world)
+    }
+    if options.calls == .chain {
       let wait = waits.insert(
         Wait(caller: host, request: Message(kind: .tier, from: 0, to: 0), job: job, open: 1))
-      call(index + 1, for: wait, attempt: 0, &world)
+      call(next, for: wait, attempt: 0, &world)
     } else {
       respond(job, ok: true, &world)
     }
@@ -226,10 +307,11 @@ struct Services: Tier {
     switch timer {
     case .worked: worked(value, &world)
     case .timeout: end(value, ok: false, &world)
-    case .scale: scale(index(of: host), &world)
+    case .scale: scale(world.hosts[host.index].tierIndex, &world)
     case .podsStarted:
-      let index = index(of: host)
+      let index = world.hosts[host.index].tierIndex
       services[index].pool.started(Int(value))
+      world.hosts[host.index].workerCount = services[index].pool.pods
       beginNext(at: index, &world)
     }
   }
@@ -240,6 +322,7 @@ struct Services: Tier {
     world.setTimer(host, Timer.scale, after: Autoscaler.period.nanoseconds)
     let (more, size) = services[index].pool.scale(to: options.target)
     guard more != 0 else { return }
+    world.hosts[host.index].workerCount = services[index].pool.pods
     world.note(
       .path, "\(world.hosts[host.index].name) scales to \(size) pods, \(more > 0 ? "+" : "")\(more)"
     )
@@ -252,8 +335,8 @@ struct Services: Tier {
 
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World) {
     if change == .killed { forget(host) }
-    guard world.hosts[host.index].kind == .tier else { return }
-    let index = index(of: host)
+    guard world.hosts[host.index].machineKind == .service else { return }
+    let index = world.hosts[host.index].tierIndex
     switch change {
     case .started: world.setTimer(host, Timer.scale, after: Autoscaler.period.nanoseconds)
     case .killed:

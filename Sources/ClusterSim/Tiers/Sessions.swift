@@ -1,7 +1,8 @@
 /// Login sessions. Sticky sessions live in one web server's memory, and the load balancer always
 /// sends the client there. Shared sessions live in a store that all web servers query.
-struct Sessions: Tier {
+struct Sessions: ScalableTier {
   static let name = "sessions"
+  static let machineKind = MachineKind.sessionStore
   static let settings = [
     SettingCatalog.choice(
       "path.web.sessions", \.tiers.sessions.mode,
@@ -22,8 +23,10 @@ struct Sessions: Tier {
   enum TierMessage: UInt8 { case lookup, found }
   enum Timer: UInt8 { case timeout }
 
-  /// The session stores by location; empty if web servers keep the sessions themselves.
-  private let stores: [NodeID]
+  /// For each location, the session stores among which its users are divided.
+  private var stores: [[NodeID]] = []
+  /// The mode that applies while there is no session store.
+  private let modeWithoutStore: Mode
   /// The host that holds each user's session.
   private var holders = [NodeID?](repeating: nil, count: 1 << 16)
   /// Requests that wait for a session store.
@@ -40,26 +43,75 @@ struct Sessions: Tier {
   }
 
   init(_ world: inout World) {
-    stores = Self.hostNames(world.configuration).enumerated().map {
-      world.addHost($1, .tier, location: $0)
+    let mode = world.settings.tiers.sessions.mode
+    modeWithoutStore = mode == .shared ? .sticky : mode
+    if mode == .shared {
+      for location in world.clients.indices {
+        _ = world.addMachine("sessions\(location + 1)", .sessionStore, location: location)
+      }
     }
-    if stores.isEmpty { world.cookies = holders }
+    machinesChanged(&world)
   }
 
+  // MARK: Machines
+
+  func workers(of host: Host) -> Int { host.workerCount }
+
+  mutating func add(_ host: NodeID, _ world: inout World) {}
+
+  mutating func machinesChanged(_ world: inout World) {
+    let mode = world.installed(.sessionStore).isEmpty ? modeWithoutStore : .shared
+    world.settings.tiers.sessions.mode = mode
+    if mode != .sticky {
+      world.cookies = []
+    } else if world.cookies.isEmpty {
+      world.cookies = holders.map { _ in nil }
+    }
+    let serving = world.clients.indices.map { world.serving(.sessionStore, in: $0) }
+    stores = serving.indices.map { location in
+      world.nearest(to: location) { !serving[$0].isEmpty }.map { serving[$0] } ?? []
+    }
+    // A host that is still running hands its sessions over, so nobody has to log in again.
+    guard activeSessions > 0 else { return }
+    for user in holders.indices {
+      guard let holder = holders[user], world.hosts[holder.index].isRunning,
+        let store = store(for: UInt16(user), in: Int(world.hosts[holder.index].location))
+      else { continue }
+      holders[user] = store
+    }
+  }
+
+  /// A store answers each lookup when it arrives, so it never has work left.
+  func isIdle(_ host: NodeID, _ world: World) -> Bool { true }
+
+  private func store(for user: UInt16, in location: Int) -> NodeID? {
+    stores[location].isEmpty ? nil : stores[location][Int(user) % stores[location].count]
+  }
+
+  // MARK: Requests
+
   mutating func handleCall(_ request: Message, at web: NodeID, _ world: inout World) {
+    let mode = world.settings.tiers.sessions.mode
+    guard mode != .none else { return world.resume(request) }
     flow.enter()
-    guard !stores.isEmpty else {
+    guard mode == .shared else {
       find(request.other, at: web)
       flow.leave(.passed)
-      world.resume(request)
-      return
+      return world.resume(request)
+    }
+    guard let store = store(for: request.other, in: Int(world.hosts[web.index].location)) else {
+      flow.leave(.refused)
+      return world.resume(request, failure: .timeout)
     }
     let id = waiting.insert(request)
-    world.send(TierMessage.lookup, from: web, to: stores[Int(world.hosts[web.index].location)], id)
+    world.send(TierMessage.lookup, from: web, to: store, id)
     world.setTimer(web, Timer.timeout, id, after: Self.lookupTimeout)
   }
 
   private static let lookupTimeout = SimDuration.milliseconds(200).nanoseconds
+  /// The CPU time that a lookup takes, in nanoseconds. A small store therefore serves 50,000 lookups
+  /// per second, and the rest time out.
+  private static let workPerLookup: Int64 = 40_000
 
   /// Looks up a user's session, and starts a new one if this host doesn't have it.
   private mutating func find(_ user: UInt16, at host: NodeID) {
@@ -76,6 +128,7 @@ struct Sessions: Tier {
     switch kind {
     case .lookup:
       guard waiting.contains(message.tag) else { return }
+      guard world.spend(Self.workPerLookup, at: host) else { return }
       find(waiting[message.tag].other, at: host)
       world.send(TierMessage.found, from: host, to: NodeID(message.from), message.tag)
     case .found: resume(message.tag, .passed, &world)

@@ -44,7 +44,7 @@ protocol Tier: SendableMetatype {
   /// is killed.
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World)
   /// How many requests one of the tier's hosts can work on at once.
-  func workers(at host: NodeID) -> Int
+  func workers(of host: Host) -> Int
   /// Mixes any state that is not reflected in the tier's events into the state hash.
   func mix(into hash: inout StateHash)
 }
@@ -64,7 +64,7 @@ extension Tier {
   static var isCalledByWebServers: Bool { false }
   var lostWork: LostWork? { nil }
 
-  func workers(at host: NodeID) -> Int { 1 }
+  func workers(of host: Host) -> Int { 1 }
 
   func mix(into hash: inout StateHash) {}
 
@@ -202,11 +202,10 @@ extension World {
   mutating func forward(_ request: Message, from entryPoint: NodeID, balancer: NodeID? = nil) {
     var onward = request
     let location = Int(hosts[entryPoint.index].location)
-    let next = entryPoints[location].firstIndex { $0.hosts.contains(entryPoint.rawValue) }! + 1
+    let next = entryPoints[location].count { $0.tier <= hosts[entryPoint.index].tier }
     let number = UInt32(truncatingIfNeeded: request.tag ^ request.tag >> 32)
-    onward.to =
-      (self.entryPoint(from: next, of: location, for: number) ?? balancer ?? balancerHosts[location])
-      .rawValue
+    let origin = self.balancer(for: balancer.map { Int(hosts[$0.index].location) } ?? location)
+    onward.to = (self.entryPoint(from: next, of: location, for: number) ?? origin).rawValue
     extendRoute(of: request.operation, from: entryPoint, to: NodeID(onward.to))
     send(onward)
   }

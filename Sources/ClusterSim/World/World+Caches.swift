@@ -9,16 +9,30 @@ extension World {
       depth: servers.count)
   }
 
+  /// Divides a location's keys among the cache servers that are now serving.
+  mutating func updateCacheRing(location: Int) {
+    let servers = serving(.cache, in: location)
+    clients[location].activeCaches = servers
+    clients[location].cacheRing = cacheRing(of: servers)
+    settings.cache.servers = max(1, installedPerLocation(.cache))
+  }
+
+  /// How many objects a cache server holds. `cache.capacity` is the capacity of a small one.
+  @inline(__always)
+  func capacity(ofCache server: NodeID) -> Int {
+    settings.cache.capacity * hosts[server.index].workerCount / MachineSize.small.workers
+  }
+
   /// The first cache server clockwise from the key, skipping servers that the location's clients
   /// consider down. Nil if they consider all of them down.
   @inline(__always)
   func cacheServer(for key: UInt32, location: Int) -> NodeID? {
     guard let ring = clients[location].cacheRing else {
-      let only = clients[location].caches[0]
+      guard let only = clients[location].activeCaches.first else { return nil }
       return clients[location].isUp[only.index] ? only : nil
     }
     let position = ring.index(of: keys.tokens[Int(key)])
-    for rank in clients[location].caches.indices {
+    for rank in clients[location].activeCaches.indices {
       let server = ring.replica(at: position, rank: rank)
       if clients[location].isUp[server.index] { return server }
     }
@@ -28,7 +42,9 @@ extension World {
   /// The server that owns the key while all servers are up.
   @inline(__always)
   func ownerCache(for key: UInt32, location: Int) -> NodeID {
-    guard let ring = clients[location].cacheRing else { return clients[location].caches[0] }
+    guard let ring = clients[location].cacheRing else {
+      return clients[location].activeCaches.first ?? clients[location].caches[0]
+    }
     return ring.replica(at: ring.index(of: keys.tokens[Int(key)]), rank: 0)
   }
 
@@ -49,8 +65,10 @@ extension World {
   }
 
   private mutating func boundedCache(for key: UInt32, location: Int) -> NodeID? {
-    guard let ring = clients[location].cacheRing else { return nil }
-    let servers = clients[location].caches
+    guard let ring = clients[location].cacheRing else {
+      return cacheServer(for: key, location: location)
+    }
+    let servers = clients[location].activeCaches
     let up = servers.count { clients[location].isUp[$0.index] }
     guard up > 0 else { return nil }
     let maxLoad = clients[location].loads.maxLoad(bound: settings.cache.bound, servers: up)
@@ -58,7 +76,7 @@ extension World {
     for rank in servers.indices {
       let server = ring.replica(at: position, rank: rank)
       guard clients[location].isUp[server.index] else { continue }
-      let index = localCacheIndex(of: server, location: location)
+      let index = localCacheIndex(of: server)
       if clients[location].loads[index] < maxLoad { return server }
     }
     preconditionFailure("all cache servers of a location are over the average")
@@ -73,7 +91,7 @@ extension World {
 
   mutating func openCacheLoad(at server: NodeID, for key: UInt32, location: Int) {
     clients[location].loads.begin(
-      localCacheIndex(of: server, location: location),
+      localCacheIndex(of: server),
       isOverflow: server != cacheServer(for: key, location: location))
   }
 
@@ -85,12 +103,10 @@ extension World {
   }
 
   mutating func endCacheLoad(at server: NodeID, location: Int) {
-    clients[location].loads.end(localCacheIndex(of: server, location: location))
+    clients[location].loads.end(localCacheIndex(of: server))
   }
 
-  func localCacheIndex(of server: NodeID, location: Int) -> Int {
-    hosts[server.index].cacheIndex - hosts[clients[location].caches[0].index].cacheIndex
-  }
+  func localCacheIndex(of server: NodeID) -> Int { hosts[server.index].tierIndex }
 
   // MARK: Writes
 
@@ -116,10 +132,10 @@ extension World {
       case .own: own..<own + 1
       case .all: clients.indices
       }
-    for location in locations {
+    for location in locations where !clients[location].activeCaches.isEmpty {
       if boundsCacheLoads {
         // With bounded loads, any of the location's servers may have the key.
-        for cache in clients[location].caches where cache.rawValue != server {
+        for cache in clients[location].activeCaches where cache.rawValue != server {
           send(
             Message(kind: .cacheInvalidate, from: writer, to: cache.rawValue, key: key))
         }

@@ -9,6 +9,13 @@ extension World {
     }
   }
 
+  /// Counts a server that has just started as up, without waiting for its response to a ping.
+  mutating func trustServer(_ server: NodeID, location: Int) {
+    guard hosts[server.index].isRunning, reachable(clients[location].host, server) else { return }
+    clients[location].lastPong[server.index] = now.nanoseconds
+    clients[location].isUp[server.index] = true
+  }
+
   /// Runs one ping round. Marks silent servers as down, then pings every storage node and the
   /// location's caches and edge servers.
   mutating func pingServers(location: Int) {
@@ -26,8 +33,8 @@ extension World {
   }
 
   func pinged(by location: Int) -> [NodeID] {
-    storageNodes.filter { hosts[$0.index].ringRole != .left } + clients[location].caches
-      + entryPoints[location].filter(\.isPinged).flatMap { $0.hosts.map { NodeID($0) } }
+    storageNodes.filter { hosts[$0.index].ringRole != .left } + clients[location].activeCaches
+      + entryPoints[location].filter(\.isPinged).flatMap(\.hosts)
   }
 
   mutating func receivePong(_ message: Message) {
@@ -65,7 +72,7 @@ extension World {
   /// drained.
   func serves(_ node: NodeID) -> Bool {
     switch hosts[node.index].ringRole {
-    case .member: true
+    case .member: hosts[node.index].phase != .restarting
     case .leaving: !hosts[node.index].isDrained
     case .joining, .left, .none: false
     }

@@ -69,7 +69,9 @@ extension World {
 
 /// A tier's hosts in one location, any of which can accept that location's requests.
 struct EntryPoint {
-  let hosts: Range<UInt16>
+  /// The tier's index in the catalog.
+  let tier: UInt16
+  var hosts: [NodeID]
   /// The host that currently holds the shared virtual address, if there is one.
   var holder: NodeID?
   /// Whether clients ping these hosts and bypass the ones that don't respond.
@@ -77,20 +79,37 @@ struct EntryPoint {
 }
 
 extension World {
+  /// Puts the current tier on a location's request path, in catalog order.
+  mutating func addEntryPoint(
+    _ hosts: [NodeID], in location: Int, holder: NodeID? = nil, isPinged: Bool = false
+  ) {
+    entryPoints[location].insert(
+      EntryPoint(tier: currentTier, hosts: hosts, holder: holder, isPinged: isPinged),
+      at: entryPoints[location].count { $0.tier < currentTier })
+  }
+
+  /// Makes a machine part of its tier's entry point, if the tier has one, for as long as it serves.
+  mutating func updateEntryPoint(of id: NodeID) {
+    let (location, tier) = (Int(hosts[id.index].location), hosts[id.index].tier)
+    guard let index = entryPoints[location].firstIndex(where: { $0.tier == tier }) else { return }
+    entryPoints[location][index].hosts.removeAll { $0 == id }
+    if hosts[id.index].phase == .serving { entryPoints[location][index].hosts.append(id) }
+  }
+
   /// The next hop for a location's request: a healthy host of the first entry point that has one,
   /// searching from index `first`. Returns nil if the request should go straight to the load
   /// balancer.
   func entryPoint(from first: Int, of location: Int, for request: UInt32) -> NodeID? {
-    for entryPoint in entryPoints[location].dropFirst(first) {
+    for entryPoint in entryPoints[location].dropFirst(first) where !entryPoint.hosts.isEmpty {
       if let holder = entryPoint.holder { return holder }
       // Round robin would be too even: requests must reach each host at random times.
       var hash = StateHash()
       hash.mix(UInt64(request))
-      let host = entryPoint.hosts.lowerBound + UInt16(hash.value % UInt64(entryPoint.hosts.count))
-      guard entryPoint.isPinged, !clients[location].isUp[Int(host)] else { return NodeID(host) }
-      let others = entryPoint.hosts.filter { clients[location].isUp[Int($0)] }
-      hash.mix(UInt64(host))
-      if !others.isEmpty { return NodeID(others[Int(hash.value % UInt64(others.count))]) }
+      let host = entryPoint.hosts[Int(hash.value % UInt64(entryPoint.hosts.count))]
+      guard entryPoint.isPinged, !clients[location].isUp[host.index] else { return host }
+      let others = entryPoint.hosts.filter { clients[location].isUp[$0.index] }
+      hash.mix(UInt64(host.rawValue))
+      if !others.isEmpty { return others[Int(hash.value % UInt64(others.count))] }
     }
     return nil
   }

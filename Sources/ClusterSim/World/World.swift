@@ -32,7 +32,9 @@ struct World {
   /// For each location, the tiers that a client's request passes through before the load balancer,
   /// in order.
   var entryPoints: [[EntryPoint]] = []
-  /// Tiers that web servers call for each request, in order.
+  /// For each location, the location whose web servers serve its users.
+  var servingLocations: [Int] = []
+  /// The catalog indexes of the tiers that web servers call for each request, in ascending order.
   var calledTiers: [UInt16] = []
   /// Each user's sticky web server. Empty without sticky sessions.
   var cookies: [NodeID?] = []
@@ -116,6 +118,7 @@ struct World {
     metrics = Metrics(locations: configuration.locations.count)
     traces = TraceRing(settings.observe)
     entryPoints = configuration.locations.map { _ in [] }
+    servingLocations = Array(configuration.locations.indices)
   }
 
   /// Whether keys are sharded across replica groups rather than placed on a ring.
@@ -142,6 +145,16 @@ struct World {
         name: name, kind: kind, location: location, weight: weight, ringRole: role,
         stream: RandomStream(
           seed: configuration.seed, purpose: StreamPurpose.host.rawValue, index: UInt64(id.index))))
+    switch kind {
+    case .storage:
+      hosts[id.index].machineKind = .replica
+      hosts[id.index].workerCount = settings.host.workers
+    case .web:
+      hosts[id.index].machineKind = .web
+      hosts[id.index].workerCount = settings.path.workers
+    case .cache: hosts[id.index].machineKind = .cache
+    case .clients, .balancer, .tier, .voter: break
+    }
     members.append(nil)
     streams.grow(to: hosts.count)
     return id

@@ -28,7 +28,7 @@ struct PathAnalysis {
   /// The name and fault of the first stopped host in a stage of the request path. Web servers that
   /// are out of rotation are skipped, because they affect no requests.
   private func downHost(_ stage: Int) -> (name: String, word: String)? {
-    let leftOut = simulation.webServers.indices.map(simulation.webServer).filter { !$0.isUsed }
+    let leftOut = simulation.webServers.indices.map(simulation.webServer).filter(\.isEjected)
       .map(\.host)
     for id in stages[stage].hosts where !leftOut.contains(id) {
       let host = simulation.host(id)

@@ -191,7 +191,8 @@ extension CacheTier {
       since -= Int64(Double(world.settings.cache.ttl.nanoseconds) * share)
     }
     if entry.version < world.acknowledged.frontier(key) { servers[index].staleFills += 1 }
-    servers[index].store.fill(key, entry, now: since, capacity: world.settings.cache.capacity)
+    servers[index].store.fill(
+      key, entry, now: since, capacity: world.capacity(ofCache: servers[index].host))
     if servers[index].store.recordsEvictions { flushEvicted(index, &world) }
   }
 

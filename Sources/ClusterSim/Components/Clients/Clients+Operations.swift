@@ -438,7 +438,7 @@ extension Clients {
   private func pathEntry(of operation: Operation, _ world: inout World) -> NodeID {
     let location = Int(operation.location)
     return world.entryPoint(from: 0, of: location, for: UInt32(truncatingIfNeeded: operation.trace))
-      ?? world.balancerHosts[location]
+      ?? world.balancer(for: location)
   }
 
   /// Sends the operation again, as a new attempt.

@@ -16,10 +16,24 @@ struct Balancer {
   /// Requests rejected because no server was considered healthy.
   private(set) var rejected = 0
 
-  init(host: NodeID, servers: [NodeID]) {
+  init(host: NodeID) {
     self.host = host
-    self.servers = ContiguousArray(servers.map { BalancedServer(host: $0) })
-    pool = BalancerPool(servers: servers.count)
+    servers = []
+    pool = BalancerPool(servers: 0)
+  }
+
+  /// Adds a server that is not registered yet, and returns its position in the pool.
+  mutating func add(_ server: NodeID) -> Int {
+    servers.append(BalancedServer(host: server))
+    pool.addServer()
+    return servers.count - 1
+  }
+
+  /// Puts a server in rotation, or takes it out until it is registered again.
+  mutating func setRegistered(_ isRegistered: Bool, _ index: Int) {
+    guard servers[index].isRegistered != isRegistered else { return }
+    servers[index].isRegistered = isRegistered
+    resetHealth(of: index)
   }
 
   // MARK: Requests
@@ -56,7 +70,7 @@ struct Balancer {
   /// Records a passed health check. Returns true if it puts the server back in rotation.
   mutating func pass(_ index: Int, round: UInt32, needed: Int) -> Bool {
     servers[index].requestsSinceResponse = 0
-    guard round > servers[index].lastCheckedRound else { return false }
+    guard servers[index].isRegistered, round > servers[index].lastCheckedRound else { return false }
     servers[index].lastCheckedRound = round
     servers[index].failures = 0
     servers[index].passes += 1
@@ -69,7 +83,7 @@ struct Balancer {
   /// Records a failed health check, unless the server has already passed a check in this round.
   /// Returns true if the failure takes the server out of rotation.
   mutating func fail(_ index: Int, round: UInt32, needed: Int) -> Bool {
-    guard round > servers[index].lastCheckedRound else { return false }
+    guard servers[index].isRegistered, round > servers[index].lastCheckedRound else { return false }
     servers[index].lastCheckedRound = round
     servers[index].passes = 0
     servers[index].failures += 1
@@ -81,16 +95,19 @@ struct Balancer {
     return true
   }
 
-  /// Marks every server as healthy. Called when checks are turned off or the load balancer
+  /// Marks every registered server as healthy. Called when checks are turned off or the load balancer
   /// restarts.
   mutating func resetHealth() {
-    for index in servers.indices {
-      servers[index].passes = 0
-      servers[index].failures = 0
-      servers[index].lastCheckedRound = round
-      if !servers[index].isHealthy { pool.markHealthy(index) }
-      servers[index].isHealthy = true
-    }
+    for index in servers.indices { resetHealth(of: index) }
+  }
+
+  private mutating func resetHealth(of index: Int) {
+    servers[index].passes = 0
+    servers[index].failures = 0
+    servers[index].lastCheckedRound = round
+    servers[index].isHealthy = servers[index].isRegistered
+    pool.markUnhealthy(index)
+    if servers[index].isHealthy { pool.markHealthy(index) }
   }
 
   /// Called when the process is killed. Its open requests never get a response.
@@ -98,7 +115,6 @@ struct Balancer {
     noResponse += pool.inFlight.reduce(0, +)
     for index in servers.indices {
       servers[index].noResponse += pool.inFlight[index]
-      servers[index].isHealthy = true
       servers[index].requestsSinceResponse = 0
     }
     pool = BalancerPool(servers: servers.count)
@@ -109,7 +125,9 @@ struct Balancer {
 /// A load balancer's view of a web server.
 struct BalancedServer {
   let host: NodeID
-  var isHealthy = true
+  /// False while the server is starting, restarting or draining. It then gets no probes or requests.
+  var isRegistered = false
+  var isHealthy = false
   /// The numbers of consecutive passed and failed probes.
   var passes = 0
   var failures = 0

@@ -25,9 +25,10 @@ struct StageHistory {
     var work = 0.0
   }
 
-  private var samples: [[Count]] = []
+  /// Each sample's counts by the name of the stage, because stages come and go during a run.
+  private var samples: [[String: Count]] = []
 
-  mutating func sample(_ counts: [Count]) {
+  mutating func sample(_ counts: [String: Count]) {
     samples.append(counts)
     if samples.count > 5 { samples.removeFirst() }
   }
@@ -35,7 +36,9 @@ struct StageHistory {
   /// - Parameter parts: The stages in order. `isBroken` is true if one of the stage's hosts is
   ///   down.
   func stages(_ parts: [(name: String, hosts: [NodeID], isBroken: Bool)]) -> [PathStage] {
-    guard let first = samples.first, let last = samples.last, samples.count > 1 else { return [] }
+    guard samples.count > 1 else { return [] }
+    let last = parts.map { samples[samples.count - 1][$0.name] ?? Count() }
+    let first = parts.map { part in samples.lazy.compactMap { $0[part.name] }.first ?? Count() }
     let seconds = Double(samples.count - 1) * Metrics.samplePeriod.seconds
     func rate(_ part: Int, _ count: (Count) -> Int) -> Double {
       Double(count(last[part]) - count(first[part])) / seconds

@@ -1,11 +1,19 @@
 // How the load balancer forwards requests to web servers and relays their responses.
 extension WebTier {
+  /// The CPU time that a request takes at a load balancer, in nanoseconds. A small load balancer
+  /// therefore forwards 50,000 requests per second, and rejects the rest.
+  private static var workPerRequest: Int64 { 40_000 }
+
   /// Forwards a request. The load balancer adds no processing time, only one more network hop each
   /// way.
   mutating func balance(_ request: Message, at host: NodeID, _ world: inout World) {
     if world.hosts[host.index].gray { return }
     let location = Int(world.hosts[host.index].location)
-    guard !balancers[location].pool.healthy.isEmpty else {
+    guard world.spend(Self.workPerRequest, at: host) else {
+      balancers[location].reject()
+      return world.refuse(request)
+    }
+    guard let index = chooseServer(for: request, in: location, &world) else {
       balancers[location].reject()
       world.traceStep(request.tag, .noWebServer, by: host)
       world.send(
@@ -15,11 +23,6 @@ extension WebTier {
           key: request.key))
       return
     }
-    let index =
-      stickyServerIndex(request.other, location, &world)
-      ?? world.settings.path.policy.rule.choose(
-        &balancers[location].pool, client: UInt32(truncatingIfNeeded: request.handle),
-        &stream)
     balancers[location].forward(to: index)
     let web = balancers[location].servers[index].host
     if !world.cookies.isEmpty { world.cookies[Int(request.other)] = web }
@@ -40,12 +43,28 @@ extension WebTier {
     world.send(onward)
   }
 
+  /// Returns the position in the pool of the web server that gets a request, if there is one.
+  private mutating func chooseServer(
+    for request: Message, in location: Int, _ world: inout World
+  ) -> Int? {
+    guard !balancers[location].pool.healthy.isEmpty else {
+      // Requests that were on their way when the location's last server was removed still reach it.
+      guard !world.isOpen(location) else { return nil }
+      return balancers[location].servers.lastIndex {
+        world.hosts[$0.host.index].phase == .draining && world.hosts[$0.host.index].isRunning
+      }
+    }
+    return stickyServerIndex(request.other, location, &world)
+      ?? world.settings.path.policy.rule.choose(
+        &balancers[location].pool, client: UInt32(truncatingIfNeeded: request.handle), &stream)
+  }
+
   /// Sticky sessions: the web server named in the client's cookie, if it is healthy.
   private func stickyServerIndex(_ user: UInt16, _ location: Int, _ world: inout World) -> Int? {
     guard !world.cookies.isEmpty, let web = world.cookies[Int(user)],
       Int(world.hosts[web.index].location) == location
     else { return nil }
-    let index = world.hosts[web.index].webIndex - location * world.settings.path.servers
+    let index = servers[world.hosts[web.index].webIndex].poolIndex
     return balancers[location].servers[index].isHealthy ? index : nil
   }
 

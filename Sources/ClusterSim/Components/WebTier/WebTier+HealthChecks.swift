@@ -12,7 +12,7 @@ extension WebTier {
     world.setTimer(balancer, .healthRound, after: world.settings.path.checkInterval.nanoseconds)
     let location = Int(world.hosts[balancer.index].location)
     let round = balancers[location].beginRound()
-    for server in balancers[location].servers {
+    for server in balancers[location].servers where server.isRegistered {
       world.send(
         Message(
           kind: .probe, from: balancer.rawValue, to: server.host.rawValue, tag: UInt64(round)))
@@ -34,7 +34,7 @@ extension WebTier {
     case .worker:
       let queueLength = world.hosts[host.index].workers.waiting.count
       if !world.hosts[host.index].gray, queueLength == 0,
-        world.hosts[host.index].workers.busy < path.workers
+        world.hosts[host.index].workers.busy < world.hosts[host.index].workerCount
       {
         answerProbe(handle, &world)
       } else if !world.hosts[host.index].gray, queueLength < path.queue {

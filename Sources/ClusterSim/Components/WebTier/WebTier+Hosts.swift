@@ -15,23 +15,66 @@ extension WebTier {
   mutating func addWebTier(_ world: inout World) {
     let count = world.settings.path.servers
     guard count > 0 else { return }
-    let locations = world.configuration.locations.count
-    let names = Self.hostNames(locations: locations, servers: count)
-    for location in 0..<locations {
-      let balancer = world.addHost(
-        names.balancers[location], .balancer, location: location)
-      world.balancerHosts.append(balancer)
-      let servers = (0..<count).map { index in
-        let number = location * count + index
-        let host = world.addHost(
-          names.servers[number], .web, location: location)
-        world.hosts[host.index].webIndex = number
-        world.webServers.append(host)
-        self.servers.append(WebServer(host: host, location: location, poolIndex: index))
-        return host
+    for location in world.clients.indices {
+      addBalancer(&world)
+      guard world.settings.path.hasServers(in: location) else { continue }
+      for _ in 0..<count {
+        _ = addServer("web\(servers.count + 1)", location: location, &world)
+        balancers[location].setRegistered(true, servers[servers.count - 1].poolIndex)
       }
-      balancers.append(Balancer(host: balancer, servers: servers))
     }
+    updateServingLocations(&world)
+  }
+
+  /// Adds a load balancer to the first location that has none.
+  @discardableResult
+  private mutating func addBalancer(_ world: inout World) -> NodeID {
+    let host = world.addHost("lb\(balancers.count + 1)", .balancer, location: balancers.count)
+    world.balancerHosts.append(host)
+    balancers.append(Balancer(host: host))
+    return host
+  }
+
+  /// Adds a load balancer to each location that has none. It runs once the location has a web server.
+  mutating func addMissingBalancers(_ world: inout World) -> [NodeID] {
+    (balancers.count..<world.clients.count).map { _ in
+      let host = addBalancer(&world)
+      world.hosts[host.index].state = .left
+      return host
+    }
+  }
+
+  /// Adds a web server that its load balancer does not use yet.
+  mutating func addServer(_ name: String, location: Int, _ world: inout World) -> NodeID {
+    let host = world.addHost(name, .web, location: location)
+    world.hosts[host.index].webIndex = servers.count
+    world.webServers.append(host)
+    servers.append(
+      WebServer(host: host, location: location, poolIndex: balancers[location].add(host)))
+    return host
+  }
+
+  /// Registers a web server with its load balancer for as long as it is serving. The first server
+  /// switches the web tier on, and the last one switches it off.
+  mutating func updateRotation(of host: NodeID, _ world: inout World) {
+    let index = world.hosts[host.index].webIndex
+    balancers[Int(servers[index].location)].setRegistered(
+      world.hosts[host.index].phase == .serving, servers[index].poolIndex)
+    world.settings.path.servers = world.installedPerLocation(.web)
+    updateServingLocations(&world)
+  }
+
+  func updateServingLocations(_ world: inout World) {
+    let hasServers = world.clients.indices.map { !world.installed(.web, in: $0).isEmpty }
+    world.servingLocations = world.clients.indices.map { location in
+      world.nearest(to: location) { hasServers[$0] } ?? location
+    }
+  }
+
+  /// Whether a web server has no request, and its load balancer expects no response from it.
+  func isIdle(_ index: Int) -> Bool {
+    servers[index].present == 0
+      && balancers[Int(servers[index].location)].pool.inFlight[servers[index].poolIndex] == 0
   }
 
   mutating func startWebTier(_ world: inout World) {
@@ -67,7 +110,9 @@ extension WebTier {
   func isPathRecovered(_ world: inout World) -> Bool {
     balancers.allSatisfy { balancer in
       world.hosts[balancer.host.index].state != .up
-        || balancer.servers.allSatisfy { $0.isHealthy || world.hosts[$0.host.index].state != .up }
+        || balancer.servers.allSatisfy {
+          $0.isHealthy || !$0.isRegistered || world.hosts[$0.host.index].state != .up
+        }
     }
   }
 

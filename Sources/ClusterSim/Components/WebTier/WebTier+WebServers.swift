@@ -9,7 +9,7 @@ extension WebTier {
       world.messages.remove(handle)
       return
     }
-    let hasWorker = world.hosts[host.index].workers.busy < world.settings.path.workers
+    let hasWorker = world.hosts[host.index].workers.busy < world.hosts[host.index].workerCount
     guard hasWorker || world.hosts[host.index].workers.waiting.count < world.settings.path.queue
     else {
       world.messages.remove(handle)
@@ -29,7 +29,7 @@ extension WebTier {
         isRead: request.kind == .webRead, key: request.key, entry: request.entry,
         arrivedAt: world.now.nanoseconds))
     if hasWorker {
-      _ = world.hosts[host.index].workers.occupy(of: world.settings.path.workers)
+      _ = world.hosts[host.index].workers.occupy(of: world.hosts[host.index].workerCount)
       world.begin(job: handle, at: host)
     } else {
       world.hosts[host.index].workers.wait(handle, at: world.now.nanoseconds)
@@ -193,7 +193,7 @@ extension WebTier {
 
   /// Starts queued requests until no worker is free.
   mutating func startWaiting(at host: NodeID, _ world: inout World) {
-    while world.hosts[host.index].workers.busy < world.settings.path.workers,
+    while world.hosts[host.index].workers.busy < world.hosts[host.index].workerCount,
       let next = world.hosts[host.index].workers.popWaiting(at: world.now.nanoseconds)
     {
       if world.messages[next].kind == .probe {

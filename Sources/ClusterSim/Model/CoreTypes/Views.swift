@@ -6,7 +6,7 @@ public enum HostKind: UInt8, Sendable { case storage, cache, clients, balancer, 
 /// The true state of a host, which nothing inside the simulation knows.
 public enum HostState: UInt8, Sendable {
   case up, killed, frozen
-  /// The node has been drained and has left the ring permanently.
+  /// The host has been drained and is no longer part of the system.
   case left
 }
 
@@ -43,6 +43,7 @@ public struct HostView: Sendable {
   /// Index into `Simulation.locationNames`.
   public let location: Int
   public let state: HostState
+  public let phase: MachinePhase
   /// The multiplier for service times; 1 is full speed.
   public private(set) var slowFactor: Int
   public private(set) var gray: Bool

@@ -12,7 +12,12 @@ struct Host {
   var epoch: UInt32 = 0
   var messagesIn = 0
   var messagesOut = 0
+  /// The machine's size. On a cache server, it scales the number of objects that fit.
+  var workerCount = MachineSize.small.workers
 
+  /// What `add` calls a host like this one, or nil if such hosts can't be added.
+  var machineKind: MachineKind?
+  var phase = MachinePhase.serving
   let name: String
   var weight: Int
   /// A cache server's index among all cache servers.
@@ -21,6 +26,8 @@ struct Host {
   var webIndex = 0
   /// The tier that the host belongs to, if its kind is `tier`.
   var tier: UInt16 = 0
+  /// The host's index in its tier's own tables. For a cache server, the index in its location.
+  var tierIndex = 0
   var ringRole: RingRole
   /// The node has handed over its keys and is out of the ring, but may still have hints to deliver.
   var isDrained = false
@@ -69,6 +76,10 @@ struct Host {
   /// The fraction of time that the host's workers spent working rather than waiting, over roughly
   /// the last second.
   var utilization = 0.0
+  /// The nanoseconds of work that the host's workers had begun when metrics were last sampled.
+  var sampledWork: Int64 = 0
+  /// When the work accepted by `World.spend` will be done, in nanoseconds.
+  var busyUntil: Int64 = 0
 
   init(
     name: String, kind: HostKind, location: Int, weight: Int, ringRole: RingRole,
@@ -89,6 +100,7 @@ struct Host {
   var whyUnavailable: String? {
     switch state {
     case .up, .frozen: nil
+    case .killed where phase == .restarting: "\(name) is restarting; wait until it is up"
     case .killed: "\(name) is already dead; restart it first"
     case .left: "\(name) has left the cluster"
     }

@@ -3,6 +3,55 @@ public enum MachineKind: String, CaseIterable, Sendable {
   case web, service, cache, edge, consumer, replica, shard
   case sessionStore = "session-store"
   case dataCenter = "data-center"
+
+  /// The kind's name in a sentence.
+  public var noun: String {
+    switch self {
+    case .web: "web server"
+    case .service: "service instance"
+    case .cache: "cache server"
+    case .edge: "CDN edge"
+    case .consumer: "queue consumer"
+    case .replica, .shard: rawValue
+    case .sessionStore: "session store"
+    case .dataCenter: "data center"
+    }
+  }
+
+  /// The tier that the kind's machines belong to. A data center has machines of several tiers.
+  public var tier: SystemTier? {
+    switch self {
+    case .web: .web
+    case .service: .services
+    case .cache: .cache
+    case .edge: .cdn
+    case .consumer: .queue
+    case .replica, .shard: .database
+    case .sessionStore: .sessions
+    case .dataCenter: nil
+    }
+  }
+
+  /// How the names of new machines begin. A data center's machines have their own kinds' names.
+  public var hostPrefix: String {
+    switch self {
+    case .web, .service, .edge: rawValue
+    case .cache: "c-"
+    case .consumer: "worker"
+    case .replica, .shard: "n"
+    case .sessionStore: "sessions"
+    case .dataCenter: ""
+    }
+  }
+}
+
+/// Where a machine is in its planned life cycle. Faults are tracked separately, by `HostState`.
+public enum MachinePhase: UInt8, Sendable {
+  case starting, serving
+  /// The machine is being resized: it finishes its requests, stops and boots again.
+  case restarting
+  /// The machine has been removed. It finishes its requests and then leaves.
+  case draining
 }
 
 /// The sizes in which machines can be rented. Each has twice the workers of the one before.

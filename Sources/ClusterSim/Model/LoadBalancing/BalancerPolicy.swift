@@ -51,6 +51,9 @@ struct BalancerPool {
     inFlight = ContiguousArray(repeating: 0, count: servers)
   }
 
+  /// Adds a server that is not yet considered healthy.
+  mutating func addServer() { inFlight.append(0) }
+
   mutating func begin(_ index: Int) { inFlight[index] += 1 }
   mutating func end(_ index: Int) { inFlight[index] -= 1 }
 

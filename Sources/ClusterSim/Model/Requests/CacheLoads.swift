@@ -9,6 +9,8 @@ struct CacheLoads {
 
   subscript(index: Int) -> Int { inFlight[index] }
 
+  mutating func addServer() { inFlight.append(0) }
+
   mutating func begin(_ index: Int, isOverflow: Bool) {
     inFlight[index] += 1
     total += 1

@@ -85,10 +85,12 @@ struct CacheFetch {
 /// servers.
 struct ClientGroup {
   let host: NodeID
-  /// The location's cache servers, and the ring that divides the keys among them (nil for a single
-  /// server).
-  let caches: [NodeID]
-  let cacheRing: HashRing?
+  /// Every cache server that the location has had, including those that were removed.
+  private(set) var caches: [NodeID]
+  /// The cache servers that get requests, and the ring that divides the keys among them (nil for
+  /// fewer than two servers).
+  var activeCaches: [NodeID]
+  var cacheRing: HashRing?
   var loads: CacheLoads
   var weight: Double
   var arrivals: RandomStream
@@ -109,10 +111,16 @@ struct ClientGroup {
   ) {
     self.host = host
     self.caches = caches
+    activeCaches = caches
     cacheRing = ring
     loads = CacheLoads(servers: caches.count)
     self.weight = weight
     self.arrivals = arrivals
+  }
+
+  mutating func add(cache: NodeID) {
+    caches.append(cache)
+    loads.addServer()
   }
 
   /// The next coordinator in round-robin order.

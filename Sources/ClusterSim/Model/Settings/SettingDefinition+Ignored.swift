@@ -107,7 +107,7 @@ extension SettingDefinition {
     (
       [
         "path.dns.ttl", "path.cdn.edges", "path.proxy.servers", "path.web.sessions",
-        "path.services.count",
+        "path.services.count", "path.data_centers",
       ], .not("path.web.servers", "0")
     ),
     (

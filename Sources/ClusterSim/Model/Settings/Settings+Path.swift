@@ -5,6 +5,8 @@ extension Settings {
     /// Web servers per location. With 0 there is no web tier, and clients use the cache and
     /// database directly.
     public var servers = 0
+    /// How many locations have servers at the start, counted from the first; 0 means all of them.
+    public var dataCenters = 0
     /// Requests that a web server handles at once. Each occupies a worker until its response is
     /// sent.
     public var workers = 32
@@ -28,6 +30,11 @@ extension Settings {
 
     /// Whether there is a web tier.
     public var isEnabled: Bool { servers > 0 }
+
+    /// Whether the location with this index starts with servers, rather than with users only.
+    func hasServers(in location: Int) -> Bool {
+      !isEnabled || dataCenters == 0 || location < dataCenters
+    }
   }
 
   /// What a web server needs to answer a probe: a running process, or also a free worker.
@@ -40,6 +47,9 @@ extension SettingCatalog {
     integer(
       "path.web.servers", \.path.servers, 0...256,
       "web servers per location, behind a load balancer; 0: no web tier", live: false),
+    integer(
+      "path.data_centers", \.path.dataCenters, 0...64,
+      "locations that start with web servers; the others have only users; 0: all", live: false),
     integer(
       "path.web.workers", \.path.workers, 1...10_000,
       "requests a web server handles at once, each until the cache or database responds"),

@@ -89,7 +89,7 @@ extension Simulation {
       return noServer(among: world.storageNodes, from: world.clients[location].host, inquiry)
     case (.noWebServer, _):
       let last = operation.route.hosts.last { world.hosts[$0.index].kind == .balancer }
-      let balancer = last ?? world.balancerHosts[location]
+      let balancer = last ?? world.balancer(for: location)
       let servers = webTier.balancers[Int(world.hosts[balancer.index].location)].servers.map(\.host)
       return noServer(among: servers, from: balancer, inquiry)
     default:
@@ -147,7 +147,7 @@ extension Simulation {
       let isNeeded =
         isCalled
         ? world.hosts[other.index].location == location
-        : other == host || !entryPoints.contains { $0.hosts.contains(other.rawValue) }
+        : other == host || !entryPoints.contains { $0.hosts.contains(other) }
       if isNeeded, let cause = trouble(from: isCalled ? caller : host, to: other, inquiry) {
         causes.append(cause)
       }
@@ -182,6 +182,9 @@ extension Simulation {
   ) -> Cause? {
     let ignoresSlowness = isCoordinating && world.hosts[host.index].kind == .storage
     var found: [Cause] = []
+    if world.hosts[host.index].phase == .restarting, !world.hosts[host.index].isRunning {
+      found.append(Cause(.unresponsive, host: host))
+    }
     for fault in faults(since: inquiry.since) where fault.timeline.at.nanoseconds <= inquiry.until {
       guard let kind = fault.obstacle(from: sender, to: host), !kind.isStale else { continue }
       switch fault.effect {

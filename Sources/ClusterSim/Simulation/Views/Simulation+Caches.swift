@@ -30,7 +30,8 @@ extension Simulation {
     let cache = caches.servers[index]
     return CacheView(
       host: cache.host, location: Int(world.hosts[cache.host.index].location),
-      objects: cache.store.count, capacity: world.settings.cache.capacity, hits: cache.store.hits,
+      objects: cache.store.count, capacity: world.capacity(ofCache: cache.host),
+      hits: cache.store.hits,
       misses: cache.store.misses, evictions: cache.store.evictions, expired: cache.store.expired,
       invalidated: cache.store.invalidated, coalesced: cache.coalesced,
       staleFills: cache.staleFills, dirty: cache.dirty.count, flushes: cache.flushes,
@@ -54,7 +55,7 @@ extension Simulation {
       world.ownerCache(for: UInt32(key), location: location) == caches.servers[index].host
         ? clients.sampler.probability(of: key) : 0
     }
-    let capacity = world.settings.cache.capacity
+    let capacity = world.capacity(ofCache: caches.servers[index].host)
     return CacheOutlook(
       requests: window.count, hits: window.hits,
       optimalHits: window.count == 0 ? 0 : window.optimum(capacity: capacity),
@@ -69,7 +70,7 @@ extension Simulation {
   public func openRequests(atCache index: Int) -> Int {
     let host = caches.servers[index].host
     let location = Int(world.hosts[host.index].location)
-    return world.clients[location].loads[world.localCacheIndex(of: host, location: location)]
+    return world.clients[location].loads[world.localCacheIndex(of: host)]
   }
 
   /// Called with every sample: updates the recent hit ratios.

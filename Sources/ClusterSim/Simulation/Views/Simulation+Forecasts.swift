@@ -254,6 +254,6 @@ extension Simulation {
       rate: Double(pool.begun) / length * 1e9,
       service: Double(pool.worked) / Double(pool.begun) / 1e6,
       wait: Double(pool.waited(until: world.now.nanoseconds)) / Double(pool.begun) / 1e6,
-      servers: world.settings.host.workers, maxLength: pool.maxQueueLength)
+      servers: world.hosts[node.index].workerCount, maxLength: pool.maxQueueLength)
   }
 }

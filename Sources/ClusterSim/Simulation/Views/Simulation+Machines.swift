@@ -6,6 +6,8 @@ public struct MachineView: Sendable, Equatable {
     case serving
     /// The machine gets no new requests, and leaves when it has finished the ones it has.
     case draining
+    /// The machine is being resized, and serves no requests until it has booted again.
+    case restarting
     /// The machine is killed or frozen.
     case down
   }
@@ -14,7 +16,10 @@ public struct MachineView: Sendable, Equatable {
   public let name: String
   public let tier: SystemTier
   public let location: Int
+  /// The number of workers that determines the machine's size and price.
   public let workers: Int
+  /// How many jobs the machine works on at once. Its utilization is `work` per second over this.
+  public let concurrency: Int
   public let phase: Phase
   /// The fraction of the last second that the workers spent working rather than waiting.
   public let utilization: Double
@@ -35,21 +40,35 @@ extension Simulation {
       guard host.state != .left, let tier = systemTier(of: id) else { return nil }
       return MachineView(
         id: id, name: host.name, tier: tier, location: Int(host.location),
-        workers: workers(of: id), phase: host.isRunning ? .serving : .down,
-        utilization: host.utilization, work: SimDuration(nanoseconds: host.workers.worked))
+        workers: host.workerCount, concurrency: workers(of: id), phase: phase(of: host),
+        utilization: host.utilization,
+        work: SimDuration(nanoseconds: host.sampledWork + host.workers.recentWork))
     }
   }
 
   /// The price of all machines, in dollars per month.
   public var monthlyPrice: Int { machines.reduce(0) { $0 + $1.price } }
 
-  /// Whether a machine is still starting, draining or receiving data.
-  public var isChanging: Bool { movement != nil }
+  /// Whether a machine is still starting, restarting, draining or receiving data. A starting machine
+  /// that a fault has stopped does not count, because it makes no progress.
+  public var isChanging: Bool {
+    isDatabaseChanging
+      || machineChanges.contains { $0.step != .starting || world.hosts[$0.host.index].isRunning }
+  }
 
-  private func systemTier(of id: NodeID) -> SystemTier? {
+  private func phase(of host: Host) -> MachineView.Phase {
+    if host.phase == .restarting { return .restarting }
+    if !host.isRunning { return .down }
+    if host.phase == .starting || host.ringRole == .joining { return .starting }
+    return host.phase == .draining || host.ringRole == .leaving ? .draining : .serving
+  }
+
+  /// The tier that a host works in. Nil for a cache server while the cache is off.
+  func systemTier(of id: NodeID) -> SystemTier? {
     switch world.hosts[id.index].kind {
     case .storage: .database
-    case .cache: world.settings.cache.enabled ? .cache : nil
+    case .cache:
+      world.settings.cache.enabled || world.hosts[id.index].phase != .serving ? .cache : nil
     case .balancer: .balancer
     case .web: .web
     case .tier: SystemTier(rawValue: TierCatalog.types[Int(world.hosts[id.index].tier)].name)
@@ -60,10 +79,9 @@ extension Simulation {
   /// How many requests a host can work on at once.
   func workers(of id: NodeID) -> Int {
     switch world.hosts[id.index].kind {
-    case .storage: world.settings.host.workers
+    case .storage, .web, .balancer: world.hosts[id.index].workerCount
     case .cache: world.settings.cache.workers
-    case .web: world.settings.path.workers
-    case .tier: tiers[Int(world.hosts[id.index].tier)]!.workers(at: id)
+    case .tier: tiers[Int(world.hosts[id.index].tier)]!.workers(of: world.hosts[id.index])
     default: 1
     }
   }

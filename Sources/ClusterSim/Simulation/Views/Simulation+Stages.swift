@@ -2,13 +2,18 @@ extension Simulation {
   /// The stages of the request path, from the clients to the database. Empty without a web tier and
   /// during the first second.
   public var pathStages: [PathStage] {
-    stageHistory.stages(
-      stageParts.map { part in
-        (part.name, part.hosts, part.hosts.contains { world.hosts[$0.index].state != .up })
+    guard hasWebTier else { return [] }
+    return stageHistory.stages(
+      stageParts.compactMap { part in
+        let hosts = part.hosts.filter { world.hosts[$0.index].state != .left }
+        let isBroken = hosts.contains { !world.hosts[$0.index].isRunning }
+        return hosts.isEmpty ? nil : (part.name, hosts, isBroken)
       })
   }
 
-  var stageCounts: [StageHistory.Count] { stageParts.map(\.count) }
+  var stageCounts: [String: StageHistory.Count] {
+    Dictionary(uniqueKeysWithValues: stageParts.map { ($0.name, $0.count) })
+  }
 
   private var stageParts: [(name: String, hosts: [NodeID], count: StageHistory.Count)] {
     let now = world.now
@@ -73,7 +78,7 @@ extension Simulation {
     (before: [(tier: String, host: NodeID)], behind: [(tier: String, host: NodeID)])
   {
     let entryPoints = hasWebTier ? entryTiers : []
-    let all = world.tierHosts.map { host in
+    let all = world.tierHosts.filter { world.hosts[$0.index].state != .left }.map { host in
       let index = Int(world.hosts[host.index].tier)
       return (index: index, member: (tier: type(of: tiers[index]!).name, host: host))
     }
@@ -85,7 +90,7 @@ extension Simulation {
 
   /// The indexes in `tiers` of the tiers in front of the load balancer, in request order.
   private var entryTiers: [Int] {
-    world.entryPoints[0].map { Int(world.hosts[Int($0.hosts.lowerBound)].tier) }
+    world.entryPoints[0].map { Int($0.tier) }
   }
 
   private func hosts(ofTier index: Int) -> [NodeID] {

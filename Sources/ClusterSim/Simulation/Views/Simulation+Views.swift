@@ -49,6 +49,7 @@ extension Simulation {
       }
     return HostView(
       id: id, name: host.name, kind: host.kind, location: Int(host.location), state: host.state,
+      phase: host.phase,
       slowFactor: host.slowFactor, gray: host.gray,
       clockAhead: SimDuration(
         nanoseconds: host.clock.read(at: world.now.nanoseconds) - world.now.nanoseconds),

@@ -31,6 +31,8 @@ public struct WebServerView: Sendable {
   public let present: Double
   // The remaining fields are the load balancer's view.
   public let isUsed: Bool
+  /// Whether failed health checks, rather than a planned change, keep the server out of rotation.
+  public let isEjected: Bool
   /// The number of consecutive health checks that failed (while the server is in rotation) or
   /// passed (while it is ejected). The server changes state when this reaches `threshold`.
   public let probes: Int
@@ -69,12 +71,14 @@ public struct TierView: Sendable, Equatable {
 }
 
 extension Simulation {
-  public var hasWebTier: Bool { !world.webServers.isEmpty }
+  public var hasWebTier: Bool { world.webServers.contains { world.hosts[$0.index].state != .left } }
 
-  /// Servers that are not storage nodes.
+  /// Servers that are not storage nodes and have not left.
   public var otherServers: [NodeID] {
-    world.cacheServers + world.balancerHosts + world.webServers + world.tierHosts
-      + world.voterHosts
+    let all = [
+      world.cacheServers, world.balancerHosts, world.webServers, world.tierHosts, world.voterHosts,
+    ]
+    return all.joined().filter { world.hosts[$0.index].state != .left }
   }
 
   /// Every server that can fail, storage nodes first. Cache servers are included only if caching is
@@ -92,7 +96,7 @@ extension Simulation {
     let balancer = webTier.balancers[Int(server.location)]
     let health = balancer.servers[server.poolIndex]
     let means = server.means(until: world.now.nanoseconds)
-    let workers = world.settings.path.workers
+    let workers = world.hosts[server.host.index].workerCount
     return WebServerView(
       host: server.host, location: Int(server.location), workers: workers,
       inService: server.held, working: server.working, queued: server.present - server.held,
@@ -100,7 +104,7 @@ extension Simulation {
       requests: server.requests, refused: server.refused, succeeded: server.succeeded,
       failed: server.failed, lost: server.lost, waits: server.waits, responses: server.responses,
       rate: server.lastRate, p99: server.lastP99.map { Double($0) / 1e6 }, present: means.present,
-      isUsed: health.isHealthy,
+      isUsed: health.isHealthy, isEjected: health.isRegistered && !health.isHealthy,
       probes: health.isHealthy ? health.failures : health.passes,
       threshold: health.isHealthy ? world.settings.path.unhealthy : world.settings.path.healthy,
       open: balancer.pool.inFlight[server.poolIndex], forwarded: health.forwarded,
@@ -114,13 +118,12 @@ extension Simulation {
       host: balancer.host, location: location, forwarded: balancer.forwarded,
       responded: balancer.responded, noResponse: balancer.noResponse,
       rejected: balancer.rejected, open: balancer.pool.inFlight.reduce(0, +),
-      used: balancer.pool.healthy.count, servers: balancer.servers.count)
+      used: balancer.pool.healthy.count, servers: balancer.servers.count(where: \.isRegistered))
   }
 
-  /// The indexes in `webServers` of a location's servers.
-  public func webServers(ofLocation location: Int) -> Range<Int> {
-    let count = world.settings.path.servers
-    return location * count..<(location + 1) * count
+  /// The indexes in `webServers` of a location's servers that have not left.
+  public func webServers(ofLocation location: Int) -> [Int] {
+    world.machines(.web, in: location).map { world.hosts[$0.index].webIndex }
   }
 
   /// All web servers combined, over the whole run. Nil without a web tier or before the first
@@ -143,7 +146,7 @@ extension Simulation {
   /// last changed, or nil if no request has started.
   public func queueStats(ofWeb index: Int) -> QueueView? {
     webTier.servers[index].queueStats(
-      until: world.now.nanoseconds, servers: world.settings.path.workers,
+      until: world.now.nanoseconds, servers: world.hosts[webServers[index].index].workerCount,
       longest: world.hosts[webServers[index].index].workers.maxQueueLength)
   }
 }

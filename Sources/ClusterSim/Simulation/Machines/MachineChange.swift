@@ -1,0 +1,37 @@
+/// A machine that is being added, removed or resized.
+struct MachineChange {
+  enum Step: Equatable {
+    case starting
+    /// The machine belongs to a new data center, and also waits until the data has arrived there.
+    case awaitingData
+    /// The machine finishes its requests, and then leaves.
+    case draining
+    /// A resize waits for the previous one in its tier, so that only one machine is down at a time.
+    case awaitingTurn(MachineSize)
+    /// The machine finishes its requests, and then reboots with the new size.
+    case stopping(MachineSize)
+    case rebooting
+    /// A database node has rebooted and is catching up with the others.
+    case catchingUp
+  }
+
+  let host: NodeID
+  var step: Step
+  var since: Instant
+
+  /// How long a machine takes to boot.
+  static let startUpTime = SimDuration.seconds(5)
+  /// A machine drains for at least the lower bound, because requests may still be on their way to
+  /// it. At the upper bound it stops even if it has work left.
+  static let drainTime = SimDuration.seconds(1)...SimDuration.seconds(30)
+  /// The longest that a change waits for the database, which may be stalled by a fault.
+  static let databaseTimeout = SimDuration.seconds(120)
+
+  /// Whether the change keeps other machines of the tier from restarting.
+  var isRestart: Bool {
+    switch step {
+    case .stopping, .rebooting, .catchingUp: true
+    case .starting, .awaitingData, .draining, .awaitingTurn: false
+    }
+  }
+}

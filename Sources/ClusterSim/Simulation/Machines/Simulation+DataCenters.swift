@@ -1,0 +1,77 @@
+// Opens and closes data centers. A location without a data center has only users, who are served by
+// the closest location that has one.
+extension Simulation {
+  /// The kinds of machines that a data center has besides the database. CDN edges stay with the
+  /// users, and the message queue stays in the first location.
+  private static let dataCenterKinds: [MachineKind] = [.sessionStore, .service, .cache, .web]
+
+  /// Removes the servers of the locations that `path.data_centers` excludes, before the run starts.
+  mutating func emptyUnusedLocations() {
+    for location in world.clients.indices where !world.settings.path.hasServers(in: location) {
+      let machines = Self.dataCenterKinds.flatMap { world.machines($0, in: location) }
+      for host in machines + [world.balancerHosts[location]] {
+        world.hosts[host.index].state = .left
+        world.hosts[host.index].phase = .draining
+        updateRouting(to: host)
+      }
+    }
+  }
+
+  private func hasDataCenter(_ location: Int) -> Bool {
+    guard !world.staying(.web).isEmpty else {
+      return world.machines(.replica, in: location).contains {
+        world.hosts[$0.index].ringRole != .leaving
+      }
+    }
+    guard !world.staying(.web, in: location).isEmpty else { return false }
+    // A load balancer that was killed on its own closes its data center until it is replaced.
+    let balancer = world.balancerHosts[location]
+    let host = world.hosts[balancer.index]
+    return host.state != .killed || host.phase != .serving || isInOutage(balancer)
+  }
+
+  /// Gives a location the same machines as the first data center, and replicas of the data.
+  mutating func addDataCenter(_ name: String?) throws(ActionError) {
+    let model = world.clients.indices.first(where: hasDataCenter) ?? 0
+    let location: Int
+    if let name {
+      location = try world.site(name).location
+      guard !hasDataCenter(location) else { throw ActionError("\(name) already has a data center") }
+    } else if let unserved = world.clients.indices.first(where: { !hasDataCenter($0) }) {
+      location = unserved
+    } else {
+      throw ActionError("every location already has a data center")
+    }
+    try extendDatabase(to: location)
+    for kind in Self.dataCenterKinds {
+      let wanted = world.staying(kind, in: model).count { systemTier(of: $0) != nil }
+      for _ in 0..<max(0, wanted - world.staying(kind, in: location).count) {
+        begin(.awaitingData, at: try addMachine(kind, in: location))
+      }
+    }
+    guard world.settings.path.isEnabled else { return }
+    let balancer = world.balancerHosts[location]
+    if world.hosts[balancer.index].state == .killed { begin(.awaitingData, at: balancer) }
+    // Without DNS, users could not fail over to the other data center.
+    if world.settings.tiers.dns.ttl == .zero {
+      world.settings.tiers.dns.ttl = .seconds(5)
+      startTiers()
+    }
+  }
+
+  /// Drains a data center's machines. Nil means the last location that has a data center.
+  mutating func removeDataCenter(_ named: Int?) throws(ActionError) {
+    let open = world.clients.indices.filter(hasDataCenter)
+    if let named, !open.contains(named) {
+      throw ActionError("\(world.locationNames[named]) has no data center")
+    }
+    guard open.count > 1 else { throw ActionError("the last data center can't be removed") }
+    let location = named ?? open[open.count - 1]
+    try withdrawDatabase(from: location)
+    for kind in Self.dataCenterKinds {
+      for host in world.staying(kind, in: location) where systemTier(of: host) != nil {
+        drain(host)
+      }
+    }
+  }
+}

@@ -1,0 +1,198 @@
+// The life cycle that machines of all tiers share: they start, serve, restart, drain and leave.
+extension Simulation {
+  /// Connects a host that was added during the run. It is on the same side of a partition as its
+  /// location's clients, and has the size of the newest machine of its kind.
+  mutating func admit(_ host: NodeID) {
+    let neighbor = world.clientHosts[Int(world.hosts[host.index].location)]
+    world.network.admit(host, beside: neighbor)
+    for index in injected.activeFaults.indices {
+      injected.activeFaults[index].admit(host, beside: neighbor)
+    }
+    for location in world.clients.indices { world.learnServer(host, location: location) }
+    if let kind = world.hosts[host.index].machineKind,
+      let newest = world.machines(kind).last(where: { $0 < host })
+    {
+      world.hosts[host.index].workerCount = plannedWorkers(of: newest)
+    }
+  }
+
+  /// The number of workers that a machine will have once a pending resize is done.
+  func plannedWorkers(of host: NodeID) -> Int {
+    switch machineChanges.first(where: { $0.host == host })?.step {
+    case .awaitingTurn(let size)?, .stopping(let size)?: size.workers
+    default: world.hosts[host.index].workerCount
+    }
+  }
+
+  /// Moves a machine to the given step, which replaces any change that it was going through.
+  mutating func begin(_ step: MachineChange.Step, at host: NodeID) {
+    let change = MachineChange(host: host, step: step, since: world.now)
+    if let index = machineChanges.firstIndex(where: { $0.host == host }) {
+      machineChanges[index] = change
+    } else {
+      machineChanges.append(change)
+    }
+    switch step {
+    case .starting, .awaitingData: setPhase(.starting, of: host)
+    case .draining: setPhase(.draining, of: host)
+    case .stopping, .rebooting: setPhase(.restarting, of: host)
+    case .catchingUp: setPhase(.serving, of: host)
+    case .awaitingTurn: break
+    }
+  }
+
+  /// Takes every step of a machine's change that is due. Runs with each sample.
+  mutating func advanceMachines() {
+    for host in machineChanges.map(\.host) {
+      if let change = machineChanges.first(where: { $0.host == host }) { advance(change) }
+    }
+  }
+
+  private mutating func advance(_ change: MachineChange) {
+    let (host, elapsed) = (change.host, world.now - change.since)
+    let state = world.hosts[host.index].state
+    guard state != .left else { return endChange(of: host) }
+    let waitsForDatabase = elapsed < MachineChange.databaseTimeout
+    switch change.step {
+    case .starting:
+      if elapsed >= MachineChange.startUpTime, state == .up { startServing(host) }
+    case .awaitingData:
+      if elapsed < MachineChange.startUpTime || waitsForDatabase && isDatabaseChanging { return }
+      if state == .killed, !isInOutage(host) { endFaults(on: host) }
+      if world.hosts[host.index].isRunning { startServing(host) }
+    case .draining:
+      if hasDrained(host, after: elapsed) { leave(host) }
+    case .awaitingTurn(let size):
+      let tier = systemTier(of: host)
+      if machineChanges.contains(where: { $0.isRestart && systemTier(of: $0.host) == tier }) {
+        return
+      }
+      if tier == .database, waitsForDatabase, isDatabaseChanging { return }
+      begin(.stopping(size), at: host)
+    case .stopping(let size):
+      if hasDrained(host, after: elapsed) { reboot(host, as: size) }
+    case .rebooting:
+      guard elapsed >= MachineChange.startUpTime else { return }
+      endChange(of: host)
+      if !injected.activeFaults.contains(where: { $0.down?.contains(host) == true }) {
+        bringUp(host)
+      }
+      startServing(host)
+      if world.hosts[host.index].kind == .storage { begin(.catchingUp, at: host) }
+    case .catchingUp:
+      let hasCaughtUp = groups.engine?.hasRecovered(&groups.servers, &world) != false
+      if elapsed >= MachineChange.startUpTime * 2
+        || hasCaughtUp && elapsed >= MachineChange.drainTime.lowerBound
+      {
+        endChange(of: host)
+      }
+    }
+  }
+
+  func isInOutage(_ host: NodeID) -> Bool {
+    injected.activeFaults.contains {
+      if case .outage(let hosts) = $0.effect { hosts.contains(host) } else { false }
+    }
+  }
+
+  private mutating func endChange(of host: NodeID) {
+    machineChanges.removeAll { $0.host == host }
+  }
+
+  private mutating func startServing(_ host: NodeID) {
+    endChange(of: host)
+    if world.hosts[host.index].kind == .cache, world.hosts[host.index].phase == .starting {
+      world.settings.cache.enabled = true
+    }
+    if world.hosts[host.index].isRunning { world.note(.path, "\(world.name(host)) is serving") }
+    for location in world.clients.indices { world.trustServer(host, location: location) }
+    setPhase(.serving, of: host)
+  }
+
+  private mutating func reboot(_ host: NodeID, as size: MachineSize) {
+    world.hosts[host.index].workerCount = size.workers
+    // A machine that a fault has stopped gets its new size when the fault ends.
+    guard world.hosts[host.index].isRunning else { return startServing(host) }
+    world.note(.path, "\(world.name(host)) restarts as \(size.rawValue)")
+    if world.hosts[host.index].kind == .storage { groups.servers.syncDisk(of: host, &world) }
+    stop(host)
+    begin(.rebooting, at: host)
+  }
+
+  private func hasDrained(_ id: NodeID, after elapsed: SimDuration) -> Bool {
+    let host = world.hosts[id.index]
+    guard host.state != .killed, elapsed < MachineChange.drainTime.upperBound else { return true }
+    guard elapsed >= MachineChange.drainTime.lowerBound else { return false }
+    switch host.kind {
+    case .web: return webTier.isIdle(host.webIndex)
+    case .cache: return host.workers.busy == 0 && caches.servers[host.cacheIndex].dirty.count == 0
+    case .tier: return (tiers[Int(host.tier)] as? any ScalableTier)?.isIdle(id, world) ?? true
+    // Requests keep reaching a replica or a load balancer for as long as it runs.
+    case .storage, .balancer, .clients, .voter: return true
+    }
+  }
+
+  /// Stops a machine for good. A location's load balancer leaves with its last web server.
+  mutating func leave(_ host: NodeID) {
+    endChange(of: host)
+    if world.hosts[host.index].state != .killed { stop(host) }
+    world.hosts[host.index].state = .left
+    world.hosts[host.index].utilization = 0
+    endFaults(on: host)
+    world.note(.path, "\(world.name(host)) has left")
+    setPhase(.draining, of: host)
+    let location = Int(world.hosts[host.index].location)
+    if world.hosts[host.index].kind == .web, world.machines(.web, in: location).isEmpty {
+      leave(world.balancerHosts[location])
+    }
+  }
+
+  // MARK: Routing
+
+  private mutating func setPhase(_ phase: MachinePhase, of host: NodeID) {
+    world.hosts[host.index].phase = phase
+    updateRouting(to: host)
+    world.topologyChanged()
+  }
+
+  /// Starts or stops sending requests to a machine, according to its phase, and updates the
+  /// settings that describe its tier.
+  mutating func updateRouting(to id: NodeID) {
+    let host = world.hosts[id.index]
+    switch host.kind {
+    case .web:
+      let wasEnabled = world.settings.path.isEnabled
+      webTier.updateRotation(of: id, &world)
+      if let workers = commonWorkerCount(.web) { world.settings.path.workers = workers }
+      if !wasEnabled { startTiers() }
+    case .cache: world.updateCacheRing(location: Int(host.location))
+    case .storage:
+      if let workers = commonWorkerCount(.replica) { world.settings.host.workers = workers }
+      world.chooseCoordinators()
+    case .tier:
+      world.updateEntryPoint(of: id)
+      changeTier(Int(host.tier)) { tier, world in tier.machinesChanged(&world) }
+    case .balancer, .clients, .voter: break
+    }
+  }
+
+  /// The number of workers that all machines of a kind have, or nil if they differ.
+  private func commonWorkerCount(_ kind: MachineKind) -> Int? {
+    let counts = Set(world.machines(kind).map { world.hosts[$0.index].workerCount })
+    return counts.count == 1 ? counts.first : nil
+  }
+
+  /// Gives every machine of a kind this many workers at once, as a changed setting does.
+  mutating func setWorkerCount(_ count: Int, of kind: MachineKind) {
+    for host in world.machines(kind) { world.hosts[host.index].workerCount = count }
+  }
+
+  mutating func changeTier(_ index: Int, _ change: (inout any ScalableTier, inout World) -> Void) {
+    guard var tier = tiers[index] as? any ScalableTier else { return }
+    tiers[index] = nil
+    world.currentTier = UInt16(index)
+    tier.flow.count(to: world.now)
+    change(&tier, &world)
+    tiers[index] = tier
+  }
+}

@@ -1,0 +1,212 @@
+import Formatting
+
+// The actions `add`, `remove` and `resize`.
+extension Simulation {
+  /// Logs the action and makes a change of several steps, all of which are undone if one throws.
+  mutating func atomically(
+    _ action: Action, _ source: LogEntry.Kind, _ change: (inout Self) throws(ActionError) -> Void
+  ) throws(ActionError) {
+    let before = self
+    makeTablesUnique()
+    world.note(source, action.text)
+    do {
+      try change(&self)
+    } catch {
+      self = before
+      makeTablesUnique()
+      throw error
+    }
+  }
+
+  // MARK: Adding
+
+  mutating func add(_ kind: MachineKind, count: Int, in name: String?) throws(ActionError) {
+    guard (1...64).contains(count) else { throw ActionError("add: expected x1 to x64") }
+    if kind == .dataCenter {
+      guard count == 1 else { throw ActionError("add one data center at a time") }
+      return try addDataCenter(name)
+    }
+    let location = name == nil ? nil : try world.site(name).location
+    switch kind {
+    case .replica: try addReplicas(count, in: location)
+    case .shard: try addShards(count, in: location)
+    default: try addMachines(kind, count: count, in: location)
+    }
+  }
+
+  private mutating func addMachines(
+    _ kind: MachineKind, count: Int, in location: Int?
+  ) throws(ActionError) {
+    if let index = TierCatalog.index(of: kind), world.staying(.web).isEmpty,
+      (TierCatalog.types[index] as! any ScalableTier.Type).needsWebTier
+    {
+      throw ActionError("\(kind.noun)s need a web tier; write `add web` first")
+    }
+    var count = count
+    if kind == .cache, !world.settings.cache.enabled, !world.serving(.cache).isEmpty {
+      // A disabled cache keeps its servers, so those are the first to start.
+      for host in world.serving(.cache) {
+        caches.loseCache(world.hosts[host.index].cacheIndex, &world)
+        begin(.starting, at: host)
+      }
+      count -= 1
+    }
+    let candidates = location.map { [$0] } ?? usualLocations(of: kind)
+    // A tier that is switched on starts in every location that needs it.
+    if world.staying(kind).isEmpty { count *= candidates.count }
+    for _ in 0..<count {
+      let busiest = candidates.min {
+        machinesPerUser(kind, in: $0) < machinesPerUser(kind, in: $1)
+      }!
+      begin(.starting, at: try addMachine(kind, in: busiest))
+    }
+  }
+
+  /// The locations that get a new machine if the action names none.
+  private func usualLocations(of kind: MachineKind) -> [Int] {
+    let all = Array(world.clients.indices)
+    let withWebServers = all.filter {
+      !world.staying(.web, in: $0).isEmpty && world.hosts[world.balancerHosts[$0].index].isRunning
+    }
+    switch kind {
+    case .edge: return all
+    case .consumer: return [0]
+    default: return withWebServers.isEmpty ? all : withWebServers
+    }
+  }
+
+  private func machinesPerUser(_ kind: MachineKind, in location: Int) -> Double {
+    let users = world.clients.indices.filter {
+      kind == .edge ? $0 == location : world.servingLocations[$0] == location
+    }.reduce(0) { $0 + world.clients[$1].weight }
+    return users > 0 ? Double(world.staying(kind, in: location).count) / users : .infinity
+  }
+
+  /// Creates a machine that gets no requests yet.
+  mutating func addMachine(_ kind: MachineKind, in location: Int) throws(ActionError) -> NodeID {
+    let limit = kind == .cache ? 16 : 256
+    guard world.staying(kind, in: location).count < limit else {
+      throw ActionError("the limit is \(counted(limit, kind.noun)) per location")
+    }
+    guard world.hosts.count < 19_000 else { throw ActionError("there are too many hosts") }
+    let host: NodeID
+    switch kind {
+    case .web:
+      startBalancer(in: location)
+      host = webTier.addServer(newName(kind, in: location), location: location, &world)
+      admit(host)
+    case .cache:
+      host = addCacheServer(newName(kind, in: location), location: location)
+      world.clients[location].add(cache: host)
+      world.hosts[host.index].tierIndex = world.clients[location].caches.count - 1
+      admit(host)
+    default:
+      guard let index = TierCatalog.index(of: kind) else {
+        throw ActionError("\(kind.noun)s can't be added while the cluster runs")
+      }
+      if tiers[index] == nil { for host in startTier(index) { admit(host) } }
+      host = world.addMachine(newName(kind, in: location), kind, location: location)
+      world.hosts[host.index].tier = UInt16(index)
+      world.hosts[host.index].phase = .starting
+      world.tierHosts.append(host)
+      admit(host)
+      changeTier(index) { tier, world in tier.add(host, &world) }
+    }
+    return host
+  }
+
+  /// Starts the location's load balancer, unless the location already has web servers.
+  private mutating func startBalancer(in location: Int) {
+    for host in webTier.addMissingBalancers(&world) { admit(host) }
+    let balancer = world.balancerHosts[location]
+    guard world.hosts[balancer.index].state == .left else { return }
+    world.hosts[balancer.index].phase = .serving
+    boot(balancer)
+  }
+
+  /// The next name in the kind's series, such as `web5`. Names of removed machines are not reused.
+  private func newName(_ kind: MachineKind, in location: Int) -> String {
+    let prefix = kind.hostPrefix + (kind == .cache ? world.locationNames[location] + "-" : "")
+    let names = Set(world.hosts.map(\.name))
+    // A location's only cache server has no number, and counts as the first.
+    let first = kind == .cache ? 2 : 1
+    return (first...).lazy.map { prefix + String($0) }.first { !names.contains($0) }!
+  }
+
+  // MARK: Removing
+
+  mutating func remove(_ name: String) throws(ActionError) {
+    if world.hostID(named: name) == nil {
+      if let kind = MachineKind(rawValue: name) { return try removeNewest(kind) }
+      if let location = world.locationNames.firstIndex(of: name) {
+        return try removeDataCenter(location)
+      }
+    }
+    let id = try machine(named: name)
+    switch world.hosts[id.index].machineKind {
+    case .replica?: try removeNode(id)
+    case nil: throw ActionError("\(name) can't be removed; to stop it, write `kill \(name)`")
+    default: drain(id)
+    }
+  }
+
+  private mutating func removeNewest(_ kind: MachineKind) throws(ActionError) {
+    switch kind {
+    case .replica: try removeNewestReplica()
+    case .shard: try removeShard()
+    case .dataCenter: try removeDataCenter(nil)
+    default:
+      guard let newest = world.staying(kind).last(where: { systemTier(of: $0) != nil }) else {
+        throw ActionError("there is no \(kind.noun) to remove")
+      }
+      drain(newest)
+    }
+  }
+
+  mutating func drain(_ host: NodeID) {
+    begin(.draining, at: host)
+    if world.hosts[host.index].kind == .cache, world.installed(.cache).isEmpty {
+      world.settings.cache.enabled = false
+    }
+  }
+
+  /// Looks up a machine that is in use and has not been removed.
+  private func machine(named name: String) throws(ActionError) -> NodeID {
+    let id = try world.server(name)
+    let host = world.hosts[id.index]
+    if host.state == .left { throw ActionError("\(name) has left the cluster") }
+    if host.phase == .draining { throw ActionError("\(name) is already leaving") }
+    if host.kind == .cache, systemTier(of: id) == nil {
+      throw ActionError("the cache is off; write `add cache` to switch it on")
+    }
+    return id
+  }
+
+  // MARK: Resizing
+
+  mutating func resize(_ name: String, to size: MachineSize) throws(ActionError) {
+    let tier = SystemTier(rawValue: name) ?? MachineKind(rawValue: name)?.tier
+    let hosts: [NodeID]
+    if let tier, world.hostID(named: name).flatMap({ world.hosts[$0.index].machineKind }) == nil {
+      // The oldest database node is usually the primary. Restarting it last saves failovers.
+      hosts = machines.filter { $0.tier == tier && $0.phase != .draining }.map(\.id).reversed()
+      guard !hosts.isEmpty else { throw ActionError("there is no \(name) to resize") }
+    } else {
+      hosts = [try machine(named: name)]
+    }
+    let resizable = hosts.filter {
+      world.hosts[$0.index].machineKind != nil || world.hosts[$0.index].kind == .balancer
+    }
+    guard !resizable.isEmpty else { throw ActionError("\(name) comes in one size only") }
+    let changing = resizable.filter { plannedWorkers(of: $0) != size.workers }
+    guard !changing.isEmpty else { throw ActionError("\(name) is already \(size.rawValue)") }
+    for host in changing {
+      switch machineChanges.first(where: { $0.host == host })?.step {
+      case .starting?, .awaitingData?, .rebooting?:
+        world.hosts[host.index].workerCount = size.workers
+      case .stopping?: begin(.stopping(size), at: host)
+      default: begin(.awaitingTurn(size), at: host)
+      }
+    }
+  }
+}

@@ -1,0 +1,28 @@
+/// A tier whose machines can be added, removed and resized while the system runs.
+///
+/// Adding the first machine creates the tier while its enabling setting is still off, so `init` must
+/// work without machines. A tier without machines keeps its counters and lets requests through.
+protocol ScalableTier: Tier {
+  static var machineKind: MachineKind { get }
+  /// Whether the tier gets requests only if there are web servers.
+  static var needsWebTier: Bool { get }
+
+  /// Registers a new machine, which is still starting.
+  mutating func add(_ host: NodeID, _ world: inout World)
+  /// Called after a machine's phase or size has changed. The tier routes new requests only to
+  /// serving machines, and updates its own settings to match the installed ones.
+  mutating func machinesChanged(_ world: inout World)
+  /// Whether a machine that gets no new requests has finished the ones it had.
+  func isIdle(_ host: NodeID, _ world: World) -> Bool
+}
+
+extension ScalableTier {
+  static var needsWebTier: Bool { true }
+}
+
+extension TierCatalog {
+  /// The catalog index of the tier that runs on this kind of machine, if there is one.
+  static func index(of kind: MachineKind) -> Int? {
+    types.firstIndex { ($0 as? any ScalableTier.Type)?.machineKind == kind }
+  }
+}

@@ -1,0 +1,63 @@
+// Looks up machines by kind and location.
+extension World {
+  /// Adds a host to the current tier, as a machine that can be removed and resized.
+  mutating func addMachine(_ name: String, _ kind: MachineKind, location: Int) -> NodeID {
+    let id = addHost(name, .tier, location: location)
+    hosts[id.index].machineKind = kind
+    return id
+  }
+
+  /// The machines of one kind that have not left, oldest first.
+  func machines(_ kind: MachineKind, in location: Int? = nil) -> [NodeID] {
+    hosts.indices.filter {
+      hosts[$0].machineKind == kind && hosts[$0].state != .left
+        && (location == nil || Int(hosts[$0].location) == location)
+    }.map { NodeID(UInt16($0)) }
+  }
+
+  /// The machines of one kind that new requests may be sent to. Some of them may be down.
+  func serving(_ kind: MachineKind, in location: Int? = nil) -> [NodeID] {
+    machines(kind, in: location).filter { hosts[$0.index].phase == .serving }
+  }
+
+  /// The machines of one kind that have not been removed, including those that are still starting.
+  func staying(_ kind: MachineKind, in location: Int? = nil) -> [NodeID] {
+    machines(kind, in: location).filter { hosts[$0.index].phase != .draining }
+  }
+
+  /// The machines of one kind that have started and have not been removed.
+  func installed(_ kind: MachineKind, in location: Int? = nil) -> [NodeID] {
+    staying(kind, in: location).filter { hosts[$0.index].phase != .starting }
+  }
+
+  /// The largest number of installed machines of one kind in any location.
+  func installedPerLocation(_ kind: MachineKind) -> Int {
+    clients.indices.map { installed(kind, in: $0).count }.max() ?? 0
+  }
+
+  /// Returns `location` if it satisfies the predicate, or else the closest location that does.
+  func nearest(to location: Int, where predicate: (Int) -> Bool) -> Int? {
+    if predicate(location) { return location }
+    return clients.indices.filter(predicate).min {
+      remoteBaseLatency(location, $0) < remoteBaseLatency(location, $1)
+    }
+  }
+
+  /// Whether a location's users are served by its own web servers.
+  func isOpen(_ location: Int) -> Bool {
+    settings.path.isEnabled && servingLocations[location] == location
+  }
+
+  /// The location's own load balancer or, if the location has no web servers, the closest one.
+  func balancer(for location: Int) -> NodeID { balancerHosts[servingLocations[location]] }
+
+  /// Spends `work` nanoseconds of a host's CPU on a request that is too short to be worth an event.
+  /// Returns false, and spends nothing, if the host is already a tenth of a second behind.
+  mutating func spend(_ work: Int64, at host: NodeID) -> Bool {
+    let start = max(hosts[host.index].busyUntil, now.nanoseconds)
+    guard start - now.nanoseconds < SimDuration.milliseconds(100).nanoseconds else { return false }
+    hosts[host.index].busyUntil = start + work / Int64(hosts[host.index].workerCount)
+    hosts[host.index].workers.begin(work)
+    return true
+  }
+}
