@@ -64,6 +64,8 @@ import Testing
     ("cold-cache west", .coldCache(location: "west")),
     ("burst", .burst(factor: 5, length: .seconds(10))),
     ("burst x2.5 500ms", .burst(factor: 2.5, length: .milliseconds(500))),
+    ("ramp 600", .ramp(rate: 600, length: .seconds(10))),
+    ("ramp 2.5 30s", .ramp(rate: 2.5, length: .seconds(30))),
     ("hot-key", .hotKey(share: 0.5, length: .seconds(10))),
     ("hot-key 90% 30s", .hotKey(share: 0.9, length: .seconds(30))),
     ("join n9", .join(node: "n9", location: nil, weight: 1)),

@@ -256,6 +256,10 @@ public enum FaultCatalog {
       verb: "resize", name: "resize a machine", summary: "it restarts with more or fewer workers",
       target: .host, extraSyntax: "SIZE"),
     FaultDefinition(
+      verb: "ramp", name: "ramp the traffic",
+      summary: "traffic rises or falls steadily to this many requests per second",
+      extraSyntax: "RATE [SPAN]"),
+    FaultDefinition(
       verb: "set", name: "set", summary: "change a setting while the cluster runs",
       extraSyntax: "PATH VALUE"),
     FaultDefinition(

@@ -79,6 +79,7 @@ extension Simulation {
     case .resize(let host, let size):
       try atomically(action, source) { run throws(ActionError) in try run.resize(host, to: size) }
     case .tier(let verb): try actOnTier(verb, action, source)
+    case .ramp(let rate, let length): try startRamp(to: rate, over: length, action, source)
     case .set(let path, let value): try change(path, to: value, action, source)
     case .promote(let node, let group):
       guard var engine = groups.engine as? PrimaryReplicaEngine else {
@@ -128,6 +129,7 @@ extension Simulation {
     }
     let previous = world.settings
     world.settings = changed
+    if path == "workload.rate" { ramp = nil }
     let ignored = SettingCatalog.find(path)!.ignored(in: changed)
     world.note(source, action.text + (ignored.map { ": no effect, \($0)" } ?? ""))
     if previous.storage.n != changed.storage.n {

@@ -31,6 +31,7 @@ extension Simulation {
     sampleUtilization()
     if !machineChanges.isEmpty { advanceMachines() }
     sampleCaches()
+    advanceRamp()
     sampleWebTier()
     world.sharded?.sample(Metrics.samplePeriod)
     if groups.servers.moves.current != nil { groups.servers.moves.arm(&world) }

@@ -21,6 +21,7 @@ public struct Simulation {
   var machineChanges: [MachineChange] = []
   var stageHistory = StageHistory()
   var clients: Clients
+  var ramp: TrafficRamp?
   var injected = InjectedFaults()
   var recentCauses = RecentCauses()
 

@@ -51,6 +51,8 @@ public struct UndoRecord: Equatable, Sendable {
       strategy = .by(healed.map(\.action))
     case .join(let node, _, _): strategy = .by([.decommission(node: node)])
     case .split(let key, _): strategy = .by([.split(key: key, replicas: 1)])
+    case .ramp:
+      strategy = .by([.set(path: "workload.rate", value: "\(simulation.settings.workload.rate)")])
     case .set(let path, _):
       guard let definition = SettingCatalog.find(path) else { return nil }
       strategy = .by([.set(path: path, value: definition.text(in: simulation.settings))])

@@ -38,7 +38,7 @@ extension ActionGrammar {
       return targets(form.target, names).filter { !words.contains($0.text) }
     case ("burst", 1): return [("x5", "default"), ("x2", ""), ("x20", "")]
     case ("hot-key", 1): return [("50%", "default"), ("20%", ""), ("90%", "")]
-    case ("burst", 2), ("hot-key", 2): return [("10s", "default"), ("30s", "")]
+    case ("burst", 2), ("hot-key", 2), ("ramp", 2): return [("10s", "default"), ("30s", "")]
     case ("cold-cache", 1): return names.locations.map { ($0, "only this location's cache") }
     case ("join", 2): return [("in", "a location or zone"), ("weight", "its share of the ring")]
     case ("join", 3) where words[2] == "in":

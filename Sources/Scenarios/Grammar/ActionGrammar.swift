@@ -75,6 +75,7 @@ extension ActionGrammar {
       case "cold-cache": return .coldCache(location: try optionalLocation())
       case "burst": return .burst(factor: try burstFactor(), length: try length())
       case "hot-key": return .hotKey(share: try share(or: 0.5), length: try length())
+      case "ramp": return .ramp(rate: try requestRate(), length: try length())
       case "join": return try join()
       case "add": return try add()
       case "remove": return .remove(host: try name("a host", among: nil))
@@ -264,6 +265,14 @@ extension ActionGrammar {
         throw unexpected(word, "a factor from x0.01 to x1000")
       }
       return factor
+    }
+
+    private mutating func requestRate() throws(LineError) -> Double {
+      let word = try words.next("a number of requests per second")
+      guard case .number(let rate)? = try? SettingKind.number(0...1_000_000).parse(word.text) else {
+        throw unexpected(word, "a number of requests per second from 0 to 1000000")
+      }
+      return rate
     }
 
     private mutating func share(or fallback: Double) throws(LineError) -> Double {

@@ -51,6 +51,8 @@ public enum Action: Hashable, Sendable {
   case resize(host: String, size: MachineSize)
   /// An action that only a certain tier offers, such as `purge-queue`.
   case tier(verb: String)
+  /// Moves `workload.rate` in a straight line to `rate`, where it stays.
+  case ramp(rate: Double, length: SimDuration)
   // Changes a setting. The cases after this one perform a single read or write.
   case set(path: String, value: String)
   case read(key: String, via: String?)
@@ -91,6 +93,7 @@ public enum Action: Hashable, Sendable {
     case .remove(let host): "remove \(host)"
     case .resize(let host, let size): "resize \(host) \(size.rawValue)"
     case .tier(let verb): verb
+    case .ramp(let rate, let length): "ramp \(Amount.short(rate)) \(length.description)"
     case .set(let path, let value): "set \(path) \(value)"
     case .read(let key, let via): "read \(key)" + (via.map { " via \($0)" } ?? "")
     case .write(let key, let via): "write \(key)" + (via.map { " via \($0)" } ?? "")
@@ -120,7 +123,7 @@ extension Action {
   /// Whether the action leaves all hosts and links unchanged.
   public var isSetting: Bool {
     switch self {
-    case .set, .read, .write: true
+    case .ramp, .set, .read, .write: true
     default: false
     }
   }
