@@ -1,6 +1,9 @@
 /// A CDN that caches responses close to the clients. A hit at an edge never reaches the origin. A
 /// miss costs one origin request, however many clients are waiting for it. Clients bypass a dead
 /// edge by using another one, or the origin if there is none.
+///
+/// With `path.cdn.static`, edges cache only static files, which never change. Every other request
+/// passes through to the origin.
 struct CDN: Tier {
   static let name = "cdn"
   static let settings = [
@@ -13,6 +16,10 @@ struct CDN: Tier {
     SettingCatalog.choice(
       "path.cdn.mode", \.tiers.cdn.mode,
       "pull: an edge server fetches on a miss; push: it also receives every write"),
+    SettingCatalog.share(
+      "path.cdn.static", \.tiers.cdn.staticShare,
+      "share of all requests that read static files, which is all that edges cache; 0%: they cache every read"
+    ),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .init("offload", .share, "share of reads served from the CDN") {
@@ -33,6 +40,7 @@ struct CDN: Tier {
     var edges = 0
     var ttl = SimDuration.seconds(10)
     var mode = Mode.pull
+    var staticShare = 0.0
   }
   enum Mode: String, CaseIterable, Sendable { case pull, push }
   enum TierMessage: UInt8 { case push }
@@ -40,12 +48,12 @@ struct CDN: Tier {
 
   private struct Edge {
     let host: NodeID
-    /// The cached responses and their expiry times, by key.
+    /// The cached responses and their expiry times, by object.
     var cached: [UInt32: (reply: Message, expires: Int64)] = [:]
     /// The requests waiting for each forwarded operation. `waiting` is their total.
     var open: [UInt64: [Message]] = [:]
     var waiting = 0
-    /// For each key, the operation that is fetching it.
+    /// For each object, the operation that is fetching it.
     var fetching: [UInt32: UInt64] = [:]
   }
 
@@ -74,21 +82,22 @@ struct CDN: Tier {
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World) {
     let index = index(of: host)
     flow.enter()
-    if request.kind == .pathRead {
-      reads += 1
-      if let cached = edges[index].cached[request.key], world.now.nanoseconds < cached.expires {
+    if request.kind == .pathRead { reads += 1 }
+    if isCacheable(request, &world) {
+      let object = Self.object(of: request)
+      if let cached = edges[index].cached[object], world.now.nanoseconds < cached.expires {
         flow.leave(.served)
         world.respond(request, with: cached.reply, isCached: true)
         return
       }
-      if let fetch = edges[index].fetching[request.key] {
+      if let fetch = edges[index].fetching[object] {
         edges[index].open[fetch]!.append(request)
         edges[index].waiting += 1
         return
       }
-      fetches += 1
-      edges[index].fetching[request.key] = request.tag
+      edges[index].fetching[object] = request.tag
     }
+    if request.kind == .pathRead { fetches += 1 }
     // The same operation may arrive twice.
     edges[index].open[request.tag, default: []].append(request)
     edges[index].waiting += 1
@@ -108,25 +117,38 @@ struct CDN: Tier {
     flow.leave(reply.failure == 0 ? .served : .passed, count: requests.count - 1)
     for request in requests { world.respond(request, with: reply, isCached: false) }
     guard reply.failure == 0 else { return }
-    if first.kind == .pathRead {
-      cacheReply(reply, at: index, &world)
-    } else if world.settings.tiers.cdn.mode == .push {
+    let options = world.settings.tiers.cdn
+    if isCacheable(first, &world) {
+      cache(reply, as: Self.object(of: first), at: index, &world)
+    } else if first.kind == .pathWrite, options.mode == .push, options.staticShare == 0 {
       push(reply, from: host, &world)
     }
+  }
+
+  private func isCacheable(_ request: Message, _ world: inout World) -> Bool {
+    request.kind == .pathRead && (request.isStatic || world.settings.tiers.cdn.staticShare == 0)
+  }
+
+  /// The number of different static files: a site's scripts, style sheets and images.
+  private static let staticFiles: UInt32 = 100
+
+  /// The number under which an edge caches the response to a read. Static files are numbered from
+  /// the top, so that they don't collide with database keys.
+  private static func object(of request: Message) -> UInt32 {
+    request.isStatic ? .max - request.key % staticFiles : request.key
   }
 
   /// Removes and returns the requests that were waiting for a fetch.
   private mutating func close(_ fetch: UInt64, at index: Int) -> [Message]? {
     guard let requests = edges[index].open.removeValue(forKey: fetch) else { return nil }
     edges[index].waiting -= requests.count
-    if edges[index].fetching[requests[0].key] == fetch {
-      edges[index].fetching[requests[0].key] = nil
-    }
+    let object = Self.object(of: requests[0])
+    if edges[index].fetching[object] == fetch { edges[index].fetching[object] = nil }
     return requests
   }
 
-  private mutating func cacheReply(_ reply: Message, at index: Int, _ world: inout World) {
-    edges[index].cached[reply.key] = (
+  private mutating func cache(_ reply: Message, as object: UInt32, at index: Int, _ world: inout World) {
+    edges[index].cached[object] = (
       reply, world.now.nanoseconds + world.settings.tiers.cdn.ttl.nanoseconds
     )
   }
@@ -156,7 +178,7 @@ struct CDN: Tier {
     {
       return
     }
-    cacheReply(reply, at: index, &world)
+    cache(reply, as: reply.key, at: index, &world)
   }
 
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {

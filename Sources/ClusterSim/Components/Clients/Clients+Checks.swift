@@ -8,7 +8,7 @@ extension Clients {
   mutating func observeInvocation(_ operation: inout Operation, _ world: inout World) {
     record(operation, .invoke, &world)
     operation.trace = world.traces.begin(operation)
-    guard world.settings.observe.verdict else { return }
+    guard world.settings.observe.verdict, !operation.isStatic else { return }
     operation.checkerID = checker.invoke(
       process: Int64(operation.process), key: operation.key,
       writes: operation.kind == .write ? operation.value : nil, at: world.now.nanoseconds,
@@ -42,7 +42,7 @@ extension Clients {
       noteUserResult(
         operation, values: hasSiblings ? world.vector.table.valueCount(found.set) : 1, &world)
     }
-    guard world.settings.observe.verdict else { return }
+    guard world.settings.observe.verdict, !operation.isStatic else { return }
     checker.complete(
       operation.checkerID, key: operation.key, outcome.0, value: value,
       version: kind == .ok ? historyVersion(found, &world) : nil,

@@ -61,7 +61,11 @@ extension Clients {
     hasSiblings: Bool = false, clock: VectorClock? = nil, _ world: inout World
   ) {
     if recorder == nil { return }
-    append(operation, kind, found, hasSiblings, clock, &world)
+    if !operation.isStatic {
+      append(operation, kind, found, hasSiblings, clock, &world)
+    } else if kind != .invoke {
+      world.traces.ledger?.close(TraceRing.number(operation.trace))
+    }
   }
 
   /// The position of a version in the order of its key's versions. Nil with vector versions,

@@ -55,15 +55,28 @@ extension Clients {
       let greedyRate = world.settings.workload.greedyRate
       let isGreedy =
         greedyRate > 0 && workloadStream.unit() * totalRate(world.settings.workload) < greedyRate
-      if splits.isEmpty {
+      let isStatic = isRead && world.settings.tiers.cdn.staticShare > 0 && readsStaticFile(&world)
+      if splits.isEmpty || isStatic {
         beginOperation(
           isRead ? .read : .write, key: key, location: location, via: nil, isGreedy: isGreedy,
-          &groups, &world)
+          isStatic: isStatic, &groups, &world)
       } else {
         beginSplit(isRead ? .read : .write, key: key, location: location, &groups, &world)
       }
     }
     scheduleArrival(location: location, &world)
+  }
+
+  /// Whether the read that begins now is for a static file. The choice hashes the time instead of
+  /// drawing a random number, so that runs with and without a CDN get the same requests.
+  @inline(never)
+  private func readsStaticFile(_ world: inout World) -> Bool {
+    guard world.settings.tiers.cdn.edges > 0, world.settings.path.isEnabled else { return false }
+    var hash = StateHash()
+    hash.mix(UInt64(bitPattern: world.now.nanoseconds))
+    hash.mix(StreamPurpose.workload.rawValue)
+    let unit = Double(hash.value >> 11) * 0x1p-53
+    return unit * world.settings.workload.readShare < world.settings.tiers.cdn.staticShare
   }
 
   @inline(__always)
@@ -89,8 +102,7 @@ extension Clients {
   @inline(__always)
   mutating func beginOperation(
     _ kind: Operation.Kind, key: UInt32, location: Int, via: NodeID?, isGreedy: Bool = false,
-    _ groups: inout ReplicaGroups,
-    _ world: inout World
+    isStatic: Bool = false, _ groups: inout ReplicaGroups,    _ world: inout World
   ) {
     let process = world.clients[location].acquireProcess(new: &nextProcess)
     if kind == .write { nextWrite += 1 }
@@ -102,9 +114,10 @@ extension Clients {
       value: kind == .write ? nextWrite : 0, server: 0,
       context: kind == .write ? world.vector.context(location, key) : 0)
     operation.isGreedy = isGreedy
+    operation.isStatic = isStatic
     world.metrics.began(
       operation, servable: isAvailable(kind, key: key, location: location, &groups, &world))
-    if readRecorder != nil, kind == .read, via == nil { readRecorder!.append(key) }
+    if readRecorder != nil, kind == .read, via == nil, !isStatic { readRecorder!.append(key) }
     observeInvocation(&operation, &world)
     if world.settings.path.isEnabled, via == nil {
       beginThroughPath(operation, &world)
@@ -195,8 +208,9 @@ extension Clients {
         operation, latency: world.now.nanoseconds - operation.invoked,
         for: waited)
     }
-    observeCompletion(operation, .ok, found: message.entry, &world)
+    observeCompletion(operation, .ok, found: operation.isStatic ? .none : message.entry, &world)
     world.clients[Int(operation.location)].release(process: operation.process)
+    if operation.isStatic { return }
     if !splits.isEmpty, operation.kind == .write { noteFilled(operation.key) }
     if world.settings.storage.versions == .vector {
       finishSiblings(operation, message, &groups, &world)
@@ -465,7 +479,7 @@ extension Clients {
       Message(
         kind: operation.kind == .read ? .pathRead : .pathWrite,
         from: world.clients[Int(operation.location)].host.rawValue, to: operation.server,
-        handle: UInt64(operation.process), tag: handle, key: operation.key, other: operation.user,
+        shared: operation.isStatic, handle: UInt64(operation.process), tag: handle, key: operation.key, other: operation.user,
         entry: Versioned(version: .none, set: operation.context, value: operation.value)))
   }
 }

@@ -31,6 +31,9 @@ struct Operation {
   var rejectedAtEntry = false
   /// Whether the greedy client sent the operation.
   var isGreedy = false
+  /// Whether the operation reads a static file instead of its key's value. A static file never
+  /// changes, so the read can't be stale and is left out of the history.
+  var isStatic = false
   /// Whether the user chose the coordinator, in which case the operation is not retried.
   var isPinned = false
   /// The coordinator that the request was sent to, or that the cache server was told to use; `.max`
