@@ -22,6 +22,9 @@ extension Simulation {
         let next = world.deferred.jobs.removeFirst()
         beginJob(next.message, at: next.host)
       }
+      while let (operation, version) = world.deferred.storedWrites.popLast() {
+        clients.finishWrite(operation, version, &groups, &world)
+      }
       if !world.deferred.losses.isEmpty || !world.deferred.writtenBack.isEmpty { settleLosses() }
       if !world.deferred.userResults.isEmpty { logUserResults() }
       if world.deferred.topologyChanged { updateReachability() }
@@ -80,6 +83,8 @@ extension Simulation {
   private mutating func receive(_ handle: UInt64, at host: NodeID) {
     let kind = world.messages[handle].kind
     switch kind {
+    case .clientWrite where world.hosts[host.index].kind == .tier:
+      receiveBehindWebTier(world.messages.remove(handle))
     case .clientRead, .clientWrite:
       acceptRequest(handle, at: host)
     case .cacheGet, .cachePut, .cacheSet, .replicaRead, .replicaWrite, .repairWrite, .hintReplay,
@@ -92,6 +97,8 @@ extension Simulation {
         caches.finishFetch(message, &world)
       } else if world.hosts[host.index].kind == .clients {
         clients.finishOperation(message, &groups, &world)
+      } else if world.hosts[host.index].kind == .tier {
+        receiveBehindWebTier(message)
       } else {
         webTier.finishCall(message, &world)
       }
@@ -99,6 +106,8 @@ extension Simulation {
       let message = world.messages.remove(handle)
       if world.hosts[host.index].kind == .clients {
         clients.finishOperation(message, &groups, &world)
+      } else if world.hosts[host.index].kind == .tier {
+        receiveBehindWebTier(message)
       } else {
         webTier.finishCall(message, &world)
       }

@@ -81,6 +81,19 @@ extension Simulation {
     }
   }
 
+  /// Handles a web server's write at a tier that stands in for the database, or the response to a
+  /// write that the tier sent on.
+  @inline(never)
+  mutating func receiveBehindWebTier(_ message: Message) {
+    let host = NodeID(message.to)
+    switchTier(to: world.hosts[host.index].tier)
+    if message.kind == .clientWrite {
+      tiers[Int(world.currentTier)]!.request(message, at: host, &world)
+    } else {
+      tiers[Int(world.currentTier)]!.reply(message, at: host, &world)
+    }
+  }
+
   @inline(never)
   mutating func tierDue(_ event: Event) {
     let host = world.hosts[Int(event.node)]

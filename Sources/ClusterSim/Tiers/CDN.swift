@@ -120,7 +120,7 @@ struct CDN: Tier {
     let options = world.settings.tiers.cdn
     if isCacheable(first, &world) {
       cache(reply, as: Self.object(of: first), at: index, &world)
-    } else if first.kind == .pathWrite, options.mode == .push, options.staticShare == 0 {
+    } else if first.kind == .pathWrite, options.mode == .push, options.staticShare == 0, !reply.isQueued {
       push(reply, from: host, &world)
     }
   }

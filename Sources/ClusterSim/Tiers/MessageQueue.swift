@@ -27,6 +27,13 @@ struct MessageQueue: Tier {
     SettingCatalog.flag(
       "path.queue.idempotent", \.tiers.queue.idempotent,
       "a consumer skips a job that has already been done, so nothing happens twice"),
+    SettingCatalog.flag(
+      "path.queue.writes", \.tiers.queue.writes,
+      "the jobs are the clients' writes: acknowledged when queued, and stored later by a consumer",
+      live: false),
+    SettingCatalog.distribution(
+      "path.queue.write_service", \.tiers.queue.writeService,
+      "time a consumer works on a write before it sends the write to the database"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("deliveries", "jobs delivered to consumers, including redeliveries", \.deliveries),
@@ -39,7 +46,7 @@ struct MessageQueue: Tier {
   static let verbs = [
     Verb<Self>(
       verb: "purge-queue", name: "purge the queue", summary: "drop every job in the queue"
-    ) { queue, _ in queue.drop() },
+    ) { queue, world in queue.drop(&world) },
     Verb<Self>(
       verb: "burst-queue", name: "flood the queue", summary: "add 2,000 jobs at once"
     ) { queue, world in for _ in 0..<2000 { queue.submit(&world) } },
@@ -55,23 +62,40 @@ struct MessageQueue: Tier {
     var limit = 10_000
     var durable = true
     var idempotent = false
+    var writes = false
+    var writeService = Distribution.exponential(.milliseconds(2))
   }
-  /// A consumer sends `doneOne` when it has finished one job but is still working on another.
+  /// A consumer sends `ready` with its number of free workers. When it finishes a job, it sends
+  /// `done` if it can take another one, and `doneOne` otherwise.
   enum TierMessage: UInt8 { case put, ready, delivery, done, doneOne }
-  enum Timer: UInt8 { case produce, poll, worked, visibilityTimeout }
+  enum Timer: UInt8 { case produce, poll, worked, visibilityTimeout, prepared, callTimeout }
 
-  private struct Job {
+  struct Job {
     let since: Int64
+    /// The client's write that the job carries, or nil for a background job.
+    var write: Write?
     /// How many times the job was delivered to a consumer.
     var deliveries = 0
     var isInFlight = false
+    /// The previous write to the same key, which must leave the queue before this one is delivered.
+    var predecessor: UInt64?
+    /// The next write to the same key, once it has been passed over because of this one.
+    var successor: UInt64?
   }
 
-  private let queue: NodeID
-  private let consumers: [NodeID]
+  struct Consumer {
+    let host: NodeID
+    /// How many jobs the consumer is working on.
+    var working = 0
+    /// How many more jobs the consumer has asked for. It appears this many times in `idle`.
+    var wanted = 0
+  }
+
+  let queue: NodeID
+  var consumers: [Consumer] = []
   private let producer: NodeID
   private var arrivals: RandomStream
-  private var jobs = Slab<Job>()
+  var jobs = Slab<Job>()
   /// Jobs that were removed from the queue but may still be running on a consumer.
   private var removed: [UInt64: RemovedJob] = [:]
   private struct RemovedJob {
@@ -81,19 +105,25 @@ struct MessageQueue: Tier {
   }
   /// The jobs in delivery order. Entries that are in flight or were removed are skipped.
   private var backlog = Fifo<UInt64>()
-  /// The indexes of the consumers that are waiting for a job. `isIdle` holds the same information
-  /// as one flag per consumer.
+  /// Writes that were passed over and can now be delivered. They go ahead of the backlog.
+  private var unblocked = Fifo<UInt64>()
+  /// The job of each key's latest write in the queue.
+  var latestWrites: [UInt32: UInt64] = [:]
+  /// The writes that consumers are working on.
+  var calls = Slab<Call>()
+  /// The indexes of the consumers that are waiting for a job.
   private var idle = Fifo<Int>()
-  private var isIdle: [Bool]
-  /// How many jobs each consumer is working on.
-  private var working: [Int]
+  private let carriesWrites: Bool
   var flow = Flow()
   private(set) var deliveries = 0
   private(set) var redelivered = 0
   private(set) var doneTwice = 0
   private(set) var deadLetters = 0
   private(set) var unsent = 0
-  var lostWork: LostWork? { LostWork(flow.lost, "job is lost", "jobs are lost") }
+  /// A client's write that the queue loses is reported with the other lost writes instead.
+  var lostWork: LostWork? {
+    carriesWrites ? nil : LostWork(flow.lost, "job is lost", "jobs are lost")
+  }
 
   static func hostNames(_ configuration: ClusterConfiguration) -> [String] {
     ["queue"] + (1...max(1, configuration.settings.tiers.queue.consumers)).map { "worker\($0)" }
@@ -102,26 +132,28 @@ struct MessageQueue: Tier {
   init(_ world: inout World) {
     let names = Self.hostNames(world.configuration)
     queue = world.addHost(names[0], .tier, location: 0)
-    consumers = names.dropFirst().map { world.addHost($0, .tier, location: 0) }
+    consumers = names.dropFirst().map { Consumer(host: world.addHost($0, .tier, location: 0)) }
     producer = world.clientHosts[0]
-    isIdle = consumers.map { _ in false }
-    working = consumers.map { _ in 0 }
+    carriesWrites = world.settings.tiers.queue.writes && world.settings.path.isEnabled
     arrivals = RandomStream(seed: world.configuration.seed, purpose: StreamPurpose.jobs.rawValue)
-    for consumer in consumers { world.setTimer(consumer, Timer.poll, after: 0) }
-    world.setTimer(producer, Timer.produce, after: 0)
+    for consumer in consumers { world.setTimer(consumer.host, Timer.poll, after: 0) }
+    if carriesWrites {
+      world.writeQueue = WriteQueue(host: queue)
+    } else {
+      world.setTimer(producer, Timer.produce, after: 0)
+    }
   }
 
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     switch timer {
     case .produce: produce(&world)
     case .poll:
-      if working[index(of: host)] == 0 { world.send(TierMessage.ready, from: host, to: queue) }
+      askForJobs(at: host, &world)
       world.setTimer(host, Timer.poll, after: SimDuration.seconds(1).nanoseconds)
-    case .worked:
-      working[index(of: host)] -= 1
-      let isFree = working[index(of: host)] == 0
-      world.send(isFree ? TierMessage.done : .doneOne, from: host, to: queue, value)
+    case .worked: acknowledge(value, at: host, &world)
     case .visibilityTimeout: requeue(value, &world)
+    case .prepared: sendWrite(value, &world)
+    case .callTimeout: endCall(value, version: nil, &world)
     }
   }
 
@@ -129,19 +161,15 @@ struct MessageQueue: Tier {
     _ kind: TierMessage, _ message: Message, at host: NodeID, _ world: inout World
   ) {
     switch kind {
-    case .put: put(&world)
-    case .delivery:
-      working[index(of: host)] += 1
-      let time = world.work(world.settings.tiers.queue.service, at: host)
-      world.setTimer(host, Timer.worked, message.tag, after: time)
-    case .doneOne: finish(message.tag, isIdempotent: world.settings.tiers.queue.idempotent)
+    case .put: _ = put(Job(since: world.now.nanoseconds), &world)
+    case .delivery: beginJob(message, at: host, &world)
+    case .ready: want(Int(message.tag), for: index(of: NodeID(message.from)), &world)
     case .done:
-      finish(message.tag, isIdempotent: world.settings.tiers.queue.idempotent)
-      fallthrough
-    case .ready:
+      finish(message.tag, &world)
       let consumer = index(of: NodeID(message.from))
-      if !isIdle[consumer] { idle.append(consumer) }
-      isIdle[consumer] = true
+      want(consumers[consumer].wanted + 1, for: consumer, &world)
+    case .doneOne:
+      finish(message.tag, &world)
       deliver(&world)
     }
   }
@@ -152,9 +180,9 @@ struct MessageQueue: Tier {
     switch (host == queue, change) {
     case (true, .killed):
       idle.removeAll()
-      isIdle = consumers.map { _ in false }
+      for index in consumers.indices { consumers[index].wanted = 0 }
       backlog.removeAll()
-      if !world.settings.tiers.queue.durable { drop() }
+      if !world.settings.tiers.queue.durable { drop(&world) }
     case (true, .started):
       var remaining: [UInt64] = []
       jobs.visit { job, _ in remaining.append(job) }
@@ -162,12 +190,48 @@ struct MessageQueue: Tier {
         jobs[job].isInFlight = false
         backlog.append(job)
       }
-    case (false, .killed): working[index(of: host)] = 0
+    case (false, .killed):
+      consumers[index(of: host)].working = 0
+      abandonCalls(at: host, &world)
     case (false, .started): world.setTimer(host, Timer.poll, after: 0)
     }
   }
 
-  private func index(of consumer: NodeID) -> Int { consumer.index - consumers[0].index }
+  func index(of consumer: NodeID) -> Int { consumer.index - consumers[0].host.index }
+
+  // MARK: Consumers
+
+  private func freeWorkers(at host: NodeID, _ world: inout World) -> Int {
+    workers(at: host) - consumers[index(of: host)].working
+  }
+
+  func askForJobs(at host: NodeID, _ world: inout World) {
+    let free = freeWorkers(at: host, &world)
+    if free > 0 { world.send(TierMessage.ready, from: host, to: queue, UInt64(free)) }
+  }
+
+  private mutating func beginJob(_ delivery: Message, at host: NodeID, _ world: inout World) {
+    consumers[index(of: host)].working += 1
+    let write = Write(delivery)
+    let options = world.settings.tiers.queue
+    let time = world.work(write == nil ? options.service : options.writeService, at: host)
+    world.hosts[host.index].workers.begin(time)
+    if let write {
+      let call = calls.insert(Call(job: delivery.tag, write: write, consumer: host))
+      world.setTimer(host, Timer.prepared, call, after: time)
+    } else {
+      world.setTimer(host, Timer.worked, delivery.tag, after: time)
+    }
+  }
+
+  /// Frees a consumer's worker, and tells the queue that the worker's job is done.
+  mutating func acknowledge(_ job: UInt64, at host: NodeID, _ world: inout World) {
+    consumers[index(of: host)].working -= 1
+    let isFree = freeWorkers(at: host, &world) > 0
+    world.send(isFree ? TierMessage.done : .doneOne, from: host, to: queue, job)
+  }
+
+  // MARK: The queue
 
   private var age: Double? {
     var oldest = flow.countedTo
@@ -175,18 +239,25 @@ struct MessageQueue: Tier {
     return jobs.isEmpty ? nil : Double(flow.countedTo - oldest) / 1e6
   }
 
-  private mutating func drop() {
+  private mutating func drop(_ world: inout World) {
     flow.leave(.lost, count: jobs.count)
-    var dropped: [UInt64] = []
-    jobs.visit { job, _ in dropped.append(job) }
-    for job in dropped { remove(job, effects: 0) }
+    var dropped: [(UInt64, Write?)] = []
+    jobs.visit { dropped.append(($0, $1.write)) }
+    for (job, write) in dropped {
+      remove(job, effects: 0)
+      if let write { reportIfLost(write, job: job, &world) }
+    }
     backlog.removeAll()
   }
 
-  private mutating func remove(_ job: UInt64, effects: Int) {
-    let open = jobs.remove(job).deliveries - effects
+  private mutating func remove(_ handle: UInt64, effects: Int) {
+    let job = jobs.remove(handle)
+    if let successor = job.successor { unblocked.append(successor) }
+    if let key = job.write?.key, latestWrites[key] == handle { latestWrites[key] = nil }
     // A job with a single delivery can't take effect twice, so it needs no tracking.
-    if open + effects > 1 { removed[job] = RemovedJob(open: open, effects: effects) }
+    if job.deliveries > 1 {
+      removed[handle] = RemovedJob(open: job.deliveries - effects, effects: effects)
+    }
   }
 
   private mutating func produce(_ world: inout World) {
@@ -204,37 +275,62 @@ struct MessageQueue: Tier {
     }
   }
 
-  private mutating func put(_ world: inout World) {
+  /// Adds a job and returns its handle, or returns nil if the queue is full.
+  mutating func put(_ job: Job, _ world: inout World) -> UInt64? {
     flow.enter()
     guard jobs.count < world.settings.tiers.queue.limit else {
       flow.leave(.refused)
-      return
+      return nil
     }
-    backlog.append(jobs.insert(Job(since: world.now.nanoseconds)))
+    let handle = jobs.insert(job)
+    backlog.append(handle)
+    deliver(&world)
+    return handle
+  }
+
+  /// Notes that a consumer has room for `count` jobs, and delivers the jobs that are waiting.
+  private mutating func want(_ count: Int, for consumer: Int, _ world: inout World) {
+    while consumers[consumer].wanted < min(count, workers(at: consumers[consumer].host)) {
+      consumers[consumer].wanted += 1
+      idle.append(consumer)
+    }
     deliver(&world)
   }
 
   /// Delivers queued jobs to idle consumers until no job or no idle consumer is left.
   private mutating func deliver(_ world: inout World) {
-    while let consumer = idle.first, let job = backlog.popFirst() {
+    while let consumer = idle.first, let job = unblocked.popFirst() ?? backlog.popFirst() {
       guard jobs.contains(job), !jobs[job].isInFlight else { continue }
+      if let predecessor = jobs[job].predecessor, jobs.contains(predecessor) {
+        jobs[predecessor].successor = job
+        continue
+      }
       idle.removeFirst()
-      isIdle[consumer] = false
+      consumers[consumer].wanted -= 1
       jobs[job].isInFlight = true
       jobs[job].deliveries += 1
       deliveries += 1
-      if jobs[job].deliveries == 2 { redelivered += 1 }
-      world.send(TierMessage.delivery, from: queue, to: consumers[consumer], job)
+      var delivery = Message(
+        kind: .tier, from: queue.rawValue, to: consumers[consumer].host.rawValue, tag: job,
+        other: world.currentTier, slot: TierMessage.delivery.rawValue)
+      jobs[job].write?.encode(in: &delivery)
+      if jobs[job].deliveries == 2 {
+        redelivered += 1
+        if let write = jobs[job].write { world.retriedWrites.insert(write.value) }
+      }
+      world.send(delivery)
       world.setTimer(
         queue, Timer.visibilityTimeout, job,
         after: world.settings.tiers.queue.visibility.nanoseconds)
     }
   }
 
-  /// Called when a job's visibility timeout expires. Requeues the job or makes it a dead letter.
+  /// Called when a job's visibility timeout expires. Requeues the job or makes it a dead letter. A
+  /// client's write has been acknowledged, so it never becomes a dead letter.
   private mutating func requeue(_ job: UInt64, _ world: inout World) {
     guard jobs.contains(job), jobs[job].isInFlight else { return }
-    guard jobs[job].deliveries < world.settings.tiers.queue.attempts else {
+    let isWrite = jobs[job].write != nil
+    guard isWrite || jobs[job].deliveries < world.settings.tiers.queue.attempts else {
       remove(job, effects: 0)
       deadLetters += 1
       flow.leave(.lost)
@@ -245,14 +341,14 @@ struct MessageQueue: Tier {
     deliver(&world)
   }
 
-  private mutating func finish(_ job: UInt64, isIdempotent: Bool) {
+  private mutating func finish(_ job: UInt64, _ world: inout World) {
     if jobs.contains(job) {
       remove(job, effects: 1)
       flow.leave(.served)
     } else if var last = removed[job] {
       last.open -= 1
       last.effects += 1
-      if last.effects == 2, !isIdempotent { doneTwice += 1 }
+      if last.effects == 2, !world.settings.tiers.queue.idempotent { doneTwice += 1 }
       removed[job] = last.open > 0 ? last : nil
     }
   }

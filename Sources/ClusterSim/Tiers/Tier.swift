@@ -33,7 +33,8 @@ protocol Tier: SendableMetatype {
   init(_ world: inout World)
   mutating func receive(
     _ kind: TierMessage, _ message: Message, at host: NodeID, _ world: inout World)
-  /// Handles a client's request at a host that the tier registered in `world.entryPoints`.
+  /// Handles a client's request at a host that the tier registered in `world.entryPoints`, or a web
+  /// server's write at the host in `world.writeQueue`.
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World)
   /// Handles the response to a request that the tier forwarded with itself as the sender.
   mutating func reply(_ reply: Message, at host: NodeID, _ world: inout World)

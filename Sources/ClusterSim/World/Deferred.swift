@@ -10,6 +10,8 @@ struct Deferred {
   var losses: [(keys: ContiguousArray<UInt32>, cause: LostWrite.Cause)] = []
   /// Writes that a cache server acknowledged before the database had them.
   var writtenBack: [(key: UInt32, version: Version)] = []
+  /// Writes that the message queue acknowledged and that the database has now stored.
+  var storedWrites: [(operation: Operation, version: Version)] = []
   /// The reads and writes that the user issued and that have finished. Each entry has the
   /// operation's trace number and, for a read, the number of values found.
   var userResults: [(operation: UInt64, values: Int)] = []
@@ -26,6 +28,8 @@ enum Symptom {
   /// `retry` is the handle of the next attempt, or nil if the operation has failed for good.
   case failed(FailureReason, FailureSite?, retry: UInt64?)
   case stale(StaleRead)
+  /// A read missed a write that had been in the message queue since this time, in nanoseconds.
+  case missedQueuedWrite(since: Int64)
 }
 
 struct StaleRead {

@@ -36,6 +36,7 @@ struct World {
   var servingLocations: [Int] = []
   /// The catalog indexes of the tiers that web servers call for each request, in ascending order.
   var calledTiers: [UInt16] = []
+  var writeQueue: WriteQueue?
   /// Each user's sticky web server. Empty without sticky sessions.
   var cookies: [NodeID?] = []
   /// The work that the current event has deferred.
@@ -82,6 +83,7 @@ struct World {
   var traces: TraceRing
   var log = EventLog()
   var acknowledged = AcknowledgedWrites()
+  var queuedWrites = QueuedWrites()
   /// Acknowledged writes that are permanently lost.
   var lostWrites = LostWrites()
   var divergentWrites = DivergentWrites()

@@ -268,7 +268,8 @@ enum DetailText {
     writer.pair(
       "stale reads",
       "\(metrics.stale) (\(NumberFormat.percentDigits(metrics.staleShare, decimals: 3))%): "
-        + "\(metrics.staleFromCache) from cache, \(metrics.staleFromQuorum) from quorum")
+        + "\(metrics.staleFromCache) from cache, \(metrics.staleFromQuorum) from quorum"
+        + (metrics.staleFromQueue > 0 ? ", \(metrics.staleFromQueue) from the queue" : ""))
     writer.pair(
       "staleness",
       metrics.stale == 0

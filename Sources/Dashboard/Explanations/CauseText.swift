@@ -53,6 +53,11 @@ struct CauseText {
       ]
     case .cache: cache
     case .cdn: cdn
+    case .queue:
+      [
+        "writes are acknowledged when queued, and reach the database later",
+        "writes wait in the queue",
+      ]
     case .replica: replica
     case .clockSkew:
       isActive

@@ -117,7 +117,7 @@ struct ChoiceBars {
       if diagnosis.staleShare >= 0.01,
         let cached = diagnosis.staleReads.first(where: { !$0.kind.isStaleInDatabase })
       {
-        let source = cached.kind == .cdn ? "CDN" : "cache"
+        let source = cached.kind.source
         return .strong("CP")
           + .soft(isWide ? "  but the \(source) serves stale reads" : " + stale \(source)")
       }

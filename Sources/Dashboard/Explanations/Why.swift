@@ -79,6 +79,7 @@ struct Why {
       case .failover: "The old primary acknowledged writes that never reached the new one."
       case .splitBrain: "Both sides had a primary, and one side's writes were discarded."
       case .conflict: "Of two concurrent writes to a key, last-write-wins keeps only one."
+      case .queue: "The message queue acknowledged those writes, and dropped them unwritten."
       case .repeated: "A client's retry of an older write overwrote a newer one."
       }
     return [text]

@@ -45,7 +45,7 @@ extension Clients {
     guard world.settings.observe.verdict, !operation.isStatic else { return }
     checker.complete(
       operation.checkerID, key: operation.key, outcome.0, value: value,
-      version: kind == .ok ? historyVersion(found, &world) : nil,
+      version: kind == .ok ? historyVersion(found, of: operation, &world) : nil,
       sessions: checkSessions(operation, kind, clock, &world), at: world.now.nanoseconds)
   }
 

@@ -69,9 +69,10 @@ extension Clients {
   }
 
   /// The position of a version in the order of its key's versions. Nil with vector versions,
-  /// which have no total order.
-  func historyVersion(_ found: Versioned, _ world: inout World) -> Int64? {
+  /// which have no total order, and for a write that is only in the message queue so far.
+  func historyVersion(_ found: Versioned, of operation: Operation, _ world: inout World) -> Int64? {
     switch world.settings.storage.versions {
+    case .lastWriteWins where operation.kind == .write && found.version == .none: nil
     case .lastWriteWins:
       max(
         0,
@@ -93,7 +94,7 @@ extension Clients {
       process: Int64(operation.process), kind: kind,
       function: operation.kind == .read ? .read : .write,
       key: world.keys.names[Int(operation.key)], value: value.map { HistoryValue($0) },
-      time: world.now.nanoseconds, version: kind == .ok ? historyVersion(found, &world) : nil)
+      time: world.now.nanoseconds, version: kind == .ok ? historyVersion(found, of: operation, &world) : nil)
     record.hasSiblings = hasSiblings
     record.isUnordered = kind == .ok && clock == nil && world.settings.storage.versions == .vector
     record.clock = clock.map { clock in

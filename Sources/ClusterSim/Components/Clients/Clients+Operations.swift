@@ -224,6 +224,9 @@ extension Clients {
       // A replica that lacks the key responds with no version. Treat that response as the initial
       // version.
       let version = max(world.effectiveVersion(message.entry, operation.key), .initial)
+      if !world.queuedWrites.isEmpty, noteMissedQueuedWrites(operation, message.entry, &world) {
+        return
+      }
       if version < operation.frontier {
         noteStale(operation, message, &world)
       } else if let since = world.acknowledged.overtaken(version, key: operation.key),
@@ -231,6 +234,7 @@ extension Clients {
       {
         noteStale(operation, message, since: since, behind: 1, isOvertaken: true, &world)
       }
+    case .write where message.isQueued: world.acknowledgeQueuedWrite(operation)
     case .write: finishWrite(operation, message.entry.version, &groups, &world)
     }
   }
@@ -248,6 +252,21 @@ extension Clients {
     }
   }
 
+  /// Counts a read as stale if it missed a write that was waiting in the message queue. Returns
+  /// whether it did.
+  @inline(never)
+  private func noteMissedQueuedWrites(
+    _ read: Operation, _ found: Versioned, _ world: inout World
+  ) -> Bool {
+    guard let (since, count) = world.queuedWrites.missed(by: read, found: found) else {
+      return false
+    }
+    world.traces.stale(read.trace, by: read.invoked - since, versions: count)
+    world.metrics.wasStale(read, source: .queue, by: read.invoked - since, versions: count)
+    world.report(.missedQueuedWrite(since: since), of: read)
+    return true
+  }
+
   private mutating func noteStale(_ operation: Operation, _ message: Message, _ world: inout World)
   {
     let (since, behind) = world.acknowledged.staleness(
@@ -263,7 +282,7 @@ extension Clients {
     world.traces.stale(operation.trace, by: operation.invoked - since, versions: behind)
     let isFromCache = isCausedByCache(operation, message, &world)
     world.metrics.wasStale(
-      operation, fromCache: isFromCache, by: operation.invoked - since, versions: behind)
+      operation, source: isFromCache ? .cache : .database, by: operation.invoked - since, versions: behind)
     let read = StaleRead(
       returned: message.entry, writer: NodeID(operation.frontier.node), since: since,
       isFromCache: isFromCache, isOvertaken: isOvertaken)
@@ -271,7 +290,7 @@ extension Clients {
   }
 
   @inline(__always)
-  private mutating func finishWrite(
+  mutating func finishWrite(
     _ operation: Operation, _ version: Version, _ groups: inout ReplicaGroups, _ world: inout World
   ) {
     let write = Versioned(version: version, value: operation.value)
@@ -351,7 +370,7 @@ extension Clients {
     }
     if let since = missing.compactMap(\.acknowledged).min() {
       world.metrics.wasStale(
-        operation, fromCache: message.hit, by: operation.invoked - since, versions: missing.count)
+        operation, source: message.hit ? .cache : .database, by: operation.invoked - since, versions: missing.count)
       let read = StaleRead(
         returned: message.entry, writer: NodeID(missing[0].write.version.node), since: since,
         isFromCache: message.hit)

@@ -47,7 +47,7 @@ extension WebTier {
     return world.settings.path.service.sample(&world.hosts[host].stream)
   }
 
-  /// Sends a processed request on to the cache or the database, as a client would. The request
+  /// Sends a processed request on to the cache, the message queue or the database. The request
   /// keeps its worker while it waits.
   mutating func callBackend(_ message: Message, _ world: inout World) {
     let handle = message.handle
@@ -62,10 +62,11 @@ extension WebTier {
           tag: handle, key: call.key), &world)
       return
     }
+    let queue = call.isRead ? nil : world.queueHost(forWriteTo: call.key)
     let goesToCache =
-      world.settings.cache.enabled && (call.isRead || world.settings.cache.mode.acceptsWrites)
+      queue == nil && world.settings.cache.enabled && (call.isRead || world.settings.cache.mode.acceptsWrites)
     let cache = goesToCache ? world.chooseCache(for: call.key, location: location) : nil
-    let coordinator = world.clients[location].chooseCoordinator()
+    let coordinator = queue?.rawValue ?? world.clients[location].chooseCoordinator()
     guard let server = cache?.rawValue ?? coordinator else {
       respond(
         handle,
@@ -117,7 +118,7 @@ extension WebTier {
             kind: .cacheSet, from: call.web, to: call.missedAt, key: call.key,
             entry: message.entry))
       }
-      if !call.isRead, world.settings.cache.enabled {
+      if !call.isRead, !message.isQueued, world.settings.cache.enabled {
         world.invalidate(call.key, location: location, excluding: call.sentTo, from: call.web)
       }
     }

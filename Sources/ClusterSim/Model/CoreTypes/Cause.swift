@@ -38,6 +38,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     case timeout
 
     case cache, cdn, proxy
+    /// The latest acknowledged write was still waiting in the message queue.
+    case queue
     /// The replicas that served the read did not have the latest write. This also covers a cached
     /// value whose source in the database was already stale, or is kept stale by a partition.
     case replica
@@ -49,7 +51,7 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     /// Whether this is a cause of stale reads rather than of failures.
     public var isStale: Bool {
       switch self {
-      case .cache, .cdn, .proxy, .replica, .clockSkew, .lostWrite: true
+      case .cache, .cdn, .proxy, .queue, .replica, .clockSkew, .lostWrite: true
       default: false
       }
     }

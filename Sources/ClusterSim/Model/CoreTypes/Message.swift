@@ -182,6 +182,8 @@ extension Message {
   var waited: Int64? { handle > 0 ? Int64(truncatingIfNeeded: handle) - 1 : nil }
   /// The handle of the web server's record for the request that it is working on.
   var call: UInt64 { handle }
+  /// In the successful reply to a write: whether the write is only in the message queue so far.
+  var isQueued: Bool { entry.version == .none }
   /// In a client's request to the web tier: whether it reads a static file.
   var isStatic: Bool { shared }
   /// The tier of the request path to which both hosts belong.

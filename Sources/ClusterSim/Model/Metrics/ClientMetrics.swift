@@ -50,6 +50,7 @@ public struct ClientMetrics: Sendable {
   /// Counts of stale reads, by where the stale value came from. A read is stale if a completed
   /// write had replaced its value before the read began.
   public internal(set) var staleFromCache = 0
+  public internal(set) var staleFromQueue = 0
   public internal(set) var staleFromQuorum = 0
   /// Stale reads of a value that had been overwritten more than 100ms before the read began.
   public internal(set) var staleBeyondGrace = 0
@@ -78,7 +79,7 @@ public struct ClientMetrics: Sendable {
 
   /// Requests that clients sent: first attempts and retries.
   public var attempts: Int { begun + retries }
-  public var stale: Int { staleFromCache + staleFromQuorum }
+  public var stale: Int { staleFromCache + staleFromQueue + staleFromQuorum }
   /// The share of finished operations that succeeded within the client's timeout; nil if none
   /// finished.
   public var availability: Double? {
@@ -139,7 +140,7 @@ public struct RecentSeries: Sendable {
 extension ClientMetrics {
   private static let counts: [WritableKeyPath<ClientMetrics, Int> & Sendable] = [
     \.begun, \.servable, \.ok, \.fail, \.info, \.reads, \.writes, \.staleFromCache,
-    \.staleFromQuorum, \.staleBeyondGrace, \.conflicts, \.retries, \.retriesRefused, \.cacheHits,
+    \.staleFromQueue, \.staleFromQuorum, \.staleBeyondGrace, \.conflicts, \.retries, \.retriesRefused, \.cacheHits,
     \.cacheMisses,
   ]
 

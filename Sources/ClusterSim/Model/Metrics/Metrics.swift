@@ -227,12 +227,18 @@ public struct Metrics: Sendable {
     count(operation) { $0.retriesRefused += 1 }
   }
 
-  mutating func wasStale(_ operation: Operation, fromCache: Bool, by time: Int64, versions: Int) {
+  enum StaleSource { case cache, queue, database }
+
+  mutating func wasStale(_ operation: Operation, source: StaleSource, by time: Int64, versions: Int) {
     let isBeyondGrace = time > Outcomes.grace.nanoseconds
     outcomes.markStale(Int(operation.location), isBeyondGrace: isBeyondGrace)
     count(operation) { metrics in
       if isBeyondGrace { metrics.staleBeyondGrace += 1 }
-      if fromCache { metrics.staleFromCache += 1 } else { metrics.staleFromQuorum += 1 }
+      switch source {
+      case .cache: metrics.staleFromCache += 1
+      case .queue: metrics.staleFromQueue += 1
+      case .database: metrics.staleFromQuorum += 1
+      }
       metrics.staleness.record(time)
       metrics.versionsBehind = max(metrics.versionsBehind, versions)
       metrics.staleByVersions[max(1, min(versions, AcknowledgedWrites.depth)) - 1] += 1

@@ -107,9 +107,14 @@ extension SettingDefinition {
     (
       [
         "path.dns.ttl", "path.cdn.edges", "path.proxy.servers", "path.web.sessions",
-        "path.services.count", "path.data_centers",
+        "path.services.count", "path.data_centers", "path.queue.writes",
       ], .not("path.web.servers", "0")
     ),
+    (
+      ["path.queue.rate", "path.queue.service", "path.queue.attempts"],
+      .setting("path.queue.writes", ["false"])
+    ),
+    (["path.queue.write_service"], .setting("path.queue.writes", ["true"])),
     (
       [
         "path.health.probe", "path.health.interval", "path.health.timeout",
@@ -180,6 +185,9 @@ extension Settings {
     if storage.versions == .vector, !storage.engine.uses("storage.versions") {
       let users = Engine.allCases.filter { $0.uses("storage.versions") }.map(\.rawValue)
       return "storage.versions vector needs storage.engine \(users.joined(separator: " or "))"
+    }
+    if storage.versions == .vector, tiers.queue.writes {
+      return "writes can go through the queue only with storage.versions last-write-wins"
     }
     return storage.engine != .leaderless && cache.mode == .writeBack
       ? "cache.mode write-back needs storage.engine leaderless" : nil

@@ -22,6 +22,8 @@ public struct LostWrite: Sendable, Equatable {
     case conflict
     /// A client's retry of an older write overwrote this one.
     case repeated
+    /// The write was still in a message queue that was purged or lost its memory.
+    case queue
 
     public var name: String {
       switch self {
@@ -35,6 +37,7 @@ public struct LostWrite: Sendable, Equatable {
       case .splitBrain: "split-brain"
       case .conflict: "conflict"
       case .repeated: "repeated"
+      case .queue: "queue"
       }
     }
   }

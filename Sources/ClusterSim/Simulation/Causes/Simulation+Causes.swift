@@ -39,6 +39,7 @@ extension Simulation {
       let cause: Cause
       switch symptom {
       case .stale(let read): cause = staleCause(of: operation, read)
+      case .missedQueuedWrite(let since): cause = queueLagCause(since: since)
       case .failed(let reason, let site, let retry):
         cause = failureCause(of: operation, reason, at: site)
         noteFailure(of: operation, cause)
@@ -71,6 +72,7 @@ extension Simulation {
     switch (reason, site) {
     case (.overloaded, let site?):
       let host = site.suspect ?? site.reporter
+      if host == world.writeQueue?.host, let cause = backlog(at: host) { return cause }
       if world.hosts[host.index].kind == .tier { return Cause(.rateLimited, host: host) }
       // A web server or cache may have no queue at all, and reject as soon as its workers are taken.
       let isWaiting =
@@ -117,7 +119,7 @@ extension Simulation {
     let behind: Cause? =
       switch world.hosts[last.index].kind {
       case .storage: databaseCause(inquiry, at: last)
-      case .tier: tierCause(inquiry, at: last, caller: route[route.count - 2])
+      case .tier where last != world.writeQueue?.host: tierCause(inquiry, at: last, caller: route[route.count - 2])
       default: nil
       }
     if let behind, behind.kind != .packetLoss, behind.kind != .slow, behind.kind != .serviceError {
@@ -157,7 +159,7 @@ extension Simulation {
   }
 
   /// Finds why health checks have marked all of these servers as unhealthy.
-  private mutating func noServer(among servers: [NodeID], from checker: NodeID, _ inquiry: Inquiry)
+  mutating func noServer(among servers: [NodeID], from checker: NodeID, _ inquiry: Inquiry)
     -> Cause
   {
     let present = servers.filter { world.hosts[$0.index].state != .left }

@@ -8,6 +8,9 @@ extension Simulation {
   /// How many of a host's waiting requests are examined.
   private static var sampleSize: Int { 24 }
 
+  /// The utilization at which a host counts as saturated.
+  private static var saturation: Double { 0.85 }
+
   mutating func hasQueue(_ host: NodeID) -> Bool {
     switch world.hosts[host.index].kind {
     case .storage: !world.hosts[host.index].coordinators.waiting.isEmpty
@@ -19,7 +22,7 @@ extension Simulation {
 
   /// Whether the host's own work is more than its workers can do.
   mutating func isSaturated(_ host: NodeID) -> Bool {
-    let isBusy = world.hosts[host.index].utilization >= 0.85
+    let isBusy = world.hosts[host.index].utilization >= Self.saturation
     guard world.hosts[host.index].kind == .storage else { return isBusy }
     // A storage node's workers never wait for another host, so a long queue means that the node is
     // saturated.
@@ -39,6 +42,7 @@ extension Simulation {
   private mutating func findBacklog(at host: NodeID) -> Cause? {
     let turn = UInt64(recentCauses.slice)
     let since = (world.now - world.settings.client.timeout).nanoseconds
+    if host == world.writeQueue?.host { return consumerBacklog(at: host, since: since, turn: turn) }
     let own = overload(of: host, Inquiry(key: 0, kind: .read, since: since, turn: turn))
     if isSaturated(host) { return own }
     let waits = waits(at: host)
@@ -63,6 +67,53 @@ extension Simulation {
     }
     guard hasQueue(host) else { return nil }
     return causes.count * 2 > waits.count ? own.with(.distance) : own
+  }
+
+  /// Returns why the consumers fall behind the message queue: they are down, the database holds up
+  /// the oldest write, or there are too few of them.
+  private mutating func consumerBacklog(at host: NodeID, since: Int64, turn: UInt64) -> Cause? {
+    guard let queue = messageQueue, let key = queue.oldestWrite?.key else { return nil }
+    let inquiry = Inquiry(key: key, kind: .write, since: since, turn: turn)
+    let consumers = queue.consumers.map(\.host).filter { world.hosts[$0.index].state != .left }
+    let faults = consumers.compactMap { obstacle(from: host, to: $0, inquiry) }
+    let blocked = faults.filter(\.isBlocking).map(\.host)
+    guard let consumer = consumers.first(where: { !blocked.contains($0) }) else {
+      return inquiry.pick(faults) ?? Cause(.noServer)
+    }
+    let location = Int(world.hosts[consumer.index].location)
+    guard let coordinator = world.clients[location].coordinators.first else {
+      return noServer(among: world.storageNodes, from: consumer, inquiry)
+    }
+    if let cause = cause(of: (NodeID(coordinator), key, .write), at: consumer, inquiry) {
+      return cause.host == nil ? Cause(cause.kind, host: consumer, fault: cause.fault) : cause
+    }
+    // Consumers send only a few writes at a time, so a saturated node may have no queue right now.
+    let busy = groups.servers.replicaNodes(of: key, world).first {
+      world.hosts[$0.index].utilization >= Self.saturation
+    }
+    return busy.map { overload(of: $0, inquiry) } ?? inquiry.pick(faults)
+      ?? overload(of: consumer, inquiry)
+  }
+
+  /// The cause of a stale read that missed a write that had been queued at `since`, in nanoseconds.
+  mutating func queueLagCause(since: Int64) -> Cause {
+    let queue = world.writeQueue!.host
+    // Writes wait in the queue for a moment without any fault.
+    guard world.now.nanoseconds - since > Outcomes.grace.nanoseconds else {
+      return Cause(.queue, host: queue)
+    }
+    // The backlog outlasts the fault that built it up.
+    let earlier = faults(since: since).first { fault in
+      if case .burst(let factor, _) = fault.timeline.action { factor > 1 } else {
+        fault.down?.contains { world.hosts[$0.index].kind == .storage || isInMessageQueue($0) } ?? false
+      }
+    }
+    return Cause(.queue, host: queue, fault: backlog(at: queue)?.fault ?? earlier?.timeline.number)
+  }
+
+  private mutating func isInMessageQueue(_ host: NodeID) -> Bool {
+    world.hosts[host.index].kind == .tier
+      && tiers[Int(world.hosts[host.index].tier)] is MessageQueue
   }
 
   /// Returns a sample of the requests that the host is serving or coordinating.
@@ -96,6 +147,7 @@ extension Simulation {
 
   private mutating func cause(of wait: Wait, at host: NodeID, _ inquiry: Inquiry) -> Cause? {
     guard let server = wait.server else { return nil }
+    if server == world.writeQueue?.host { return obstacle(from: host, to: server, inquiry) }
     if world.hosts[server.index].kind == .tier {
       for tier in world.calledTiers {
         guard let first = world.tierHosts.first(where: { world.hosts[$0.index].tier == tier }),

@@ -39,6 +39,9 @@ extension ClientMetrics {
         "stale reads caused by a cache that kept a replaced value or had not flushed a write",
         \.staleFromCache),
       .count(
+        "stale_reads.queue", key: "stale_reads_by.queue", metric: "stale_reads{source=queue}",
+        "stale reads that missed a write that was still in the message queue", \.staleFromQueue),
+      .count(
         "stale_reads.quorum", key: "stale_reads_by.quorum", metric: "stale_reads{source=quorum}",
         "stale reads that the database caused", \.staleFromQuorum),
     ]

@@ -1,0 +1,108 @@
+/// The writes that went through the message queue, from the time they were queued until shortly
+/// after the database stored them.
+///
+/// Such a write is acknowledged before it has a version, so `AcknowledgedWrites` can't tell that a
+/// read has missed it. This record covers the time in between.
+struct QueuedWrites {
+  struct Write {
+    let key: UInt32
+    let value: UInt64
+    var acknowledgment: Acknowledgment?
+    var storage: Storage?
+  }
+
+  /// The client's receipt of the queue's acknowledgment. `at` is in nanoseconds.
+  struct Acknowledgment {
+    let at: Int64
+    let location: UInt8
+    let phase: UInt32
+  }
+
+  /// The database write that a consumer began at `began` and finished at `at`, in nanoseconds.
+  struct Storage {
+    let version: Version
+    let consumer: NodeID
+    let began: Int64
+    let at: Int64
+  }
+
+  /// Each key's writes, in the order in which they were queued. Never iterate this dictionary.
+  private var byKey: [UInt32: [Write]] = [:]
+  /// The keys of the stored writes, in the order in which they were stored.
+  private var stored = Fifo<(key: UInt32, at: Int64)>()
+
+  var isEmpty: Bool { byKey.isEmpty }
+
+  /// Whether a write to the key is still waiting for the database.
+  func isPending(_ key: UInt32) -> Bool {
+    byKey[key]?.contains { $0.storage == nil } ?? false
+  }
+
+  func isPending(key: UInt32, value: UInt64) -> Bool { pendingIndex(key: key, value: value) != nil }
+
+  mutating func append(key: UInt32, value: UInt64) {
+    byKey[key, default: []].append(Write(key: key, value: value))
+  }
+
+  /// Records that a client was told that its write succeeded. Returns nil if the write is gone.
+  mutating func acknowledge(_ operation: Operation, at now: Int64) -> Write? {
+    let key = operation.key
+    guard let index = byKey[key]?.lastIndex(where: { $0.value == operation.value }) else {
+      return nil
+    }
+    byKey[key]![index].acknowledgment = Acknowledgment(
+      at: now, location: operation.location, phase: operation.phase)
+    return byKey[key]![index]
+  }
+
+  /// Records that the database has stored a write. Returns nil if it had been stored before.
+  mutating func store(key: UInt32, value: UInt64, _ storage: Storage) -> Write? {
+    guard let index = pendingIndex(key: key, value: value) else { return nil }
+    byKey[key]![index].storage = storage
+    stored.append((key, storage.at))
+    return byKey[key]![index]
+  }
+
+  /// Removes a write that will never be stored. Returns nil if it has been stored.
+  mutating func drop(key: UInt32, value: UInt64) -> Write? {
+    pendingIndex(key: key, value: value).map { remove(at: $0, key: key) }
+  }
+
+  /// Forgets the writes that were stored before `time`, in nanoseconds.
+  mutating func forget(storedBefore time: Int64) {
+    while let (key, at) = stored.first, at < time {
+      stored.removeFirst()
+      _ = remove(at: byKey[key]!.firstIndex { $0.storage?.at == at }!, key: key)
+    }
+  }
+
+  /// Finds the writes that a read has missed because they were acknowledged, but not yet stored,
+  /// when the read began. Returns their number, and when the oldest was acknowledged.
+  func missed(by read: Operation, found: Versioned) -> (since: Int64, count: Int)? {
+    guard let writes = byKey[read.key] else { return nil }
+    var (since, count) = (Int64.max, 0)
+    for write in writes.reversed() {
+      if write.value == found.value { break }
+      if let storage = write.storage, storage.at <= read.invoked || storage.version <= found.version
+      {
+        break
+      }
+      guard let acknowledged = write.acknowledgment?.at, acknowledged < read.invoked else {
+        continue
+      }
+      since = min(since, acknowledged)
+      count += 1
+    }
+    return count > 0 ? (since, count) : nil
+  }
+
+  private func pendingIndex(key: UInt32, value: UInt64) -> Int? {
+    byKey[key]?.firstIndex { $0.value == value && $0.storage == nil }
+  }
+
+  private mutating func remove(at index: Int, key: UInt32) -> Write {
+    let write = byKey[key]!.remove(at: index)
+    if byKey[key]!.isEmpty { byKey[key] = nil }
+    return write
+  }
+}

@@ -1,0 +1,18 @@
+/// The acknowledged writes that wait in the message queue for the database.
+public struct WriteBacklog: Sendable, Equatable {
+  public let count: Int
+  /// How long the oldest write has waited, which is how far the database lags behind the clients.
+  public let lag: SimDuration
+}
+
+extension Simulation {
+  /// Nil unless writes go through the message queue.
+  public var writeBacklog: WriteBacklog? {
+    guard let queue = messageQueue, world.writeQueue?.isOpen == true || queue.oldestWrite != nil
+    else { return nil }
+    let lag = queue.oldestWrite.map { SimDuration(nanoseconds: world.now.nanoseconds - $0.since) }
+    return WriteBacklog(count: queue.flow.waiting, lag: lag ?? .zero)
+  }
+
+  var messageQueue: MessageQueue? { tiers.lazy.compactMap { $0 as? MessageQueue }.first }
+}

@@ -1,0 +1,61 @@
+/// The message queue that web servers send writes to, instead of sending them to the database.
+struct WriteQueue {
+  let host: NodeID
+  /// False once the last consumer has been told to leave.
+  var isOpen = true
+}
+
+// Follows each write that goes through the message queue until the database has it.
+extension World {
+  /// The message queue that a write to this key must go through, if any. A closed queue still gets
+  /// the writes to the keys that it holds, which would otherwise overtake the queued ones.
+  mutating func queueHost(forWriteTo key: UInt32) -> NodeID? {
+    guard let writeQueue, writeQueue.isOpen || queuedWrites.isPending(key) else { return nil }
+    return writeQueue.host
+  }
+
+  /// Called when a client receives the queue's acknowledgment of a write.
+  @inline(never)
+  mutating func acknowledgeQueuedWrite(_ operation: Operation) {
+    if let write = queuedWrites.acknowledge(operation, at: now.nanoseconds) {
+      finishIfComplete(write)
+    } else {
+      reportLoss(key: operation.key, value: operation.value, acknowledged: now.nanoseconds)
+    }
+  }
+
+  /// Called when a consumer learns that the database has stored a queued write.
+  mutating func storeQueuedWrite(key: UInt32, value: UInt64, _ storage: QueuedWrites.Storage) {
+    // No read that began before a client timeout ago can still succeed.
+    queuedWrites.forget(storedBefore: (now - settings.client.timeout).nanoseconds)
+    if let write = queuedWrites.store(key: key, value: value, storage) { finishIfComplete(write) }
+  }
+
+  /// Called when neither the queue nor a consumer has a write anymore. The write is lost unless the
+  /// database has stored it.
+  mutating func dropQueuedWrite(key: UInt32, value: UInt64) {
+    guard let acknowledgment = queuedWrites.drop(key: key, value: value)?.acknowledgment else {
+      return
+    }
+    reportLoss(key: key, value: value, acknowledged: acknowledgment.at)
+  }
+
+  /// A write that is both acknowledged and stored is tracked like any other acknowledged write.
+  private mutating func finishIfComplete(_ write: QueuedWrites.Write) {
+    guard let client = write.acknowledgment, let storage = write.storage else { return }
+    let operation = Operation(
+      kind: .write, location: client.location, phase: client.phase, process: 0, key: write.key,
+      invoked: storage.began, frontier: .none, acknowledgedSet: 0, value: write.value,
+      server: storage.consumer.rawValue)
+    deferred.storedWrites.append((operation, storage.version))
+    deferred.isEmpty = false
+  }
+
+  private mutating func reportLoss(key: UInt32, value: UInt64, acknowledged: Int64) {
+    lostWrites.append(
+      LostWrite(
+        cause: .queue, value: value, key: keyName(key), coordinator: writeQueue!.host,
+        acknowledged: Instant(nanoseconds: acknowledged), at: now, winner: nil,
+        winnerCoordinator: nil))
+  }
+}
