@@ -1,6 +1,6 @@
 // With `path.queue.writes`, web servers send every write to the message queue, which acknowledges
-// it at once. Each worker of a consumer stores one write at a time, so the database is never sent
-// more than it can take, and a burst becomes a backlog. Writes to the same key keep their order.
+// it at once. Each worker of a consumer stores one write at a time, which limits the load on the
+// database and turns a burst into a backlog. Writes to the same key keep their order.
 extension MessageQueue {
   struct Write {
     let key: UInt32

@@ -64,6 +64,23 @@ import Testing
     #expect(stale["pull"]! > 1000 && stale["push"]! * 20 < stale["pull"]!, "\(stale)")
   }
 
+  /// A CDN that caches every read makes many of them stale. Static files never change, so a CDN
+  /// that caches only those serves their share of the requests and no stale read.
+  @Test func staticShare_isServedWithoutStaleReads() throws {
+    let site = [
+      ("path.cdn.edges", "2"), ("path.cdn.ttl", "60s"), ("workload.keys", "1000"),
+      ("workload.read_share", "80%"), ("workload.rate", "1000"), ("observe.verdict", "true"),
+    ]
+    var everything = try cluster(site)
+    var files = try cluster(site + [("path.cdn.static", "40%")])
+    everything.run(seconds: 5)
+    files.run(seconds: 20)
+    #expect(everything.metrics.total.staleShare! > 0.3)
+    let flow = cdn(files).flow
+    #expect(abs(Double(flow.served) / Double(flow.entered) - 0.4) < 0.02, "\(flow)")
+    #expect(files.metrics.total.stale == 0 && files.clients.checker.linearizable == .yes)
+  }
+
   @Test func killedEdge_losesWaitingRequests() throws {
     var sim = try cluster([("path.cdn.edges", "1"), ("path.web.service", "constant 500ms")])
     sim.run(seconds: 0.3)
