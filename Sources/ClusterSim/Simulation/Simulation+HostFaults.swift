@@ -36,6 +36,7 @@ extension Simulation {
     }
     let servers = (world.storageNodes + otherServers).filter {
       let host = world.hosts[$0.index]
+      if host.kind == .tier, TierCatalog.types[Int(host.tier)].isExternal { return false }
       return Int(host.location) == locationIndex || zone.map { Int(host.zone) == $0 + 1 } ?? false
     }
     let running = servers.filter {

@@ -23,6 +23,7 @@ struct DNS: Tier {
   ]
 
   static let serves = false
+  static let isExternal = true
 
   struct Options: TierOptionSet {
     typealias Owner = DNS
@@ -46,9 +47,10 @@ struct DNS: Tier {
   }
 
   private let server: NodeID
+  /// The resolvers, by location.
   private var resolvers: [Resolver] = []
   /// The number of consecutive health checks that each load balancer has failed.
-  private var failures: [Int]
+  private var failures: [Int] = []
   /// Increases whenever the record changes.
   private var revision = 1
   private var moves = 0
@@ -62,15 +64,16 @@ struct DNS: Tier {
   }
 
   init(_ world: inout World) {
-    let names = Self.hostNames(world.configuration)
-    server = world.addHost(names[0], .tier, location: 0)
-    failures = world.balancerHosts.map { _ in 0 }
-    for (location, name) in names.dropFirst().enumerated() {
-      let host = world.addHost(name, .tier, location: location)
-      resolvers.append(Resolver(host: host))
-      world.addEntryPoint([host], in: location)
-    }
+    server = world.addHost("dns", .tier, location: 0)
+    for location in world.clients.indices { addResolver(in: location, &world) }
     world.setTimer(server, Timer.check, after: Self.interval)
+  }
+
+  private mutating func addResolver(in location: Int, _ world: inout World) {
+    let host = world.addHost("resolver\(location + 1)", .tier, location: location)
+    resolvers.append(Resolver(host: host))
+    failures.append(0)
+    world.addEntryPoint([host], in: location)
   }
 
   private static let interval = SimDuration.seconds(1).nanoseconds
@@ -81,7 +84,7 @@ struct DNS: Tier {
   // MARK: Resolvers
 
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World) {
-    let index = index(of: host)
+    let index = Int(world.hosts[host.index].location)
     flow.enter()
     if let address = resolvers[index].address, world.now.nanoseconds < resolvers[index].expires {
       flow.leave(.served)
@@ -104,7 +107,9 @@ struct DNS: Tier {
     _ world: inout World
   ) {
     if from < revision { staleRoutes += 1 }
-    world.forward(request, from: resolver, balancer: address)
+    var request = request
+    request.origin = Int(world.hosts[address.index].location)
+    world.forward(request, from: resolver)
   }
 
   mutating func receive(
@@ -118,7 +123,7 @@ struct DNS: Tier {
         TierMessage.answer, from: host, to: NodeID(message.from),
         UInt64(revision) << 16 | UInt64(address.rawValue))
     case .answer:
-      let index = index(of: host)
+      let index = Int(world.hosts[host.index].location)
       let address = NodeID(UInt16(truncatingIfNeeded: message.tag))
       resolvers[index].address = address
       resolvers[index].revision = Int(message.tag >> 16)
@@ -131,15 +136,14 @@ struct DNS: Tier {
     }
   }
 
-  private func index(of resolver: NodeID) -> Int { resolver.index - resolvers[0].host.index }
-
   // MARK: The name server
 
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     for (index, balancer) in world.balancerHosts.enumerated() {
+      // A health check enters a data center through its reverse proxies, as requests do.
+      let proxies = world.entryPoints[index].first { $0.holder != nil }?.hosts
       let isHealthy =
-        world.hosts[balancer.index].state == .up && !world.network.isBlocked(server, balancer)
-        && !world.network.isBlocked(balancer, server)
+        responds(balancer, world) && proxies?.contains { responds($0, world) } != false
       let wasUsed = failures[index] < Self.failureThreshold
       failures[index] = isHealthy ? 0 : failures[index] + 1
       if wasUsed != (failures[index] < Self.failureThreshold) { revision += 1 }
@@ -147,10 +151,14 @@ struct DNS: Tier {
     world.setTimer(server, Timer.check, after: Self.interval)
   }
 
+  private func responds(_ host: NodeID, _ world: World) -> Bool {
+    world.hosts[host.index].isRunning && world.reachable(server, host)
+  }
+
   /// The load balancer that the name resolves to in a location.
   private mutating func choose(for location: Int, _ world: World) -> NodeID {
     let all = Array(world.balancerHosts.indices)
-    let used = all.filter { failures[$0] < Self.failureThreshold }
+    let used = all.filter { world.isOpen($0) && failures[$0] < Self.failureThreshold }
     // If no load balancer is healthy, use all of them, because a stale address is better than no
     // address.
     let candidates = used.isEmpty ? all : used
@@ -160,11 +168,11 @@ struct DNS: Tier {
       let delays = candidates.map { world.delay(client, to: world.balancerHosts[$0]) }
       return world.balancerHosts[candidates[delays.firstIndex(of: delays.min()!)!]]
     case .geo:
-      let own = (location + moves) % all.count
+      let own = world.servingLocations[(location + moves) % all.count]
       return world.balancerHosts[candidates.contains(own) ? own : candidates[0]]
     case .weighted:
       // Rotate through the load balancers in proportion to their locations' client weights.
-      let weights = candidates.map { world.configuration.locations[$0].weight }
+      let weights = candidates.map { world.clients[$0].weight }
       turn += 1
       // Stepping by the golden ratio spreads the choices evenly, whatever the weights are.
       var point = (Double(turn) * 0.618_033_988_749_895).truncatingRemainder(dividingBy: 1)
@@ -187,7 +195,7 @@ struct DNS: Tier {
     case (true, .killed): break
     case (true, .started): world.setTimer(server, Timer.check, after: Self.interval)
     case (false, .killed):
-      let index = index(of: host)
+      let index = Int(world.hosts[host.index].location)
       flow.leave(.lost, count: resolvers[index].waiting.count)
       resolvers[index] = Resolver(host: host)
     case (false, .started): break

@@ -22,6 +22,8 @@ protocol Tier: SendableMetatype {
 
   /// Whether the tier can serve a request itself, rather than only route it.
   static var serves: Bool { get }
+  /// Whether another company runs the tier's hosts, so that they survive a data center outage.
+  static var isExternal: Bool { get }
   /// Whether web servers call the tier for every request, before the cache and the database.
   static var isCalledByWebServers: Bool { get }
 
@@ -62,6 +64,7 @@ extension TierOptionSet {
 extension Tier {
   static var verbs: [Verb<Self>] { [] }
   static var serves: Bool { true }
+  static var isExternal: Bool { false }
   static var isCalledByWebServers: Bool { false }
   var lostWork: LostWork? { nil }
 
@@ -199,15 +202,17 @@ extension World {
       a: UInt32(currentTier) << 24 | UInt32(timer.rawValue) << 16 | epoch, b: value)
   }
 
-  /// Forwards a client's request to the location's next entry point, or to a load balancer.
-  mutating func forward(_ request: Message, from entryPoint: NodeID, balancer: NodeID? = nil) {
-    var onward = request
+  /// Forwards a client's request to the next entry point, or to a load balancer. The request heads
+  /// for the data center that DNS chose, if it has passed a resolver.
+  mutating func forward(_ request: Message, from entryPoint: NodeID) {
     let location = Int(hosts[entryPoint.index].location)
-    let next = entryPoints[location].count { $0.tier <= hosts[entryPoint.index].tier }
-    let number = UInt32(truncatingIfNeeded: request.tag ^ request.tag >> 32)
-    let origin = self.balancer(for: balancer.map { Int(hosts[$0.index].location) } ?? location)
-    onward.to = (self.entryPoint(from: next, of: location, for: number) ?? origin).rawValue
-    extendRoute(of: request.operation, from: entryPoint, to: NodeID(onward.to))
+    let next = nextHop(
+      after: Int(hosts[entryPoint.index].tier), in: location, toward: request.origin ?? location,
+      for: UInt32(truncatingIfNeeded: request.tag ^ request.tag >> 32))
+    var onward = request
+    onward.to = next.rawValue
+    if hosts[next.index].kind == .balancer { onward.origin = nil }
+    extendRoute(of: request.operation, from: entryPoint, to: next)
     send(onward)
   }
 

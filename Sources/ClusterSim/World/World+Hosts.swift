@@ -96,12 +96,12 @@ extension World {
     if hosts[id.index].phase == .serving { entryPoints[location][index].hosts.append(id) }
   }
 
-  /// The next hop for a location's request: a healthy host of the first entry point that has one,
-  /// searching from index `first`. Returns nil if the request should go straight to the load
-  /// balancer.
-  func entryPoint(from first: Int, of location: Int, for request: UInt32) -> NodeID? {
-    for entryPoint in entryPoints[location].dropFirst(first) where !entryPoint.hosts.isEmpty {
-      if let holder = entryPoint.holder { return holder }
+  /// The next host for a request that is in `location` and has passed the tier with this catalog
+  /// index. Resolvers and CDN edges are near the users. Then come the reverse proxy and the load
+  /// balancer of the data center that serves `origin`.
+  func nextHop(after tier: Int, in location: Int, toward origin: Int, for request: UInt32) -> NodeID {
+    for entryPoint in entryPoints[location]
+    where entryPoint.tier > tier && entryPoint.holder == nil && !entryPoint.hosts.isEmpty {
       // Round robin would be too even: requests must reach each host at random times.
       var hash = StateHash()
       hash.mix(UInt64(request))
@@ -111,6 +111,7 @@ extension World {
       hash.mix(UInt64(host.rawValue))
       if !others.isEmpty { return others[Int(hash.value % UInt64(others.count))] }
     }
-    return nil
+    let proxy = entryPoints[servingLocations[origin]].first { $0.tier > tier && $0.holder != nil }
+    return proxy?.holder ?? balancer(for: origin)
   }
 }

@@ -63,6 +63,37 @@ import Testing
     #expect(flow.served > flow.passed && sim.messagesAddUp)
   }
 
+  /// Every node has every key, so either data center can serve all reads. Failover takes three health
+  /// checks and at most one TTL.
+  @Test(arguments: ["east", "west"], [[], ["path.cdn.edges"], ["path.cdn.edges", "path.proxy.servers"]])
+  func outage_ofEitherDataCenter_failsOver(_ location: String, _ tiers: [String]) throws {
+    var sim = try cluster(
+      tiers.map { ($0, "1") } + [
+        ("storage.n", "3"), ("workload.rate", "50"), ("workload.read_share", "100%"),
+        ("path.cdn.static", "40%"),
+      ])
+    sim.run(seconds: 2)
+    try sim.inject(.outage(location: location))
+    #expect(failures(&sim, during: 12) > 50 && failures(&sim, during: 10) == 0)
+  }
+
+  /// The resolver's answer decides the data center, whatever a request passes on the way there.
+  @Test(arguments: [
+    ("path.cdn.edges", "lb2"), ("path.proxy.servers", "lb2"), ("path.proxy.servers", "proxy2"),
+  ])
+  func failover_worksBehindACDNOrProxy(_ tier: String, _ host: String) throws {
+    var sim = try cluster([(tier, "1"), ("workload.rate", "50"), ("path.cdn.ttl", "1ms")])
+    sim.run(seconds: 2)
+    try sim.inject(.kill(host: host))
+    #expect(failures(&sim, during: 12) > 50 && failures(&sim, during: 10) == 0)
+  }
+
+  private func failures(_ sim: inout Simulation, during seconds: Double) -> Int {
+    let before = sim.metrics.operations - sim.metrics.total.ok
+    sim.run(seconds: seconds)
+    return sim.metrics.operations - sim.metrics.total.ok - before
+  }
+
   /// One balancer is slow: with `geo` its location keeps using it, with `latency` no client does,
   /// and with `weighted` every location sends it half of its requests.
   @Test(arguments: [("geo", 0.5), ("latency", 0), ("weighted", 0.5)])

@@ -470,8 +470,8 @@ extension Clients {
 
   private func pathEntry(of operation: Operation, _ world: inout World) -> NodeID {
     let location = Int(operation.location)
-    return world.entryPoint(from: 0, of: location, for: UInt32(truncatingIfNeeded: operation.trace))
-      ?? world.balancer(for: location)
+    return world.nextHop(
+      after: -1, in: location, toward: location, for: UInt32(truncatingIfNeeded: operation.trace))
   }
 
   /// Sends the operation again, as a new attempt.

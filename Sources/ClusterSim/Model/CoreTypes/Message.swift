@@ -186,6 +186,11 @@ extension Message {
   var isQueued: Bool { entry.version == .none }
   /// In a client's request to the web tier: whether it reads a static file.
   var isStatic: Bool { shared }
+  /// In a client's request that has not reached a load balancer yet: the location that DNS chose.
+  var origin: Int? {
+    get { slot == 0 ? nil : Int(slot) - 1 }
+    set { slot = newValue.map { UInt8($0 + 1) } ?? 0 }
+  }
   /// The tier of the request path to which both hosts belong.
   var tier: UInt16 { other }
 }
