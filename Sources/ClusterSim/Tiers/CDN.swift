@@ -4,8 +4,9 @@
 ///
 /// With `path.cdn.static`, edges cache only static files, which never change. Every other request
 /// passes through to the origin.
-struct CDN: Tier {
+struct CDN: ScalableTier {
   static let name = "cdn"
+  static let machineKind = MachineKind.edge
   static let settings = [
     SettingCatalog.integer(
       "path.cdn.edges", \.tiers.cdn.edges, 0...1000,
@@ -70,18 +71,50 @@ struct CDN: Tier {
 
   init(_ world: inout World) {
     let count = world.settings.tiers.cdn.edges
-    for (index, name) in Self.hostNames(world.configuration).enumerated() {
-      edges.append(Edge(host: world.addHost(name, .tier, location: index / count)))
-    }
-    for location in world.entryPoints.indices {
-      world.addEntryPoint(
-        edges[location * count..<(location + 1) * count].map(\.host), in: location, isPinged: true)
+    for location in world.clients.indices {
+      let hosts = (0..<count).map {
+        world.addMachine("edge\(location * count + $0 + 1)", .edge, location: location)
+      }
+      for host in hosts { add(host, &world) }
+      world.addEntryPoint(hosts, in: location, isPinged: true)
     }
   }
 
+  // MARK: Machines
+
+  /// The share of static files for a CDN that is added to a running system, unless one is set.
+  private static let usualStaticShare = 0.4
+  /// The CPU time that a static file takes, in nanoseconds. A small edge server therefore serves
+  /// 20,000 files per second, and rejects the rest.
+  private static let workPerFile: Int64 = 100_000
+
+  func workers(of host: Host) -> Int { host.workerCount }
+
+  mutating func add(_ host: NodeID, _ world: inout World) {
+    if world.settings.tiers.cdn.edges == 0, world.settings.tiers.cdn.staticShare == 0 {
+      world.settings.tiers.cdn.staticShare = Self.usualStaticShare
+    }
+    world.hosts[host.index].tierIndex = edges.count
+    edges.append(Edge(host: host))
+  }
+
+  mutating func machinesChanged(_ world: inout World) {
+    world.settings.tiers.cdn.edges = world.installedPerLocation(.edge)
+  }
+
+  func isIdle(_ host: NodeID, _ world: World) -> Bool {
+    edges[world.hosts[host.index].tierIndex].waiting == 0
+  }
+
+  // MARK: Requests
+
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World) {
-    let index = index(of: host)
+    let index = world.hosts[host.index].tierIndex
     flow.enter()
+    if request.isStatic, !world.spend(Self.workPerFile, at: host) {
+      flow.leave(.refused)
+      return world.refuse(request)
+    }
     if request.kind == .pathRead { reads += 1 }
     if isCacheable(request, &world) {
       let object = Self.object(of: request)
@@ -110,7 +143,7 @@ struct CDN: Tier {
   }
 
   mutating func reply(_ reply: Message, at host: NodeID, _ world: inout World) {
-    let index = index(of: host)
+    let index = world.hosts[host.index].tierIndex
     guard let requests = close(reply.tag, at: index) else { return }
     let first = requests[0]
     flow.leave(.passed)
@@ -120,7 +153,9 @@ struct CDN: Tier {
     let options = world.settings.tiers.cdn
     if isCacheable(first, &world) {
       cache(reply, as: Self.object(of: first), at: index, &world)
-    } else if first.kind == .pathWrite, options.mode == .push, options.staticShare == 0, !reply.isQueued {
+    } else if first.kind == .pathWrite, options.mode == .push, options.staticShare == 0,
+      !reply.isQueued
+    {
       push(reply, from: host, &world)
     }
   }
@@ -147,7 +182,9 @@ struct CDN: Tier {
     return requests
   }
 
-  private mutating func cache(_ reply: Message, as object: UInt32, at index: Int, _ world: inout World) {
+  private mutating func cache(
+    _ reply: Message, as object: UInt32, at index: Int, _ world: inout World
+  ) {
     edges[index].cached[object] = (
       reply, world.now.nanoseconds + world.settings.tiers.cdn.ttl.nanoseconds
     )
@@ -155,7 +192,7 @@ struct CDN: Tier {
 
   /// Sends a version that was just written to every edge, including this one.
   private mutating func push(_ reply: Message, from host: NodeID, _ world: inout World) {
-    for edge in edges {
+    for edge in edges where world.hosts[edge.host.index].state != .left {
       pushes += 1
       var copy = reply
       copy.kind = .tier
@@ -170,7 +207,7 @@ struct CDN: Tier {
   mutating func receive(
     _ kind: TierMessage, _ message: Message, at host: NodeID, _ world: inout World
   ) {
-    let index = index(of: host)
+    let index = world.hosts[host.index].tierIndex
     var reply = message
     reply.kind = .pathReply
     if let cached = edges[index].cached[message.key],
@@ -182,18 +219,16 @@ struct CDN: Tier {
   }
 
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
-    guard let requests = close(value, at: index(of: host)) else { return }
+    guard let requests = close(value, at: world.hosts[host.index].tierIndex) else { return }
     flow.leave(.lost, count: requests.count)
   }
 
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World) {
     guard change == .killed else { return }
-    let index = index(of: host)
+    let index = world.hosts[host.index].tierIndex
     flow.leave(.lost, count: edges[index].waiting)
     edges[index] = Edge(host: host)
   }
-
-  private func index(of edge: NodeID) -> Int { edge.index - edges[0].host.index }
 
   private mutating func purge() {
     for index in edges.indices { edges[index].cached = [:] }

@@ -23,7 +23,9 @@ extension MessageQueue {
   var oldestWrite: (key: UInt32, since: Int64)? {
     var oldest: (key: UInt32, since: Int64)?
     jobs.visit { _, job in
-      if let write = job.write, job.since < oldest?.since ?? .max { oldest = (write.key, job.since) }
+      if let write = job.write, job.since < oldest?.since ?? .max {
+        oldest = (write.key, job.since)
+      }
     }
     return oldest
   }
@@ -52,7 +54,9 @@ extension MessageQueue {
   mutating func sendWrite(_ handle: UInt64, _ world: inout World) {
     let call = calls[handle]
     let key = call.write.key
-    if world.settings.tiers.queue.idempotent, !world.queuedWrites.isPending(key: key, value: call.write.value) {
+    if world.settings.tiers.queue.idempotent,
+      !world.queuedWrites.isPending(key: key, value: call.write.value)
+    {
       calls.remove(handle)
       return acknowledge(call.job, at: call.consumer, &world)
     }
@@ -85,7 +89,7 @@ extension MessageQueue {
     let call = calls.remove(handle)
     let write = call.write
     guard let version else {
-      consumers[index(of: call.consumer)].working -= 1
+      consumers[world.hosts[call.consumer.index].tierIndex].working -= 1
       askForJobs(at: call.consumer, &world)
       return reportIfLost(write, job: call.job, &world)
     }

@@ -2,8 +2,9 @@
 ///
 /// Delivery is at least once. A delivered job is hidden for the `visibility` timeout. If it is not
 /// acknowledged by then, another consumer gets it, so a slow consumer's work is done twice.
-struct MessageQueue: Tier {
+struct MessageQueue: ScalableTier {
   static let name = "queue"
+  static let machineKind = MachineKind.consumer
   static let settings = [
     SettingCatalog.integer(
       "path.queue.consumers", \.tiers.queue.consumers, 0...1000,
@@ -130,15 +131,18 @@ struct MessageQueue: Tier {
   }
 
   init(_ world: inout World) {
-    let names = Self.hostNames(world.configuration)
-    queue = world.addHost(names[0], .tier, location: 0)
-    consumers = names.dropFirst().map { Consumer(host: world.addHost($0, .tier, location: 0)) }
+    let count = world.settings.tiers.queue.consumers
+    // A queue that starts without consumers is being added to a running system, to take its writes.
+    if count == 0 { world.settings.tiers.queue.writes = true }
+    queue = world.addHost("queue", .tier, location: 0)
     producer = world.clientHosts[0]
-    carriesWrites = world.settings.tiers.queue.writes && world.settings.path.isEnabled
+    carriesWrites = world.settings.tiers.queue.writes
     arrivals = RandomStream(seed: world.configuration.seed, purpose: StreamPurpose.jobs.rawValue)
-    for consumer in consumers { world.setTimer(consumer.host, Timer.poll, after: 0) }
+    for number in 0..<count {
+      add(world.addMachine("worker\(number + 1)", .consumer, location: 0), &world)
+    }
     if carriesWrites {
-      world.writeQueue = WriteQueue(host: queue)
+      world.writeQueue = WriteQueue(host: queue, isOpen: count > 0)
     } else {
       world.setTimer(producer, Timer.produce, after: 0)
     }
@@ -163,10 +167,10 @@ struct MessageQueue: Tier {
     switch kind {
     case .put: _ = put(Job(since: world.now.nanoseconds), &world)
     case .delivery: beginJob(message, at: host, &world)
-    case .ready: want(Int(message.tag), for: index(of: NodeID(message.from)), &world)
+    case .ready: want(Int(message.tag), for: world.hosts[Int(message.from)].tierIndex, &world)
     case .done:
       finish(message.tag, &world)
-      let consumer = index(of: NodeID(message.from))
+      let consumer = world.hosts[Int(message.from)].tierIndex
       want(consumers[consumer].wanted + 1, for: consumer, &world)
     case .doneOne:
       finish(message.tag, &world)
@@ -179,8 +183,7 @@ struct MessageQueue: Tier {
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World) {
     switch (host == queue, change) {
     case (true, .killed):
-      idle.removeAll()
-      for index in consumers.indices { consumers[index].wanted = 0 }
+      forgetIdleConsumers()
       backlog.removeAll()
       if !world.settings.tiers.queue.durable { drop(&world) }
     case (true, .started):
@@ -191,18 +194,52 @@ struct MessageQueue: Tier {
         backlog.append(job)
       }
     case (false, .killed):
-      consumers[index(of: host)].working = 0
+      consumers[world.hosts[host.index].tierIndex].working = 0
       abandonCalls(at: host, &world)
     case (false, .started): world.setTimer(host, Timer.poll, after: 0)
     }
   }
 
-  func index(of consumer: NodeID) -> Int { consumer.index - consumers[0].host.index }
+  // MARK: Machines
+
+  func workers(of host: Host) -> Int { host.workerCount }
+
+  mutating func add(_ host: NodeID, _ world: inout World) {
+    // A consumer that joins others in a running system already has the size of the newest one.
+    if world.hosts[host.index].phase == .serving || world.machines(.consumer) == [host] {
+      world.hosts[host.index].workerCount = carriesWrites ? MachineSize.medium.workers : 1
+    }
+    world.hosts[host.index].tierIndex = consumers.count
+    consumers.append(Consumer(host: host))
+    world.setTimer(host, Timer.poll, after: 0)
+  }
+
+  mutating func machinesChanged(_ world: inout World) {
+    let installed = world.installed(.consumer).count
+    world.settings.tiers.queue.consumers = installed
+    world.writeQueue?.isOpen = installed > 0
+    if world.machines(.consumer).isEmpty { drop(&world) }
+    forgetIdleConsumers()
+    for consumer in consumers where world.hosts[consumer.host.index].isRunning {
+      askForJobs(at: consumer.host, &world)
+    }
+  }
+
+  func isIdle(_ host: NodeID, _ world: World) -> Bool {
+    consumers[world.hosts[host.index].tierIndex].working == 0
+      && (jobs.isEmpty || world.settings.tiers.queue.consumers > 0)
+  }
+
+  /// Whether a consumer gets new jobs. The last consumers to leave first work off the backlog.
+  private func takesJobs(_ host: NodeID, _ world: inout World) -> Bool {
+    world.hosts[host.index].phase == .serving
+      || world.hosts[host.index].phase == .draining && world.settings.tiers.queue.consumers == 0
+  }
 
   // MARK: Consumers
 
   private func freeWorkers(at host: NodeID, _ world: inout World) -> Int {
-    workers(at: host) - consumers[index(of: host)].working
+    world.hosts[host.index].workerCount - consumers[world.hosts[host.index].tierIndex].working
   }
 
   func askForJobs(at host: NodeID, _ world: inout World) {
@@ -211,7 +248,7 @@ struct MessageQueue: Tier {
   }
 
   private mutating func beginJob(_ delivery: Message, at host: NodeID, _ world: inout World) {
-    consumers[index(of: host)].working += 1
+    consumers[world.hosts[host.index].tierIndex].working += 1
     let write = Write(delivery)
     let options = world.settings.tiers.queue
     let time = world.work(write == nil ? options.service : options.writeService, at: host)
@@ -226,7 +263,7 @@ struct MessageQueue: Tier {
 
   /// Frees a consumer's worker, and tells the queue that the worker's job is done.
   mutating func acknowledge(_ job: UInt64, at host: NodeID, _ world: inout World) {
-    consumers[index(of: host)].working -= 1
+    consumers[world.hosts[host.index].tierIndex].working -= 1
     let isFree = freeWorkers(at: host, &world) > 0
     world.send(isFree ? TierMessage.done : .doneOne, from: host, to: queue, job)
   }
@@ -268,6 +305,7 @@ struct MessageQueue: Tier {
   }
 
   private mutating func submit(_ world: inout World) {
+    guard world.settings.tiers.queue.consumers > 0 else { return }
     if world.hosts[queue.index].state == .killed {
       unsent += 1
     } else {
@@ -290,11 +328,18 @@ struct MessageQueue: Tier {
 
   /// Notes that a consumer has room for `count` jobs, and delivers the jobs that are waiting.
   private mutating func want(_ count: Int, for consumer: Int, _ world: inout World) {
-    while consumers[consumer].wanted < min(count, workers(at: consumers[consumer].host)) {
+    let host = consumers[consumer].host
+    let limit = takesJobs(host, &world) ? world.hosts[host.index].workerCount : 0
+    while consumers[consumer].wanted < min(count, limit) {
       consumers[consumer].wanted += 1
       idle.append(consumer)
     }
     deliver(&world)
+  }
+
+  private mutating func forgetIdleConsumers() {
+    idle.removeAll()
+    for index in consumers.indices { consumers[index].wanted = 0 }
   }
 
   /// Delivers queued jobs to idle consumers until no job or no idle consumer is left.

@@ -99,7 +99,8 @@ extension World {
   /// The next host for a request that is in `location` and has passed the tier with this catalog
   /// index. Resolvers and CDN edges are near the users. Then come the reverse proxy and the load
   /// balancer of the data center that serves `origin`.
-  func nextHop(after tier: Int, in location: Int, toward origin: Int, for request: UInt32) -> NodeID {
+  func nextHop(after tier: Int, in location: Int, toward origin: Int, for request: UInt32) -> NodeID
+  {
     for entryPoint in entryPoints[location]
     where entryPoint.tier > tier && entryPoint.holder == nil && !entryPoint.hosts.isEmpty {
       // Round robin would be too even: requests must reach each host at random times.

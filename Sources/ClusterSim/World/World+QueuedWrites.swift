@@ -1,8 +1,8 @@
 /// The message queue that web servers send writes to, instead of sending them to the database.
 struct WriteQueue {
   let host: NodeID
-  /// False once the last consumer has been told to leave.
-  var isOpen = true
+  /// False until the first consumer has started, and once the last one has been told to leave.
+  var isOpen: Bool
 }
 
 // Follows each write that goes through the message queue until the database has it.

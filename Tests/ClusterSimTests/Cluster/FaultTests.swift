@@ -226,6 +226,7 @@ import Testing
       .reshard, .transfer(node: "n1", group: nil), .promote(node: "n1", group: nil),
       .split(key: "k", replicas: 2), .splitShard(shard: nil), .moveShard(shard: 2, group: 1),
       .add(.web), .remove(host: "web1"), .resize(host: "web1", size: .large),
+      .ramp(rate: 600, length: .seconds(10)),
     ]
     actions += TierCatalog.verbs.map { .tier(verb: $0.fault.verb) }
     actions += FaultCatalog.all.filter(\.isHostFault).map {

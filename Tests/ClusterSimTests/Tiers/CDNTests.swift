@@ -81,6 +81,20 @@ import Testing
     #expect(files.metrics.total.stale == 0 && files.clients.checker.linearizable == .yes)
   }
 
+  @Test func addedEdge_servesStaticFilesUntilItIsRemoved() throws {
+    var sim = try cluster([("workload.read_share", "90%"), ("workload.rate", "400")])
+    try sim.inject(.add(.edge))
+    sim.run(seconds: 15)
+    let flow = cdn(sim).flow
+    #expect(abs(Double(flow.served) / Double(flow.entered) - 0.4) < 0.03, "\(flow)")
+    try sim.inject(.remove(host: "edge1"))
+    sim.run(seconds: 2)
+    let entered = cdn(sim).flow.entered
+    sim.run(seconds: 1)
+    #expect(cdn(sim).flow.entered == entered && sim.settings.tiers.cdn.edges == 0)
+    #expect(sim.metrics.total.ok == sim.metrics.operations && sim.metrics.total.stale == 0)
+  }
+
   @Test func killedEdge_losesWaitingRequests() throws {
     var sim = try cluster([("path.cdn.edges", "1"), ("path.web.service", "constant 500ms")])
     sim.run(seconds: 0.3)

@@ -65,7 +65,9 @@ import Testing
 
   /// Every node has every key, so either data center can serve all reads. Failover takes three health
   /// checks and at most one TTL.
-  @Test(arguments: ["east", "west"], [[], ["path.cdn.edges"], ["path.cdn.edges", "path.proxy.servers"]])
+  @Test(
+    arguments: ["east", "west"],
+    [[], ["path.cdn.edges"], ["path.cdn.edges", "path.proxy.servers"]])
   func outage_ofEitherDataCenter_failsOver(_ location: String, _ tiers: [String]) throws {
     var sim = try cluster(
       tiers.map { ($0, "1") } + [

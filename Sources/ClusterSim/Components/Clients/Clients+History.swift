@@ -94,7 +94,8 @@ extension Clients {
       process: Int64(operation.process), kind: kind,
       function: operation.kind == .read ? .read : .write,
       key: world.keys.names[Int(operation.key)], value: value.map { HistoryValue($0) },
-      time: world.now.nanoseconds, version: kind == .ok ? historyVersion(found, of: operation, &world) : nil)
+      time: world.now.nanoseconds,
+      version: kind == .ok ? historyVersion(found, of: operation, &world) : nil)
     record.hasSiblings = hasSiblings
     record.isUnordered = kind == .ok && clock == nil && world.settings.storage.versions == .vector
     record.clock = clock.map { clock in

@@ -102,7 +102,7 @@ extension Clients {
   @inline(__always)
   mutating func beginOperation(
     _ kind: Operation.Kind, key: UInt32, location: Int, via: NodeID?, isGreedy: Bool = false,
-    isStatic: Bool = false, _ groups: inout ReplicaGroups,    _ world: inout World
+    isStatic: Bool = false, _ groups: inout ReplicaGroups, _ world: inout World
   ) {
     let process = world.clients[location].acquireProcess(new: &nextProcess)
     if kind == .write { nextWrite += 1 }
@@ -282,7 +282,8 @@ extension Clients {
     world.traces.stale(operation.trace, by: operation.invoked - since, versions: behind)
     let isFromCache = isCausedByCache(operation, message, &world)
     world.metrics.wasStale(
-      operation, source: isFromCache ? .cache : .database, by: operation.invoked - since, versions: behind)
+      operation, source: isFromCache ? .cache : .database, by: operation.invoked - since,
+      versions: behind)
     let read = StaleRead(
       returned: message.entry, writer: NodeID(operation.frontier.node), since: since,
       isFromCache: isFromCache, isOvertaken: isOvertaken)
@@ -370,7 +371,8 @@ extension Clients {
     }
     if let since = missing.compactMap(\.acknowledged).min() {
       world.metrics.wasStale(
-        operation, source: message.hit ? .cache : .database, by: operation.invoked - since, versions: missing.count)
+        operation, source: message.hit ? .cache : .database, by: operation.invoked - since,
+        versions: missing.count)
       let read = StaleRead(
         returned: message.entry, writer: NodeID(missing[0].write.version.node), since: since,
         isFromCache: message.hit)
@@ -498,7 +500,8 @@ extension Clients {
       Message(
         kind: operation.kind == .read ? .pathRead : .pathWrite,
         from: world.clients[Int(operation.location)].host.rawValue, to: operation.server,
-        shared: operation.isStatic, handle: UInt64(operation.process), tag: handle, key: operation.key, other: operation.user,
+        shared: operation.isStatic, handle: UInt64(operation.process), tag: handle,
+        key: operation.key, other: operation.user,
         entry: Versioned(version: .none, set: operation.context, value: operation.value)))
   }
 }

@@ -64,7 +64,8 @@ extension WebTier {
     }
     let queue = call.isRead ? nil : world.queueHost(forWriteTo: call.key)
     let goesToCache =
-      queue == nil && world.settings.cache.enabled && (call.isRead || world.settings.cache.mode.acceptsWrites)
+      queue == nil && world.settings.cache.enabled
+      && (call.isRead || world.settings.cache.mode.acceptsWrites)
     let cache = goesToCache ? world.chooseCache(for: call.key, location: location) : nil
     let coordinator = queue?.rawValue ?? world.clients[location].chooseCoordinator()
     guard let server = cache?.rawValue ?? coordinator else {

@@ -140,7 +140,8 @@ public struct RecentSeries: Sendable {
 extension ClientMetrics {
   private static let counts: [WritableKeyPath<ClientMetrics, Int> & Sendable] = [
     \.begun, \.servable, \.ok, \.fail, \.info, \.reads, \.writes, \.staleFromCache,
-    \.staleFromQueue, \.staleFromQuorum, \.staleBeyondGrace, \.conflicts, \.retries, \.retriesRefused, \.cacheHits,
+    \.staleFromQueue, \.staleFromQuorum, \.staleBeyondGrace, \.conflicts, \.retries,
+    \.retriesRefused, \.cacheHits,
     \.cacheMisses,
   ]
 

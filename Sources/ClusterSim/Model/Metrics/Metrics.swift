@@ -229,7 +229,8 @@ public struct Metrics: Sendable {
 
   enum StaleSource { case cache, queue, database }
 
-  mutating func wasStale(_ operation: Operation, source: StaleSource, by time: Int64, versions: Int) {
+  mutating func wasStale(_ operation: Operation, source: StaleSource, by time: Int64, versions: Int)
+  {
     let isBeyondGrace = time > Outcomes.grace.nanoseconds
     outcomes.markStale(Int(operation.location), isBeyondGrace: isBeyondGrace)
     count(operation) { metrics in

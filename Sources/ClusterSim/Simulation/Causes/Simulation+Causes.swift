@@ -73,6 +73,7 @@ extension Simulation {
     case (.overloaded, let site?):
       let host = site.suspect ?? site.reporter
       if host == world.writeQueue?.host, let cause = backlog(at: host) { return cause }
+      if world.hosts[host.index].machineKind == .edge { return overload(of: host, inquiry) }
       if world.hosts[host.index].kind == .tier { return Cause(.rateLimited, host: host) }
       // A web server or cache may have no queue at all, and reject as soon as its workers are taken.
       let isWaiting =
@@ -119,7 +120,8 @@ extension Simulation {
     let behind: Cause? =
       switch world.hosts[last.index].kind {
       case .storage: databaseCause(inquiry, at: last)
-      case .tier where last != world.writeQueue?.host: tierCause(inquiry, at: last, caller: route[route.count - 2])
+      case .tier where last != world.writeQueue?.host:
+        tierCause(inquiry, at: last, caller: route[route.count - 2])
       default: nil
       }
     if let behind, behind.kind != .packetLoss, behind.kind != .slow, behind.kind != .serviceError {

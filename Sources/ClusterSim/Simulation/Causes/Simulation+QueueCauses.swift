@@ -104,8 +104,11 @@ extension Simulation {
     }
     // The backlog outlasts the fault that built it up.
     let earlier = faults(since: since).first { fault in
-      if case .burst(let factor, _) = fault.timeline.action { factor > 1 } else {
-        fault.down?.contains { world.hosts[$0.index].kind == .storage || isInMessageQueue($0) } ?? false
+      if case .burst(let factor, _) = fault.timeline.action {
+        factor > 1
+      } else {
+        fault.down?.contains { world.hosts[$0.index].kind == .storage || isInMessageQueue($0) }
+          ?? false
       }
     }
     return Cause(.queue, host: queue, fault: backlog(at: queue)?.fault ?? earlier?.timeline.number)

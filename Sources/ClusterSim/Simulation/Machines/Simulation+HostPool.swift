@@ -121,7 +121,11 @@ extension Simulation {
 
   private func hasDrained(_ id: NodeID, after elapsed: SimDuration) -> Bool {
     let host = world.hosts[id.index]
-    guard host.state != .killed, elapsed < MachineChange.drainTime.upperBound else { return true }
+    // The last consumer stays until the queue is empty, because the queue's jobs leave with it.
+    let isNeeded = host.machineKind == .consumer && world.staying(.consumer).isEmpty
+    guard host.state != .killed, isNeeded || elapsed < MachineChange.drainTime.upperBound else {
+      return true
+    }
     guard elapsed >= MachineChange.drainTime.lowerBound else { return false }
     switch host.kind {
     case .web: return webTier.isIdle(host.webIndex)
@@ -132,7 +136,8 @@ extension Simulation {
     }
   }
 
-  /// Stops a machine for good. A location's load balancer leaves with its last web server.
+  /// Stops a machine for good. A location's load balancer leaves with its last web server, and the
+  /// message queue with its last consumer.
   mutating func leave(_ host: NodeID) {
     endChange(of: host)
     if world.hosts[host.index].state != .killed { stop(host) }
@@ -144,6 +149,9 @@ extension Simulation {
     let location = Int(world.hosts[host.index].location)
     if world.hosts[host.index].kind == .web, world.machines(.web, in: location).isEmpty {
       leave(world.balancerHosts[location])
+    }
+    if world.hosts[host.index].machineKind == .consumer, world.machines(.consumer).isEmpty {
+      leave(messageQueue!.queue)
     }
   }
 

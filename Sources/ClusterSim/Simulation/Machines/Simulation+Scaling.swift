@@ -38,7 +38,7 @@ extension Simulation {
     _ kind: MachineKind, count: Int, in location: Int?
   ) throws(ActionError) {
     if let index = TierCatalog.index(of: kind), world.staying(.web).isEmpty,
-      (TierCatalog.types[index] as! any ScalableTier.Type).needsWebTier
+      world.staying(kind).isEmpty, (TierCatalog.types[index] as! any ScalableTier.Type).needsWebTier
     {
       throw ActionError("\(kind.noun)s need a web tier; write `add web` first")
     }
@@ -105,6 +105,8 @@ extension Simulation {
         throw ActionError("\(kind.noun)s can't be added while the cluster runs")
       }
       if tiers[index] == nil { for host in startTier(index) { admit(host) } }
+      if let problem = world.settings.engineContradiction { throw ActionError(problem) }
+      if kind == .consumer { bringBack(messageQueue!.queue) }
       host = world.addMachine(newName(kind, in: location), kind, location: location)
       world.hosts[host.index].tier = UInt16(index)
       world.hosts[host.index].phase = .starting
@@ -118,10 +120,14 @@ extension Simulation {
   /// Starts the location's load balancer, unless the location already has web servers.
   private mutating func startBalancer(in location: Int) {
     for host in webTier.addMissingBalancers(&world) { admit(host) }
-    let balancer = world.balancerHosts[location]
-    guard world.hosts[balancer.index].state == .left else { return }
-    world.hosts[balancer.index].phase = .serving
-    boot(balancer)
+    bringBack(world.balancerHosts[location])
+  }
+
+  /// Boots a load balancer or a message queue again if it left with its last machine.
+  private mutating func bringBack(_ host: NodeID) {
+    guard world.hosts[host.index].state == .left else { return }
+    world.hosts[host.index].phase = .serving
+    boot(host)
   }
 
   /// The next name in the kind's series, such as `web5`. Names of removed machines are not reused.
