@@ -7,9 +7,9 @@ import Consistency
 // - Two groups never serve a shard at the same time.
 // - Every move completes or is cancelled once the faults are over, and then every shard is served.
 // - In the end all replicas of a key are equal, and the message counts add up.
-// - With `sync` and fencing, the history is linearizable and no acknowledged write is lost. With
-//   `semi-sync` and fencing, none is lost unless it stopped waiting for a replica, or an operator chose
-//   the replica to promote.
+// - With Raft, or `sync` and fencing, the history is linearizable and no acknowledged write is lost.
+//   With `semi-sync` and fencing, none is lost unless it stopped waiting for a replica, or an operator
+//   chose the replica to promote.
 // - In every mode, an acknowledged write that is newer than the final value of its key is reported
 //   as lost, and the final value never is. Only writes that were not shipped yet can be lost.
 // - With several primaries, the newest acknowledged version of every key survives. If siblings are
@@ -40,17 +40,20 @@ extension ShardSwarm {
     if let open = moves.first(where: { !$0.isOver }) {
       claim(false, "the move of shard \(open.shard) does not end: \(open.state)")
     }
-    claim(sim.movement == nil, "a join or leave does not end")
+    claim(!sim.isChanging, "a change of the nodes does not end")
+    claim(
+      Set(sim.shards.map(\.group)).isSubset(of: 1...sim.settings.storage.shards),
+      "a removed group still has a shard")
     let (epoch, splits) = (sim.directoryEpoch ?? 0, sim.shardSplits)
     claim(
-      epoch == 1 + splits + outcome.shardsMoved,
+      moves.first?.number ?? 1 > 1 || epoch == 1 + splits + outcome.shardsMoved,
       "epoch \(epoch) after \(splits) cuts, \(outcome.shardsMoved) moves")
     claim(sim.messagesBalance, "messages do not add up")
     claim(sim.divergentKeys() == 0, "\(sim.divergentKeys()) keys differ")
     claim(sim.unservedShards.isEmpty, "nobody serves \(sim.unservedShards)")
     claimLosses(sim, &outcome)
-    guard promise.mode == .sync, promise.isFenced, promise.engine == .primaryReplica, keepsWrites
-    else { return }
+    let isSync = promise.mode == .sync && promise.isFenced && promise.engine == .primaryReplica
+    guard isSync || promise.engine == .raft, keepsWrites else { return }
     do {
       let verdict = try Verdict.check(records: sim.drainHistory(), limit: 20_000_000)
       outcome.isLinearizable = verdict.linearizable == .yes
@@ -80,7 +83,7 @@ extension ShardSwarm {
     func claim(_ holds: Bool, _ text: String) { if !holds { outcome.violations.append(text) } }
     let lost = sim.lostAcknowledgedWrites()
     if promise.keepsSiblings, !keepsDisks { return }
-    if promise.keepsSiblings {
+    if promise.keepsSiblings || promise.engine == .raft {
       claim(lost == 0, "\(lost) acknowledged versions lost")
       return
     }

@@ -58,6 +58,8 @@ public struct ShardSwarm {
   /// Whether shards move. Turning this off changes nothing else, which isolates the effect of the
   /// moves.
   public var movesShards = true
+  /// Whether replicas and shards are added and removed, instead of shards being moved one by one.
+  public var scales = false
   public var harm: ExtraFault?
   private var harmStream: RandomStream
   var bug: PlantedBug?
@@ -75,8 +77,9 @@ public struct ShardSwarm {
     var outcome = Outcome(seed: seed)
     var sim = start(&outcome)
     for _ in 0..<Self.actions {
-      run(&sim, milliseconds: 100 + stream.below(1400), &outcome)
-      let change = change(sim)
+      // A new machine takes 5s to start.
+      run(&sim, milliseconds: 100 + stream.below(scales ? 5000 : 1400), &outcome)
+      let change = scales ? scaling(sim) : change(sim)
       if movesShards { attempt(change, &sim, &outcome) }
       run(&sim, milliseconds: stream.below(120), &outcome)
       let harmless = fault(sim)
@@ -104,7 +107,7 @@ public struct ShardSwarm {
   }
 
   private func isMoving(_ sim: Simulation) -> Bool {
-    sim.movement != nil || sim.shardMoves.contains { !$0.isOver }
+    sim.isChanging || sim.shardMoves.contains { !$0.isOver }
   }
 
   /// Runs in small steps and checks after each that no two groups serve a shard.
@@ -123,6 +126,10 @@ public struct ShardSwarm {
   private func attempt(_ action: Action, _ sim: inout Simulation, _ outcome: inout Outcome) {
     guard (try? sim.inject(action)) != nil else { return }
     if case .promote = action { outcome.isPromotedByHand = true }
+    // Adding a replica sends reads to the replicas, which would void the claim of linearizability.
+    if case .add = action, promise.readsPrimary {
+      try? sim.inject(.set(path: "replication.reads", value: "primary"))
+    }
     outcome.log.append("\(sim.now) \(action.text)")
   }
 
@@ -146,6 +153,13 @@ public struct ShardSwarm {
       ("membership.suspect_after", "500ms"), ("membership.dead_after", "500ms"),
     ]
     choices += engineChoices() + harmChoices()
+    if scales {
+      choices += [
+        ("storage.n", stream.pick(["1", "2", "3"])),
+        ("storage.shards", stream.pick(["1", "1", "3"])),
+        ("storage.clone_rate", stream.pick(["20", "2500"])),
+      ]
+    }
     var settings = Settings()
     for (path, value) in choices {
       do { try settings.set(path, to: value) } catch { preconditionFailure(error.message) }
@@ -169,6 +183,7 @@ public struct ShardSwarm {
   /// Each replication mode gets a third of the seeds, and two thirds of the seeds are fenced. With
   /// several primaries, every other seed keeps siblings.
   private mutating func engineChoices() -> [(String, String)] {
+    if promise.engine == .raft { return [] }
     guard promise.engine == .primaryReplica else {
       promise.keepsSiblings = seed % 2 == 0
       return [("storage.versions", promise.keepsSiblings ? "vector" : "last-write-wins")]
@@ -222,6 +237,17 @@ public struct ShardSwarm {
     let group = 1 + stream.below(sim.settings.storage.shards)
     return stream.chance(1, 5)
       ? .splitShard(shard: shard) : .moveShard(shard: shard, group: group)
+  }
+
+  private mutating func scaling(_ sim: Simulation) -> Action {
+    let location = stream.pick([nil, "east", "west"])
+    return switch stream.below(8) {
+    case 0, 1: .add(.replica, count: 1 + stream.below(2), location: location)
+    case 2, 3: .add(.shard, count: 1 + stream.below(2), location: location)
+    case 4: .remove(host: MachineKind.replica.rawValue)
+    case 5: .remove(host: MachineKind.shard.rawValue)
+    default: .remove(host: sim.host(stream.pick(sim.storageNodes)).name)
+    }
   }
 
   private mutating func fault(_ sim: Simulation) -> Action {

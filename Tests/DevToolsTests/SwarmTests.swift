@@ -37,6 +37,19 @@ import Testing
     #expect(engine == .multiPrimary ? moved == 0 : moved > seeds.count / 2)
   }
 
+  @Test(arguments: [Settings.Engine.primaryReplica, .raft, .multiPrimary])
+  func addingAndRemovingNodes_holdsEveryClaim(_ engine: Settings.Engine) {
+    var changes = 0
+    for seed in 1...12 as ClosedRange<UInt64> {
+      var swarm = ShardSwarm(seed: seed, engine: engine)
+      swarm.scales = true
+      let outcome = swarm.play()
+      #expect(outcome.violations == [], "\(engine.rawValue), seed \(seed)")
+      changes += outcome.log.count { $0.contains(" add ") || $0.contains(" remove ") }
+    }
+    #expect(changes > 36)
+  }
+
   @Test(arguments: [
     (Settings.Engine.primaryReplica, [ShardSwarm.ExtraFault.datagrams, .clocks, .unsynced]),
     (.multiPrimary, ShardSwarm.ExtraFault.allCases),

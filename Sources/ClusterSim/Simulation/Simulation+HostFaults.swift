@@ -202,6 +202,7 @@ extension Simulation {
   }
 
   private mutating func dropQueued(at id: NodeID) {
+    while let handle = world.hosts[id.index].workers.urgent.popFirst() { drop(handle) }
     while let handle = world.hosts[id.index].workers.waiting.popFirst() { drop(handle) }
     while let handle = world.hosts[id.index].coordinators.waiting.popFirst() {
       world.messages.remove(handle)

@@ -12,11 +12,21 @@ extension Simulation {
       ? world.settings.cache.workers : world.hosts[host.index].workerCount
     if world.hosts[host.index].workers.occupy(of: servers) {
       beginJob(handle, at: host)
+    } else if isUrgent(world.messages[handle].kind) {
+      world.hosts[host.index].workers.urgent.append(handle)
     } else if world.hosts[host.index].workers.waiting.count < world.settings.host.queue {
       world.hosts[host.index].workers.wait(handle, at: world.now.nanoseconds)
     } else {
       refuse(world.messages.remove(handle))
     }
+  }
+
+  /// Whether a job goes ahead of waiting requests. If replication waited behind them, a saturated
+  /// replica would cost its primary the lease, and the database could not grow when it most needs to.
+  @inline(__always)
+  private mutating func isUrgent(_ kind: MessageKind) -> Bool {
+    (kind == .logShip || kind == .snapshotChunk || kind == .shardCopy)
+      && (world.settings.replication.replayOnWorkers || groups.servers.isScaled)
   }
 
   @inline(__always)
@@ -93,7 +103,8 @@ extension Simulation {
       )
     case .hintReplay: quorum.serveHint(message, &world)
     case .transfer: ring.serveTransfer(message, &world)
-    case .raftRequest, .logRead, .logWrite, .logAppend, .logShip, .shardCopy, .snapshotChunk:
+    case .raftRequest, .logRead, .logWrite, .logAppend, .logShip, .shardCopy, .snapshotChunk,
+      .logReplay:
       groups.receive(message, &world)
     case .treeRequest: quorum.serveHashRequest(message, &world)
     case .treeKeys: quorum.serveTreeKeys(message, &world)

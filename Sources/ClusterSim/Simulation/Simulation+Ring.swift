@@ -5,13 +5,20 @@ extension Simulation {
       let total = reshuffle.total
       return MovementView(total: total, done: total - reshuffle.steps.count)
     }
+    if let scaling = groups.servers.scaling {
+      let servers = scaling.layout.enumerated().flatMap { group, hosts in
+        hosts.map { groups.servers.server(of: group, on: $0) }
+      }
+      return MovementView(
+        total: servers.count, done: servers.compactMap { $0 }.count { groups.servers[$0].counts })
+    }
     return ring.move.map { MovementView(total: $0.total, done: $0.done) }
   }
 
   mutating func join(
     _ name: String, _ location: String?, _ weight: Int, _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {
-    if let problem = groups.servers.slotLimitError { throw ActionError(problem) }
+    if let problem = groups.slotLimitError { throw ActionError(problem) }
     if world.hostID(named: name) != nil { throw ActionError("there is already a host \(name)") }
     guard !name.isEmpty, name.utf8.count <= 32 else {
       throw ActionError("a node's name must have 1 to 32 bytes")
@@ -22,8 +29,12 @@ extension Simulation {
     let (locationIndex, zone) = try world.site(location)
     guard world.hosts.count < 20_000 else { throw ActionError("the limit is 20,000 hosts") }
     world.note(source, action.text)
-    let node = world.addHost(
-      name, .storage, location: locationIndex, weight: weight, role: .joining)
+    beginChange(.join(addNode(name, location: locationIndex, zone: zone, weight: weight)))
+  }
+
+  /// Adds a node that the others know of, but that has no keys and accepts no requests yet.
+  mutating func addNode(_ name: String, location: Int, zone: UInt16, weight: Int) -> NodeID {
+    let node = world.addHost(name, .storage, location: location, weight: weight, role: .joining)
     world.hosts[node.index].zone = zone
     admit(node)
     world.storageNodes.append(node)
@@ -34,13 +45,22 @@ extension Simulation {
     }
     members.addMember(node, incarnation: 1, &world)
     members.startDetector(node, announce: false, &world)
-    beginChange(.join(node))
+    return node
   }
 
   mutating func decommission(
     _ name: String, _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {
     let node = try world.storageNode(name)
+    try checkDecommission(of: node)
+    world.note(source, action.text)
+    world.hosts[node.index].ringRole = .leaving
+    beginChange(.leave(node))
+  }
+
+  /// Throws unless the node can hand its keys over to the other nodes.
+  func checkDecommission(of node: NodeID) throws(ActionError) {
+    let name = world.name(node)
     guard world.hosts[node.index].ringRole == .member else {
       throw ActionError("\(name) is not a member of the ring")
     }
@@ -51,14 +71,11 @@ extension Simulation {
       world.hosts[$0.index].ringRole == .member && $0 != node
     }
     guard !staying.isEmpty else { throw ActionError("the last node can't leave") }
-    if let problem = groups.servers.slotLimitError
+    if let problem = groups.slotLimitError
       ?? groups.servers.removalError(staying: staying.count)
     {
       throw ActionError(problem)
     }
-    world.note(source, action.text)
-    world.hosts[node.index].ringRole = .leaving
-    beginChange(.leave(node))
   }
 
   /// Splits the largest range in two and moves one half, without stopping clients.
@@ -91,6 +108,12 @@ extension Simulation {
   /// late write may have stored a key after the cleanup.
   mutating func retire(_ node: NodeID) {
     let host = world.hosts[node.index]
+    // A dead node that `remove` took out of its groups has nothing left to hand over.
+    if host.state == .killed, groups.servers.isScaled {
+      world.hosts[node.index].store = ReplicaStore()
+      leave(node)
+      return forget(node)
+    }
     guard host.state == .up, host.hints.isEmpty, host.workers.busy == 0,
       host.coordinators.busy == 0, !coordinates(node)
     else { return }
@@ -98,11 +121,17 @@ extension Simulation {
       if ring.cleanupsArmed == 0 { ring.scheduleCleanup(&world) }
       return
     }
-    world.hosts[node.index].ringRole = .left
     world.hosts[node.index].state = .left
     world.hosts[node.index].epoch += 1
     world.census.leave(world.members[node.index]!.table, now: world.now.nanoseconds)
     world.members[node.index] = nil
+    world.note(.ring, "\(world.name(node)) has left the cluster")
+    forget(node)
+  }
+
+  /// Takes a node that has left out of every member list.
+  private mutating func forget(_ node: NodeID) {
+    world.hosts[node.index].ringRole = .left
     quorum.abandonExchange(of: node)
     members.memberList = members.memberList.removing(node)
     for other in world.storageNodes where other != node {
@@ -110,7 +139,6 @@ extension Simulation {
         node, memberList: members.memberList, now: world.now.nanoseconds)
       if let change, world.hosts[other.index].state == .up { world.census.note(change) }
     }
-    world.note(.ring, "\(world.name(node)) has left the cluster")
     world.topologyChanged()
   }
 

@@ -30,6 +30,7 @@ extension Simulation {
     if world.metrics.samples.isMultiple(of: 2) { noteWork() }
     sampleUtilization()
     if !machineChanges.isEmpty { advanceMachines() }
+    if !ring.startingNodes.isEmpty { joinStartedNodes() }
     sampleCaches()
     advanceRamp()
     sampleWebTier()

@@ -72,6 +72,17 @@ extension World {
     deferred.isEmpty = false
   }
 
+  /// Has the host's next free worker replay a write for one of its servers.
+  mutating func beginReplayJob(of server: Int, at host: NodeID) {
+    let job = messages.insert(
+      Message(kind: .logReplay, from: host.rawValue, to: host.rawValue, tag: UInt64(server)))
+    if hosts[host.index].workers.occupy(of: hosts[host.index].workerCount) {
+      begin(job: job, at: host)
+    } else {
+      hosts[host.index].workers.urgent.append(job)
+    }
+  }
+
   /// Frees a worker; the next job in the queue starts.
   @inline(__always)
   mutating func releaseWorker(at host: NodeID) {

@@ -41,8 +41,8 @@ enum RaftText {
         "\(metrics.led) of \(metrics.groups), \(counted(metrics.elections, "election"))")
       writer.pair("leader transfers", "\(metrics.transfers)")
       writer.pair(
-        "replicas moved",
-        "\(metrics.memberChanges / 2), with \(scene.simulation.keysMoved) keys")
+        "member changes",
+        "\(metrics.memberChanges), with \(scene.simulation.keysMoved) keys")
     }
     writer.add("")
     writer.add(

@@ -6,6 +6,8 @@ struct RingMoves {
   /// The number of scheduled events that will make nodes drop the keys they no longer own.
   var cleanupsArmed = 0
   var waitingMoves: [Movement.Change] = []
+  /// The nodes that `add` has ordered, which join the ring once they have started.
+  var startingNodes: [NodeID] = []
   /// The last move that finished. Only the screen reads it.
   var lastRebalance: Rebalance?
 }

@@ -147,7 +147,16 @@ extension GroupEngine {
 
   /// Serves a request once a worker of the server's host has picked it up.
   mutating func serve(_ message: Message, _ servers: inout GroupServers, _ world: inout World) {
-    guard let server = servers.server(of: message.group, on: NodeID(message.to)) else { return }
+    guard let server = servers.server(of: message.group, on: NodeID(message.to)) else {
+      // The server was removed while the request was on its way, so the coordinator must retry.
+      guard servers.isScaled else { return }
+      world.send(
+        Message(
+          kind: .groupRefused, from: message.to, to: message.from,
+          failure: GroupRefusal.notLeader.rawValue, handle: message.coordination,
+          tag: UInt64(message.group), key: message.key, other: .max))
+      return
+    }
     let request = GroupServers.Pending(
       server: server, coordinator: message.from, handle: message.coordination, key: message.key,
       isRead: message.isReadRequest)

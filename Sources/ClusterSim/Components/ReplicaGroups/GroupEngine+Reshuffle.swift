@@ -20,7 +20,8 @@ public struct ReplicaArrival: Sendable, Equatable {
   static let maxHistory = 64
 }
 
-private let reshufflePeriod: Int64 = 50_000_000
+/// The time between two steps of a change to the groups, in nanoseconds.
+let reshufflePeriod: Int64 = 50_000_000
 
 // Adds and removes nodes while clients write. The operator who makes these changes accesses the
 // servers directly, not over the simulated network.
@@ -31,7 +32,7 @@ extension GroupEngine {
     _ change: Movement.Change, _ servers: inout GroupServers, _ world: inout World
   ) {
     if case .join = change { addHosts(forHosts: world.hosts.count, servers) }
-    guard servers.reshuffle == nil else {
+    guard servers.reshuffle == nil, servers.scaling == nil else {
       servers.waitingChanges.append(change)
       return
     }
@@ -39,18 +40,11 @@ extension GroupEngine {
       if case .join(node) = change { return true }
       return world.hosts[node.index].ringRole == .member
     }
-    let domains =
-      switch world.settings.storage.replicasPerLocation.isEmpty
-        ? world.settings.ring.spread : .location
-      {
-      case .none: [Int]()
-      case .zone: world.hosts.map { FailureDomain(location: $0.location, zone: $0.zone).zoneKey }
-      case .location: world.hosts.map { Int($0.location) }
-      }
     servers.reshuffle = GroupReshuffle(
       change, servers.groups.indices.map { servers.hosts(ofGroup: $0) },
       size: world.settings.storage.n, nodes: nodes,
-      running: NodeSet(nodes.filter { world.hosts[$0.index].state == .up }), domains: domains)
+      running: NodeSet(nodes.filter { world.hosts[$0.index].state == .up }),
+      domains: world.spreadDomains)
     world.queue.push(time: world.now.nanoseconds + reshufflePeriod, kind: .movement)
   }
 
@@ -69,10 +63,7 @@ extension GroupEngine {
   private mutating func finishReshuffle(_ servers: inout GroupServers, _ world: inout World) {
     guard let done = servers.reshuffle else { return }
     servers.reshuffle = nil
-    if let target = world.target(of: done.change) {
-      world.placement = target
-      world.placementRevision += 1
-    }
+    world.updatePlacement(after: done.change)
     let moved = "\(counted(done.total, "replica")) moved"
     switch done.change {
     case .join(let node):
@@ -91,21 +82,54 @@ extension GroupEngine {
   }
 
   /// Adds a new server to the replica group that this step changes. The server starts empty and
-  /// without a vote.
+  /// without a vote. The step is unchanged if the group has no free slot yet.
   mutating func addServer(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle.Step {
-    let server = servers.add(to: step.group, on: step.to, counts: false)
+    guard let slot = freeSlot(in: step.group, servers) else { return step }
+    let server = servers.add(to: step.group, slot: slot, on: step.to, counts: false)
     initializeServer(server, &servers, &world)
     var step = step
-    step.slot = servers[server].slot
+    step.slot = slot
     return step
+  }
+
+  /// The group's first unused slot. Once all have been used, this is the slot of the oldest retired
+  /// server that no member remembers.
+  private func freeSlot(in group: Int, _ servers: GroupServers) -> Int? {
+    let all = servers.groups[group]
+    guard all.count == RaftNode.maxServers else { return all.count }
+    let known = servers.present(group).reduce(0) { $0 | slots(knownTo: $1) }
+    return all.filter { servers[$0].isRetired && known >> UInt32(servers[$0].slot) & 1 == 0 }
+      .min().map { servers[$0].slot }
+  }
+
+  /// The reason why the groups cannot take the servers that `layout` adds and `extra` more each, or
+  /// nil if they can.
+  func slotLimitError(_ layout: [[NodeID]], extra: Int, _ servers: GroupServers) -> String? {
+    // Every engine stores sets of servers as bit sets of this size.
+    let limit = RaftNode.maxServers
+    for (group, hosts) in layout.enumerated() {
+      if hosts.count + extra > limit { return "a group can have at most \(limit) servers" }
+      guard group < servers.groups.count else { continue }
+      let added = hosts.count { servers.server(of: group, on: $0) == nil } + extra
+      guard added > 0, servers.groups[group].count + added > limit else { continue }
+      guard Self.reusesSlots else {
+        return "a \(Self.record.name) group can have at most \(limit) servers over its lifetime"
+      }
+      // The members of a group may remember two of their former leaders indefinitely.
+      if servers.present(group).count + added > limit - 2 {
+        return "a group that has replaced servers can have at most \(limit - 2) at a time"
+      }
+    }
+    return nil
   }
 
   /// Completes a step in which a new server replaced another or enlarged its group.
   mutating func finishStep(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) {
+    servers.memberChanges += step.from == nil ? 1 : 2
     let outcome = step.from.map { "replaced \(world.name($0))" } ?? "was added"
     world.note(.ring, "group \(step.group + 1): \(world.name(step.to)) \(outcome)")
     dropUnownedKeys(&servers, &world)
@@ -123,17 +147,28 @@ extension GroupEngine {
   }
 }
 
-extension GroupServers {
-  /// The reason why the groups cannot take another server, or nil if they can.
-  var slotLimitError: String? {
-    // Every engine stores sets of servers as bit sets of this size.
-    groups.allSatisfy { $0.count < RaftNode.maxServers }
-      ? nil : "a group can have at most \(RaftNode.maxServers) servers over its lifetime"
+extension World {
+  /// Each host's failure domain, or an empty list if a group's servers need not be spread.
+  var spreadDomains: [Int] {
+    switch settings.storage.replicasPerLocation.isEmpty ? settings.ring.spread : .location {
+    case .none: []
+    case .zone: hosts.map { FailureDomain(location: $0.location, zone: $0.zone).zoneKey }
+    case .location: hosts.map { Int($0.location) }
+    }
   }
 
+  /// Updates the ring after a node has joined or left the groups.
+  mutating func updatePlacement(after change: Movement.Change) {
+    guard let target = target(of: change) else { return }
+    placement = target
+    placementRevision += 1
+  }
+}
+
+extension GroupServers {
   /// The reason why a node cannot be removed, or nil if removal is allowed.
   func removalError(staying: Int) -> String? {
-    let size = groups.indices.map { hosts(ofGroup: $0).count }.max() ?? 0
+    let size = layout.map(\.count).max() ?? 0
     return staying < size
       ? "a group needs \(size) servers on different nodes; add a node first" : nil
   }

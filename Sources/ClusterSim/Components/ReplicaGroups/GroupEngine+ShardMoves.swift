@@ -19,6 +19,12 @@ extension GroupEngine {
       throw ActionError("shard \(shard + 1) has fewer than two keys")
     }
     world.note(who, action.text)
+    noteSplit(of: shard, upper: upper, &servers, &world)
+  }
+
+  mutating func noteSplit(
+    of shard: Int, upper: Int, _ servers: inout GroupServers, _ world: inout World
+  ) {
     servers.moves.splits += 1
     learn(parents: world.sharded!.parents)
     let count = world.sharded!.shardOfKey.count { $0 == upper }
@@ -47,11 +53,18 @@ extension GroupEngine {
       throw ActionError("shard \(shard + 1) has moved \(Self.maxShardMoves) times, the limit")
     }
     world.note(who, action.text)
+    beginMove(of: shard, to: target, rate: world.settings.storage.shardCopyRate, &servers, &world)
+  }
+
+  func beginMove(
+    of shard: Int, to target: Int, rate: Int, _ servers: inout GroupServers, _ world: inout World
+  ) {
+    let source = world.sharded!.directory.shards[shard].group
     servers.moves.number += 1
     servers.moves.firstNew = UInt32(world.keys.count)
     servers.moves.current = ShardMove(
       number: servers.moves.number, shard: shard, from: source, to: target,
-      rate: world.settings.storage.shardCopyRate,
+      rate: rate,
       stallTimeout: world.settings.storage.shardMoveTimeout.nanoseconds,
       now: world.now.nanoseconds)
     world.note(
@@ -134,13 +147,15 @@ extension GroupEngine {
     case .copy(let cursor, let since, let settles):
       let to = leader(
         of: move.target, knownTo: directoryOwner, attempt: servers.moves.attempt, &servers, &world)
-      let limit = min(64, max(1, move.rate / 20))
+      // Larger batches keep up the rate of an `add` or `remove` over a long round trip.
+      let (maxKeys, batchesPerSecond) = servers.scaling == nil ? (64, 20) : (512, 5)
+      let limit = min(maxKeys, max(1, move.rate / batchesPerSecond))
       sendToLeader(
         .order(
           ShardCopyRequest(
             move: move.number, request: move.request, shard: move.shard, source: move.source,
             target: move.target, to: (to ?? directoryOwner).rawValue, cursor: cursor,
-            limit: settles ? 64 : limit, since: since, settles: settles,
+            limit: settles ? maxKeys : limit, since: since, settles: settles,
             firstNew: servers.moves.firstNew)), move.source, from: directoryOwner, &servers, &world)
     case .flip:
       handOver(shard: move.shard, from: move.source, to: move.target, &servers, &world)

@@ -1,6 +1,6 @@
 /// A snapshot of a group's keys that is being sent to a server that cannot catch up from the log.
-/// The snapshot is sent in chunks at `ring.move_rate` keys per second, and each chunk is sent only
-/// after the previous one is stored.
+/// The snapshot is sent in chunks at `ring.move_rate` keys per second (`storage.clone_rate` during an
+/// `add` or `remove`), and each chunk is sent only after the previous one is stored.
 ///
 /// The keys themselves travel in the payload of a single message, which is delivered when the last
 /// chunk has arrived.
@@ -14,6 +14,8 @@ struct SnapshotStream {
   var receivedKeys = 0
   /// When the unacknowledged chunk was sent, or nil if there is none.
   var sentAt: Int64?
+  /// When the latest chunk was sent, whether or not it has been acknowledged.
+  var lastSentAt: Int64?
 }
 
 private let chunkPeriod: Int64 = 50_000_000
@@ -110,7 +112,14 @@ extension GroupServers {
   fileprivate mutating func sendSnapshotChunk(_ handle: UInt64, _ world: inout World) {
     let stream = snapshots[handle]
     snapshots[handle].sentAt = world.now.nanoseconds
-    let maxKeys = max(1, world.settings.ring.moveRate * Int(chunkPeriod) / 1_000_000_000)
+    snapshots[handle].lastSentAt = world.now.nanoseconds
+    // A clone keeps its rate over a long round trip by sending larger chunks.
+    let waited = stream.lastSentAt.map { min(chunkTimeout, world.now.nanoseconds - $0) }
+    let (rate, span) =
+      scaling == nil
+      ? (world.settings.ring.moveRate, chunkPeriod)
+      : (world.settings.storage.cloneRate, waited ?? chunkPeriod)
+    let maxKeys = max(1, rate * Int(span) / 1_000_000_000)
     let count = min(maxKeys, stream.total - stream.receivedKeys)
     world.send(
       Message(

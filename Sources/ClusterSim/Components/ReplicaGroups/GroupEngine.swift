@@ -56,6 +56,9 @@ protocol GroupEngine: SendableMetatype {
   mutating func advance(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle.Step?
+  /// Takes the next safe step in removing a server that is not replaced. Returns true once the
+  /// server is retired.
+  mutating func remove(_ server: Int, _ servers: inout GroupServers, _ world: inout World) -> Bool
 
   /// The current positions of the group's logs, against which recovery is measured.
   func marks(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> [UInt64]
@@ -78,6 +81,14 @@ protocol GroupEngine: SendableMetatype {
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID)
   /// The number of the next attempt, for engines that ask different servers in turn.
   mutating func nextAttempt() -> UInt8
+
+  // MARK: Slots
+
+  /// Whether a new server can take the slot of one that left. If not, a group can have only 16
+  /// servers over its lifetime.
+  static var reusesSlots: Bool { get }
+  /// A bit mask of the slots to which the server's state still refers.
+  func slots(knownTo server: Int) -> UInt32
 
   // MARK: Host lifecycle
 
@@ -137,6 +148,10 @@ protocol GroupEngine: SendableMetatype {
     _ world: inout World)
   mutating func serve(
     _ batch: CopyBatch, at host: NodeID, _ servers: inout GroupServers, _ world: inout World)
+  /// Creates the state machines of a group that was just appended to `servers`.
+  mutating func addGroup(_ servers: inout GroupServers, _ world: inout World)
+  /// Drops the state of the last group, whose servers have just been retired.
+  mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World)
   /// Called after a shard is split.
   mutating func learn(parents: ContiguousArray<UInt16>)
   /// Called just before the directory assigns the shard to another group.
@@ -161,9 +176,11 @@ extension GroupEngine {
   static var awaitsLeader: Bool { false }
   static func request(isRead: Bool) -> MessageKind { isRead ? .logRead : .logWrite }
   static var maxShardMoves: Int { 0 }
+  static var reusesSlots: Bool { false }
+  func slots(knownTo server: Int) -> UInt32 { .max }
 
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID) {}
-  mutating func nextAttempt() -> UInt8 { 0 }
+  mutating func nextAttempt() -> UInt8 { 1 }
   mutating func due(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {
     preconditionFailure("this engine has no \(event.kind)")
   }
@@ -212,6 +229,8 @@ extension GroupEngine {
   mutating func serve(
     _ batch: CopyBatch, at host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) {}
+  mutating func addGroup(_ servers: inout GroupServers, _ world: inout World) {}
+  mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World) {}
   mutating func learn(parents: ContiguousArray<UInt16>) {}
   mutating func handOver(
     shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,

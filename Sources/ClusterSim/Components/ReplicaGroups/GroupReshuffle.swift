@@ -14,6 +14,19 @@ struct GroupReshuffle {
     let to: NodeID
     /// The new server's index within its replica group, or nil until the server has been added.
     var slot: Int?
+    /// Since when the new server has had its snapshot and has been receiving the log.
+    private var followsSince: Instant?
+
+    init(group: Int, from: NodeID?, to: NodeID) {
+      (self.group, self.from, self.to) = (group, from, to)
+    }
+
+    /// Whether the new server has been following the log for so long that it should count even
+    /// though it lags. It may never catch up if writes arrive faster than it can replay them.
+    mutating func isOverdue(isFollowing: Bool, at now: Instant) -> Bool {
+      followsSince = isFollowing ? followsSince ?? now : nil
+      return followsSince.map { now - $0 >= .seconds(4) } ?? false
+    }
   }
   let change: Movement.Change
   var steps: Fifo<Step>
@@ -66,7 +79,8 @@ struct GroupReshuffle {
     return steps
   }
 
-  private static func leaving(
+  /// Finds a new node for each of the leaver's servers, if there is one outside the group.
+  static func leaving(
     _ leaver: NodeID, _ before: [[NodeID]], _ nodes: [NodeID], _ running: NodeSet,
     _ domains: [Int]
   ) -> [Step] {

@@ -35,16 +35,25 @@ struct GroupServers {
   }
 
   private var all: ContiguousArray<Server> = []
-  /// The index of each server, by replica group and then by slot (position in the group). A slot is
-  /// never reused, because logs and messages refer to slots and a new server must not be mistaken
-  /// for one that left.
+  /// The index of each server, by replica group and then by slot (position in the group). Logs and
+  /// messages refer to slots, so a slot is reused only when no server remembers its last occupant.
   private(set) var groups: [[Int]] = []
+  /// The shards with which each group began.
+  private(set) var initialShards: [GroupShards] = []
   var pending = Slab<Pending>()
   /// The number of requests that a coordinator forwarded to another node.
   var forwarded = 0
 
   /// The join or leave under way; nil if there is none.
   var reshuffle: GroupReshuffle?
+  /// The `add` and `remove` actions under way; nil if there are none. They never overlap with a
+  /// join or leave.
+  var scaling: GroupScaling?
+  /// Whether `add` or `remove` has been used on the groups. From then on, reads prefer nearby
+  /// replicas and avoid lagging ones. Other runs route as their recordings expect.
+  var isScaled = false
+  /// The number of servers that were added to or removed from a running group.
+  var memberChanges = 0
   var waitingChanges: [Movement.Change] = []
   var snapshots = PayloadSlab<SnapshotStream>()
   /// The totals of keys and bytes sent in snapshot chunks.
@@ -68,10 +77,7 @@ struct GroupServers {
       ? world.settings.placeShards(
         among: world.storageNodes, world.failureDomains, world.locationNames)
       : listed
-    for (group, hosts) in placement.enumerated() {
-      groups.append([])
-      for host in hosts { add(to: group, on: host) }
-    }
+    for hosts in placement { addGroup(on: hosts) }
   }
 
   subscript(server: Int) -> Server {
@@ -81,19 +87,41 @@ struct GroupServers {
 
   var indices: Range<Int> { all.indices }
 
-  /// Appends a server to a replica group, and returns the server's index among all servers.
+  /// Adds a server to a replica group, and returns the server's index among all servers. `slot` is
+  /// either the group's next slot or that of a retired server.
   @discardableResult
-  mutating func add(to group: Int, on host: NodeID, counts: Bool = true) -> Int {
-    all.append(Server(group: group, slot: groups[group].count, host: host, counts: counts))
-    groups[group].append(all.count - 1)
+  mutating func add(to group: Int, slot: Int, on host: NodeID, counts: Bool = true) -> Int {
+    all.append(Server(group: group, slot: slot, host: host, counts: counts))
+    if slot == groups[group].count { groups[group].append(0) }
+    groups[group][slot] = all.count - 1
     return all.count - 1
+  }
+
+  /// Appends a group with a server on each host. Only the initial groups begin with a shard.
+  mutating func addGroup(on hosts: [NodeID]) {
+    let group = groups.count
+    groups.append([])
+    initialShards.append(isScaled ? GroupShards() : GroupShards(group: group))
+    for (slot, host) in hosts.enumerated() { add(to: group, slot: slot, on: host) }
+  }
+
+  /// Forgets the last group, whose servers must be retired. A later group may reuse its number.
+  mutating func removeLastGroup() {
+    groups.removeLast()
+    initialShards.removeLast()
+    let count = groups.count
+    marks = Array(marks.prefix(count))
+    arrivals.removeAll { $0.group == count }
+    leaderships.removeAll { $0.group == count + 1 }
   }
 }
 
 extension GroupServers {
   /// The index of the group's server on a host, or nil if the host has none.
   func server(of group: Int, on host: NodeID) -> Int? {
-    groups[group].first { all[$0].host == host && !all[$0].isRetired }
+    // A message may still be in flight for a group that has been removed.
+    guard group < groups.count else { return nil }
+    return groups[group].first { all[$0].host == host && !all[$0].isRetired }
   }
 
   func on(_ host: NodeID) -> [Int] {
@@ -101,7 +129,7 @@ extension GroupServers {
   }
 
   /// Returns the current servers of a replica group, in the order in which they joined.
-  func present(_ group: Int) -> [Int] { groups[group].filter { !all[$0].isRetired } }
+  func present(_ group: Int) -> [Int] { groups[group].filter { !all[$0].isRetired }.sorted() }
 
   /// The servers of a group whose hosts are up.
   func running(_ group: Int, _ world: inout World) -> [Int] {
@@ -112,8 +140,7 @@ extension GroupServers {
   /// left.
   func host(at slot: UInt8, of group: Int) -> NodeID { all[groups[group][Int(slot)]].host }
 
-  /// Returns the hosts of a replica group's active servers, in the order in which the servers
-  /// joined.
+  /// Returns the hosts of a replica group's active servers, in slot order.
   func hosts(ofGroup group: Int) -> [NodeID] {
     groups[group].filter { all[$0].counts }.map { all[$0].host }
   }
@@ -123,9 +150,15 @@ extension GroupServers {
     world.hasGroups ? hosts(ofGroup: world.shardGroup(of: key)) : world.ringReplicas(of: key)
   }
 
-  /// The server that a message is for; nil if it has left its group.
-  func receiver(of message: Message, at slot: UInt8) -> Int? {
-    let server = groups[Int(message.key)][Int(slot)]
+  /// The server that a message is for. Returns nil if that server has left its group, or if the
+  /// sender's slot now belongs to a server on another host.
+  func receiver(of message: Message, at slot: UInt8, from sender: UInt8) -> Int? {
+    let group = Int(message.key)
+    guard group < groups.count, Int(max(slot, sender)) < groups[group].count,
+      host(at: slot, of: group).rawValue == message.to,
+      host(at: sender, of: group).rawValue == message.from
+    else { return nil }
+    let server = groups[group][Int(slot)]
     return all[server].isRetired ? nil : server
   }
 

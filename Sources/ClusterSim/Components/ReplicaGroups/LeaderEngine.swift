@@ -15,11 +15,17 @@ protocol LeaderEngine: GroupEngine {
   func hasCaughtUp(
     _ server: Int, with leader: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool
+  /// Whether a learner has its snapshot and receives the log, however far behind it is.
+  func isFollowing(
+    _ server: Int, _ leader: Int, _ servers: inout GroupServers, _ world: inout World
+  ) -> Bool
   mutating func change(
     to voters: UInt32, by leader: Int, _ servers: inout GroupServers, _ world: inout World)
   /// Transfers leadership away from a leader that is about to leave.
   mutating func handOver(
     from leader: Int, replacedBy newcomer: Int, _ servers: inout GroupServers, _ world: inout World)
+  mutating func handOver(
+    from leader: Int, to successor: Int, _ servers: inout GroupServers, _ world: inout World)
   /// Called after a server has left its group.
   mutating func noteLeft(
     _ server: Int, leader: Int, _ servers: inout GroupServers, _ world: inout World)
@@ -36,11 +42,16 @@ struct KnownMembers {
   let learners: UInt32
   /// Whether the last membership change has been replicated to a majority.
   let areSettled: Bool
+  /// Whether a majority has an entry from this leader. Until then, a change that an earlier leader
+  /// began may still take effect.
+  let areFinal: Bool
   /// Whether the leader is transferring its leadership.
   let hasSuccessor: Bool
 }
 
 extension LeaderEngine {
+  static var reusesSlots: Bool { true }
+
   /// Advances one step of a membership change. Returns nil once a majority has the log entries that
   /// add the new server and remove the old one.
   mutating func advance(
@@ -49,17 +60,24 @@ extension LeaderEngine {
     guard let leader = leader(of: step.group, &servers, &world) else { return step }
     guard let slot = step.slot else { return addServer(step, &servers, &world) }
     let newcomer = servers.groups[step.group][slot]
-    servers.recordLag(
-      step, backlog: lag(of: newcomer, behind: leader, at: world.now), at: world.now)
+    let backlog = lag(of: newcomer, behind: leader, at: world.now)
+    servers.recordLag(step, backlog: backlog, at: world.now)
     let known = members(knownTo: leader)
     guard known.areSettled else { return step }
-    for server in servers.groups[step.group] {
-      servers[server].counts = known.voters >> UInt32(servers[server].slot) & 1 == 1
-    }
+    servers.setVoters(known.voters, of: step.group)
     guard servers[newcomer].counts else {
       let isLearner = known.learners >> UInt32(slot) & 1 == 1
+      var step = step
+      var isReady = isLearner && hasCaughtUp(newcomer, with: leader, &servers, &world)
+      if isLearner, !isReady, servers.scaling != nil {
+        // A distant server always lacks the entries that are on their way to it.
+        let follows = isFollowing(newcomer, leader, &servers, &world)
+        isReady =
+          step.isOverdue(isFollowing: follows, at: world.now)
+          || follows && backlog?.age.map { $0 < .milliseconds(500) } ?? false
+      }
       // A new server may be promoted before its own log lists it as a voter.
-      if newcomer == leader || isLearner && hasCaughtUp(newcomer, with: leader, &servers, &world) {
+      if newcomer == leader || isReady {
         change(to: known.voters | 1 << UInt32(slot), by: leader, &servers, &world)
       } else if !isLearner {
         addLearner(slot, by: leader, &servers, &world)
@@ -86,5 +104,48 @@ extension LeaderEngine {
       handOver(from: outgoing, replacedBy: newcomer, &servers, &world)
     }
     return step
+  }
+
+  mutating func remove(_ server: Int, _ servers: inout GroupServers, _ world: inout World) -> Bool {
+    let group = servers[server].group
+    guard let leader = leader(of: group, &servers, &world) else { return false }
+    let known = members(knownTo: leader)
+    guard known.areSettled, known.areFinal, !known.hasSuccessor else { return false }
+    servers.setVoters(known.voters, of: group)
+    guard servers[server].counts || server == leader else {
+      retire(server, &servers)
+      noteLeft(server, leader: leader, &servers, &world)
+      return true
+    }
+    let host = servers[leader].host
+    let staying = servers.running(group, &world).filter {
+      $0 != server && servers[$0].counts && world.reachable(host, servers[$0].host)
+    }
+    // The remaining voters must still have a working majority.
+    guard staying.count > (known.voters.nonzeroBitCount - 1) / 2 else { return false }
+    guard server == leader else {
+      let voters = known.voters & ~(1 << UInt32(servers[server].slot))
+      change(to: voters, by: leader, &servers, &world)
+      return false
+    }
+    func rank(_ other: Int) -> (distance: Int, lag: Int) {
+      let isNear =
+        world.hosts[servers[other].host.index].location == world.hosts[host.index].location
+      return (isNear ? 0 : 1, lag(of: other, behind: leader, at: world.now)?.entries ?? .max)
+    }
+    let candidates = staying.filter { servers.scaling?.removals.contains($0) != true }
+    if let successor = candidates.min(by: { rank($0) < rank($1) }) {
+      handOver(from: leader, to: successor, &servers, &world)
+    }
+    return false
+  }
+}
+
+extension GroupServers {
+  /// Makes exactly the servers in the bit mask `voters` count.
+  fileprivate mutating func setVoters(_ voters: UInt32, of group: Int) {
+    for server in present(group) {
+      self[server].counts = voters >> UInt32(self[server].slot) & 1 == 1
+    }
   }
 }

@@ -10,6 +10,9 @@ struct ReplicaGroups {
     engine = type.init(&servers, &world)
   }
 
+  /// The reason why the groups cannot take another server, or nil if they can.
+  var slotLimitError: String? { engine?.slotLimitError(servers.layout, extra: 1, servers) }
+
   @inline(never)
   mutating func due(_ event: Event, _ world: inout World) {
     switch event.kind {
@@ -17,6 +20,7 @@ struct ReplicaGroups {
     case .groupRetry: engine!.retryDue(event, &servers, &world)
     case .snapshotStep: servers.snapshotChunkDue(event, &world)
     case .shardMove: engine!.shardMoveDue(event, &servers, &world)
+    case .movement where servers.scaling != nil: engine!.continueScaling(&servers, &world)
     case .movement: engine!.continueReshuffle(&servers, &world)
     case .cleanup: engine!.dropUnownedKeys(&servers, &world)
     default: engine!.due(event, &servers, &world)

@@ -15,7 +15,7 @@ public struct ReplicaServerView: Sendable, Equatable {
   public var last: UInt64 = 0
   public var applied: UInt64 = 0
   /// The number of entries by which the server trails the latest primary. `lag` is the age of the
-  /// oldest missing entry, or nil if that entry has been trimmed.
+  /// oldest missing entry, or nil if it is unknown.
   public var lagEntries = 0
   public var lag: SimDuration? = .zero
   /// Whether the server's log has entries that the latest primary's log lacks.

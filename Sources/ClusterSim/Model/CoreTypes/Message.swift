@@ -41,6 +41,8 @@ enum MessageKind: UInt8 {
   /// A message between the hosts of a `Tier`. `other` identifies the tier, and `slot` is the kind
   /// of message.
   case tier
+  /// A job that a replica gives to its own workers: replaying one write. It is never sent.
+  case logReplay
 }
 
 extension MessageKind {

@@ -58,7 +58,7 @@ extension MessageKind {
     case .gossip: ("heartbeats", false)
     case .confirmRequest: ("is it still alive?", false)
     case .confirmReply: ("its last known status", false)
-    case .log, .logAppend, .logShip, .logAnnounce: ("log entries", false)
+    case .log, .logAppend, .logShip, .logAnnounce, .logReplay: ("log entries", false)
     case .transfer, .snapshotChunk, .shardCopy: ("key transfer", false)
     case .transferAck, .snapshotAck: ("transfer ack", false)
     case .treeRequest, .treeReply, .treeKeys, .treeWanted: ("anti-entropy", false)

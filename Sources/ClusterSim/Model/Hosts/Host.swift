@@ -111,6 +111,8 @@ struct Host {
 struct ServicePool {
   var busy = 0
   var waiting = Fifo<UInt64>()
+  /// Replication jobs, which get the next free server ahead of the requests in `waiting`.
+  var urgent = Fifo<UInt64>()
   /// The jobs started since `resetCounters`, and their total service time in nanoseconds.
   private(set) var begun = 0
   private(set) var worked: Int64 = 0
@@ -140,6 +142,7 @@ struct ServicePool {
   /// Removes and returns the first waiting request.
   @inline(__always)
   mutating func popWaiting(at now: Int64) -> UInt64? {
+    if !urgent.isEmpty { return urgent.popFirst() }
     if waiting.isEmpty { return nil }
     countWait(until: now)
     return waiting.popFirst()

@@ -40,15 +40,19 @@ struct GroupShards: Equatable {
     }
   }
 
-  /// The group's number, which is also the number of its first shard.
-  let group: Int
+  /// The shard with which the group began, or nil for a group that was added later and began empty.
+  let firstShard: Int?
   /// The latest state entry of each shard. Older entries come first, and are kept as long as they
   /// still apply to a shard that was split off.
   private(set) var entries: [Entry] = []
   /// The highest shard number that any entry has referred to.
   private(set) var maxShard = -1
 
-  init(group: Int) { self.group = group }
+  /// Creates the state of an initial group, which owns the shard with the group's own number.
+  init(group: Int) { firstShard = group }
+
+  /// Creates the state of a group that owns no shard.
+  init() { firstShard = nil }
 
   /// The group's latest entry for a shard. If there is none, returns the entry that covered its
   /// parent at the time of the split.
@@ -64,7 +68,7 @@ struct GroupShards: Equatable {
       number = Int(parents[number])
     }
     return Entry(
-      shard: number, ownership: number == group ? .owned : .away, move: 0, step: .mark,
+      shard: number, ownership: number == firstShard ? .owned : .away, move: 0, step: .mark,
       generation: 0)
   }
 

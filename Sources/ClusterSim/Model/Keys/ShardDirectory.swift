@@ -15,7 +15,10 @@ struct ShardDirectory: Equatable, Sendable {
   }
 
   let sharding: Settings.Sharding
-  let groups: Int
+  /// The number of groups at the start. Keys are hashed modulo this number for the whole run, so
+  /// that a new group moves only the keys that it takes over.
+  let parts: Int
+  var groups: Int
   private(set) var epoch = 1
   /// Indexed by shard number.
   private(set) var shards: [Shard] = []
@@ -29,6 +32,7 @@ struct ShardDirectory: Equatable, Sendable {
     precondition(groups > 0)
     self.sharding = sharding
     self.groups = groups
+    parts = groups
     let sorted =
       switch sharding {
       case .range: names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
@@ -52,13 +56,13 @@ struct ShardDirectory: Equatable, Sendable {
   func position(of name: String, token: UInt64) -> ShardPosition {
     switch sharding {
     case .hash:
-      return ShardPosition(part: UInt32(token % UInt64(groups)), token: token, name: "")
+      return ShardPosition(part: UInt32(token % UInt64(parts)), token: token, name: "")
     case .range: return ShardPosition(part: 0, token: 0, name: name)
     case .function:
       guard let family = KeyFamily(of: name) else {
-        return ShardPosition(part: UInt32(token % UInt64(groups)), token: token, name: "")
+        return ShardPosition(part: UInt32(token % UInt64(parts)), token: token, name: "")
       }
-      let own = family.groups(of: groups)
+      let own = family.groups(of: parts)
       return ShardPosition(
         part: UInt32(own[Int(token % UInt64(own.count))]), token: token, name: "")
     }

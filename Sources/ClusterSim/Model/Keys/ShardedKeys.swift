@@ -2,8 +2,8 @@
 /// stale version.
 struct ShardedKeys {
   private(set) var directory: ShardDirectory
-  /// The initial directory, and the latest one that each host has received (nil if none).
-  private let first: ShardDirectory
+  /// The directory that every host knows, and the latest one that each has received (nil if none).
+  private var first: ShardDirectory
   private(set) var routes: ContiguousArray<ShardDirectory?> = []
   /// Each key's shard, indexed by key number.
   private(set) var shardOfKey: ContiguousArray<UInt16> = []
@@ -63,13 +63,21 @@ struct ShardedKeys {
     return positions.sorted { $0.position < $1.position }.map(\.key)
   }
 
-  /// Splits a shard in the middle of its keys and returns the new shard's number; nil if it has
-  /// fewer than two keys.
-  mutating func split(_ shard: Int, _ keys: KeyTable) -> Int? {
+  /// The number of keys in each shard.
+  var sizes: [Int] {
+    var sizes = [Int](repeating: 0, count: directory.shards.count)
+    for shard in shardOfKey { sizes[Int(shard)] += 1 }
+    return sizes
+  }
+
+  /// Moves the last `count` keys of a shard, by default half of them, into a new shard and returns
+  /// its number. Returns nil if either part would be empty.
+  mutating func split(_ shard: Int, count: Int? = nil, _ keys: KeyTable) -> Int? {
     let own = self.keys(of: shard, keys)
-    guard own.count > 1 else { return nil }
-    let number = directory.split(shard, at: position(of: own[own.count / 2], keys))
-    for key in own[(own.count / 2)...] { shardOfKey[Int(key)] = UInt16(number) }
+    let kept = count.map { own.count - $0 } ?? own.count / 2
+    guard kept > 0, kept < own.count else { return nil }
+    let number = directory.split(shard, at: position(of: own[kept], keys))
+    for key in own[kept...] { shardOfKey[Int(key)] = UInt16(number) }
     owners.append(owners[shard])
     growCounters()
     return number
@@ -78,6 +86,16 @@ struct ShardedKeys {
   mutating func move(_ shard: Int, to group: Int) {
     directory.move(shard, to: group)
     owners[shard].append(UInt16(group))
+  }
+
+  mutating func addGroup() { directory.groups += 1 }
+
+  /// Removes the last group, which must own no shard. Every host gets the current directory,
+  /// because a stale one could name that group.
+  mutating func removeLastGroup() {
+    directory.groups -= 1
+    first = directory
+    routes = []
   }
 
   /// How often a shard has moved, including moves before it was split off.

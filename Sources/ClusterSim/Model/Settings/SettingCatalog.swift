@@ -539,6 +539,9 @@ extension SettingCatalog {
     integer(
       "replication.log_limit", \.replication.logLimit, 10...1_000_000,
       "log entries kept for lagging replicas; one that is further behind needs a full snapshot"),
+    flag(
+      "replication.replay_on_workers", \.replication.replayOnWorkers,
+      "replaying a write takes one of a replica's workers; add replica and add shard turn this on"),
   ]
 }
 
@@ -546,7 +549,7 @@ extension SettingCatalog {
 extension SettingCatalog {
   static let shards: [SettingDefinition] = [
     integer(
-      "storage.shards", \.storage.shards, 1...64,
+      "storage.shards", \.storage.shards, 1...Settings.Storage.maxShards,
       "replica groups that the keys are divided into", live: false),
     choice(
       "storage.sharding", \.storage.sharding,
@@ -558,6 +561,9 @@ extension SettingCatalog {
     span(
       "storage.shard_patience", \.storage.shardMoveTimeout,
       "a shard move that makes no progress for this long is canceled, if it still can be"),
+    integer(
+      "storage.clone_rate", \.storage.cloneRate, 1...1_000_000,
+      "keys per second copied when a replica or a shard is added or removed"),
   ]
 }
 

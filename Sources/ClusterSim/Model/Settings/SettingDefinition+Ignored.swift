@@ -166,7 +166,7 @@ extension Settings.Engine {
 
   private static let usedWithGroups = [
     "storage.shards", "storage.sharding", "storage.shard_copy_rate", "storage.shard_patience",
-    "workload.query_all_groups",
+    "storage.clone_rate", "workload.query_all_groups",
   ]
   private static let usedWithoutGroups = [
     "storage.r", "storage.w", "storage.quorum", "storage.read_targets", "storage.write_targets",

@@ -23,10 +23,13 @@ public struct Settings: Equatable, Sendable {
     /// engine ignores both.
     public var shards = 8
     public var sharding = Sharding.hash
+    static let maxShards = 64
     /// How many keys per second a live shard move copies, and how long it may stall before it is
     /// canceled.
     public var shardCopyRate = 400
     public var shardMoveTimeout = SimDuration.seconds(5)
+    /// How many keys per second are copied while `add` or `remove` changes the groups.
+    public var cloneRate = 2500
     /// The replication factor (N). A read waits for R replies, and a write for W acknowledgments.
     public var n = 3
     /// How many of the N replicas each location holds; empty if the ring alone decides.
@@ -384,6 +387,8 @@ extension Settings {
     public var redirect = SimDuration.milliseconds(500)
     /// Log entries kept for lagging replicas. A replica that needs older ones gets a full snapshot.
     public var logLimit = 1000
+    /// Whether a replica needs one of its host's workers to replay a write.
+    public var replayOnWorkers = false
 
     /// Whether the voters keep an in-sync set and promote only its members.
     public var tracksInSyncSet: Bool {

@@ -8,7 +8,7 @@ extension RaftNode {
   /// Whether an entry from the leader's own term is committed. Until then, an older membership
   /// change may still commit alongside a new one, and two majorities need not overlap. This is the
   /// bug in the dissertation that Ongaro corrected in 2015.
-  private var hasCommittedInTerm: Bool {
+  var hasCommittedInTerm: Bool {
     commit >= disk.log.base && disk.log.term(at: commit) == term
   }
 

@@ -165,7 +165,7 @@ extension Simulation {
       groups: raft.groups, led: raftGroups.count { $0.leader != nil },
       elections: raft.elections, forwarded: groups.servers.forwarded,
       snapshotsSent: raft.snapshotsSent,
-      transfers: raft.transfers, memberChanges: raft.memberChanges)
+      transfers: raft.transfers, memberChanges: groups.servers.memberChanges)
   }
 
   // MARK: Primary and replicas
@@ -190,11 +190,16 @@ extension Simulation {
       acknowledgements: replication.acknowledgements, fallbacks: replication.fallbacks,
       fallenBack: replication.nodes.indices.count {
         replication.nodes[$0].role == .primary && !replication.nodes[$0].waitsForReplicas
-          && isRunning($0)
+          && isRunning($0) && !self.groups.servers[$0].isRetired
       },
       unserved: unservedWrites, auditDropped: replication.auditDropped,
       worstLagEntries: running.map(\.lagEntries).max() ?? 0,
       worstLag: running.compactMap(\.lag).max() ?? .zero)
+  }
+
+  /// How far the slowest running replica or primary is behind the others. Raft logs have no times.
+  var replicaLag: SimDuration {
+    replicaGroups.joined().filter(\.isRunning).compactMap(\.lag).max() ?? .zero
   }
 
   /// Increases whenever a server starts or stops accepting requests as a primary.

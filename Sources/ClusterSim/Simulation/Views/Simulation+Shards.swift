@@ -21,8 +21,7 @@ extension Simulation {
   /// The shards in key order. Empty with the leaderless engine.
   public var shards: [ShardView] {
     guard let sharded = world.sharded else { return [] }
-    var counts = [Int](repeating: 0, count: sharded.directory.shards.count)
-    for shard in sharded.shardOfKey { counts[Int(shard)] += 1 }
+    let counts = sharded.sizes
     return sharded.directory.order.map { number in
       ShardView(
         number: number + 1, group: sharded.directory.shards[number].group + 1,
@@ -45,7 +44,7 @@ extension Simulation {
     switch directory.sharding {
     case .range: return start.name.isEmpty ? "from the first" : "from \(start.name)"
     case .hash:
-      return "hash mod \(directory.groups) = \(start.part)"
+      return "hash mod \(directory.parts) = \(start.part)"
         + (start.token > 0 ? ", upper part" : "")
     case .function:
       let family = KeyFamily(rawValue: Int(start.part) % KeyFamily.allCases.count)!

@@ -36,7 +36,11 @@ extension MultiPrimaryEngine {
     servers.recordLag(step, backlog: backlog, at: world.now)
     guard servers[newcomer].counts else {
       // The new primary accepts requests once it is at most one batch behind the others.
-      if let backlog, backlog.entries <= nodes[newcomer].options.batch {
+      var step = step
+      let options = nodes[newcomer].options
+      let isFollowing = servers.scaling != nil && backlog?.entries ?? .max <= options.window
+      let isOverdue = step.isOverdue(isFollowing: isFollowing, at: world.now)
+      if let backlog, backlog.entries <= options.batch || isOverdue {
         servers[newcomer].counts = true
         servers.recordActivation(step, at: world.now)
         world.topologyChanged()
@@ -47,20 +51,26 @@ extension MultiPrimaryEngine {
       finishStep(step, &servers, &world)
       return nil
     }
+    guard remove(outgoing, &servers, &world) else { return step }
+    finishStep(step, &servers, &world)
+    return nil
+  }
+
+  mutating func remove(_ outgoing: Int, _ servers: inout GroupServers, _ world: inout World) -> Bool
+  {
     guard let since = leavesSince[outgoing] else {
       leavesSince[outgoing] = world.now.nanoseconds
       world.topologyChanged()
-      return step
+      return false
     }
     // After this delay, requests that were in flight to the outgoing primary have arrived.
     guard world.now.nanoseconds - since >= 2 * world.settings.storage.timeout.nanoseconds,
       hasShippedAll(outgoing, servers)
-    else { return step }
+    else { return false }
     retire(outgoing, &servers)
     let leaver = UInt32(1) << UInt32(servers[outgoing].slot)
-    for server in servers.groups[step.group] { nodes[server].peers &= ~leaver }
-    finishStep(step, &servers, &world)
-    return nil
+    for server in servers.groups[servers[outgoing].group] { nodes[server].peers &= ~leaver }
+    return true
   }
 
   /// Whether every other primary, up or down, has all of this primary's writes. This matters
@@ -75,7 +85,7 @@ extension MultiPrimaryEngine {
   }
 
   /// How far a primary is behind the others' logs: the number of missing entries and the age of the
-  /// oldest. The age is nil if that entry has been trimmed.
+  /// oldest. If that entry has been trimmed, the oldest one that is left stands in for it.
   func lag(of server: Int, at now: Instant, _ servers: GroupServers) -> (
     entries: Int, age: SimDuration?
   ) {
@@ -87,11 +97,11 @@ extension MultiPrimaryEngine {
       let received = node.disk.received[Int(other.me)]
       guard received < other.last else { continue }
       entries += Int(other.last - received)
-      guard received >= other.disk.base else { continue }
-      let at = other.entry(received + 1).writtenAt
+      guard other.disk.base < other.last else { continue }
+      let at = other.entry(max(received, other.disk.base) + 1).writtenAt
       oldest = min(oldest ?? at, at)
     }
-    let age = oldest.map { SimDuration(nanoseconds: max(0, now.nanoseconds - $0)) }
+    let age = oldest.map { SimDuration(nanoseconds: max(1000, now.nanoseconds - $0)) }
     return (entries, entries == 0 ? .zero : age)
   }
 

@@ -35,6 +35,12 @@ extension MultiPrimaryEngine {
       let host = servers[server].host
       world.hosts[host.index].writesServed += 1
       world.storeVersion(entry.entry, key: entry.key, at: host)
+      // The write is visible at once, but still keeps a worker busy.
+      if world.settings.replication.replayOnWorkers,
+        world.hosts[host.index].workers.urgent.count < world.settings.host.queue
+      {
+        world.beginReplayJob(of: server, at: host)
+      }
     case .merge: break
     }
   }
@@ -54,10 +60,12 @@ extension MultiPrimaryEngine {
   }
 
   mutating func receive(_ message: Message, _ servers: inout GroupServers, _ world: inout World) {
+    guard message.kind != .logReplay else { return }
     let host = NodeID(message.to)
     let payload = payloads[message.payload]
     release(message.payload)
-    guard let server = servers.receiver(of: message, at: payload.content.to) else { return }
+    let (to, from) = (payload.content.to, payload.content.from)
+    guard let server = servers.receiver(of: message, at: to, from: from) else { return }
     let wasBlank = nodes[server].disk.isBlank
     act(server, &servers, &world) { node, effects in node.receive(payload.content, &effects) }
     guard payload.content.kind == .snapshot else { return }

@@ -14,7 +14,7 @@ extension MultiPrimaryEngine {
     settings: [
       "replication.ship_delay", "replication.heartbeat", "replication.log_limit", "storage.fsync",
       "storage.sync_interval", "ring.move_rate", "storage.versions", "storage.merge",
-      "storage.vector_limit",
+      "storage.vector_limit", "replication.replay_on_workers",
     ])
 
   /// Describes a replica group's servers for display. Every server is a primary, and its lag is how

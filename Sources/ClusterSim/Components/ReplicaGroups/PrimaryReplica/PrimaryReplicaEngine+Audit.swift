@@ -19,6 +19,8 @@ extension PrimaryReplicaEngine {
       isMovingIn
       ? servers.moves.current!.target
       : world.sharded!.owner(of: shard, generation: Int(logPosition.generation))
+    // A group is removed only after all of its keys have moved to other groups.
+    guard group < audits.count else { return }
     let entry = AcknowledgedEntry(
       timeline: logPosition.timelineAndAuthor, position: logPosition.position, key: operation.key,
       coordinator: operation.server, value: operation.value, at: world.now.nanoseconds)

@@ -98,11 +98,11 @@ extension PrimaryReplicaEngine {
     of primary: NodeID, group: Int, timeline: UInt32, at node: NodeID,
     _ servers: inout GroupServers, _ world: inout World
   ) {
-    let index = node.index * audits.count + group
-    guard timeline > addresses[index].pendingTimeline else { return }
-    // The primary may have left the group meanwhile.
-    guard let server = servers.server(of: group, on: primary) else { return }
-    addresses[index].pendingTimeline = timeline
+    // The primary may have left the group meanwhile, or the group may have been removed.
+    guard group < addresses.count, timeline > addresses[group][node.index].pendingTimeline,
+      let server = servers.server(of: group, on: primary)
+    else { return }
+    addresses[group][node.index].pendingTimeline = timeline
     world.queue.push(
       time: world.now.nanoseconds + world.settings.replication.redirect.nanoseconds,
       kind: .addressMoves,
@@ -115,11 +115,10 @@ extension PrimaryReplicaEngine {
     let server = Int(event.b >> 32)
     let timeline = UInt32(truncatingIfNeeded: event.b)
     let group = servers[server].group
-    let index = node.index * audits.count + group
-    guard event.a == world.hosts[node.index].epoch,
-      timeline > addresses[index].timeline
+    guard event.a == world.hosts[node.index].epoch, group < addresses.count,
+      servers.groups[group].contains(server), timeline > addresses[group][node.index].timeline
     else { return }
-    addresses[index] = Address(
+    addresses[group][node.index] = Address(
       host: servers[server].host.rawValue, timeline: timeline, pendingTimeline: timeline)
     noteRedirected(server, timeline, &servers, &world)
   }
@@ -136,8 +135,7 @@ extension PrimaryReplicaEngine {
     else { return }
     let all = world.storageNodes.allSatisfy { node in
       world.hosts[node.index].state != .up || !world.reachable(host, node)
-        || addresses[node.index * audits.count + group].timeline
-          >= timeline
+        || addresses[group][node.index].timeline >= timeline
     }
     guard all else { return }
     failovers[index].redirectedAt = world.now

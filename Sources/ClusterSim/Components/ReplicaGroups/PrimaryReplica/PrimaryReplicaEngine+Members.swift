@@ -4,7 +4,7 @@ extension PrimaryReplicaEngine {
   mutating func initializeServer(_ server: Int, _ servers: inout GroupServers, _ world: inout World)
   {
     var log = ReplicationLog(
-      timeline: 0, voters: 0, shards: GroupShards(group: servers[server].group))
+      timeline: 0, voters: 0, shards: servers.initialShards[servers[server].group])
     log.parents = nodes[0].disk.log.parents
     nodes.append(
       PrimaryReplicaNode(
@@ -18,12 +18,12 @@ extension PrimaryReplicaEngine {
   /// Adds routing state for new hosts, which start out knowing the current primary of each replica
   /// group.
   mutating func addHosts(forHosts count: Int, _ servers: GroupServers) {
-    while addresses.count < count * audits.count {
-      let leading = leading(addresses.count % audits.count, servers)
-      let timeline = nodes[leading].disk.timeline
-      addresses.append(
-        Address(host: servers[leading].host.rawValue, timeline: timeline, pendingTimeline: timeline)
-      )
+    for group in addresses.indices {
+      let leading = leading(group, servers)
+      let (host, timeline) = (servers[leading].host.rawValue, nodes[leading].disk.timeline)
+      addresses[group] += repeatElement(
+        Address(host: host, timeline: timeline, pendingTimeline: timeline),
+        count: count - addresses[group].count)
     }
   }
 
@@ -37,7 +37,16 @@ extension PrimaryReplicaEngine {
     let node = nodes[leader]
     return KnownMembers(
       voters: node.voters, learners: node.learners, areSettled: node.membershipIsSettled,
-      hasSuccessor: node.successor != nil)
+      areFinal: node.membershipIsSettled, hasSuccessor: node.successor != nil)
+  }
+
+  /// Besides its peers, a server refers to the authors of the timelines that it may still replay.
+  /// Slot 0 is reserved for the first primary, to which `replication.fail_back` returns.
+  func slots(knownTo server: Int) -> UInt32 {
+    let node = nodes[server]
+    let current = node.disk.log.timeline(at: node.applied + 1)
+    return node.disk.log.timelines.filter { $0.number >= current }
+      .reduce(1 | node.voters | node.learners) { $0 | 1 << ($1.number & 15) }
   }
 
   mutating func addLearner(
@@ -55,16 +64,20 @@ extension PrimaryReplicaEngine {
     }
   }
 
+  mutating func handOver(
+    from leader: Int, replacedBy newcomer: Int, _ servers: inout GroupServers, _ world: inout World
+  ) { handOver(from: leader, to: newcomer, &servers, &world) }
+
   /// Hands the primary role to another server. The new primary's log has every acknowledged write
   /// before it takes over, so nothing is lost.
   mutating func handOver(
-    from leader: Int, replacedBy newcomer: Int, _ servers: inout GroupServers, _ world: inout World
+    from leader: Int, to successor: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
     // The group must not fail back to a leaving server, even if it was the first primary.
     if servers[leader].slot == 0 {
       for server in servers.groups[servers[leader].group] { nodes[server].options.failBack = false }
     }
-    let slot = servers[newcomer].slot
+    let slot = servers[successor].slot
     act(leader, &servers, &world) { node, now, effects in node.handOver(to: slot, now, &effects) }
   }
 
@@ -81,13 +94,13 @@ extension PrimaryReplicaEngine {
   )? {
     let node = nodes[server]
     guard !node.disk.isBlank else { return nil }
-    let log = nodes[leader].disk.log
-    let applied = min(node.applied, log.last)
-    guard applied < log.last else { return (0, .zero) }
-    let age =
-      applied >= log.base
-      ? SimDuration(nanoseconds: max(0, now.nanoseconds - log[applied + 1].writtenAt)) : nil
-    return (Int(log.last - applied), age)
+    return node.lag(from: node.applied, behind: nodes[leader].disk.log, at: now)
+  }
+
+  func isFollowing(
+    _ server: Int, _ leader: Int, _ servers: inout GroupServers, _ world: inout World
+  ) -> Bool {
+    nodes[leader].isKeepingUp(servers[server].slot, now: world.clock(of: servers[leader].host))
   }
 
   /// Whether the server has received all the entries sent to it, and has at most one batch left to

@@ -8,8 +8,10 @@ extension PrimaryReplicaEngine {
     in group: Int, isWrite: Bool, at node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
   ) -> NodeID? {
+    // A replica that has refused a read may be far behind, so the retry goes to the primary.
+    let needsPrimary = isWrite || attempt > 0 && servers.isScaled
     let target =
-      isWrite ? address(of: group, at: node) : readTarget(group, at: node, &servers, &world)
+      needsPrimary ? address(of: group, at: node) : readTarget(group, at: node, &servers, &world)
     return world.members[node.index]!.table.isNotDead(target) ? target : nil
   }
 
@@ -41,7 +43,7 @@ extension PrimaryReplicaEngine {
 
   /// The host that this node believes to be the group's primary.
   func address(of group: Int, at node: NodeID) -> NodeID {
-    NodeID(addresses[node.index * audits.count + group].host)
+    NodeID(addresses[group][node.index].host)
   }
 
   /// Picks the replica to read from. A node prefers its local replica. Otherwise it picks
@@ -58,7 +60,12 @@ extension PrimaryReplicaEngine {
     let replicas = servers.hosts(ofGroup: group)
     if replicas.contains(node) { return node }
     let table = world.members[node.index]!.table
-    let usable = replicas.filter { table.isNotDead($0) }
+    var usable = replicas.filter { table.isNotDead($0) }
+    if servers.isScaled {
+      let location = world.hosts[node.index].location
+      let near = usable.filter { world.hosts[$0.index].location == location }
+      if !near.isEmpty { usable = near }
+    }
     guard !usable.isEmpty else { return primary }
     readTurn = (readTurn + 1) % usable.count
     return usable[readTurn]

@@ -29,7 +29,9 @@ extension PrimaryReplicaEngine {
 
   mutating func due(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {
     switch event.kind {
-    case .replay: replayDue(event, &servers, &world)
+    case .replay:
+      guard event.a == world.hosts[Int(event.node)].epoch else { return }
+      finishReplay(Int(event.b), &servers, &world)
     case .logAnnounce: announceDue(event, &servers, &world)
     case .addressMoves: addressMoves(event, &servers, &world)
     default: preconditionFailure("this engine has no \(event.kind)")
@@ -55,29 +57,38 @@ extension PrimaryReplicaEngine {
     _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
     let host = servers[server].host
-    guard !nodes[server].isReplaying, nodes[server].unreplayed != nil
-    else { return }
+    guard !nodes[server].isReplaying, let entry = nodes[server].unreplayed else { return }
     nodes[server].isReplaying = true
-    let service =
-      world.settings.host.writeService.sample(&world.hosts[host.index].stream)
-      &* Int64(world.hosts[host.index].slowFactor)
+    // The keys of a new shard are loaded in bulk, so a batch of them costs one write.
+    let isInBatch =
+      entry.kind == .adopt && servers.isScaled
+      && !nodes[server].applied.isMultiple(of: UInt64(nodes[server].options.batch))
+    if isInBatch {
+      scheduleReplay(server, on: host, after: 0, &world)
+    } else if world.settings.replication.replayOnWorkers {
+      world.beginReplayJob(of: server, at: host)
+    } else {
+      let service = world.settings.host.writeService.sample(&world.hosts[host.index].stream)
+      scheduleReplay(
+        server, on: host, after: service &* Int64(world.hosts[host.index].slowFactor), &world)
+    }
+  }
+
+  private func scheduleReplay(
+    _ server: Int, on host: NodeID, after delay: Int64, _ world: inout World
+  ) {
     world.queue.push(
-      time: world.now.nanoseconds + service, kind: .replay, node: host.rawValue,
+      time: world.now.nanoseconds + delay, kind: .replay, node: host.rawValue,
       a: world.hosts[host.index].epoch, b: UInt64(server))
   }
 
-  private mutating func replayDue(
-    _ event: Event, _ servers: inout GroupServers, _ world: inout World
+  private mutating func finishReplay(
+    _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
-    let server = Int(event.b)
-    let host = NodeID(event.node)
-    guard event.a == world.hosts[host.index].epoch, world.hosts[host.index].state == .up,
-      !servers[server].isRetired
-    else { return }
+    let host = servers[server].host
+    guard world.hosts[host.index].state == .up, !servers[server].isRetired else { return }
     if world.hosts[host.index].gray {
-      world.queue.push(
-        time: world.now.nanoseconds + 100_000_000, kind: .replay, node: event.node, a: event.a,
-        b: event.b)
+      scheduleReplay(server, on: host, after: 100_000_000, &world)
       return
     }
     nodes[server].isReplaying = false
@@ -233,10 +244,15 @@ extension PrimaryReplicaEngine {
       receiveAnnouncement(message, &servers, &world)
       return
     }
+    if message.kind == .logReplay {
+      finishReplay(Int(message.tag), &servers, &world)
+      return
+    }
     let host = NodeID(message.to)
     let payload = payloads[message.payload]
     release(message.payload)
-    guard let server = servers.receiver(of: message, at: payload.content.to) else { return }
+    let (to, from) = (payload.content.to, payload.content.from)
+    guard let server = servers.receiver(of: message, at: to, from: from) else { return }
     if world.traces.ledger != nil {
       noteReplicatedWrites(payload.content, server, from: NodeID(message.from), &servers, &world)
     }

@@ -40,20 +40,19 @@ extension PrimaryReplicaEngine {
       // A divergent log agrees with the primary's only up to the end of their common timeline.
       let common =
         isDivergent ? log.end(of: node.disk.log.lastTimeline, upTo: node.last) : node.applied
-      let applied = min(common, node.applied)
-      var lag: SimDuration? = .zero
-      if applied < log.last {
-        lag =
-          applied >= log.base
-          ? SimDuration(nanoseconds: max(0, world.now.nanoseconds - log[applied + 1].writtenAt))
-          : nil
+      var lag = node.lag(from: min(common, node.applied), behind: log, at: world.now)
+      // A new server has not been behind for longer than it has existed.
+      if node.disk.isBlank, !server.counts,
+        let arrival = servers.arrivals.last(where: { $0.group == group && $0.host == server.host })
+      {
+        lag.age = min(lag.age, max(.microseconds(1), world.now - arrival.began))
       }
       return ReplicaServerView(
         host: server.host, isRunning: runs,
         role: node.role == .primary && runs ? .primary : .replica,
         isServing: runs && node.serves(now: world.clock(of: server.host)), isReady: node.isReady,
         timeline: Int(node.disk.log.lastTimeline >> 4), last: node.last, applied: node.applied,
-        lagEntries: Int(log.last - min(log.last, applied)), lag: lag, isDivergent: isDivergent,
+        lagEntries: lag.entries, lag: lag.age, isDivergent: isDivergent,
         isBlank: node.disk.isBlank, counts: server.counts,
         snapshotProgress: servers.snapshotProgress(group, to: server.host))
     }
@@ -64,7 +63,27 @@ extension Settings.Engine {
   public static let primaryReplica = Self(rawValue: PrimaryReplicaEngine.record.name)!
 }
 
+extension PrimaryReplicaNode {
+  /// Returns the number of the primary's entries after `position`, and the age of the first of them.
+  /// If both logs have trimmed that entry, the age of the nearest known entry stands in for it.
+  func lag(from position: UInt64, behind primary: ReplicationLog, at now: Instant) -> (
+    entries: Int, age: SimDuration
+  ) {
+    guard position < primary.last else { return (0, .zero) }
+    let writtenAt =
+      primary.writtenAt(position + 1) ?? disk.log.writtenAt(position + 1)
+      ?? disk.log.writtenAt(position) ?? primary.writtenAt(primary.base + 1) ?? lastContact
+    let age = SimDuration(nanoseconds: now.nanoseconds - writtenAt)
+    return (Int(primary.last - position), max(.microseconds(1), age))
+  }
+}
+
 extension ReplicationLog {
+  /// When the entry at a position was written, or nil if the log does not have that entry.
+  fileprivate func writtenAt(_ position: UInt64) -> Int64? {
+    position > base && position <= last ? self[position].writtenAt : nil
+  }
+
   /// Returns the last position in this log, up to `position`, that belongs to `timeline`. Returns 0
   /// if the log has no such position.
   func end(of timeline: UInt32, upTo position: UInt64) -> UInt64 {

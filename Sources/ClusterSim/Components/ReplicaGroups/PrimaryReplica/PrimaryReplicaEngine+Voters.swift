@@ -5,22 +5,23 @@
 /// is in contact with a voter if both are running and no partition separates them.
 struct VoterState {
   /// For each group, the server that the voters regard as its primary.
-  var primaries: [Int]
+  var primaries: [Int] = []
   /// For each replica group, a bit mask of the servers that are known to have every synchronously
   /// acknowledged write.
-  var inSync: [UInt32]
+  var inSync: [UInt32] = []
   /// For each server, when it was last in contact with a majority of the voters.
   var lastContact: [Instant] = []
 }
 
 // Failovers, fencing and in-sync sets that depend on a majority of voters.
 extension PrimaryReplicaEngine {
-  mutating func startVoters(_ servers: GroupServers, _ settings: Settings.Replication) {
-    guard settings.decider.hasVoters else { return }
-    let primaries = servers.groups.map { $0[0] }
-    let inSync = servers.groups.map { UInt32(1) << min($0.count, settings.maxInSync) - 1 }
-    for (primary, slots) in zip(primaries, inSync) { nodes[primary].syncSet = slots }
-    voterState = VoterState(primaries: primaries, inSync: inSync)
+  /// Tells the failover voters, if there are any, of a new group whose first server is its primary.
+  mutating func tellVoters(ofGroup members: [Int], _ settings: Settings.Replication) {
+    guard voterState != nil else { return }
+    let inSync = UInt32(1) << min(members.count, settings.maxInSync) - 1
+    nodes[members[0]].syncSet = inSync
+    voterState!.primaries.append(members[0])
+    voterState!.inSync.append(inSync)
   }
 
   mutating func pollVoters(_ servers: inout GroupServers, _ world: inout World) {
@@ -173,6 +174,7 @@ extension PrimaryReplicaEngine {
       settings.fullCoverage
       && voterState!.primaries.contains { silence(of: $0, at: now) >= settings.lease }
     for server in servers.indices where world.hosts[servers[server].host.index].state == .up {
+      guard !servers[server].isRetired else { continue }
       let isPrimary = nodes[server].role == .primary
       let isFenced =
         lacksCoverage

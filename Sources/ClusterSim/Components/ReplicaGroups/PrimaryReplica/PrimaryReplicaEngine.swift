@@ -22,16 +22,16 @@ struct PrimaryReplicaEngine: LeaderEngine {
 
   var nodes: ContiguousArray<PrimaryReplicaNode> = []
   /// For each group, the acknowledged writes that are not known to be in every log.
-  var audits: [ContiguousArray<AcknowledgedEntry>]
+  var audits: [ContiguousArray<AcknowledgedEntry>] = []
   /// For each group, the start time of the first election since the last promotion, or nil if there
   /// has been no election.
-  var electionBegan: [Instant?]
+  var electionBegan: [Instant?] = []
   /// For each server, the keys received so far of a shard that is moving to the server's group. The
   /// keys stay out of the host's store until the whole shard has arrived, because a server of the
   /// shard's old group may still write them on the same host.
   var staged: [Int: ReplicaStore] = [:]
-  /// The primary that each host routes to, indexed by host and group.
-  var addresses: ContiguousArray<Address> = []
+  /// The primary that each host routes to, indexed by group and then by host.
+  var addresses: [ContiguousArray<Address>] = []
   var payloads = SharedSlab<GroupServers.Payload<PrimaryReplicaMessage>>()
   var effects: [PrimaryReplicaEffect] = []
   /// The recent failovers, oldest first.
@@ -52,22 +52,41 @@ struct PrimaryReplicaEngine: LeaderEngine {
   var acknowledgements = 0
   var auditDropped = 0
 
-  /// The first server of each group is its primary.
   init(_ servers: inout GroupServers, _ world: inout World) {
-    audits = servers.groups.map { _ in [] }
-    electionBegan = servers.groups.map { _ in nil }
-    for server in servers.indices {
-      let (slot, group) = (servers[server].slot, servers[server].group)
+    if world.settings.replication.decider.hasVoters { voterState = VoterState() }
+    for _ in servers.groups { addGroup(&servers, &world) }
+  }
+
+  /// Starts the next group. Its first server is its primary.
+  mutating func addGroup(_ servers: inout GroupServers, _ world: inout World) {
+    let group = audits.count
+    let members = servers.groups[group]
+    audits.append([])
+    electionBegan.append(nil)
+    addresses.append([])
+    for server in members {
       nodes.append(
         .initialMember(
-          UInt8(slot), voters: 1 << UInt32(servers.groups[group].count) - 1,
-          options: world.settings.replication.options, now: 0, shards: GroupShards(group: group)))
-      if nodes[server].role == .primary {
-        servers.beginLeadership(of: server, term: Int(nodes[server].disk.timeline >> 4), at: .zero)
-      }
+          UInt8(servers[server].slot), voters: 1 << UInt32(members.count) - 1,
+          options: world.settings.replication.options, now: world.clock(of: servers[server].host),
+          shards: servers.initialShards[group]))
+      nodes[server].disk.log.parents = nodes[0].disk.log.parents
     }
+    let term = Int(nodes[members[0]].disk.timeline >> 4)
+    servers.beginLeadership(of: members[0], term: term, at: world.now)
     addHosts(forHosts: world.hosts.count, servers)
-    startVoters(servers, world.settings.replication)
+    tellVoters(ofGroup: members, world.settings.replication)
+  }
+
+  mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World) {
+    let group = audits.count - 1
+    auditLosses(group: group, .failover, &servers, &world)
+    audits.removeLast()
+    electionBegan.removeLast()
+    addresses.removeLast()
+    failovers.removeAll { $0.group == group }
+    voterState?.primaries.removeLast()
+    voterState?.inSync.removeLast()
   }
 
   mutating func boot(_ server: Int, now: Int64, _ world: inout World) {
@@ -131,8 +150,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
   /// Called when a node is killed. The node forgets any new primaries that it has heard of but has
   /// not switched to yet.
   mutating func forget(_ host: NodeID) {
-    for index in host.index * audits.count..<(host.index + 1) * audits.count {
-      addresses[index].pendingTimeline = addresses[index].timeline
+    for group in addresses.indices where host.index < addresses[group].count {
+      addresses[group][host.index].pendingTimeline = addresses[group][host.index].timeline
     }
   }
 

@@ -2,13 +2,16 @@
 extension RaftEngine {
   mutating func initializeServer(_ server: Int, _ servers: inout GroupServers, _ world: inout World)
   {
+    let group = servers[server].group
+    if initialVoters[group] >> UInt32(servers[server].slot) & 1 == 1 { initialVoters[group] = 0 }
     // The server starts with no voters and learns them from the leader.
-    addNode(
-      servers[server], voters: 0, world.settings, now: world.clock(of: servers[server].host))
+    addNode(server, voters: 0, servers, &world)
   }
 
   mutating func addHosts(forHosts count: Int, _ servers: GroupServers) {
-    while hints.count < count * groups { hints.append(.max) }
+    for group in hints.indices {
+      hints[group] += repeatElement(.max, count: count - hints[group].count)
+    }
   }
 
   func leader(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> Int? {
@@ -20,7 +23,14 @@ extension RaftEngine {
     let node = nodes[leader]
     return KnownMembers(
       voters: node.voters, learners: node.learners, areSettled: node.votersAreCommitted,
-      hasSuccessor: node.successor != nil)
+      areFinal: node.hasCommittedInTerm, hasSuccessor: node.successor != nil)
+  }
+
+  /// Besides its peers, a server refers to the voters that return if its uncommitted entries are
+  /// overwritten.
+  func slots(knownTo server: Int) -> UInt32 {
+    let node = nodes[server]
+    return node.peers | (node.disk.log.voters(upTo: node.commit) ?? node.disk.baseVoters)
   }
 
   mutating func addLearner(
@@ -34,6 +44,14 @@ extension RaftEngine {
   func hasCaughtUp(
     _ server: Int, with leader: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool { nodes[leader].isCaughtUp(servers[server].slot) }
+
+  func isFollowing(
+    _ server: Int, _ leader: Int, _ servers: inout GroupServers, _ world: inout World
+  ) -> Bool {
+    let progress = nodes[leader].progress[servers[server].slot]
+    return !progress.probing
+      && progress.ackedAt > world.clock(of: servers[leader].host) - 1_000_000_000
+  }
 
   mutating func change(
     to voters: UInt32, by leader: Int, _ servers: inout GroupServers, _ world: inout World
@@ -52,7 +70,6 @@ extension RaftEngine {
   mutating func noteLeft(
     _ server: Int, leader: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
-    memberChanges += 2
     nodes[leader].removeLearner(servers[server].slot)
   }
 

@@ -38,7 +38,7 @@ extension RaftEngine {
     if let own = servers.server(of: group, on: node), let leader = nodes[own].leader {
       target = servers.host(at: leader, of: group)
     } else {
-      let hint = hints[node.index * groups + group]
+      let hint = hints[group][node.index]
       if hint != .max { target = NodeID(hint) }
     }
     if let target, table.isNotDead(target) { return target }
@@ -51,7 +51,8 @@ extension RaftEngine {
   }
 
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID) {
-    hints[node.index * groups + group] = leader
+    // A late reply may come from a group that has been removed.
+    if group < groups { hints[group][node.index] = leader }
   }
 
   mutating func serve(

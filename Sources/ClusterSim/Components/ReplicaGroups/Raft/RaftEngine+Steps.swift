@@ -126,7 +126,8 @@ extension RaftEngine {
     let host = NodeID(message.to)
     let payload = payloads[message.payload]
     release(message.payload)
-    guard let server = servers.receiver(of: message, at: payload.content.to) else { return }
+    let (to, from) = (payload.content.to, payload.content.from)
+    guard let server = servers.receiver(of: message, at: to, from: from) else { return }
     if world.traces.ledger != nil {
       noteReplicatedWrites(payload.content, server, from: NodeID(message.from), &servers, &world)
     }

@@ -15,8 +15,8 @@ struct RaftEngine: LeaderEngine {
     version: { "log index \($0.nanoseconds)" }, settings: ["raft."])
 
   var nodes: ContiguousArray<RaftNode> = []
-  /// The last known leader, indexed by host and group, or `.max` if unknown.
-  var hints: ContiguousArray<UInt16>
+  /// The last known leader, indexed by group and then by host, or `.max` if unknown.
+  var hints: [ContiguousArray<UInt16>] = []
   var payloads = SharedSlab<GroupServers.Payload<RaftMessage>>()
   var stream: RandomStream
   var effects: [RaftEffect] = []
@@ -25,22 +25,17 @@ struct RaftEngine: LeaderEngine {
   var snapshotsSent = 0
   /// The number of requested leadership transfers.
   var transfers = 0
-  /// The number of servers added to or removed from a group, each by a committed entry.
-  var memberChanges = 0
 
-  let groups: Int
-  /// The number of servers with which each group began.
+  /// The number of servers with which the first group began.
   let size: Int
-  private var initialVoters: UInt32 { 1 << UInt32(size) - 1 }
+  /// For each group, a bit mask of its first servers. It is cleared when one of their slots is reused.
+  var initialVoters: [UInt32] = []
+  var groups: Int { initialVoters.count }
 
   init(_ servers: inout GroupServers, _ world: inout World) {
     stream = RandomStream(seed: world.configuration.seed, purpose: StreamPurpose.raft.rawValue)
     size = servers.groups[0].count
-    groups = servers.groups.count
-    hints = ContiguousArray(repeating: .max, count: world.storageNodes.count * groups)
-    for server in servers.indices {
-      addNode(servers[server], voters: initialVoters, world.settings, now: 0)
-    }
+    for _ in servers.groups { addGroup(&servers, &world) }
     guard world.settings.raft.startsWithLeader else { return }
     for server in servers.indices {
       (nodes[server].disk.term, nodes[server].disk.vote, nodes[server].leader) = (1, 0, 0)
@@ -50,14 +45,29 @@ struct RaftEngine: LeaderEngine {
     }
   }
 
+  /// Starts the next group, which then elects a leader.
+  mutating func addGroup(_ servers: inout GroupServers, _ world: inout World) {
+    let members = servers.groups[groups]
+    let voters = UInt32(1) << UInt32(members.count) - 1
+    initialVoters.append(voters)
+    hints.append(ContiguousArray(repeating: .max, count: world.hosts.count))
+    for server in members { addNode(server, voters: voters, servers, &world) }
+  }
+
+  mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World) {
+    initialVoters.removeLast()
+    hints.removeLast()
+  }
+
   mutating func addNode(
-    _ server: GroupServers.Server, voters: UInt32, _ settings: Settings, now: Int64
+    _ server: Int, voters: UInt32, _ servers: GroupServers, _ world: inout World
   ) {
+    let server = servers[server]
     nodes.append(
       RaftNode(
         me: UInt8(server.slot),
-        disk: RaftDisk(baseVoters: voters, baseShards: GroupShards(group: server.group)),
-        options: settings.raft.options, now: now, stream: &stream))
+        disk: RaftDisk(baseVoters: voters, baseShards: servers.initialShards[server.group]),
+        options: world.settings.raft.options, now: world.clock(of: server.host), stream: &stream))
     nodes[nodes.count - 1].parents = nodes[0].parents
   }
 
@@ -73,10 +83,11 @@ struct RaftEngine: LeaderEngine {
   mutating func wipe(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     // An initial member knows the group's original voters. A later member learns them from the
     // leader.
-    let isInitialMember = Int(nodes[server].me) < size
+    let group = servers[server].group
+    let isInitialMember = initialVoters[group] >> UInt32(nodes[server].me) & 1 == 1
     nodes[server].disk = RaftDisk(
-      baseVoters: isInitialMember ? initialVoters : 0,
-      baseShards: GroupShards(group: servers[server].group))
+      baseVoters: isInitialMember ? initialVoters[group] : 0,
+      baseShards: servers.initialShards[group])
   }
 
   mutating func applySettings(

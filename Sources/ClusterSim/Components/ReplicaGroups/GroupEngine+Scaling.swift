@@ -1,0 +1,191 @@
+/// The state that the groups should reach after the `add` and `remove` actions so far. Each action
+/// only edits `layout`, so a later action can extend or take back an unfinished one.
+struct GroupScaling {
+  /// The hosts that each group should have, oldest first. A new group's first host is its primary.
+  var layout: [[NodeID]]
+  /// Whether the number of groups has changed and their keys are not yet spread evenly.
+  var needsBalancing = false
+  /// New machines that do not accept requests yet.
+  var joining: [NodeID] = []
+  /// Machines that leave the cluster once they have no server.
+  var leaving: [NodeID] = []
+  /// The servers that are being added to running groups.
+  var additions: [GroupReshuffle.Step] = []
+  /// The servers whose removal has begun.
+  var removals: [Int] = []
+  /// When the last shard move ended, if keys are balanced.
+  var balancedAt: Instant?
+}
+
+extension GroupServers {
+  /// The hosts that each group has once the `add` and `remove` actions under way have finished.
+  var layout: [[NodeID]] {
+    scaling?.layout
+      ?? groups.indices.map { present($0).filter { self[$0].counts }.map { self[$0].host } }
+  }
+}
+
+// Compares the groups with the wanted layout 20 times a second, and takes every step toward it that
+// is safe. Like a join, this is done by an operator who accesses the servers directly.
+extension GroupEngine {
+  mutating func continueScaling(_ servers: inout GroupServers, _ world: inout World) {
+    addHosts(forHosts: world.hosts.count, servers)
+    createGroups(&servers, &world)
+    let layout = servers.scaling!.layout
+    for (group, hosts) in zip(servers.groups.indices, layout) {
+      planChanges(of: group, to: hosts, &servers, &world)
+    }
+    servers.scaling!.additions.removeAll { $0.group >= layout.count && $0.slot == nil }
+    servers.scaling!.additions = servers.scaling!.additions.compactMap { step in
+      advance(step, &servers, &world)
+    }
+    for server in servers.scaling!.removals where remove(server, &servers, &world) {
+      finishRemoval(of: server, &servers, &world)
+    }
+    if servers.scaling!.needsBalancing { balanceKeys(&servers, &world) }
+    admitMachines(&servers, &world)
+    releaseMachines(&servers, &world)
+    guard servers.hasReachedLayout else {
+      world.queue.push(time: world.now.nanoseconds + reshufflePeriod, kind: .movement)
+      return
+    }
+    servers.scaling = nil
+    if !servers.waitingChanges.isEmpty {
+      beginReshuffle(servers.waitingChanges.removeFirst(), &servers, &world)
+    }
+  }
+
+  // MARK: Servers
+
+  /// Begins to add the servers that a group lacks, and to remove those that it should not have.
+  private func planChanges(
+    of group: Int, to hosts: [NodeID], _ servers: inout GroupServers, _ world: inout World
+  ) {
+    var scaling = servers.scaling!
+    scaling.additions.removeAll { $0.group == group && !hosts.contains($0.to) }
+    let missing = hosts.filter { servers.server(of: group, on: $0) == nil }
+    for host in missing
+    where world.hasStarted(host)
+      && !scaling.additions.contains(where: { $0.group == group && $0.to == host })
+    {
+      scaling.additions.append(GroupReshuffle.Step(group: group, from: nil, to: host))
+    }
+    // A member stays until the servers that may be replacing it have its data.
+    let isGrowing = !missing.isEmpty || scaling.additions.contains { $0.group == group }
+    scaling.removals += servers.present(group).filter {
+      !hosts.contains(servers[$0].host) && !scaling.removals.contains($0)
+        && !(isGrowing && servers[$0].counts)
+    }
+    servers.scaling = scaling
+  }
+
+  private mutating func finishRemoval(
+    of server: Int, _ servers: inout GroupServers, _ world: inout World
+  ) {
+    servers.scaling!.removals.removeAll { $0 == server }
+    servers.memberChanges += 1
+    let (group, host) = (servers[server].group, servers[server].host)
+    world.note(.ring, "group \(group + 1): \(world.name(host)) was removed")
+    dropUnownedKeys(&servers, &world)
+    world.topologyChanged()
+  }
+
+  // MARK: Groups
+
+  /// Creates each wanted group, without keys, once all of its machines are running.
+  private mutating func createGroups(_ servers: inout GroupServers, _ world: inout World) {
+    for hosts in servers.scaling!.layout.dropFirst(servers.groups.count) {
+      guard hosts.allSatisfy({ world.hasStarted($0) }) else { return }
+      servers.addGroup(on: hosts)
+      world.sharded!.addGroup()
+      addGroup(&servers, &world)
+      for server in servers.groups[servers.groups.count - 1] { arm(server, &servers, &world) }
+      let names = hosts.map { world.name($0) }.joined(separator: " ")
+      world.note(.ring, "group \(servers.groups.count) starts on \(names)")
+      world.topologyChanged()
+    }
+  }
+
+  /// Starts the next shard move. After the last one, removes the groups that are no longer wanted.
+  private mutating func balanceKeys(_ servers: inout GroupServers, _ world: inout World) {
+    let wanted = servers.scaling!.layout.count
+    guard servers.groups.count >= wanted, servers.moves.current == nil,
+      let owner = world.directoryOwner, world.hosts[owner.index].state == .up
+    else {
+      servers.scaling!.balancedAt = nil
+      return
+    }
+    if let transfer = world.sharded!.nextTransfer(toBalance: wanted) {
+      servers.scaling!.balancedAt = nil
+      var shard = transfer.shard
+      if let count = transfer.keys,
+        let upper = world.sharded!.split(shard, count: count, world.keys)
+      {
+        noteSplit(of: shard, upper: upper, &servers, &world)
+        shard = upper
+      }
+      beginMove(
+        of: shard, to: transfer.target, rate: world.settings.storage.cloneRate, &servers, &world)
+      return
+    }
+    let balancedAt = servers.scaling!.balancedAt ?? world.now
+    servers.scaling!.balancedAt = balancedAt
+    // An empty group stays until the requests that it has served or refused are over.
+    guard servers.groups.count == wanted || world.now - balancedAt > world.settings.client.timeout
+    else { return }
+    while servers.groups.count > wanted { dropLastGroup(&servers, &world) }
+    servers.scaling!.needsBalancing = false
+  }
+
+  private mutating func dropLastGroup(_ servers: inout GroupServers, _ world: inout World) {
+    let group = servers.groups.count - 1
+    let members = servers.present(group)
+    for server in members { retire(server, &servers) }
+    servers.scaling!.additions.removeAll { $0.group == group }
+    servers.scaling!.removals.removeAll { members.contains($0) }
+    removeLastGroup(&servers, &world)
+    servers.removeLastGroup()
+    world.sharded!.removeLastGroup()
+    world.note(.ring, "group \(group + 1) was removed")
+    dropUnownedKeys(&servers, &world)
+    world.topologyChanged()
+  }
+
+  // MARK: Machines
+
+  /// Lets clients use the new machines whose servers all count.
+  private func admitMachines(_ servers: inout GroupServers, _ world: inout World) {
+    for node in servers.scaling!.joining {
+      let own = servers.on(node)
+      guard !own.isEmpty, own.allSatisfy({ servers[$0].counts }) else { continue }
+      servers.scaling!.joining.removeAll { $0 == node }
+      world.updatePlacement(after: .join(node))
+      world.hosts[node.index].ringRole = .member
+      world.sharded!.deliver(node, world.sharded!.directory)
+      world.note(.ring, "\(world.name(node)) accepts requests")
+      world.chooseCoordinators()
+      world.topologyChanged()
+    }
+  }
+
+  /// Drains the leaving machines that have no server left.
+  private func releaseMachines(_ servers: inout GroupServers, _ world: inout World) {
+    for node in servers.scaling!.leaving where servers.on(node).isEmpty {
+      servers.scaling!.leaving.removeAll { $0 == node }
+      world.updatePlacement(after: .leave(node))
+      world.markDrained(node)
+      world.chooseCoordinators()
+      world.topologyChanged()
+    }
+  }
+}
+
+extension GroupServers {
+  fileprivate var hasReachedLayout: Bool {
+    guard let scaling, !scaling.needsBalancing, scaling.joining.isEmpty, scaling.leaving.isEmpty,
+      scaling.additions.isEmpty, scaling.removals.isEmpty
+    else { return false }
+    return groups.indices.map { NodeSet(present($0).map { self[$0].host }) }
+      == scaling.layout.map { NodeSet($0) }
+  }
+}

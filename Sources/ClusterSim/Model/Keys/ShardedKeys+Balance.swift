@@ -1,0 +1,40 @@
+// Plans the shard moves that give every group the same number of keys.
+extension ShardedKeys {
+  /// A shard, or a part of one, that should move to another group.
+  struct Transfer: Equatable {
+    let shard: Int
+    /// The number of keys to split off the shard, or nil if the whole shard moves.
+    let keys: Int?
+    let target: Int
+  }
+
+  /// Returns the next move toward an even spread of the keys over the first `groups` groups, or nil
+  /// if they are within 2% of it. Any other group gives away all of its shards.
+  func nextTransfer(toBalance groups: Int) -> Transfer? {
+    let sizes = sizes
+    var held = [Int](repeating: 0, count: directory.groups)
+    for (shard, size) in sizes.enumerated() { held[directory.shards[shard].group] += size }
+    let share = shardOfKey.count / groups
+    let tolerance = max(1, share / 50)
+    let target = (0..<groups).min { held[$0] < held[$1] }!
+    let leaving = directory.shards.first { $0.group >= groups }?.group
+    let source = leaving ?? (0..<groups).max { held[$0] < held[$1] }!
+    let own = sizes.indices.filter { directory.shards[$0].group == source }
+      .sorted { (sizes[$0], $0) < (sizes[$1], $1) }
+    let canSplit = sizes.count < Self.limit
+    var wanted = share - held[target]
+    if leaving == nil {
+      guard wanted > tolerance else { return nil }
+      wanted = min(wanted, held[source] - share)
+    } else if wanted <= 0 || !canSplit {
+      return Transfer(shard: own[0], keys: nil, target: target)
+    }
+    // Moving a whole shard keeps the directory small. A group that stays must not fall below its
+    // share, or it would take the same keys back.
+    let limit = min(wanted + tolerance, leaving == nil ? held[source] - share : .max)
+    if let whole = own.last(where: { sizes[$0] <= limit && (sizes[$0] > 0 || leaving != nil) }) {
+      return Transfer(shard: whole, keys: nil, target: target)
+    }
+    return canSplit ? Transfer(shard: own[own.count - 1], keys: wanted, target: target) : nil
+  }
+}
