@@ -41,6 +41,8 @@ public enum Glyphs: String, CaseIterable, Sendable {
   // The glyphs for drawing lines.
   public var horizontal: Unicode.Scalar { pick("─", "-") }
   public var vertical: Unicode.Scalar { pick("│", "|") }
+  public var dottedHorizontal: Unicode.Scalar { pick("┄", ".") }
+  public var dottedVertical: Unicode.Scalar { pick("┊", ":") }
   public var topLeft: Unicode.Scalar { pick("╭", "+") }
   public var topRight: Unicode.Scalar { pick("╮", "+") }
   public var bottomLeft: Unicode.Scalar { pick("╰", "+") }

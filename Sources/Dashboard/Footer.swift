@@ -32,9 +32,11 @@ enum Footer {
       Item("t", "lessons"), Item("O", "open"), Item("z", scene.state.isZoomed ? "back" : "zoom"),
       Item("q", "quit"),
     ]
-    if scene.simulation.hasWebTier { items.insert(Item("9", "web tier"), at: 9) }
+    items.insert(Item("9", "system"), at: 9)
     if !scene.settings.storage.usesNumericQuorum { items.removeAll { $0.name == "a" } }
-    for name in ["O", "Spc", "u", "z", "a", "x", "9", "t", "U"] where columns(items) > width {
+    let expendable =
+      (scene.simulation.hasWebTier ? [] : ["9"]) + ["O", "Spc", "u", "z", "a", "x", "9", "t", "U"]
+    for name in expendable where columns(items) > width {
       items.removeAll { $0.name == name }
     }
     return items
@@ -81,13 +83,22 @@ enum Footer {
     case .reachability:
       return [choose, Item("L", "lossy"), Item("P", "partition"), Item(.enter, "all links")]
     case .latency: return [Item("S", "slow node"), Item("w", "why"), Item(.enter, "details")]
-    case .path:
-      return [
-        choose, Item("K", "kill"), Item("x", "more faults"), Item("w", "why"),
-        Item(.enter, "details"),
-      ]
     default: return nil
     }
+  }
+
+  /// The keys of the system diagram. The less important ones are dropped until the rest fit.
+  private static func system(_ scene: Scene, width: Int) -> [Item] {
+    var items = [
+      Item("?", "help"), Item(.right, "tier", name: "←→"), Item("A", "add"), Item("D", "remove"),
+      Item(.character(">"), "size", name: "< >"), Item("K", "kill"),
+      Item(.character(")"), "traffic", name: "( )"), Item("x", "faults"), Item("u", "undo"),
+      Item("1", "back"), Item("q", "quit"),
+    ]
+    for name in ["x", "1", "q", "K", "u", "D"] where columns(items) + items.count / 2 > width {
+      items.removeAll { $0.name == name }
+    }
+    return items
   }
 
   /// The focused panel's keys, placed between the few keys that always work.
@@ -142,6 +153,8 @@ enum Footer {
     var items: [Item]
     if let lesson = scene.lesson {
       items = Self.lesson(lesson, scene)
+    } else if scene.state.focus == .path {
+      items = system(scene, width: width)
     } else {
       items = general(scene, width: width)
       if width >= 58, let own = panelItems(scene.state.focus, scene) {

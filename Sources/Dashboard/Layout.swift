@@ -68,10 +68,8 @@ struct Layout: Equatable {
     var tiles: Tiles = []
     if isZoomed, focus != .lesson {
       tiles = [(focus, area)]
-    } else if focus == .path, content.hasWebTier, area.height >= 20 {
-      // The request path needs the full width, so the cost panel goes below it.
-      let (path, cost) = area.splitBottom(area.height >= 34 ? 7 : 3)
-      tiles = [(.path, path), (.cost, cost)]
+    } else if focus == .path, area.height >= 14 {
+      tiles = Self.system(area, below: .cost, rows: area.height >= 34 ? 6 : 3)
     } else if hasRoom {
       tiles = withLesson ? Self.besideLesson(area, focus, content) : Self.dashboard(area, content)
       tiles.removeAll { $0.frame.isEmpty }
@@ -84,6 +82,22 @@ struct Layout: Equatable {
   /// The panel at a point of the screen.
   func tile(at point: Point) -> Tile? { visibleTiles.first { $0.frame.contains(point) } }
   func tile(of panel: PanelID) -> Tile? { visibleTiles.first { $0.panel == panel } }
+
+  /// Lays out the clients panel, the system diagram and another panel of `rows` rows, each at full
+  /// width. The clients panel is left out if the diagram would get fewer than nine rows.
+  private static func system(_ area: Rect, below: PanelID?, rows: Int) -> Tiles {
+    let (upper, lower) = area.splitBottom(below == nil ? 0 : rows)
+    let top =
+      switch upper.height {
+      case ..<13: 0
+      case ..<23: 4
+      case ..<27: 6
+      default: 9
+      }
+    let (clients, diagram) = upper.splitTop(top)
+    let tiles: Tiles = [(.clients, clients), (.path, diagram), (below ?? .cost, lower)]
+    return tiles.filter { !$0.frame.isEmpty }
+  }
 
   /// Lays out the clients panel on top, the ring, gossip, quorum and cache panels in the middle,
   /// and the cost panel below.

@@ -36,7 +36,7 @@ enum PanelCatalog {
   /// All panels, sorted by the digit key that opens them, starting with 1.
   static let all: [any Panel.Type] = [
     ClientsPanel.self, RingPanel.self, NodesPanel.self, QuorumPanel.self, CachePanel.self,
-    CostPanel.self, ReachabilityPanel.self, LatencyPanel.self, PathPanel.self, LessonPanel.self,
+    CostPanel.self, ReachabilityPanel.self, LatencyPanel.self, SystemPanel.self, LessonPanel.self,
   ]
 
   static let ids = all.map { $0.id }
@@ -45,13 +45,10 @@ enum PanelCatalog {
     all.first { $0.id == id } ?? ClientsPanel.self
   }
 
-  /// The panels that a digit opens. The path panel exists only with a web tier.
-  static func order(withPath: Bool = false) -> [PanelID] {
-    ids.filter { $0 != .lesson && (withPath || $0 != .path) }
-  }
+  /// The panels that a digit opens.
+  static let numbered = ids.filter { $0 != .lesson }
 
   static func digit(_ id: PanelID) -> Int? { numbered.firstIndex(of: id).map { $0 + 1 } }
-  private static let numbered = order(withPath: true)
 }
 
 /// The index after a move in a list of `count` rows, of which `page` are visible.

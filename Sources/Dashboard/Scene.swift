@@ -36,6 +36,8 @@ public final class Scene {
   /// These are lazy, because only panels that are redrawn need them.
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
+  private(set) lazy var diagramOutline = DiagramOutline(simulation)
+  private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)
   let gossipSpread: GossipSpread
   /// Empty unless a dialog shows predictions.
   let predictions: [Prediction]
@@ -122,12 +124,14 @@ public final class Scene {
   }
   /// Whether the learner must diagnose the fault, so that nothing on the screen may name it.
   var hidesCause: Bool { lesson?.isUnguided ?? false }
+  /// Whether the screen may name the bottleneck. It must not give away a lesson's answer.
+  var marksBottleneck: Bool { !hidesCause && lesson?.stage != .asking }
   /// Whether time is stopped, either by pausing or because a lesson is waiting for the learner.
   var isStill: Bool { state.isPaused || lesson?.isPaused == true }
   /// The name of the host that K and other fault keys act on.
   var selectedName: String {
-    if state.focus == .path, let row = PathPanel.selectedRow(state, simulation) {
-      return PathPanel.host(row, simulation).name
+    if state.focus == .path, let machine = diagramOutline.resolve(state.diagram).machine {
+      return name(machine)
     }
     return nodes.isEmpty ? "" : nodes[selected].name
   }
@@ -144,14 +148,6 @@ public final class Scene {
 
   /// The actual number of replicas per key, which is less than N if there are too few nodes.
   var replicationFactor: Int { min(settings.storage.n, present) }
-
-  /// Every host that works on requests.
-  var servers: [HostView] {
-    let tiers = simulation.tierMembers
-    let others =
-      simulation.cacheServers + simulation.webServers + (tiers.before + tiers.behind).map(\.host)
-    return nodes + others.map(simulation.host)
-  }
 
   var settings: Settings { simulation.settings }
 

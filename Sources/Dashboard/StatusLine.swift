@@ -33,6 +33,12 @@ enum StatusLine {
   }
 
   static func up(_ scene: Scene) -> Phrase {
+    if scene.state.focus == .path {
+      let machines = scene.diagramOutline.machines
+      let up = machines.count { $0.phase == .serving || $0.phase == .draining }
+      let text = "\(NumberFormat.count(up)) of \(counted(machines.count, "machine")) up"
+      return machines.contains { $0.phase == .down } ? .bold(text, .failed) : Phrase(text)
+    }
     let text = "\(NumberFormat.count(scene.up)) of \(counted(scene.present, "node")) up"
     let nodes = scene.up == scene.present ? Phrase(text) : Phrase.bold(text, .failed)
     guard !scene.hidesCause else { return nodes }
@@ -65,6 +71,9 @@ enum StatusLine {
 
   private static func right(_ scene: Scene, width: Int) -> String {
     var parts = [NumberFormat.rate(scene.diagnosis.rate)]
+    if scene.state.focus == .path || scene.simulation.hasWebTier && scene.lesson == nil {
+      parts.append(NumberFormat.dollars(scene.simulation.monthlyPrice) + " a month")
+    }
     if let reached = scene.state.speedReached, !scene.state.isPaused {
       parts.append(
         "speed \(NumberFormat.compact(reached)) of \(AppReducer.short(scene.state.speed))")
@@ -74,7 +83,8 @@ enum StatusLine {
     let name = scene.simulation.configuration.name
     parts.append(name == "default" ? "clustertop" : name)
     while parts.count > 1,
-      parts.joined(separator: "   ").columns > width || width < 50 && parts.count > 1
+      parts.joined(separator: "   ").columns > width
+        || width < 50 && parts.count > (scene.state.focus == .path ? 2 : 1)
     {
       parts.removeLast()
     }

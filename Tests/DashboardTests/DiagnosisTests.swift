@@ -92,13 +92,13 @@ import Testing
     let slowdowns = planned.filter { $0.at == planned[0].at }.map { (2, $0.action) }
     let scene = try Self.scene("slow-store-backs-up", [], slowdowns, until: 7)
     #expect(scene.simulation.webServer(0).refused > 0)
-    #expect(scene.diagnosis.bottleneck(among: scene.servers)?.kind == .storage)
+    #expect(scene.bottleneck == .tier(.database))
   }
 
   @Test func partitionBehindAWebTier_hasNoBottleneck() throws {
     let scene = try Self.scene("web-shop", [], [(2, .partition(.halves))], until: 8)
     #expect(scene.diagnosis.isFailing)
-    #expect(scene.diagnosis.bottleneck(among: scene.servers) == nil)
+    #expect(scene.bottleneck == nil)
     #expect(scene.diagnosis.staleSource == "CDN")
   }
 

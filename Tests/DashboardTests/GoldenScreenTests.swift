@@ -40,7 +40,7 @@ import Testing
     var state = AppState()
     state.isPaused = true
     state.focus = .path
-    state.pathRow = 2
+    state.diagram.machine = cluster.hostID(named: "web2")
     for (width, height) in [(80, 24), (120, 40), (200, 50)] {
       check("path-\(width)x\(height)", Fixture.draw(cluster, state, width: width, height: height))
     }

@@ -9,7 +9,8 @@ import Testing
     for fault in FaultCatalog.all {
       guard let key = fault.key else { continue }
       let scalar = try #require(key.unicodeScalars.first)
-      for panel in PanelCatalog.ids {
+      // In the system diagram, A and D act on the selected tier instead of on the ring.
+      for panel in PanelCatalog.ids where panel != .path || !"AD".contains(key) {
         let record = Keymap.record(for: .character(scalar), focus: panel)
         #expect(record?.intent == .fault(fault.verb), "\(key) in \(panel)")
       }
@@ -63,9 +64,8 @@ import Testing
 
   @Test func panels_everyID_hasAPanel_andAllButTheLessonADigit() {
     #expect(Set(PanelCatalog.all.map { $0.id }).count == PanelCatalog.ids.count)
-    let order = PanelCatalog.order(withPath: true)
+    let order = PanelCatalog.numbered
     #expect(Set(order).union([.lesson]) == Set(PanelCatalog.ids))
     #expect(PanelCatalog.digit(.path) == 9)
-    #expect(!PanelCatalog.order().contains(.path))
   }
 }

@@ -54,16 +54,14 @@ import Testing
 
   @Test func focus_digitsAndTab_walkThePanels() {
     var bench = ReducerBench()
-    for (digit, panel) in zip("12345678".unicodeScalars, PanelCatalog.order()) {
+    for (digit, panel) in zip("123456789".unicodeScalars, PanelCatalog.numbered) {
       bench.press(.character(digit))
       #expect(bench.state.focus == panel)
     }
     bench.press(.tab)
     #expect(bench.state.focus == .clients)
     bench.press(.backTab)
-    #expect(bench.state.focus == .latency)
-    bench.press("9")
-    #expect(bench.state.message?.kind == .error)
+    #expect(bench.state.focus == .path)
     bench.press("z")
     #expect(bench.state.isZoomed)
     bench.press(.escape)

@@ -134,7 +134,7 @@ import Testing
   /// The focused panel is always visible.
   @Test func layouts_focusedPanel_isVisible() {
     for (width, height) in [(80, 24), (80, 50), (120, 40), (200, 50)] {
-      for panel in PanelCatalog.order() {
+      for panel in PanelCatalog.numbered {
         let layout = Layout(
           Size(width: width, height: height), focus: panel, isZoomed: false, withLesson: false)
         #expect(layout.tile(of: panel) != nil, "\(panel) at \(width)x\(height)")

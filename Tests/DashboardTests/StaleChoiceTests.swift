@@ -16,7 +16,7 @@ import Testing
     state.observer = missingNode
     state.location = 7
     state.cacheServer = 9
-    state.pathRow = 40
+    state.diagram = DiagramSelection(box: .dns, machine: missingNode)
     return state
   }
 
@@ -41,7 +41,8 @@ import Testing
   @Test func detailsOfMissingNode_areClosed() {
     var state = AppState()
     state.overlays = [
-      Overlay(.help), .details(.node(Self.missingNode)), .details(.clients(7)), .details(.path(40)),
+      Overlay(.help), .details(.node(Self.missingNode)), .details(.clients(7)),
+      .details(.server(Self.missingNode)),
       .details(.cache(9)), .details(.group(9)),
       .details(.violation(9)), .details(.why(9)), .details(.prediction("none")),
     ]

@@ -74,7 +74,7 @@ struct DashboardSession {
     focusPathIfTiered()
   }
 
-  /// Focuses the request path panel if the cluster has tiers in front of its web servers.
+  /// Focuses the system diagram if the cluster has tiers in front of its web servers.
   mutating func focusPathIfTiered() {
     if !timeline.simulation.tierMembers.before.isEmpty { state.focus = .path }
   }

@@ -148,6 +148,8 @@ extension Simulation {
   /// the host's limit on concurrently coordinated requests.
   @inline(__always)
   mutating func acceptRequest(_ handle: UInt64, at host: NodeID) {
+    databaseTraffic.arriving += 1
+    if world.messages[handle].kind == .clientWrite { databaseTraffic.writes += 1 }
     if world.hosts[host.index].gray {
       world.messages.remove(handle)
       return
@@ -157,6 +159,7 @@ extension Simulation {
     } else if world.hosts[host.index].coordinators.waiting.count < world.settings.host.queue {
       world.hosts[host.index].coordinators.wait(handle, at: world.now.nanoseconds)
     } else {
+      databaseTraffic.rejected += 1
       refuse(world.messages.remove(handle))
     }
   }

@@ -42,7 +42,6 @@ extension Simulation {
   }
 
   mutating func sampleWebTier() {
-    if !webTier.servers.isEmpty { stageHistory.sample(stageCounts) }
     for index in webTier.servers.indices { webTier.servers[index].sample(Metrics.samplePeriod) }
   }
 }

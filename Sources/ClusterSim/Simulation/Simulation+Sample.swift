@@ -34,6 +34,7 @@ extension Simulation {
     sampleCaches()
     advanceRamp()
     sampleWebTier()
+    sampleTraffic()
     world.sharded?.sample(Metrics.samplePeriod)
     if groups.servers.moves.current != nil { groups.servers.moves.arm(&world) }
     quorum.armAntiEntropy(&world)
@@ -48,8 +49,10 @@ extension Simulation {
     for index in world.hosts.indices {
       let workers = workers(of: NodeID(UInt16(index)))
       let capacity = Double(Metrics.samplePeriod.nanoseconds) * Double(max(1, workers))
-      let share = min(1, Double(world.hosts[index].workers.recentWork) / capacity)
-      world.hosts[index].utilization = (world.hosts[index].utilization + share) / 2
+      let share = Double(world.hosts[index].workers.recentWork) / capacity
+      world.hosts[index].utilization = (world.hosts[index].utilization + min(1, share)) / 2
+      world.hosts[index].sustainedUtilization +=
+        (share - world.hosts[index].sustainedUtilization) / Double(min(4, world.metrics.samples))
       world.hosts[index].sampledWork += world.hosts[index].workers.recentWork
       world.hosts[index].workers.recentWork = 0
     }

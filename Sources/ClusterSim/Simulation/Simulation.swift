@@ -17,9 +17,11 @@ public struct Simulation {
   var webTier: WebTier
   /// The tiers in `TierCatalog` order, with nil for those that are disabled.
   var tiers: [(any Tier)?] = []
+  var trafficHistory = TrafficHistory()
+  /// The requests that have reached the database since the run began.
+  var databaseTraffic = TierTraffic()
   /// The machines that are being added, removed or resized, in the order of their actions.
   var machineChanges: [MachineChange] = []
-  var stageHistory = StageHistory()
   var clients: Clients
   var ramp: TrafficRamp?
   var injected = InjectedFaults()

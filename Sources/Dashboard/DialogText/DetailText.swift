@@ -14,7 +14,7 @@ enum DetailText {
     case .shards: "Shards and queries"
     case .faults: "Fault timelines"
     case .cache(let index): "Cache server \(name(scene.simulation.cacheServers, index, scene))"
-    case .path(let row): PathText.title(row, scene)
+    case .server(let id): PathText.title(id, scene)
     case .clients(let index): "Clients in \(scene.simulation.locationNames[index])"
     case .prediction(let name): PredictionText.title(name, scene)
     case .why(let number): WhyText.title(number, scene.simulation)
@@ -42,7 +42,7 @@ enum DetailText {
     case .shards: ShardText.lines(scene, &writer)
     case .faults: faults(scene, &writer)
     case .cache(let index): cache(index, scene, &writer)
-    case .path(let row): PathText.lines(row, scene, &writer)
+    case .server(let id): PathText.lines(id, scene, &writer)
     case .clients(let index): clients(index, scene, &writer)
     case .prediction(let name): PredictionText.lines(name, scene, &writer)
     case .why(let number): WhyText.lines(number, scene, &writer)

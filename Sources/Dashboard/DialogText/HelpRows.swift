@@ -42,7 +42,7 @@ enum HelpRows {
     // A single help row covers all the digit keys.
     case .panel(1):
       (row.key, row.text) = (
-        "1-9", "Go to a panel: 2 ring, 3 gossip, 4 quorum, 5 cache, 8 latency."
+        "1-9", "Go to a panel: 2 ring, 3 gossip, 4 quorum, 5 cache, 8 latency, 9 system."
       )
     case .panel, .move: row.isHiddenUntilSearch = true
     default: break
@@ -55,7 +55,7 @@ enum HelpRows {
     if record.context == .lesson { return .lesson }
     if essentials.contains(record.intent) { return .essentials }
     switch record.intent {
-    case .fault, .recover: return .faults
+    case .fault, .recover, .traffic: return .faults
     case .step, .seek, .live, .switchFork, .compareForks, .faster, .slower, .normalSpeed:
       return .time
     case .show(.help), .show(.settings): return .general

@@ -81,35 +81,32 @@ enum PathText {
   }
 
   private static func tierName(_ host: NodeID?, _ simulation: Simulation) -> String {
-    simulation.pathStages.first { $0.hosts.contains { $0 == host } }?.name ?? "services"
+    host.map(simulation.tierName) ?? "service"
   }
 
   // MARK: Details
 
-  static func title(_ row: Int, _ scene: Scene) -> String {
-    let rows = PathPanel.rows(scene.simulation)
-    guard rows.indices.contains(row) else { return "Web tier" }
-    let name = PathPanel.host(rows[row], scene.simulation).name
-    return switch rows[row] {
-    case .balancer: "Load balancer \(name)"
-    case .server: "Web server \(name)"
-    case .member(let tier, _): "\(name), part of the \(PathAnalysis.title(tier)) tier"
+  static func title(_ id: NodeID, _ scene: Scene) -> String {
+    let host = scene.simulation.host(id)
+    return switch host.kind {
+    case .balancer: "Load balancer \(host.name)"
+    case .web: "Web server \(host.name)"
+    default: "\(host.name) (\(scene.simulation.tierName(of: id)))"
     }
   }
 
-  static func lines(_ row: Int, _ scene: Scene, _ writer: inout LineWriter) {
-    let rows = PathPanel.rows(scene.simulation)
-    guard rows.indices.contains(row) else {
-      writer.add("There is no web tier: path.web.servers is 0 (--set path.web.servers=3).")
-      return
-    }
-    let truth = Words.truth(PathPanel.host(rows[row], scene.simulation), .ascii)
+  static func lines(_ id: NodeID, _ scene: Scene, _ writer: inout LineWriter) {
+    let simulation = scene.simulation
+    var host = simulation.host(id)
+    if scene.hidesCause { host.hideHostFault() }
+    let truth = Words.truth(host, .ascii)
     writer.pair("state", truth.word, truth.style)
-    switch rows[row] {
-    case .balancer(let location): balancer(location, scene, &writer)
-    case .server(let index): server(index, scene, &writer)
-    case .member(let tier, _): member(tier, scene, &writer)
+    let members = simulation.tierMembers
+    if let tier = (members.before + members.behind).first(where: { $0.host == id })?.tier {
+      return member(tier, scene, &writer)
     }
+    if host.kind == .balancer { balancer(host.location, scene, &writer) }
+    if let index = simulation.webServers.firstIndex(of: id) { server(index, scene, &writer) }
     if let tier = scene.simulation.webTierView {
       writer.heading("The whole tier, since the start (Little's law: L = lambda W)")
       writer.pair("L", "\(NumberFormat.fixed(tier.present, 3)) requests present on average")
@@ -120,12 +117,12 @@ enum PathText {
     }
     writer.add("")
     writer.add(
-      "While this panel has the focus, K, S and L act on the chosen host. A dead web server gets "
+      "In panel 9, K, S and L act on the selected machine. A dead web server gets "
         + "requests until its load balancer's health checks fail.", .soft)
   }
 
   /// Summarizes in one line what happened to the requests that a tier received.
-  static func flow(_ tier: String, _ simulation: Simulation) -> String {
+  private static func flow(_ tier: String, _ simulation: Simulation) -> String {
     guard let record = TierCatalog.all.first(where: { $0.name == tier }),
       let flow = record.flow(simulation)
     else { return "" }

@@ -31,39 +31,9 @@ extension Settings.Engine {
   public var title: String { record?.title ?? "Leaderless" }
 }
 
-/// Offers clusters to open: the current one with another engine or component, the user's own files,
+/// Offers clusters to open: the current one with another engine, the user's own files,
 /// and the built-in clusters.
 enum OpenMenu {
-  /// Optional components on the request path, each with the setting that enables it.
-  private static let components: [(name: String, text: String, path: String, value: String)] = [
-    (
-      "Web servers", "A load balancer spreads requests over three of them.", "path.web.servers", "3"
-    ),
-    (
-      "DNS", "A name points to the load balancers. Resolvers cache it for 30s.", "path.dns.ttl",
-      "30s"
-    ),
-    ("CDN", "Two edge servers cache content near the clients.", "path.cdn.edges", "2"),
-    ("Reverse proxy", "A single entry point, with a standby.", "path.proxy.servers", "2"),
-    ("Sessions", "Web servers remember who is logged in.", "path.web.sessions", "sticky"),
-    ("Services", "Each request calls three services.", "path.services.count", "3"),
-    ("Message queue", "Work that can wait runs in the background.", "path.queue.consumers", "4"),
-    (
-      "Live updates", "Open pages poll for updates every 5s.", "path.realtime.mode",
-      "polling"
-    ),
-  ]
-
-  /// Returns the command that toggles a component. It also adds web servers if there are none,
-  /// because the other components get no requests without them.
-  private static func command(_ path: String, _ value: String, _ settings: Settings) -> AppCommand {
-    let off = SettingCatalog.find(path)!.text(in: Settings())
-    let isOn = SettingCatalog.find(path)!.text(in: settings) != off
-    let needsServers = settings.path.servers == 0 && path != "path.web.servers"
-    return .openWith(
-      ["\(path)=\(isOn ? off : value)"] + (needsServers ? ["path.web.servers=3"] : []))
-  }
-
   /// The built-in clusters that are listed without a search, each named for what it shows.
   private static let featured: [(file: String, name: String)] = [
     ("default", "Eight nodes, three replicas"), ("thousand-nodes", "A thousand nodes"),
@@ -114,13 +84,6 @@ enum OpenMenu {
           ?? "Any node accepts writes, and reads use a quorum, as in Cassandra.",
         .openEngine(engine), inUse: engine == scene.settings.storage.engine,
         metrics: results[engine].map(metricCells) ?? [])
-    }
-    for component in components {
-      let setting = SettingCatalog.find(component.path)!
-      add(
-        "Add or remove a component", component.name, component.text,
-        command(component.path, component.value, scene.settings),
-        inUse: setting.text(in: scene.settings) != setting.text(in: Settings()))
     }
     let clusters = ClusterEntry.builtIn
     for (file, name) in featured {

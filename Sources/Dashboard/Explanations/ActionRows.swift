@@ -207,6 +207,10 @@ struct ActionRows {
   static func key(_ action: Action) -> String {
     switch action {
     case .restart: return "K"
+    case .add: return "A"
+    case .remove: return "D"
+    case .resize: return ">"
+    case .ramp: return ")"
     case .heal, .recover, .thaw: return "U"
     case .set(let path, _):
       return ["storage.r", "storage.w", "replication.fencing"].contains(path) ? "a" : ","
@@ -229,6 +233,11 @@ struct ActionRows {
     case .coldCache: return .strong("empty the caches")
     case .join(let node, _, _): return .strong("add \(node)")
     case .decommission(let node): return .strong("remove \(node)")
+    case .add(let kind, let count, let location):
+      let machines = kind.phrase(count: count, simulation.settings)
+      return .strong("add " + machines + (location.map { " in \($0)" } ?? ""))
+    case .ramp(let rate, _): return .strong("traffic to \(NumberFormat.rate(rate))")
+    case .resize(let host, let size): return .strong("resize \(host) to \(size.rawValue)")
     case .set(let path, let value) where path == "storage.r" || path == "storage.w":
       return .strong("\(path == "storage.r" ? "R" : "W")=\(value)")
     case .set("replication.fencing", let value):

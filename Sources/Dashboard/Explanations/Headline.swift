@@ -42,6 +42,9 @@ struct Headline {
     case .healing, .healed: return ["Healed"]
     case .healthy:
       if diagnosis.outcomes.total == 0 { return ["Starting"] }
+      if scene.marksBottleneck, let bottleneck = scene.bottleneck {
+        return [bottleneck.title.capitalizedFirst + " is the bottleneck"]
+      }
       return [lostWork == nil && !isSlow ? "Healthy" : "All nodes are up"]
     }
   }

@@ -124,11 +124,13 @@ struct Why {
   }
 
   private var load: [String] {
-    guard let busiest = scene.servers.max(by: { $0.utilization < $1.utilization }) else {
-      return []
+    if scene.bottleneck == .distance {
+      return ["Distance is the bottleneck: requests travel to another data center."]
     }
-    let busy = "\(busiest.name), is \(NumberFormat.percent(busiest.utilization)) busy."
-    return diagnosis.bottleneck(among: [busiest]) == nil
+    guard let busiest = simulation.busiestMachine else { return [] }
+    let utilization = NumberFormat.percent(simulation.sustainedUtilization(of: busiest.id))
+    let busy = "\(busiest.name), is \(utilization) busy."
+    return scene.bottleneck == nil
       ? ["There is capacity to spare: the busiest server, " + busy, "The busiest server, " + busy]
       : ["Requests are queuing: the bottleneck, " + busy]
   }

@@ -33,6 +33,11 @@ public enum Intent: Equatable, Sendable {
   /// Toggle R and W between one replica and a majority.
   case toggleQuorum
   case increase, decrease
+  /// These intents act on the box that is selected in the system diagram.
+  case addMachine, removeMachine
+  case resize(up: Bool)
+  /// Raise or lower the request rate by one step.
+  case traffic(up: Bool)
 
   // Open the lesson menu, or control the current lesson.
   case lessons, lessonContinue, lessonHint, lessonRetry, lessonSkip, lessonLeave

@@ -158,6 +158,8 @@ public enum Keymap {
       [character("U")], .healAll, word: "heal-all", "Heal all hosts and links."),
     KeyBinding(
       [character("r")], .recover, "Heal the selected host."),
+    KeyBinding([character(")")], .traffic(up: true), "Raise the traffic."),
+    KeyBinding([character("(")], .traffic(up: false), "Lower the traffic."),
   ]
 
   private static let faults: [KeyBinding] = FaultCatalog.all.compactMap { record in
@@ -197,5 +199,14 @@ public enum Keymap {
     KeyBinding(
       [character("-")], .decrease, in: .panel(.quorum),
       "Lower the selected N, R or W by one."),
+    KeyBinding(
+      [character("A")], .addMachine, in: .panel(.path), "Add a machine to the selected tier."),
+    KeyBinding([character("D")], .removeMachine, in: .panel(.path), "Remove the selected machine."),
+    KeyBinding(
+      [character(">")], .resize(up: true), in: .panel(.path),
+      "Restart the selected tier on larger machines."),
+    KeyBinding(
+      [character("<")], .resize(up: false), in: .panel(.path),
+      "Restart the selected tier on smaller machines."),
   ]
 }

@@ -143,7 +143,7 @@ extension AppReducer {
       .slower where stage == .acting:
       return false
     case .pause, .step, .live, .seek, .fault, .show(.faults), .undo, .healAll, .recover, .increase,
-      .decrease, .faster, .slower, .command:
+      .decrease, .addMachine, .removeMachine, .resize, .traffic, .faster, .slower, .command:
       say(
         .note,
         stage == .acting

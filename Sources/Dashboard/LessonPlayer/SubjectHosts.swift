@@ -8,7 +8,7 @@ enum SubjectHosts: Panel {
   static let id = PanelID.cache
 
   /// Returns this panel if the lesson is about servers other than the database and has no web tier.
-  /// With a web tier, the path panel shows those servers.
+  /// With a web tier, the system diagram shows those servers.
   static func of(_ scene: Scene) -> (any Panel.Type)? {
     isShown(scene.lesson, scene.simulation) ? self : nil
   }
@@ -29,7 +29,7 @@ enum SubjectHosts: Panel {
     return true
   }
 
-  static func detail(_ scene: Scene) -> Overlay { .details(.path(0)) }
+  static func detail(_ scene: Scene) -> Overlay { CachePanel.detail(scene) }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard let tier = OtherServerPanel.tier(scene.simulation) else { return }
@@ -45,7 +45,7 @@ enum SubjectHosts: Panel {
       canvas.put(14, y + 1, truth.glyph, truth.style)
       canvas.text(16, y + 1, truth.word, truth.style, width: 9)
     }
-    // Drop the last metric, the time per request, which is useful only in the path panel.
+    // Drop the last metric, the time per request, which is useful only on the request path.
     // A narrow panel has the metrics below the servers instead of beside them.
     let (x, top) = canvas.width >= 70 ? (35, 1) : (10, hosts.count + 1)
     let metrics = PathText.metrics(tier.name, scene.simulation).dropLast().map { metric in

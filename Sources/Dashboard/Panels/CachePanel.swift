@@ -7,7 +7,9 @@ enum CachePanel: Panel {
   static let id = PanelID.cache
 
   static func detail(_ scene: Scene) -> Overlay {
-    if OtherServerPanel.tier(scene.simulation) != nil { return .details(.path(0)) }
+    if !scene.simulation.hasWebTier, let server = scene.simulation.tierMembers.behind.first {
+      return .details(.server(server.host))
+    }
     return .details(.cache(selectedServer(scene.state, scene.simulation)), offset: 0)
   }
 

@@ -124,7 +124,8 @@ enum CostPanel: Panel {
       canvas.text(1, 1, "You have changed nothing yet.", .text)
       return
     }
-    drawTitle("Break something", note: "", scene, &canvas)
+    let isBuilding = scene.state.focus == .path
+    drawTitle(isBuilding ? "Grow it" : "Break something", note: "", scene, &canvas)
     let isWide = canvas.width >= 100
     var suggestions = [
       ("K", "kill \(scene.selectedName)", "Will clients notice?"),
@@ -136,6 +137,13 @@ enum CostPanel: Panel {
       ("t", "learn CAP", "Short lessons: predict, break, measure"),
     ]
     if canvas.height >= 6 { suggestions.insert(("A", "add a node", "Which keys move?"), at: 2) }
+    if isBuilding {
+      suggestions = [
+        (")", "raise the traffic", "Which tier saturates first?"),
+        ("A", "add a machine", "Does it help, and what does it cost?"),
+        (">", "use larger machines", "Scale up, or scale out?"),
+      ]
+    }
     let first = canvas.height >= 8 ? 2 : 1
     for (row, suggestion) in suggestions.enumerated() where first + row < canvas.height {
       canvas.phrase(

@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 
 /// Shows the counters of a server outside the storage cluster, such as a database or a queue.
-/// Without a web tier, this replaces the cache panel. With a web tier, the path panel shows these
-/// counters.
+/// Without a web tier, this replaces the cache panel. With a web tier, the server's details show
+/// these counters.
 enum OtherServerPanel {
   static func tier(_ simulation: Simulation) -> TierCatalog.Record? {
     simulation.hasWebTier ? nil : TierCatalog.all.first { $0.flow(simulation) != nil }
@@ -13,7 +13,7 @@ enum OtherServerPanel {
   static func draw(_ tier: TierCatalog.Record, _ scene: Scene, _ canvas: inout Canvas) {
     let simulation = scene.simulation
     let title = tier.name.prefix(1).uppercased() + tier.name.dropFirst()
-    // The last metric, the time per request, is useful only in the path panel.
+    // The last metric, the time per request, is useful only on the request path.
     let metrics = tier.definitions.dropLast().map { metric in
       let value = metric.value(simulation)
       return (

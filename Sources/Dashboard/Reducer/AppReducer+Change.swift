@@ -7,14 +7,14 @@ import Scenarios
 extension AppReducer {
   var names: ActionNames { ActionNames(of: simulation) }
 
-  /// The host that faults act on: the cache server selected in panel 5, the host selected in the
-  /// path panel, or otherwise the selected server.
+  /// The host that faults act on: the cache server selected in panel 5, the machine selected in
+  /// the system diagram, or otherwise the selected server.
   static func target(_ state: AppState, _ simulation: Simulation) -> HostView? {
     if state.focus == .cache {
       return simulation.host(simulation.cacheServers[CachePanel.selectedServer(state, simulation)])
     }
-    if state.focus == .path, let row = PathPanel.selectedRow(state, simulation) {
-      return PathPanel.host(row, simulation)
+    if state.focus == .path {
+      return DiagramOutline(simulation).resolve(state.diagram).machine.map(simulation.host)
     }
     let selected = simulation.everyServer.first { $0 == state.selectedNode }
     return (selected ?? simulation.storageNodes.first).map { simulation.host($0) }
@@ -31,6 +31,10 @@ extension AppReducer {
     case .toggleQuorum: toggleQuorum()
     case .increase: changeQuorum(1)
     case .decrease: changeQuorum(-1)
+    case .addMachine: addMachine()
+    case .removeMachine: removeMachine()
+    case .resize(let up): resizeTier(up: up)
+    case .traffic(let up): changeTraffic(up: up)
     default: break
     }
   }
@@ -45,8 +49,14 @@ extension AppReducer {
     var words = [record.verb]
     switch record.target {
     case .host, .node:
-      if record.verb == "kill", host?.state == .killed { words = ["restart"] }
-      words.append(host?.name ?? "")
+      guard let host else {
+        return say(.note, "This box has no machine. ← and → select another one.")
+      }
+      if record.target == .node, host.kind != .storage {
+        return say(.note, "\(record.name.capitalizedFirst) applies only to database nodes.")
+      }
+      if record.verb == "kill", host.state == .killed { words = ["restart"] }
+      words.append(host.name)
     case .key: words.append(state.followedKey)
     case .newNode:
       let names = ActionNames(everyHostOf: simulation)

@@ -6,15 +6,12 @@ import Scenarios
 extension AppReducer {
   mutating func performNavigation(_ intent: Intent) {
     switch intent {
-    case .panel(let digit):
-      let order = panelOrder
-      if order.indices.contains(digit - 1) {
-        state.focus = order[digit - 1]
-      } else {
-        say(.error, "there is no panel \(digit); the panels are 1 to \(min(9, order.count))")
-      }
+    case .panel(let digit): state.focus = PanelCatalog.numbered[digit - 1]
     case .nextPanel: cyclePanel(1)
     case .previousPanel: cyclePanel(-1)
+    case .move(let move) where state.focus == .path:
+      let size = layout.tile(of: .path)?.frame.size
+      SystemPanel.move(move, &state, scene, isList: size.map(SystemPanel.isList) ?? true)
     case .move(let move): PanelCatalog.panel(state.focus).move(move, &state, scene)
     case .details: openDetails()
     case .zoom: state.isZoomed.toggle()
@@ -24,12 +21,8 @@ extension AppReducer {
     }
   }
 
-  private var panelOrder: [PanelID] {
-    PanelCatalog.order(withPath: simulation.hasWebTier)
-  }
-
   private mutating func cyclePanel(_ by: Int) {
-    let order = panelOrder
+    let order = PanelCatalog.numbered
     let index = order.firstIndex(of: state.focus) ?? 0
     state.focus = order[(index + by + order.count) % order.count]
   }

@@ -94,7 +94,7 @@ extension AppReducer {
     }
   }
 
-  private var layout: Layout { Layout(context.size, state, simulation, context.lesson) }
+  var layout: Layout { Layout(context.size, state, simulation, context.lesson) }
 
   private mutating func click(_ event: MouseEvent) {
     let key = context.shown?.key(at: event.point)

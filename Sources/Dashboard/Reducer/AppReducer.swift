@@ -58,7 +58,7 @@ public struct AppReducer {
     state.observer = nil
     state.location = 0
     state.cacheServer = 0
-    state.pathRow = 0
+    state.diagram = DiagramSelection()
     state.nodeFilter = ""
     if state.focus == .lesson { state.focus = .nodes }
   }
@@ -150,7 +150,8 @@ public struct AppReducer {
       performTime(intent)
     case .panel, .nextPanel, .previousPanel, .move, .details, .zoom, .back, .observer:
       performNavigation(intent)
-    case .fault, .undo, .healAll, .recover, .toggleQuorum, .increase, .decrease:
+    case .fault, .undo, .healAll, .recover, .toggleQuorum, .increase, .decrease, .addMachine,
+      .removeMachine, .resize, .traffic:
       performChange(intent)
     case .lessonContinue, .lessonHint, .lessonRetry, .lessonSkip, .lessonLeave:
       performLesson(intent)

@@ -22,10 +22,10 @@ extension AppState {
     if !exists(observer) { state.observer = nil }
     state.location = nearest(location, simulation.locationNames.count)
     state.cacheServer = nearest(cacheServer, simulation.cacheServers.count)
-    state.pathRow = nearest(pathRow, PathPanel.rows(simulation).count)
     state.overlays.removeAll { overlay in
       switch overlay.kind.detail {
       case .node(let id)?: !exists(id)
+      case .server(let id)?: !simulation.otherServers.contains(id)
       case .clients(let location)?: !simulation.locationNames.indices.contains(location)
       default: false
       }

@@ -18,8 +18,7 @@ public struct AppState: Equatable, Sendable {
   public var location = 0
   /// The index of the cache server selected in panel 5.
   public var cacheServer = 0
-  /// The selected row of the path panel.
-  public var pathRow = 0
+  public var diagram = DiagramSelection()
   public var quorumField = QuorumField.r
   /// A number of tokens per node to preview in the zoomed ring, instead of the cluster's actual
   /// number.

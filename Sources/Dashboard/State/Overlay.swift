@@ -80,8 +80,8 @@ public enum Detail: Equatable, Sendable {
   case faults
   /// A cache server, by index.
   case cache(Int)
-  /// A row of the path panel.
-  case path(Int)
+  /// A server that is neither a storage node nor a cache.
+  case server(NodeID)
   /// The details of one location's clients, by location index.
   case clients(Int)
   /// A violation, by its index in the checker's list.

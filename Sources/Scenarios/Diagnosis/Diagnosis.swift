@@ -149,17 +149,6 @@ public struct Diagnosis: Sendable {
     return diverged * 100 >= outcomes.reads ? .ap : nil
   }
 
-  /// The host that limits throughput. If failures are due to load, this is the host that they are
-  /// blamed on; otherwise it is a saturated host. Time spent waiting for another tier doesn't count
-  /// as being busy.
-  public func bottleneck(among hosts: [HostView]) -> HostView? {
-    guard let main = mainFailures.first else {
-      return hosts.filter { $0.utilization >= 0.85 }.max { $0.utilization < $1.utilization }
-    }
-    guard main.kind == .overloaded || main.kind == .slow else { return nil }
-    return hosts.first { $0.id == main.hosts.first }
-  }
-
   // MARK: Counting
 
   private static let slicesPerSecond = Int(1 / OutcomeRecord.slice.seconds)

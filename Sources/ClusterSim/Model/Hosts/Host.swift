@@ -76,6 +76,9 @@ struct Host {
   /// The fraction of time that the host's workers spent working rather than waiting, over roughly
   /// the last second.
   var utilization = 0.0
+  /// Utilization over roughly the last three seconds. It can exceed 1, because all of a job's work
+  /// is counted when the job begins.
+  var sustainedUtilization = 0.0
   /// The nanoseconds of work that the host's workers had begun when metrics were last sampled.
   var sampledWork: Int64 = 0
   /// When the work accepted by `World.spend` will be done, in nanoseconds.

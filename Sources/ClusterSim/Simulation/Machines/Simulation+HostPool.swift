@@ -17,7 +17,7 @@ extension Simulation {
   }
 
   /// The number of workers that a machine will have once a pending resize is done.
-  func plannedWorkers(of host: NodeID) -> Int {
+  public func plannedWorkers(of host: NodeID) -> Int {
     switch machineChanges.first(where: { $0.host == host })?.step {
     case .awaitingTurn(let size)?, .stopping(let size)?: size.workers
     default: world.hosts[host.index].workerCount

@@ -1,0 +1,58 @@
+extension Simulation {
+  /// A tier's requests per second over the last two seconds. Nil if the tier is off or has only
+  /// just been switched on.
+  public func traffic(at tier: SystemTier) -> TierTraffic? { trafficHistory.rates(of: tier) }
+
+  /// The fraction of roughly the last three seconds that a host's workers spent working. Unlike
+  /// `HostView.utilization`, it is steady enough to compare hosts by.
+  public func sustainedUtilization(of host: NodeID) -> Double {
+    min(1, world.hosts[host.index].sustainedUtilization)
+  }
+
+  mutating func sampleTraffic() {
+    var totals: [SystemTier: TierTraffic] = [.database: databaseTraffic]
+    for balancer in webTier.balancers {
+      totals[.balancer, default: TierTraffic()].arriving += Double(
+        balancer.forwarded + balancer.rejected)
+      totals[.balancer]!.rejected += Double(balancer.rejected)
+    }
+    for server in webTier.servers {
+      totals[.web, default: TierTraffic()].arriving += Double(server.requests)
+      totals[.web]!.rejected += Double(server.refused)
+    }
+    if world.settings.cache.enabled {
+      let hits = Double(world.metrics.counted(\.cacheHits))
+      let misses = Double(world.metrics.counted(\.cacheMisses))
+      totals[.cache] = TierTraffic(arriving: hits + misses, hits: hits)
+    }
+    for case let tier? in tiers {
+      guard let name = SystemTier(rawValue: type(of: tier).name) else { continue }
+      totals[name] = TierTraffic(
+        arriving: Double(tier.flow.entered),
+        hits: name == .cdn || name == .proxy ? Double(tier.flow.served) : 0,
+        rejected: Double(tier.flow.refused))
+    }
+    trafficHistory.sample(totals)
+  }
+
+  /// The tiers' hosts with their tier names, split into those in front of the web servers and those
+  /// behind them.
+  public var tierMembers:
+    (before: [(tier: String, host: NodeID)], behind: [(tier: String, host: NodeID)])
+  {
+    let entryPoints = hasWebTier ? entryTiers : []
+    let all = world.tierHosts.filter { world.hosts[$0.index].state != .left }.map { host in
+      let index = Int(world.hosts[host.index].tier)
+      return (index: index, member: (tier: type(of: tiers[index]!).name, host: host))
+    }
+    return (
+      all.filter { entryPoints.contains($0.index) }.map(\.member),
+      all.filter { !entryPoints.contains($0.index) }.map(\.member)
+    )
+  }
+
+  /// The indexes in `tiers` of the tiers in front of the load balancer, in request order.
+  private var entryTiers: [Int] {
+    world.entryPoints[0].map { Int($0.tier) }
+  }
+}

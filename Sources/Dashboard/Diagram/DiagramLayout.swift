@@ -1,0 +1,201 @@
+import CellUI
+
+/// Places the boxes of the system diagram. Requests flow from left to right through the middle
+/// band, and the other boxes hang above and below it. In a small panel, the boxes form a list.
+struct DiagramLayout {
+  enum Band: Int { case top, middle, bottom }
+
+  struct Item {
+    let box: DiagramBox
+    let frame: Rect
+  }
+
+  /// An arrow that points to a box of the middle band.
+  struct Arrow {
+    let frame: Rect
+    let target: DiagramBox
+    /// False for the first arrow if it would only repeat the users' request rate.
+    var isLabeled = true
+  }
+
+  /// A vertical line that ties a box to a box or an arrow of the middle band.
+  struct Connector {
+    let frame: Rect
+    let box: DiagramBox
+  }
+
+  let isList: Bool
+  private(set) var items: [Item] = []
+  private(set) var arrows: [Arrow] = []
+  private(set) var connectors: [Connector] = []
+
+  static func isList(_ size: Size) -> Bool { size.width < 77 || size.height < 7 }
+
+  init(_ boxes: [DiagramBox], _ outline: DiagramOutline, in size: Size) {
+    isList = Self.isList(size)
+    let area = Rect(size).inset(x: 1, y: 0)
+    guard !isList else {
+      stack(boxes, in: area)
+      return
+    }
+    let bands = [Band.top, .middle, .bottom].map { band in
+      boxes.filter { outline.band(of: $0.id) == band }
+    }
+    let rows = Self.rows(for: bands, in: area)
+    placeMiddle(bands[1], in: rows[1])
+    arrows[0].isLabeled =
+      arrows.count == 1 || boxes.contains { $0.id == .tier(.cdn) && !$0.isDotted }
+    let span = Rect(
+      x: items[0].frame.x, y: 0, width: items[items.count - 1].frame.maxX - items[0].frame.x,
+      height: 0)
+    for band in [0, 2] {
+      let row = Rect(x: span.x, y: rows[band].y, width: span.width, height: rows[band].height)
+      hang(bands[band], in: row, isAbove: band == 0)
+    }
+  }
+
+  // MARK: Bands
+
+  /// Divides the height among the three bands and the space between them.
+  private static func rows(for bands: [[DiagramBox]], in area: Rect) -> [Rect] {
+    let full = bands.map { $0.map(\.fullHeight).max() ?? 1 }
+    var heights = [1, 3, 1]
+    var gap = 0
+    var spare: Int { area.height - heights.reduce(0, +) - 2 * gap }
+    func grow(_ band: Int, to height: Int) {
+      heights[band] += max(0, min(spare, min(height, full[band]) - heights[band]))
+    }
+    grow(1, to: 5)
+    if spare >= 4 { (heights[0], heights[2]) = (3, 3) }
+    grow(1, to: 6)
+    if spare >= 2 { gap = 1 }
+    let hasBorders = heights[0] > 1
+    grow(1, to: 8)
+    for band in [0, 2] where hasBorders { grow(band, to: 4) }
+    grow(1, to: 16)
+    for band in [0, 2] where hasBorders { grow(band, to: 7) }
+    if spare >= 4 { gap = 2 }
+    var y = area.y + spare / 2
+    return heights.map { height in
+      defer { y += height + gap }
+      return Rect(x: area.x, y: y, width: area.width, height: height)
+    }
+  }
+
+  /// Places the boxes that every request passes through, with an arrow between each two.
+  private mutating func placeMiddle(_ boxes: [DiagramBox], in row: Rect) {
+    // The ranges are the widths of a box, the arrow after it, the next box, and so on.
+    let users = boxes[0].notes.count > 1 ? 13...18 : 11...14
+    let ranges =
+      boxes.count == 2
+      ? [users, 30...60, 26...38] : [users, 3...10, 12...16, 4...9, 19...34, 7...20, 18...36]
+    var widths = ranges.map(\.lowerBound)
+    var spare = row.width - widths.reduce(0, +)
+    if boxes.count > 2 {
+      // The arrow to the web servers first gets enough room for its label.
+      let extra = max(0, min(spare, 4))
+      widths[3] += extra
+      spare -= extra
+    }
+    let room = zip(ranges, widths).map { $0.upperBound - $1 }
+    let share = min(1, Double(max(0, spare)) / Double(room.reduce(0, +)))
+    for index in widths.indices { widths[index] += Int(Double(room[index]) * share) }
+    if share < 1 { widths[widths.count - 1] += row.width - widths.reduce(0, +) }
+
+    let axis = row.y + row.height / 2 - (row.height.isMultiple(of: 2) ? 1 : 0)
+    var x = row.x + (row.width - widths.reduce(0, +)) / 2
+    for (index, box) in boxes.enumerated() {
+      if index > 0 {
+        let length = widths[2 * index - 1]
+        arrows.append(Arrow(frame: Rect(x: x, y: axis, width: length, height: 1), target: box))
+        x += length
+      }
+      let height = min(box.fullHeight, row.height)
+      let frame = Rect(x: x, y: axis - (height - 1) / 2, width: widths[2 * index], height: height)
+      items.append(Item(box: box, frame: frame))
+      x = frame.maxX
+    }
+  }
+
+  /// The part of the middle band that a box of another band belongs above or below.
+  private func anchor(of id: BoxID) -> Rect {
+    func interior(_ id: BoxID) -> Rect? {
+      items.first { $0.box.id == id }?.frame.inset(x: 1, y: 0)
+    }
+    let (first, last) = (arrows[0].frame, arrows[arrows.count - 1].frame)
+    let halves = first.inset(x: 1, y: 0).columns([1, 1])
+    switch id {
+    case .replica, .shard: return interior(.tier(.database))!
+    case .users, .dns, .dataCenter: return interior(.users)!
+    case .tier(.cache), .tier(.queue): return arrows.count == 1 ? halves[1] : last.inset(right: 1)
+    case .tier(.cdn): return first.inset(right: 1)
+    case .tier(.sessions), .tier(.services): return interior(.tier(.web)) ?? halves[0]
+    default: return interior(.tier(.balancer)) ?? halves[0]
+    }
+  }
+
+  /// Places the boxes of the top or bottom band as close to their anchors as they can be without
+  /// overlapping, and connects them.
+  private mutating func hang(_ boxes: [DiagramBox], in row: Rect, isAbove: Bool) {
+    let anchors = boxes.map { anchor(of: $0.id) }
+    var widths = boxes.map { min($0.fullWidth, max(19, row.width / 5 + 2)) }
+    while widths.reduce(0, +) + widths.count - 1 > row.width {
+      let slack = zip(widths, boxes).map { $0 - $1.minWidth }
+      widths[slack.firstIndex(of: slack.max()!)!] -= 1
+    }
+    var starts: [Int] = []
+    for (index, anchor) in anchors.enumerated() {
+      let free = index == 0 ? row.x : starts[index - 1] + widths[index - 1] + 1
+      starts.append(max(free, anchor.x + (anchor.width - widths[index]) / 2))
+    }
+    for index in boxes.indices.reversed() {
+      let end = index == boxes.count - 1 ? row.maxX : starts[index + 1] - 1
+      starts[index] = min(starts[index], end - widths[index])
+    }
+    for (index, box) in boxes.enumerated() {
+      let height = min(box.fullHeight, row.height)
+      let frame = Rect(
+        x: starts[index], y: isAbove ? row.maxY - height : row.y, width: widths[index],
+        height: height)
+      items.append(Item(box: box, frame: frame))
+      let anchor = anchors[index]
+      let (left, right) = (max(frame.x + 1, anchor.x), min(frame.maxX - 1, anchor.maxX))
+      guard left < right, box.id != .otherServers else { continue }
+      let (top, bottom) = isAbove ? (frame.maxY, anchor.y) : (anchor.maxY, frame.y)
+      let x = min(max(left, anchor.x + anchor.width / 2), right - 1)
+      let line = Rect(x: x, y: top, width: 1, height: bottom - top)
+      connectors.append(Connector(frame: line, box: box))
+    }
+  }
+
+  // MARK: List
+
+  /// Gives each box one row, and then opens as many boxes as there is room for. Boxes for what
+  /// could be added are listed only while the panel has the focus.
+  private mutating func stack(_ all: [DiagramBox], in area: Rect) {
+    let isFocused = all.contains(where: \.isSelected)
+    var boxes = all.filter { isFocused || !$0.isDotted }
+    for id in [BoxID.dataCenter, .users, .dns] where boxes.count > area.height && !isFocused {
+      boxes.removeAll { $0.id == id && $0.bottleneck == nil }
+    }
+    var heights = boxes.map { _ in 1 }
+    let order =
+      boxes.indices.filter { boxes[$0].isSelected }
+      + boxes.indices.filter { boxes[$0].id == .tier(.web) }
+      + boxes.indices.filter { boxes[$0].machines.first?.utilization != nil }
+      + boxes.indices
+    for index in order where heights[index] == 1 && !boxes[index].machines.isEmpty {
+      let spare = area.height - heights.reduce(0, +)
+      // The selected box always opens, so that the selected machine can be seen.
+      let room = max(spare + 1, boxes[index].isSelected ? min(4, area.height) : 1)
+      let wanted = min(boxes[index].machines.count + 2, 10)
+      if room >= min(wanted, 4) { heights[index] = min(room, wanted) }
+    }
+    let selected = boxes.firstIndex(where: \.isSelected) ?? 0
+    var y = area.y - max(0, heights[...selected].reduce(0, +) - area.height)
+    for (box, height) in zip(boxes, heights) {
+      items.append(Item(box: box, frame: Rect(x: area.x, y: y, width: area.width, height: height)))
+      y += height
+    }
+  }
+}

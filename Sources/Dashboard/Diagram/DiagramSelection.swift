@@ -1,0 +1,125 @@
+import ClusterSim
+
+/// Identifies a box of the system diagram.
+public enum BoxID: Hashable, Sendable {
+  case users, dataCenter, dns
+  case tier(SystemTier)
+  /// These two boxes are always dotted. They stand for one more replica and one more shard.
+  case replica, shard
+  /// Servers that are not on the request path, such as the server for live updates.
+  case otherServers
+
+  /// The kind of machine that `A` adds when this box is selected.
+  func machineKind(_ settings: Settings) -> MachineKind? {
+    switch self {
+    case .dataCenter: .dataCenter
+    case .replica: .replica
+    case .shard: .shard
+    case .tier(.cdn): .edge
+    case .tier(.web): .web
+    case .tier(.sessions): .sessionStore
+    case .tier(.services): .service
+    case .tier(.cache): .cache
+    case .tier(.queue): .consumer
+    case .tier(.database): settings.storage.engine == .leaderless ? .shard : .replica
+    case .users, .dns, .otherServers, .tier(.proxy), .tier(.balancer): nil
+    }
+  }
+}
+
+/// The selected box of the system diagram, and the selected machine in it.
+public struct DiagramSelection: Equatable, Sendable {
+  public var box: BoxID
+  /// Nil means the box's first machine.
+  public var machine: NodeID?
+
+  public init(box: BoxID = .tier(.web), machine: NodeID? = nil) {
+    self.box = box
+    self.machine = machine
+  }
+}
+
+/// Lists the boxes that the system diagram has for a cluster, and the hosts in each box.
+struct DiagramOutline {
+  /// The boxes in the order in which the left and right arrow keys visit them.
+  let boxes: [BoxID]
+  let machines: [MachineView]
+  let hasSeveralLocations: Bool
+  private let hosts: [BoxID: [NodeID]]
+
+  init(_ simulation: Simulation) {
+    let unordered = simulation.machines
+    let machines = unordered.filter { !$0.isBroker } + unordered.filter(\.isBroker)
+    self.machines = machines
+    hasSeveralLocations = machines.contains { $0.location != machines[0].location }
+    var hosts = Dictionary(grouping: machines) { BoxID.tier($0.tier) }.mapValues { $0.map(\.id) }
+    let members = simulation.tierMembers
+    for member in members.before + members.behind where SystemTier(rawValue: member.tier) == nil {
+      hosts[member.tier == "dns" ? .dns : .otherServers, default: []].append(member.host)
+    }
+    self.hosts = hosts
+    let all: [BoxID] = [
+      .users, .dataCenter, .dns, .tier(.cdn), .tier(.proxy), .tier(.balancer), .otherServers,
+      .tier(.web), .tier(.sessions), .tier(.services), .tier(.cache), .tier(.queue),
+      .tier(.database), .replica, .shard,
+    ]
+    boxes = all.filter { box in
+      switch box {
+      case .users, .dataCenter, .tier(.web), .tier(.cache), .tier(.database), .replica, .shard: true
+      case .dns, .otherServers, .tier(.proxy), .tier(.balancer): hosts[box] != nil
+      // These tiers get no requests without web servers, so they are not offered before then.
+      case .tier(.cdn), .tier(.sessions), .tier(.services), .tier(.queue):
+        hosts[box] != nil || hosts[.tier(.web)] != nil
+      }
+    }
+  }
+
+  func hosts(in box: BoxID) -> [NodeID] { hosts[box] ?? [] }
+
+  /// Replaces the parts of a selection that no longer exist. The result has no machine only if its
+  /// box is empty.
+  func resolve(_ selection: DiagramSelection) -> DiagramSelection {
+    let box = boxes.contains(selection.box) ? selection.box : .tier(.web)
+    let hosts = hosts(in: box)
+    return DiagramSelection(
+      box: box, machine: hosts.first { $0 == selection.machine } ?? hosts.first)
+  }
+
+  /// The left and right arrows move between boxes. The up and down arrows move between the
+  /// machines of a box, and then on to the box above or below it.
+  /// - Parameter isList: Whether the boxes are drawn one below the other.
+  func selection(after move: Move, from start: DiagramSelection, isList: Bool) -> DiagramSelection {
+    let start = resolve(start)
+    let index = boxes.firstIndex(of: start.box)!
+    func box(_ index: Int) -> DiagramSelection {
+      boxes.indices.contains(index) ? DiagramSelection(box: boxes[index]) : start
+    }
+    if move == .left || move == .right { return box(index + (move == .left ? -1 : 1)) }
+    let hosts = hosts(in: start.box)
+    let row = hosts.firstIndex { $0 == start.machine } ?? 0
+    let next = moved(row, move, count: hosts.count)
+    if next != row { return DiagramSelection(box: start.box, machine: hosts[next]) }
+    guard move == .up || move == .down else { return start }
+    let step = move == .up ? -1 : 1
+    if isList { return box(index + step) }
+    let band = DiagramLayout.Band(rawValue: band(of: start.box).rawValue + step)
+    let nearest = boxes.indices.filter { self.band(of: boxes[$0]) == band }
+      .min { abs($0 - index) < abs($1 - index) }
+    return nearest.map(box) ?? start
+  }
+
+  func band(of box: BoxID) -> DiagramLayout.Band {
+    switch box {
+    case .users, .tier(.balancer), .tier(.database): .middle
+    case .tier(.web): boxes.contains(.tier(.balancer)) ? .middle : .top
+    case .dns, .otherServers, .tier(.cdn), .tier(.sessions), .tier(.cache), .replica: .top
+    case .dataCenter, .tier(.proxy), .tier(.services), .tier(.queue), .shard: .bottom
+    }
+  }
+}
+
+extension MachineView {
+  /// Whether this is the message queue itself rather than a consumer. It can't be removed or
+  /// resized, so its box lists it last.
+  var isBroker: Bool { name == SystemTier.queue.rawValue && tier == .queue }
+}

@@ -1,0 +1,297 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Scenarios
+
+/// Fills the boxes of the system diagram with the cluster's current measurements.
+struct SystemDiagram {
+  private let scene: Scene
+  private let glyphs: Glyphs
+  private var simulation: Simulation { scene.simulation }
+  private var outline: DiagramOutline { scene.diagramOutline }
+  private var bottleneck: Bottleneck? { scene.marksBottleneck ? scene.bottleneck : nil }
+
+  init(_ scene: Scene, glyphs: Glyphs) {
+    self.scene = scene
+    self.glyphs = glyphs
+  }
+
+  var boxes: [DiagramBox] {
+    let selection = scene.state.focus == .path ? outline.resolve(scene.state.diagram) : nil
+    return outline.boxes.map { id in
+      var box = box(id)
+      box.isSelected = id == selection?.box
+      if box.isSelected { box.selectedMachine = selection?.machine }
+      return box
+    }
+  }
+
+  private func box(_ id: BoxID) -> DiagramBox {
+    switch id {
+    case .users: return users
+    case .dataCenter: return dataCenters
+    case .tier(let tier): return box(tier)
+    case .replica: return dotted(id, ["Replica"], "more reads", "reads")
+    case .shard: return dotted(id, ["Shard"], "more writes", "writes")
+    case .dns: return DiagramBox(id: id, titles: ["DNS"], machines: machines(in: id))
+    case .otherServers:
+      return DiagramBox(id: id, titles: ["Other servers", "Other"], machines: machines(in: id))
+    }
+  }
+
+  private func dotted(_ id: BoxID, _ titles: [String], _ purpose: String...) -> DiagramBox {
+    DiagramBox(id: id, titles: titles, isDotted: true, notes: [purpose.map(Phrase.soft)])
+  }
+
+  /// The bottleneck is red only while requests fail.
+  private var bottleneckRole: Role { scene.diagnosis.isFailing ? .failed : .strong }
+
+  // MARK: Users and data centers
+
+  private var locationsWithUsers: [Int] {
+    let totals = simulation.metrics.outcomes.totals
+    return totals.indices.filter { totals[$0].total > 0 }
+  }
+
+  private var users: DiagramBox {
+    let diagnosis = scene.diagnosis
+    var box = DiagramBox(id: .users, titles: ["Users"])
+    let total = [Phrase(DiagramBox.label(diagnosis.rate))]
+    let names = simulation.shortLocationNames
+    let byLocation = locationsWithUsers.map { location in
+      let outcomes = diagnosis.byLocation[location]
+      let rate = diagnosis.rate * Double(outcomes.total) / Double(max(1, diagnosis.outcomes.total))
+      let short = NumberFormat.compact(rate.rounded())
+      return [
+        (names[location], DiagramBox.label(rate)), (names[location], short),
+        (String(names[location].prefix(4)), short),
+      ].map { Phrase($0, Style(.location(location))) + " \($1)" }
+    }
+    let target = simulation.rampTarget.map { [Phrase.soft("→ " + NumberFormat.count(Int($0)))] }
+    box.alert = target ?? []
+    box.notes = [total] + (byLocation.count > 1 ? byLocation : [])
+    return box
+  }
+
+  private var dataCenters: DiagramBox {
+    let names = simulation.shortLocationNames
+    let entry: SystemTier = outline.boxes.contains(.tier(.balancer)) ? .balancer : .database
+    let entries = outline.machines.filter { $0.tier == entry }
+    let built = names.indices.filter { location in entries.contains { $0.location == location } }
+    var box = dotted(
+      .dataCenter, ["Second data center", "Data center"], "survives an outage", "for outages")
+    if built.count > 1 {
+      var list = Phrase()
+      for location in built {
+        let isUp = entries.contains { $0.location == location && $0.phase != .down }
+        list += Phrase((list.isEmpty ? "" : " ") + names[location], Style(.location(location)))
+        if !isUp { list += .bold(" \(glyphs.dead)", .failed) }
+      }
+      box = DiagramBox(
+        id: .dataCenter, titles: ["Data centers"],
+        notes: [[list, Phrase(counted(built.count, "location"))]])
+    } else if let far = locationsWithUsers.first(where: { !built.contains($0) }) {
+      box.notes = [[.soft("for users in \(names[far])"), .soft("in \(names[far])")]]
+    }
+    let latencies = locationsWithUsers.filter { $0 > 0 }.compactMap {
+      simulation.links(from: 0, to: $0).latency
+    }
+    if let longest = latencies.max() {
+      let time = NumberFormat.duration(milliseconds: 2 * longest / 1e6)
+      box.notes.append([.soft("\(time) round trip"), .soft("\(time) RTT")])
+    }
+    if bottleneck == .distance { (box.titles, box.bottleneck) = (["Distance"], bottleneckRole) }
+    return box
+  }
+
+  // MARK: Tiers
+
+  private func box(_ tier: SystemTier) -> DiagramBox {
+    let traffic = simulation.traffic(at: tier)
+    var box = placeholder(tier, isOn: traffic != nil)
+    box.machines = machines(in: box.id)
+    guard !box.machines.isEmpty else { return box }
+    box.isDotted = false
+    box.rate = traffic?.arriving
+    box.notes = (notes(tier, traffic) + [sizes(tier)]).filter { !$0.isEmpty }
+    box.alert = rejections(traffic) ?? backlog(tier) ?? staleReads(tier) ?? []
+    if bottleneck == .tier(tier) {
+      box.bottleneck = bottleneckRole
+      let busiest = box.machines.compactMap(\.utilization).max() ?? 0
+      for index in box.machines.indices where scene.diagnosis.isFailing {
+        box.machines[index].isOverloaded = box.machines[index].utilization ?? 0 >= 0.85 * busiest
+      }
+    }
+    return box
+  }
+
+  /// The tier's box while the tier has no machines.
+  private func placeholder(_ tier: SystemTier, isOn: Bool) -> DiagramBox {
+    let id = BoxID.tier(tier)
+    return switch tier {
+    case .cdn: dotted(id, ["CDN"], "static files", "files")
+    case .proxy: dotted(id, ["Proxy"])
+    case .balancer: dotted(id, ["Balancer"])
+    case .web: dotted(id, ["Web servers", "Web"], "run the app")
+    case .sessions:
+      dotted(id, ["Session store", "Sessions"], isOn ? "now sticky" : "shared logins", "logins")
+    case .services: dotted(id, ["Services"], "split the app", "app logic")
+    case .cache: dotted(id, ["Cache"], "hot reads")
+    case .queue: dotted(id, ["Queue"], "writes, later", "writes")
+    case .database: dotted(id, ["Database", "DB"])
+    }
+  }
+
+  private func notes(_ tier: SystemTier, _ traffic: TierTraffic?) -> [DiagramBox.Line] {
+    func share(_ part: KeyPath<TierTraffic, Double>) -> Double? {
+      traffic.flatMap { $0.arriving > 0 ? min(1, $0[keyPath: part] / $0.arriving) : nil }
+    }
+    func percent(_ share: Double) -> String { "\(NumberFormat.wholePercent(share))%" }
+    switch tier {
+    case .cdn, .proxy, .cache:
+      guard let hits = share(\.hits), hits > 0 || tier != .proxy else { return [] }
+      let ratio = Phrase(percent(hits) + " hits")
+      return [
+        [ratio + .soft(", " + DiagramBox.label(traffic?.hits)), ratio, Phrase(percent(hits))]
+      ]
+    case .web: return [blockedWorkers]
+    case .queue:
+      let waiting = NumberFormat.count(queue?.waiting ?? 0) + " waiting"
+      let rate = DiagramBox.label(traffic?.arriving)
+      return [(rate.isEmpty ? [] : [Phrase(rate) + .soft(", " + waiting)]) + [.soft(waiting)]]
+    case .database:
+      let reads = share(\.writes).map { percent(1 - $0) }
+      return [
+        reads.map { [Phrase("\($0) of requests are reads"), Phrase("\($0) reads")] } ?? [],
+        replication,
+      ]
+    case .balancer, .sessions, .services: return []
+    }
+  }
+
+  /// Says what the web servers' workers wait for, if requests queue up while another tier is the
+  /// bottleneck.
+  private var blockedWorkers: DiagramBox.Line {
+    guard let bottleneck, bottleneck != .tier(.web),
+      outline.hosts(in: .tier(.web)).contains(where: { simulation.host($0).queue > 0 })
+    else { return [] }
+    let short = bottleneck == .tier(.database) ? "blocked on DB" : "blocked"
+    return [.soft("blocked on \(bottleneck.id)"), .soft(short)]
+  }
+
+  private var replication: DiagramBox.Line {
+    let shards = scene.leaders.groups > 1 ? ", " + counted(scene.leaders.groups, "shard") : ""
+    let factor = "N=\(scene.replicationFactor)" + shards
+    return [.soft(scene.settings.storage.engine.rawValue + ", " + factor), .soft(factor)]
+  }
+
+  /// The number and size of a tier's machines, and their price.
+  private func sizes(_ tier: SystemTier) -> DiagramBox.Line {
+    guard [.web, .services, .cache, .database].contains(tier) else { return [] }
+    let machines = outline.machines.filter { $0.tier == tier }
+    let workers = machines[0].workers
+    let size =
+      machines.contains { $0.workers != workers }
+      ? "mixed" : machines[0].size?.rawValue ?? counted(workers, "worker")
+    let all = machines.count == 1 ? size : "\(NumberFormat.count(machines.count)) × \(size)"
+    let price = NumberFormat.dollars(machines.reduce(0) { $0 + $1.price })
+    return [.soft("\(all), \(price)"), .soft(all)]
+  }
+
+  // MARK: Alerts
+
+  private func rejections(_ traffic: TierTraffic?) -> DiagramBox.Line? {
+    guard let traffic, traffic.rejected >= max(1, traffic.arriving * Diagnosis.failingThreshold)
+    else { return nil }
+    let rate = DiagramBox.label(traffic.rejected)
+    return ["▼ \(rate) rejected", "\(rate) rejected", "▼ \(rate)"].map { .bold($0, .failed) }
+  }
+
+  /// Reports a queue or a replica that is more than a second behind.
+  private func backlog(_ tier: SystemTier) -> DiagramBox.Line? {
+    if tier == .queue, let queue, queue.age > 1000 {
+      let waiting = NumberFormat.count(queue.waiting)
+      let age = NumberFormat.duration(milliseconds: queue.age)
+      return ["\(waiting) waiting, \(age)", "\(waiting) waiting", waiting].map { .bold($0, .stale) }
+    }
+    guard tier == .database, let lag = simulation.replicationMetrics?.worstLag, lag > .seconds(1)
+    else { return nil }
+    let time = NumberFormat.duration(seconds: lag.seconds)
+    return [.bold("replica lag \(time)", .stale), .bold("lag \(time)", .stale)]
+  }
+
+  /// Reports the share of all reads that are stale because of this tier.
+  private func staleReads(_ tier: SystemTier) -> DiagramBox.Line? {
+    let source = scene.diagnosis.mainStaleReads.first {
+      $0.kind.isStaleInDatabase ? tier == .database : SystemTier(rawValue: $0.kind.rawValue) == tier
+    }
+    guard let source, !scene.hidesCause else { return nil }
+    let share = NumberFormat.percent(scene.diagnosis.staleShare * source.share)
+    return [.bold("\(share) stale reads", .stale), .bold("\(share) stale", .stale)]
+  }
+
+  /// The number of jobs in the message queue, and the age of the oldest in milliseconds.
+  private var queue: (waiting: Int, age: Double)? {
+    guard let queue = TierCatalog.all.first(where: { $0.name == SystemTier.queue.rawValue }),
+      let flow = queue.flow(simulation)
+    else { return nil }
+    return (flow.waiting, queue.definitions.first { $0.name == "age" }?.value(simulation) ?? 0)
+  }
+
+  // MARK: Machines
+
+  private func machines(in box: BoxID) -> [DiagramBox.Machine] {
+    let views = outline.machines.filter { .tier($0.tier) == box }
+    guard !views.isEmpty else { return outline.hosts(in: box).map { machine(simulation.host($0)) } }
+    let hasWork =
+      [.web, .services, .cache, .database].contains(views[0].tier)
+      || views.contains { $0.work > .zero }
+    let nodes = Dictionary(uniqueKeysWithValues: scene.nodes.map { ($0.id, $0) })
+    return views.map { view in
+      var machine = machine(nodes[view.id] ?? simulation.host(view.id))
+      if hasWork { machine.utilization = simulation.sustainedUtilization(of: view.id) }
+      if hasWork, machine.detail.isEmpty, machine.condition == nil {
+        machine.detail = view.size?.rawValue ?? ""
+      }
+      switch view.phase {
+      case .starting, .draining, .restarting:
+        machine.condition = Mark(glyph: glyphs.joining, word: "\(view.phase)", style: .text)
+        machine.detail = ""
+      case .serving, .down:
+        if let index = simulation.webServers.firstIndex(of: view.id) {
+          addHealthChecks(simulation.webServer(index), to: &machine)
+        }
+      }
+      return machine
+    }
+  }
+
+  private func machine(_ host: HostView) -> DiagramBox.Machine {
+    var host = host
+    if scene.hidesCause { host.hideHostFault() }
+    var machine = DiagramBox.Machine(id: host.id, name: host.name, location: host.location)
+    if outline.hasSeveralLocations {
+      machine.detail = simulation.shortLocationNames[host.location]
+    }
+    if host.queue > 0 { machine.detail = "queue \(NumberFormat.compact(host.queue))" }
+    if scene.leaders.leads[host.id]?.groups ?? 0 > 0 { machine.badge = .strong("\(glyphs.leader)") }
+    let truth = Words.truth(host, glyphs)
+    if host.state != .up || host.gray {
+      (machine.condition, machine.detail) = (truth, "")
+    } else if host.slowFactor > 1 {
+      (machine.badge, machine.detail) = (.strong("\(truth.glyph)"), truth.word)
+    }
+    return machine
+  }
+
+  /// Adds the load balancer's view of a web server, which can differ from its actual state.
+  private func addHealthChecks(_ server: WebServerView, to machine: inout DiagramBox.Machine) {
+    if machine.condition != nil {
+      machine.detail = server.isUsed ? "in use" : "ejected"
+    } else if server.isEjected {
+      machine.condition = Mark(glyph: glyphs.dead, word: "ejected", style: Style(.failed))
+      machine.detail = ""
+    }
+    if server.probes > 0 { machine.detail = "\(server.probes) of \(server.threshold)" }
+  }
+}

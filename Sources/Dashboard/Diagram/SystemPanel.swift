@@ -1,0 +1,101 @@
+import CellUI
+import ClusterSim
+import Formatting
+
+/// Draws the system as on a whiteboard: a box for each tier, arrows with their request rates, and
+/// dotted boxes for what could be added.
+enum SystemPanel: Panel {
+  static let id = PanelID.path
+
+  static func detail(_ scene: Scene) -> Overlay {
+    let selection = scene.diagramOutline.resolve(scene.state.diagram)
+    switch (selection.box, selection.machine) {
+    case (.tier(.database), let node?): return .details(.node(node))
+    case (.tier(.cache), let server?):
+      return .details(.cache(scene.simulation.cacheServers.firstIndex(of: server) ?? 0))
+    case (_, let server?): return .details(.server(server))
+    case (.dataCenter, nil): return .details(.topology)
+    case (.users, nil): return .details(.clients(scene.state.location))
+    case (.shard, nil): return .details(.shards)
+    default: return Overlay(.why)
+    }
+  }
+
+  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
+    self.move(move, &state, scene, isList: true)
+  }
+
+  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene, isList: Bool) {
+    state.diagram = scene.diagramOutline.selection(after: move, from: state.diagram, isList: isList)
+  }
+
+  static func click(_ point: Point, _ size: Size, _ state: inout AppState, _ scene: Scene) {
+    let point = Point(point.x, point.y - 1)
+    let layout = layout(scene, body(Rect(size)).size, .ascii)
+    guard let item = layout.items.first(where: { $0.frame.contains(point) }) else { return }
+    state.diagram = DiagramSelection(
+      box: item.box.id,
+      machine: item.box.machine(atRow: point.y - item.frame.y, height: item.frame.height))
+  }
+
+  static func isList(_ size: Size) -> Bool { DiagramLayout.isList(body(Rect(size)).size) }
+
+  /// The panel's area without its title row.
+  private static func body(_ panel: Rect) -> Rect { panel.inset(top: 1) }
+
+  private static func layout(_ scene: Scene, _ size: Size, _ glyphs: Glyphs) -> DiagramLayout {
+    DiagramLayout(SystemDiagram(scene, glyphs: glyphs).boxes, scene.diagramOutline, in: size)
+  }
+
+  // MARK: Drawing
+
+  static func draw(_ scene: Scene, _ canvas: inout Canvas) {
+    drawTitle("System", note: .longest(notes(scene), within: canvas.width - 16), scene, &canvas)
+    canvas.inside(body(canvas.bounds)) { part in
+      let layout = layout(scene, part.bounds.size, part.glyphs)
+      for connector in layout.connectors {
+        let glyph = connector.box.isDotted ? part.glyphs.dottedVertical : part.glyphs.vertical
+        part.fill(connector.frame, glyph, connector.box.edgeStyle)
+      }
+      for arrow in layout.arrows { draw(arrow, &part) }
+      for item in layout.items {
+        part.inside(item.frame) { item.box.draw(&$0, showsRate: layout.isList) }
+      }
+    }
+  }
+
+  private static func draw(_ arrow: DiagramLayout.Arrow, _ canvas: inout Canvas) {
+    let frame = arrow.frame
+    let isDown =
+      !arrow.target.isDotted
+      && arrow.target.machines.allSatisfy { $0.condition?.style.role == .failed }
+    let style = Style(isDown ? .failed : arrow.target.rate ?? 0 > 0 ? .fresh : .soft)
+    canvas.fill(frame, "━", style)
+    canvas.put(frame.maxX - 1, frame.y, isDown ? canvas.glyphs.dead : canvas.glyphs.pointer, style)
+    guard arrow.isLabeled else { return }
+    let label = DiagramBox.label(arrow.target.rate, width: frame.width - 1)
+    canvas.text(frame.x + (frame.width - label.columns + 1) / 2, frame.y - 1, label, .text)
+  }
+
+  /// Wordings of the title row's note: what `A` would add, and a legend.
+  private static func notes(_ scene: Scene) -> [Phrase] {
+    guard scene.state.focus == id else { return [.soft("bars: how busy")] }
+    let legends = ["bars: how busy; dotted: not there yet", "dotted: not there yet"].map(
+      Phrase.soft)
+    let box = scene.diagramOutline.resolve(scene.state.diagram).box
+    var offer: Phrase = .key("(") + " " + .key(")") + " less or more traffic"
+    if box != .users {
+      guard let kind = box.machineKind(scene.settings) else { return legends }
+      offer = .key("A") + " add \(kind.phrase(count: 1, scene.settings))"
+    }
+    return legends.map { offer + "   " + $0 } + [offer]
+  }
+}
+
+extension MachineKind {
+  /// Names a number of machines of this kind, such as "a web server" or "3 web servers".
+  func phrase(count: Int, _ settings: Settings) -> String {
+    let noun = self == .shard && settings.storage.engine == .leaderless ? "node" : noun
+    return count == 1 ? "a " + noun : counted(count, noun)
+  }
+}

@@ -1,0 +1,72 @@
+import ClusterSim
+import Formatting
+
+// These methods handle the keys that add, remove and resize machines, and that change the traffic.
+extension AppReducer {
+  /// The request rates that `(` and `)` step through.
+  private static let rates: [Double] = [1.0, 10, 100, 1000, 10_000].flatMap { scale in
+    [1, 1.5, 2, 3, 4, 6, 8].map { $0 * scale }
+  }
+
+  /// Adds a machine to the box that is selected in the system diagram.
+  mutating func addMachine() {
+    let selection = DiagramOutline(simulation).resolve(state.diagram)
+    if selection.box == .users { return changeTraffic(up: true) }
+    guard let kind = selection.box.machineKind(simulation.settings) else {
+      return say(.note, "The number of these servers is fixed. ← and → select another tier.")
+    }
+    inject(.add(kind))
+  }
+
+  /// Removes the machine that is selected in the system diagram.
+  mutating func removeMachine() {
+    let outline = DiagramOutline(simulation)
+    let selection = outline.resolve(state.diagram)
+    if selection.box == .users { return changeTraffic(up: false) }
+    guard let machine = selection.machine else {
+      if case .tier(let tier) = selection.box {
+        return say(.note, "There is no \(tier.title) to remove. A adds one.")
+      }
+      if let kind = selection.box.machineKind(simulation.settings) {
+        inject(.remove(host: kind.rawValue))
+      }
+      return
+    }
+    inject(.remove(host: simulation.host(machine).name))
+    // Select a machine that stays, so that pressing the key again removes another one.
+    let staying = outline.machines.last {
+      $0.id != machine && $0.phase != .draining && .tier($0.tier) == selection.box
+        && !$0.isBroker
+    }
+    state.diagram.machine = staying?.id
+  }
+
+  /// Gives all machines of the selected tier the next larger or smaller size.
+  mutating func resizeTier(up: Bool) {
+    let outline = DiagramOutline(simulation)
+    let selection = outline.resolve(state.diagram)
+    guard let machine = outline.machines.first(where: { $0.id == selection.machine }) else {
+      return say(.note, "There is nothing to resize here. ← and → select another tier.")
+    }
+    let sizes = MachineSize.allCases
+    let workers = simulation.plannedWorkers(of: machine.id)
+    let size = up ? sizes.first { $0.workers > workers } : sizes.last { $0.workers < workers }
+    guard let size else {
+      return say(
+        .note,
+        up
+          ? "There is no larger machine than \(machine.name). A adds another one."
+          : "There is no smaller machine than \(machine.name).")
+    }
+    inject(.resize(host: machine.tier.rawValue, size: size))
+  }
+
+  mutating func changeTraffic(up: Bool) {
+    let current = simulation.rampTarget ?? simulation.settings.workload.rate
+    let next = up ? Self.rates.first { $0 > current } : Self.rates.last { $0 < current }
+    guard let rate = next else {
+      return say(.note, "The traffic stays at \(NumberFormat.rate(current)).")
+    }
+    inject(.ramp(rate: rate, length: .seconds(3)))
+  }
+}

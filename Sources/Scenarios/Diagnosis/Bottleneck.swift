@@ -1,0 +1,103 @@
+import ClusterSim
+
+/// What limits the system: the tier that is busiest working, or the distance between data centers.
+/// A tier whose workers only wait for another tier is not the bottleneck.
+public enum Bottleneck: Hashable, Sendable {
+  case tier(SystemTier)
+  case distance
+
+  /// A machine that works for at least this share of its time is saturated.
+  public static let saturation = 0.85
+
+  /// The bottleneck's name in reports.
+  public var id: String {
+    switch self {
+    case .tier(let tier): tier.rawValue
+    case .distance: "distance"
+    }
+  }
+
+  /// The bottleneck's name within a sentence, such as "the database".
+  public var title: String {
+    switch self {
+    case .tier(let tier): "the " + tier.title
+    case .distance: "distance"
+    }
+  }
+}
+
+extension SystemTier {
+  /// The tier's name within a sentence, such as "web tier".
+  public var title: String {
+    switch self {
+    case .cdn: "CDN"
+    case .balancer: "load balancer"
+    case .web: "web tier"
+    case .sessions: "session store"
+    case .services: "service tier"
+    case .proxy, .cache, .queue, .database: rawValue
+    }
+  }
+}
+
+extension Simulation {
+  /// The bottleneck of the last two seconds.
+  public var bottleneck: Bottleneck? { Diagnosis(self).bottleneck(in: self) }
+
+  /// The running machine whose workers were busiest in the last few seconds.
+  public var busiestMachine: MachineView? {
+    machines.filter { $0.phase != .down }
+      .max { sustainedUtilization(of: $0.id) < sustainedUtilization(of: $1.id) }
+  }
+}
+
+extension Diagnosis {
+  /// Returns nil if there is capacity to spare, or if requests fail for a reason other than load,
+  /// such as a partition.
+  public func bottleneck(in simulation: Simulation) -> Bottleneck? {
+    let main = mainFailures.first
+    switch main?.kind {
+    case .distance: return .distance
+    case .overloaded:
+      let machine = simulation.machines.first { $0.id == main?.hosts.first }
+      if let machine { return .tier(machine.tier) }
+    case nil, .slow, .timeout: break
+    default: return nil
+    }
+    if let busiest = simulation.busiestMachine,
+      simulation.sustainedUtilization(of: busiest.id) >= Bottleneck.saturation
+    {
+      return .tier(busiest.tier)
+    }
+    return isSlowedByDistance(simulation) ? .distance : nil
+  }
+
+  /// Whether at least a quarter of some location's requests are slow and spend much of their time
+  /// traveling between data centers.
+  private func isSlowedByDistance(_ simulation: Simulation) -> Bool {
+    let outcomes = byLocation
+    let slow = outcomes.indices.filter { outcomes[$0].slow * 4 >= max(1, outcomes[$0].total) }
+    guard outcomes.count > 1, !slow.isEmpty else { return false }
+    let traces = simulation.traces
+    let recent = (traces.count - min(traces.count, 1000)..<traces.count)
+      .compactMap { traces.trace($0 + 1) }.filter { $0.outcome == .ok }
+    return slow.contains { location in
+      let roundTrips = outcomes.indices.map {
+        $0 == location ? 0 : 2 * (simulation.links(from: location, to: $0).latency ?? 0)
+      }
+      let own = recent.filter { Int($0.location) == location }.suffix(200)
+      let far = own.count { trace in
+        guard let latency = trace.latency, latency > Outcomes.slowAfter else { return false }
+        let replicas = trace.targets.filter { $0.repliedAt > 0 && $0.repliedAt <= trace.ended }
+        let hosts =
+          [trace.server, trace.coordinator] + replicas.map(\.node)
+          + traces.steps(of: trace).map(\.by)
+        return hosts.contains { host in
+          host.map { roundTrips[simulation.host($0).location] * 3 >= Double(latency.nanoseconds) }
+            ?? false
+        }
+      }
+      return far * 4 >= max(1, own.count)
+    }
+  }
+}

@@ -1,0 +1,176 @@
+import CellUI
+import ClusterSim
+import Scenarios
+import Testing
+
+@testable import Dashboard
+
+/// The system diagram, and the keys that act on its boxes.
+@Suite struct SystemPanelTests {
+  private static func cluster(
+    seconds: Double, actions: [(Double, Action)] = []
+  ) throws -> Simulation {
+    try Fixture.cluster(seconds: seconds, actions: actions) {
+      $0.path.servers = 2
+      $0.path.workers = 8
+    }
+  }
+
+  private static func shop(seconds: Double) throws -> Simulation {
+    var simulation = try Simulation(try #require(try Catalog.builtIn("web-shop")).configuration)
+    simulation.run(until: .zero + .seconds(seconds))
+    return simulation
+  }
+
+  private func draw(_ simulation: Simulation) -> String {
+    var state = AppState()
+    state.isPaused = true
+    state.focus = .path
+    return Fixture.draw(simulation, state, width: 120, height: 40).grid.text
+  }
+
+  /// The load balancer's view is shown next to the actual state, from the kill until the health
+  /// checks pass again.
+  @Test func killedServer_showsBelievedAndActualState() throws {
+    var simulation = try Self.cluster(seconds: 5, actions: [(4.9, .kill(host: "web2"))])
+    #expect(draw(simulation).contains("web2 ✗ killed, in use"))
+    simulation.run(until: .zero + .seconds(8))
+    #expect(draw(simulation).contains("web2 ✗ killed, ejected"))
+    try simulation.inject(.restart(host: "web2"))
+    #expect(draw(simulation).contains("web2 ✗ ejected"))
+    simulation.run(until: .zero + .seconds(12))
+    #expect(!draw(simulation).contains("web2 ✗"))
+  }
+
+  @Test func faultKeys_actOnTheSelectedMachine() throws {
+    var bench = ReducerBench(try Self.cluster(seconds: 1))
+    bench.press("9", .down)
+    #expect(bench.press("K") == [.inject(.kill(host: "web2"))])
+    #expect(bench.press(.up, "S") == [.inject(.slow(host: "web1", factor: 10))])
+    #expect(bench.press(.left, "K") == [.inject(.kill(host: "lb1"))])
+    bench.press(.enter)
+    #expect(bench.state.top == .details(.server(bench.simulation.balancerHosts[0])))
+    #expect(bench.press(.escape, .left, "K").isEmpty)
+    #expect(bench.state.message?.text.contains("no machine") == true)
+  }
+
+  @Test func addKey_inEachBox_addsItsKindOfMachine() throws {
+    let simulation = try Fixture.cluster(seconds: 1) {
+      $0.path.servers = 2
+      $0.storage.engine = .primaryReplica
+    }
+    var state = AppState()
+    state.focus = .path
+    state.diagram.box = .dataCenter
+    let context = ReducerContext(size: Size(width: 80, height: 24))
+    var kinds: Set<MachineKind> = []
+    for _ in DiagramOutline(simulation).boxes {
+      for case .inject(.add(let kind, _, _)) in AppReducer.reduce(&state, "A", simulation, context)
+      {
+        kinds.insert(kind)
+      }
+      _ = AppReducer.reduce(&state, .right, simulation, context)
+    }
+    #expect(kinds == Set(MachineKind.allCases))
+  }
+
+  @Test func clusterWithoutWebTier_offersOne() throws {
+    var bench = ReducerBench()
+    bench.press("9")
+    let screen = draw(bench.simulation)
+    #expect(screen.contains("Database") && screen.contains("A add a web server"))
+    #expect(!screen.contains("Balancer"))
+    #expect(bench.press("A") == [.inject(.add(.web))])
+  }
+
+  @Test func trafficKeys_stepFromWhereTheRampIsHeading() {
+    var bench = ReducerBench()
+    let rates = bench.press(")", ")", "(").map { command -> Double? in
+      if case .inject(.ramp(let rate, _)) = command { rate } else { nil }
+    }
+    #expect(rates == [800, 1000, 800])
+  }
+
+  @Test func removeKey_pressedTwice_removesTwoMachines_andUndoRewinds() throws {
+    var bench = ReducerBench(try Self.cluster(seconds: 1))
+    #expect(
+      bench.press("9", "D", "D") == [
+        .inject(.remove(host: "web1")), .inject(.remove(host: "web4")),
+      ])
+    #expect(draw(bench.simulation).contains("web1 ◌ draining"))
+    let last = try #require(bench.state.undo.last)
+    #expect(bench.press("u") == [.revert(last)])
+  }
+
+  @Test func sizeKeys_resizeTheWholeTier() throws {
+    var bench = ReducerBench(try Self.cluster(seconds: 1))
+    #expect(bench.press("9", ">") == [.inject(.resize(host: "web", size: .xlarge))])
+    bench = ReducerBench(try Self.cluster(seconds: 1))
+    #expect(bench.press("9", "<") == [.inject(.resize(host: "web", size: .medium))])
+  }
+
+  /// The details and "why?" name the hosts and the waits.
+  @Test func details_nameWhatHappened() throws {
+    let simulation = try Self.cluster(seconds: 12, actions: [(4.9, .kill(host: "web2"))])
+    var cache = DrawCache()
+    let scene = Scene(simulation, AppState(), cache: &cache)
+    func text(_ detail: Detail) -> String {
+      DetailText.lines(detail, scene, width: 100).map(\.text).joined(separator: "\n")
+    }
+    #expect(text(.server(simulation.balancerHosts[0])).contains("round-robin: each server in turn"))
+    #expect(
+      text(.server(simulation.balancerHosts[0])).contains(
+        "out of rotation, 0 of 2 checks passed, really killed"))
+    #expect(text(.server(simulation.webServers[1])).contains("Little's law"))
+    let lost = try #require(
+      simulation.traces.notableTraces(limit: 500).first { $0.failure == .noAnswer })
+    let why = text(.why(lost.number))
+    #expect(
+      why.contains("to load balancer lb1") && why.contains("load balancer lb1 sends it to web2"))
+  }
+
+  /// A request that the CDN serves reaches no later tier, and a cache hit doesn't reach the
+  /// database.
+  @Test func rates_alongThePath_addUp() throws {
+    let simulation = try Self.shop(seconds: 6)
+    let rates = try [SystemTier.cdn, .web, .cache, .database].map {
+      try #require(simulation.traffic(at: $0))
+    }
+    #expect(abs(rates[0].arriving - simulation.settings.workload.rate) < 60)
+    #expect(abs(rates[0].arriving - rates[0].hits - rates[1].arriving) < 10)
+    #expect(abs(rates[1].arriving - rates[2].hits - rates[3].arriving) < 10)
+  }
+
+  @Test func brokenTier_isMarkedInItsBox() throws {
+    let healthy = try Self.shop(seconds: 6)
+    func screen(after action: Action, seconds: Double) throws -> String {
+      var simulation = healthy
+      try simulation.inject(action)
+      simulation.run(until: simulation.now + .seconds(seconds))
+      return draw(simulation)
+    }
+    #expect(!draw(healthy).contains("bottleneck"))
+    #expect(try screen(after: .kill(host: "proxy1"), seconds: 1).contains("proxy1 ✗ killed"))
+    // With the larger factor, every request times out before the service responds.
+    for factor in [10, 30] {
+      let slow = try screen(after: .slow(host: "service2", factor: factor), seconds: 6)
+      #expect(slow.contains("Services: bottleneck"))
+    }
+  }
+
+  @Test func boxes_atAnySize_stayInsideThePanelAndApart() throws {
+    for simulation in [Fixture.running, try Self.shop(seconds: 2), try Self.cluster(seconds: 2)] {
+      let scene = Scene(simulation, AppState(), lesson: nil)
+      let boxes = SystemDiagram(scene, glyphs: .braille).boxes
+      for (width, height) in [77, 80, 99, 120, 250].flatMap({ w in (7...30).map { (w, $0) } }) {
+        let panel = Rect(x: 0, y: 0, width: width, height: height)
+        let frames = DiagramLayout(boxes, scene.diagramOutline, in: panel.size).items.map(\.frame)
+        #expect(frames.count == boxes.count)
+        for frame in frames {
+          #expect(panel.intersection(frame) == frame, "\(width)x\(height)")
+          #expect(frames.count { !$0.intersection(frame).isEmpty } == 1, "\(width)x\(height)")
+        }
+      }
+    }
+  }
+}
