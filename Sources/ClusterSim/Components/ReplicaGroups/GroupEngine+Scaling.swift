@@ -61,14 +61,22 @@ extension GroupEngine {
   private func planChanges(
     of group: Int, to hosts: [NodeID], _ servers: inout GroupServers, _ world: inout World
   ) {
+    refreshVoters(of: group, &servers, &world)
     var scaling = servers.scaling!
     scaling.additions.removeAll { $0.group == group && !hosts.contains($0.to) }
-    let missing = hosts.filter { servers.server(of: group, on: $0) == nil }
-    for host in missing
-    where world.hasStarted(host)
-      && !scaling.additions.contains(where: { $0.group == group && $0.to == host })
-    {
-      scaling.additions.append(GroupReshuffle.Step(group: group, from: nil, to: host))
+    let missing = hosts.filter { host in
+      servers.server(of: group, on: host).map { !servers[$0].counts } ?? true
+    }
+    for host in missing where world.hasStarted(host) {
+      var step = GroupReshuffle.Step(group: group, from: nil, to: host)
+      // A server that lost its vote in a failover is added again.
+      if let server = servers.server(of: group, on: host) {
+        if scaling.removals.contains(server) { continue }
+        step.slot = servers[server].slot
+      }
+      if !scaling.additions.contains(where: { $0.group == group && $0.to == host }) {
+        scaling.additions.append(step)
+      }
     }
     // A member stays until the servers that may be replacing it have its data.
     let isGrowing = !missing.isEmpty || scaling.additions.contains { $0.group == group }
@@ -185,7 +193,6 @@ extension GroupServers {
     guard let scaling, !scaling.needsBalancing, scaling.joining.isEmpty, scaling.leaving.isEmpty,
       scaling.additions.isEmpty, scaling.removals.isEmpty
     else { return false }
-    return groups.indices.map { NodeSet(present($0).map { self[$0].host }) }
-      == scaling.layout.map { NodeSet($0) }
+    return groups.indices.map { NodeSet(hosts(ofGroup: $0)) } == scaling.layout.map { NodeSet($0) }
   }
 }

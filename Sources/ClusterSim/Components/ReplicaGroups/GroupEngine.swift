@@ -82,8 +82,10 @@ protocol GroupEngine: SendableMetatype {
   /// The number of the next attempt, for engines that ask different servers in turn.
   mutating func nextAttempt() -> UInt8
 
-  // MARK: Slots
+  // MARK: Members
 
+  /// Makes exactly those servers count that the group's leader regards as voters.
+  func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World)
   /// Whether a new server can take the slot of one that left. If not, a group can have only 16
   /// servers over its lifetime.
   static var reusesSlots: Bool { get }
@@ -177,6 +179,7 @@ extension GroupEngine {
   static func request(isRead: Bool) -> MessageKind { isRead ? .logRead : .logWrite }
   static var maxShardMoves: Int { 0 }
   static var reusesSlots: Bool { false }
+  func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World) {}
   func slots(knownTo server: Int) -> UInt32 { .max }
 
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID) {}

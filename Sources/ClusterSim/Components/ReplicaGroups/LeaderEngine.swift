@@ -52,12 +52,29 @@ struct KnownMembers {
 extension LeaderEngine {
   static var reusesSlots: Bool { true }
 
+  /// The leader that may change the group's members. Without fencing, a replaced primary can still
+  /// be serving, and any change that it made would be lost.
+  private func latestLeader(
+    of group: Int, _ servers: inout GroupServers, _ world: inout World
+  ) -> Int? {
+    guard let leader = leader(of: group, &servers, &world) else { return nil }
+    guard servers.scaling != nil else { return leader }
+    let latest = servers.running(group, &world).compactMap { ledTerm(of: $0) }.max()
+    return ledTerm(of: leader) == latest ? leader : nil
+  }
+
+  func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World) {
+    guard let leader = latestLeader(of: group, &servers, &world) else { return }
+    let known = members(knownTo: leader)
+    if known.areSettled, known.areFinal { servers.setVoters(known.voters, of: group) }
+  }
+
   /// Advances one step of a membership change. Returns nil once a majority has the log entries that
   /// add the new server and remove the old one.
   mutating func advance(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle.Step? {
-    guard let leader = leader(of: step.group, &servers, &world) else { return step }
+    guard let leader = latestLeader(of: step.group, &servers, &world) else { return step }
     guard let slot = step.slot else { return addServer(step, &servers, &world) }
     let newcomer = servers.groups[step.group][slot]
     let backlog = lag(of: newcomer, behind: leader, at: world.now)
@@ -108,7 +125,7 @@ extension LeaderEngine {
 
   mutating func remove(_ server: Int, _ servers: inout GroupServers, _ world: inout World) -> Bool {
     let group = servers[server].group
-    guard let leader = leader(of: group, &servers, &world) else { return false }
+    guard let leader = latestLeader(of: group, &servers, &world) else { return false }
     let known = members(knownTo: leader)
     guard known.areSettled, known.areFinal, !known.hasSuccessor else { return false }
     servers.setVoters(known.voters, of: group)
