@@ -76,7 +76,7 @@ public struct DrawCache {
       availability: simulation.availabilityInputs, settings: simulation.settings,
       placement: simulation.placement, primaries: simulation.primaryChanges,
       up: simulation.nodesUp)
-    guard now != accessInputs else { return }
+    guard now != accessInputs || usable.count != locations.count else { return }
     accessInputs = now
     access = locations.map { simulation.keyAccess(location: $0) }
     usable = access.map { keys in

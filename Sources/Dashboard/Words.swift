@@ -24,6 +24,9 @@ enum Words {
 
   /// The real state of a host; "up" if nothing is wrong.
   static func truth(_ host: HostView, _ glyphs: Glyphs) -> Mark {
+    if host.phase == .restarting {
+      return Mark(glyph: glyphs.joining, word: "resizing", style: Style(.soft))
+    }
     switch host.state {
     case .killed: return Mark(glyph: glyphs.dead, word: "killed", style: Style(.failed))
     case .frozen: return Mark(glyph: glyphs.frozen, word: "frozen", style: Style(.failed))
@@ -33,6 +36,10 @@ enum Words {
     if host.gray { return Mark(glyph: glyphs.slow, word: "gray", style: Style(.strong)) }
     if host.slowFactor > 1 {
       return Mark(glyph: glyphs.slow, word: "slow x\(host.slowFactor)", style: Style(.strong))
+    }
+    if host.phase != .serving {
+      let word = host.phase == .starting ? "starting" : "draining"
+      return Mark(glyph: glyphs.joining, word: word, style: Style(.soft))
     }
     switch host.ringRole {
     case .joining: return Mark(glyph: glyphs.joining, word: "joining", style: Style(.soft))

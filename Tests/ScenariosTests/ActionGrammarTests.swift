@@ -71,6 +71,10 @@ import Testing
     ("join n9", .join(node: "n9", location: nil, weight: 1)),
     ("join n9 in west weight 2", .join(node: "n9", location: "west", weight: 2)),
     ("decommission n1", .decommission(node: "n1")),
+    ("add web", .add(.web)), ("add cache x3 in west", .add(.cache, count: 3, location: "west")),
+    ("add data-center in paris", .add(.dataCenter, location: "paris")),
+    ("remove c-east", .remove(host: "c-east")), ("remove shard", .remove(host: "shard")),
+    ("resize database xlarge", .resize(host: "database", size: .xlarge)),
     ("transfer n3", .transfer(node: "n3", group: nil)),
     ("split-shard", .splitShard(shard: nil)),
     ("split-shard 3", .splitShard(shard: 3)),
@@ -199,6 +203,9 @@ import Testing
     #expect(words("partition isolate n1 ") == [])
     #expect(words("partition nodes n1 ") == ["n2", "n3"])
     #expect(words("join ") == ["n4"])
+    #expect(words("add s") == ["service", "shard", "session-store"])
+    #expect(words("add web x2 in ") == ["east", "west"])
+    #expect(words("resize n1 ") == ["small", "medium", "large", "xlarge"])
     #expect(words("join n4 in ") == ["east", "west"])
     #expect(words("set storage.q") == ["storage.quorum"])
     #expect(words("set storage.quorum s") == ["strict", "sloppy"])

@@ -16,6 +16,13 @@ import Testing
     }
   }
 
+  @Test func aHostThatIsAdded_canBeNamedAfterwards() throws {
+    let add = "actions:\n  - {at: 5s, add: web x2}\n"
+    #expect(try read(add + "  - {at: 9s, kill: web2}").configuration.actions.count == 2)
+    #expect(errorMessage(add + "  - {at: 1s, remove: web2}").contains("unknown host 'web2'"))
+    #expect(errorMessage(add + "  - {at: 9s, kill: edge1}").contains("unknown host 'edge1'"))
+  }
+
   /// Nodes given as counts are assigned to zones round-robin, and a joining node may name a zone.
   /// Errors are reported with their position.
   @Test func zones_ofCountedNodes_areAssignedRoundRobin() throws {

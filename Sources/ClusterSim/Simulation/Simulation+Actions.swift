@@ -105,6 +105,7 @@ extension Simulation {
     if let problem = changed.engineContradiction { throw ActionError(problem) }
     var configuration = world.configuration
     configuration.settings = changed
+    configuration.locations = world.locations
     configuration.nodes = world.storageNodes.map { world.hosts[$0.index] }.filter {
       $0.ringRole != .left
     }.map { .init(name: $0.name, location: world.locationNames[Int($0.location)]) }
@@ -126,6 +127,9 @@ extension Simulation {
     }
     if changed.cache.enabled, !world.settings.cache.enabled, world.staying(.cache).isEmpty {
       throw ActionError("every cache server has been removed; write `add cache`")
+    }
+    if let problem = Sessions.whyNot(change: changed.tiers.sessions.mode, world) {
+      throw ActionError(problem)
     }
     let previous = world.settings
     world.settings = changed
@@ -165,6 +169,10 @@ extension Simulation {
     }
     if previous.path.workers != changed.path.workers {
       setWorkerCount(changed.path.workers, of: .web)
+    }
+    if previous.tiers.sessions != changed.tiers.sessions {
+      startTiers()
+      changeTier(TierCatalog.index(of: .sessionStore)!) { $0.machinesChanged(&$1) }
     }
     if previous.path != changed.path { webTier.changePath(previous.path, &world) }
     if previous.membership.detector != changed.membership.detector {

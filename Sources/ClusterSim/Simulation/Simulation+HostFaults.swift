@@ -185,9 +185,9 @@ extension Simulation {
       if entry.coordinator == id.rawValue { dead.append(handle) }
     }
     for handle in dead { world.coordinations.remove(handle) }
-    groups.engine?.stop(id, &groups.servers, at: world.now)
     switch world.hosts[index].kind {
     case .storage:
+      groups.engine?.stop(id, &groups.servers, at: world.now)
       world.hosts[index].incarnation = world.members[index]!.incarnation
       world.members[index] = nil
     case .cache: caches.loseCache(world.hosts[index].cacheIndex, &world)

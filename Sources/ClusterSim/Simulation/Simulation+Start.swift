@@ -90,22 +90,10 @@ extension Simulation {
         world.configuration.zones.firstIndex { $0.name == node.zone }.map { $0 + 1 } ?? 0)
     }
     for (index, location) in locations.enumerated() {
-      let names = Self.cacheNames(of: location.name, servers: world.settings.cache.servers)
-      let servers = names.map { addCacheServer($0, location: index) }
-      for (position, cache) in servers.enumerated() {
-        world.hosts[cache.index].tierIndex = position
-      }
-      let host = world.addHost(
-        "clients-\(location.name)", .clients, location: index)
-      world.clientHosts.append(host)
-      world.clients.append(
-        ClientGroup(
-          host: host, caches: servers, ring: world.cacheRing(of: servers), weight: location.weight,
-          arrivals: RandomStream(
-            seed: world.configuration.seed, purpose: StreamPurpose.arrivals.rawValue,
-            index: UInt64(index))))
+      addClients(
+        in: index,
+        cacheNames: Self.cacheNames(of: location.name, servers: world.settings.cache.servers))
     }
-    Clients.distributeUsers(&world)
     webTier.addWebTier(&world)
     addTiers()
     for voter in world.configuration.voters {
@@ -124,6 +112,22 @@ extension Simulation {
       world.chooseCoordinators(location: location)
     }
     emptyUnusedLocations()
+  }
+
+  /// Adds a location's cache servers, and then its clients.
+  mutating func addClients(in location: Int, cacheNames: [String]) {
+    let servers = cacheNames.map { addCacheServer($0, location: location) }
+    for (position, cache) in servers.enumerated() { world.hosts[cache.index].tierIndex = position }
+    let host = world.addHost(
+      "clients-\(world.locations[location].name)", .clients, location: location)
+    world.clientHosts.append(host)
+    world.clients.append(
+      ClientGroup(
+        host: host, caches: servers, ring: world.cacheRing(of: servers),
+        weight: world.locations[location].weight,
+        arrivals: RandomStream(
+          seed: world.configuration.seed, purpose: StreamPurpose.arrivals.rawValue,
+          index: UInt64(location))))
   }
 
   mutating func addCacheServer(_ name: String, location: Int) -> NodeID {

@@ -18,12 +18,18 @@ extension Simulation {
 
   /// Creates the tier with this index in the catalog, and returns the hosts that it added.
   mutating func startTier(_ index: Int) -> [NodeID] {
-    let (type, first) = (TierCatalog.types[index], world.hosts.count)
-    world.currentTier = UInt16(index)
-    tiers[index] = type.init(&world)
+    let type = TierCatalog.types[index]
     if type.isCalledByWebServers {
       world.calledTiers = (world.calledTiers + [UInt16(index)]).sorted()
     }
+    return collectHosts(ofTier: index) { $0.tiers[index] = type.init(&$0.world) }
+  }
+
+  /// Runs code on behalf of a tier. The hosts that it adds become the tier's, and are returned.
+  mutating func collectHosts(ofTier index: Int, _ body: (inout Self) -> Void) -> [NodeID] {
+    let first = world.hosts.count
+    world.currentTier = UInt16(index)
+    body(&self)
     let hosts = (first..<world.hosts.count).map { NodeID(UInt16($0)) }
     for host in hosts { world.hosts[host.index].tier = UInt16(index) }
     world.tierHosts += hosts

@@ -65,11 +65,12 @@ struct DNS: Tier {
 
   init(_ world: inout World) {
     server = world.addHost("dns", .tier, location: 0)
-    for location in world.clients.indices { addResolver(in: location, &world) }
+    for _ in world.clients { locationAdded(&world) }
     world.setTimer(server, Timer.check, after: Self.interval)
   }
 
-  private mutating func addResolver(in location: Int, _ world: inout World) {
+  mutating func locationAdded(_ world: inout World) {
+    let location = resolvers.count
     let host = world.addHost("resolver\(location + 1)", .tier, location: location)
     resolvers.append(Resolver(host: host))
     failures.append(0)

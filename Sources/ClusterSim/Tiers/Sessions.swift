@@ -6,8 +6,7 @@ struct Sessions: ScalableTier {
   static let settings = [
     SettingCatalog.choice(
       "path.web.sessions", \.tiers.sessions.mode,
-      "sticky: each client stays with one web server; shared: sessions are in a common store",
-      live: false)
+      "sticky: each client stays with one web server; shared: sessions are in a common store")
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("kept", "users who are logged in now", \.activeSessions),
@@ -26,7 +25,7 @@ struct Sessions: ScalableTier {
   /// For each location, the session stores among which its users are divided.
   private var stores: [[NodeID]] = []
   /// The mode that applies while there is no session store.
-  private let modeWithoutStore: Mode
+  private var modeWithoutStore = Mode.sticky
   /// The host that holds each user's session.
   private var holders = [NodeID?](repeating: nil, count: 1 << 16)
   /// Requests that wait for a session store.
@@ -43,14 +42,22 @@ struct Sessions: ScalableTier {
   }
 
   init(_ world: inout World) {
-    let mode = world.settings.tiers.sessions.mode
-    modeWithoutStore = mode == .shared ? .sticky : mode
-    if mode == .shared {
+    if world.settings.tiers.sessions.mode == .shared {
       for location in world.clients.indices {
         _ = world.addMachine("sessions\(location + 1)", .sessionStore, location: location)
       }
     }
     machinesChanged(&world)
+  }
+
+  /// Why a setting can't switch to this mode during the run, or nil if it can. Sessions are shared
+  /// exactly as long as there is a session store.
+  static func whyNot(change mode: Mode, _ world: World) -> String? {
+    switch (world.settings.tiers.sessions.mode == .shared, mode == .shared) {
+    case (false, true): "shared sessions need a store; write `add session-store`"
+    case (true, false): "sessions are shared; write `remove session-store` first"
+    default: nil
+    }
   }
 
   // MARK: Machines
@@ -60,6 +67,8 @@ struct Sessions: ScalableTier {
   mutating func add(_ host: NodeID, _ world: inout World) {}
 
   mutating func machinesChanged(_ world: inout World) {
+    let previous = world.settings.tiers.sessions.mode
+    if previous != .shared { modeWithoutStore = previous }
     let mode = world.installed(.sessionStore).isEmpty ? modeWithoutStore : .shared
     world.settings.tiers.sessions.mode = mode
     if mode != .sticky {

@@ -46,6 +46,8 @@ protocol Tier: SendableMetatype {
   /// Called when one of the tier's hosts is killed or started, or a web server that calls the tier
   /// is killed.
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World)
+  /// Called when a location is added during the run.
+  mutating func locationAdded(_ world: inout World)
   /// How many requests one of the tier's hosts can work on at once.
   func workers(of host: Host) -> Int
   /// Mixes any state that is not reflected in the tier's events into the state hash.
@@ -71,6 +73,8 @@ extension Tier {
   func workers(of host: Host) -> Int { 1 }
 
   func mix(into hash: inout StateHash) {}
+
+  mutating func locationAdded(_ world: inout World) {}
 
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World) {
     preconditionFailure("\(Self.name) has no entry point")

@@ -1,6 +1,6 @@
 // Client-side health checks. A location's clients know only what their own pings show.
 extension World {
-  /// Adds a server to those that a location's clients know. The server counts as up until it stops
+  /// Adds a server, and all hosts before it, to those that a location's clients know. The server counts as up until it stops
   /// responding to pings.
   mutating func learnServer(_ server: NodeID, location: Int) {
     while clients[location].lastPong.count <= server.index {
@@ -48,7 +48,7 @@ extension World {
     clients[location].isUp[server.index] = up
     note(
       .client,
-      "clients in \(configuration.locations[location].name) "
+      "clients in \(locations[location].name) "
         + (up ? "use \(name(server)) again" : "stop using \(name(server)): no response to pings"))
     chooseCoordinators(location: location)
     trafficMoved()

@@ -2,7 +2,7 @@
 extension World {
   func name(_ node: NodeID) -> String { hosts[node.index].name }
 
-  var locationNames: [String] { configuration.locations.map(\.name) }
+  var locationNames: [String] { locations.map(\.name) }
 
   /// The zones of all locations. A host's `zone` is an index into this list.
   var zoneNames: [String] { configuration.zones.map(\.name) }

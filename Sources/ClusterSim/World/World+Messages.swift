@@ -71,7 +71,7 @@ extension World {
   func remoteBaseLatency(_ from: Int, _ to: Int) -> Int64 {
     baseLatencies.isEmpty
       ? settings.network.between.nanoseconds
-      : baseLatencies[from * configuration.locations.count + to]
+      : baseLatencies[from * locations.count + to]
   }
 
   @inline(__always)

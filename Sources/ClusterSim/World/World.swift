@@ -6,6 +6,8 @@
 struct World {
   let configuration: ClusterConfiguration
   var settings: Settings
+  /// The configured locations, followed by those that were added during the run.
+  var locations: [ClusterConfiguration.Location]
   var now = Instant.zero
   var eventsProcessed = 0
   var queue = EventQueue()
@@ -107,6 +109,7 @@ struct World {
     let settings = configuration.settings
     self.configuration = configuration
     self.settings = settings
+    locations = configuration.locations
     networkStream = RandomStream(
       seed: configuration.seed, purpose: StreamPurpose.network.rawValue)
     replicaDelayStream = RandomStream(

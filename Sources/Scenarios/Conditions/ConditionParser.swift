@@ -288,7 +288,7 @@ extension ConditionParser {
     guard Name.isName(token.text) else { throw unexpected(token, "the name of a \(noun)") }
     if let names {
       let known = noun == "host" ? names.hosts : names.locations
-      guard known.contains(token.text) else {
+      guard known.contains(token.text) || noun == "host" && names.isPlanned(token.text) else {
         throw LineError(
           column: token.column, message: Nearest.message(noun, token.text, among: known))
       }

@@ -98,6 +98,9 @@ struct ActionListReader {
       names.hosts.insert(node, at: names.nodes.count)
       names.nodes.append(node)
     }
+    for case .add(let kind, _, let location) in actions.map(\.action) {
+      names.expect(kind, in: location)
+    }
     return names
   }
 

@@ -40,6 +40,17 @@ extension ActionGrammar {
     case ("hot-key", 1): return [("50%", "default"), ("20%", ""), ("90%", "")]
     case ("burst", 2), ("hot-key", 2), ("ramp", 2): return [("10s", "default"), ("30s", "")]
     case ("cold-cache", 1): return names.locations.map { ($0, "only this location's cache") }
+    case ("add", 1): return MachineKind.allCases.map { ($0.rawValue, $0.noun) }
+    case ("add", 2): return [("x2", "several at once"), ("in", "a location")]
+    case ("add", 3) where words[2] != "in": return [("in", "a location")]
+    case ("add", 3...4) where words.last == "in": return targets(.location, names)
+    case ("remove", 1):
+      return MachineKind.allCases.map { ($0.rawValue, "the newest \($0.noun)") }
+        + targets(.host, names)
+    case ("resize", 1):
+      return SystemTier.allCases.map { ($0.rawValue, "each of its machines in turn") }
+        + targets(.host, names)
+    case ("resize", 2): return MachineSize.allCases.map { ($0.rawValue, "\($0.workers) workers") }
     case ("join", 2): return [("in", "a location or zone"), ("weight", "its share of the ring")]
     case ("join", 3) where words[2] == "in":
       return names.locations.map { ($0, "location") } + names.zones.map { ($0, "zone") }
@@ -70,7 +81,7 @@ extension ActionGrammar {
     switch target {
     case .node: names.nodes.map { ($0, "node") }
     case .host:
-      names.hosts.map { ($0, names.nodes.contains($0) ? "node" : "cache server") }
+      names.hosts.map { ($0, names.nodes.contains($0) ? "node" : "server") }
     case .location: names.locations.map { ($0, "location") }
     case .partition: PartitionShape.forms().map { ($0.word, $0.summary) }
     case .newNode: [(newNode(names), "the next free name")]

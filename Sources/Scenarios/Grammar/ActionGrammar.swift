@@ -14,6 +14,7 @@ public enum ActionGrammar {
     "restore": "restart", "pause": "freeze", "resume": "thaw", "unfreeze": "thaw",
     "isolate": "partition isolate NODE", "cut": "partition", "disconnect": "partition",
     "reconnect": "heal", "latency": "delay", "drop": "lossy", "spike": "burst",
+    "delete": "remove", "drain": "remove", "scale": "add", "upgrade": "resize",
   ]
 
   /// Reads one action, such as `kill n3`, `partition isolate n1` or `set storage.r 1`.
@@ -78,8 +79,12 @@ extension ActionGrammar {
       case "ramp": return .ramp(rate: try requestRate(), length: try length())
       case "join": return try join()
       case "add": return try add()
-      case "remove": return .remove(host: try name("a host", among: nil))
-      case "resize": return .resize(host: try name("a host", among: nil), size: try choice("size"))
+      case "remove":
+        return .remove(
+          host: try host(or: MachineKind.allCases.map(\.rawValue) + (names?.locations ?? [])))
+      case "resize":
+        let tiers = SystemTier.allCases.map(\.rawValue) + MachineKind.allCases.map(\.rawValue)
+        return .resize(host: try host(or: tiers), size: try choice("size"))
       case "transfer": return .transfer(node: try node(), group: try groupNumber())
       case "split-shard": return .splitShard(shard: try shardNumber())
       case "move-shard":
@@ -112,6 +117,13 @@ extension ActionGrammar {
       try server(try words.next("the name of a host"), "a host", among: names?.hosts)
     }
 
+    /// Parses the name of a host, or one of the words that stand for a group of hosts.
+    private mutating func host(or groups: [String]) throws(LineError) -> String {
+      let word = try words.next("the name of a host")
+      if names?.isPlanned(word.text) == true { return word.text }
+      return try check(word, "a host", among: names.map { $0.hosts + groups })
+    }
+
     private mutating func node() throws(LineError) -> String {
       try server(try words.next("the name of a node"), "a node", among: names?.nodes)
     }
@@ -120,6 +132,7 @@ extension ActionGrammar {
     private func server(
       _ word: ActionWords.Word, _ what: String, among known: [String]?
     ) throws(LineError) -> String {
+      if names?.isPlanned(word.text) == true { return word.text }
       guard Action.leaderWords.contains(word.text), known?.contains(word.text) == false else {
         return try check(word, what, among: known)
       }
@@ -360,7 +373,9 @@ extension ActionGrammar {
         }
         count = number
       }
-      let location = words.consume("in") ? try name("a location", among: names?.locations) : nil
+      // A data center may be opened in a location that does not exist yet.
+      let known = kind == .dataCenter ? nil : names?.locations
+      let location = words.consume("in") ? try name("a location", among: known) : nil
       return .add(kind, count: count, location: location)
     }
 

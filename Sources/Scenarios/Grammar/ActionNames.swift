@@ -11,6 +11,8 @@ public struct ActionNames: Equatable, Sendable {
   /// The reason why `leader` can't be used as a target, or nil if the cluster has exactly one
   /// leader.
   var whyNoSingleLeader: String?
+  /// How the names of hosts begin that planned `add` actions will create.
+  private var plannedPrefixes: Set<String> = []
 
   public init(nodes: [String], hosts: [String], locations: [String], zones: [String] = []) {
     self.zones = zones
@@ -21,6 +23,31 @@ public struct ActionNames: Equatable, Sendable {
 }
 
 extension ActionNames {
+  /// Accepts the names that an `add` action may create. Which of them it does create is known only
+  /// when it runs.
+  mutating func expect(_ kind: MachineKind, in location: String?) {
+    switch kind {
+    case .web: plannedPrefixes.formUnion([kind.hostPrefix, "lb"])
+    case .consumer: plannedPrefixes.formUnion([kind.hostPrefix, "queue"])
+    case .dataCenter:
+      let name = location ?? Simulation.newLocationName(after: locations)
+      if !locations.contains(name) { locations.append(name) }
+      plannedPrefixes.formUnion(["dns", "resolver"])
+      for part in [MachineKind.web, .service, .cache, .sessionStore, .replica] {
+        expect(part, in: name)
+      }
+    case .cache: plannedPrefixes.formUnion(locations.flatMap { ["c-\($0)", "c-\($0)-"] })
+    default: plannedPrefixes.insert(kind.hostPrefix)
+    }
+  }
+
+  /// Whether a planned `add` action may create a host with this name.
+  func isPlanned(_ name: String) -> Bool {
+    plannedPrefixes.contains {
+      name.hasPrefix($0) && name.dropFirst($0.count).allSatisfy(\.isNumber)
+    }
+  }
+
   /// The names in a running cluster, excluding decommissioned nodes.
   public init(of simulation: Simulation) {
     let nodes = simulation.storageViews.filter { $0.state != .left }.map(\.name)

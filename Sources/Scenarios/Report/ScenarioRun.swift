@@ -163,9 +163,12 @@ public struct AnswerableShares: Sendable, Equatable {
     let metrics = simulation.metrics
     let phase = metrics.droppedPhases + metrics.phases.count - 1
     let locations = simulation.locationNames.count
-    while sums.count <= phase { sums.append(Array(repeating: Sum(), count: locations)) }
+    while sums.count <= phase { sums.append([]) }
+    for index in sums.indices where sums[index].count < locations {
+      sums[index] += Array(repeating: Sum(), count: locations - sums[index].count)
+    }
     let now = simulation.availabilityInputs
-    if now != standing {
+    if now != standing || latest.count != locations {
       standing = now
       latest = (0..<locations).map {
         let share = simulation.availableShare(location: $0)

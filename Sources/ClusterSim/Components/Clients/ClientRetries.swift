@@ -17,6 +17,8 @@ struct ClientRetries {
     tokens = ContiguousArray(repeating: nil, count: locations)
   }
 
+  mutating func addLocation() { tokens.append(nil) }
+
   /// Adds the tokens that a first attempt earns to the location's retry budget.
   mutating func earn(_ location: Int, _ client: Settings.Client) {
     let full = client.retryBurst * Self.tokensPerRetry

@@ -19,7 +19,7 @@ extension Clients {
   /// Sets each location's share of the requests. The locations that the scenario gives no weight
   /// divide `workload.remote_share` equally, and the others keep their proportions.
   static func distributeUsers(_ world: inout World) {
-    let weights = world.configuration.locations.map(\.weight)
+    let weights = world.locations.map(\.weight)
     let remoteCount = weights.count { $0 == 0 }
     guard remoteCount > 0 else { return }
     let share = world.settings.workload.remoteShare

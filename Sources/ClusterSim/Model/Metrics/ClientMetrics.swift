@@ -119,6 +119,11 @@ public struct Phase: Sendable {
     locations = Array(repeating: ClientMetrics(), count: count)
     costs = Array(repeating: ConsistencyCost(), count: count)
   }
+
+  mutating func addLocation() {
+    locations.append(ClientMetrics())
+    costs.append(ConsistencyCost())
+  }
 }
 
 /// Recent metrics, sampled every `Metrics.samplePeriod`. A sample without a value is NaN.

@@ -24,6 +24,8 @@ struct DisruptionRecord: Sendable {
     slices = Array(repeating: [], count: locations)
   }
 
+  mutating func addLocation() { slices.append([]) }
+
   @inline(never)
   mutating func began(_ operation: Operation) {
     count(\.sent, of: operation, at: operation.invoked)

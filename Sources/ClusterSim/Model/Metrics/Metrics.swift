@@ -65,6 +65,17 @@ public struct Metrics: Sendable {
     current = Phase(from: .zero, label: "before", locations: count)
   }
 
+  /// Begins to count for one more location, which has no requests in the past.
+  mutating func addLocation() {
+    past.append(ClientMetrics())
+    windows.append(Window())
+    recent.append(RecentSeries())
+    outcomes.addLocation()
+    disruptions?.addLocation()
+    current.addLocation()
+    for index in closed.indices { closed[index].addLocation() }
+  }
+
   /// The retained phases, oldest first. The last one is the current phase.
   public var phases: [Phase] { closed + [current] }
 
@@ -72,8 +83,9 @@ public struct Metrics: Sendable {
   /// result if you need several values.
   public var locations: [ClientMetrics] { past.indices.map(clientMetrics(of:)) }
 
-  /// One location's metrics since the start.
+  /// One location's metrics since the start. They are empty if the location does not exist yet.
   public func clientMetrics(of location: Int) -> ClientMetrics {
+    guard location < past.count else { return ClientMetrics() }
     var sum = past[location]
     sum.add(current.locations[location])
     return sum

@@ -72,7 +72,7 @@ public struct OutcomeRecord: Equatable, Sendable {
   /// The number of latency bands: up to 0.5ms, 1ms, 2ms and so on to 256ms, then everything slower.
   public static let bands = 11
 
-  private let locations: Int
+  private var locations: Int
   /// The recorded request outcomes, indexed by time slice and then by location.
   private var slots: ContiguousArray<Slot>
   /// The number of successful operations, indexed by time slice and then by latency bucket.
@@ -90,12 +90,20 @@ public struct OutcomeRecord: Equatable, Sendable {
     totals = Array(repeating: Outcomes(), count: locations)
   }
 
+  mutating func addLocation() {
+    slots = ContiguousArray(
+      (0..<Self.capacity).flatMap { slots[$0 * locations..<($0 + 1) * locations] + [Slot()] })
+    locations += 1
+    totals.append(Outcomes())
+  }
+
   public var total: Outcomes { totals.reduce(Outcomes(), +) }
 
   /// Returns the request outcomes in the given time slices for one location, or for all locations
   /// if `location` is nil. Time slices that are no longer kept count as empty.
   public func outcomes(in slices: Range<Int>, of location: Int? = nil) -> Outcomes {
     var sum = Outcomes()
+    if let location, location >= locations { return sum }
     let kept = max(0, current + 1 - Self.capacity)..<(current + 1)
     for slice in slices.clamped(to: kept) {
       let first = slice % Self.capacity * locations

@@ -30,17 +30,24 @@ extension Simulation {
     return host.state != .killed || host.phase != .serving || isInOutage(balancer)
   }
 
-  /// Gives a location the same machines as the first data center, and replicas of the data.
+  /// Gives a location the same machines as the first data center, and replicas of the data. The
+  /// location is created if the name is new, or if every location already has a data center.
   mutating func addDataCenter(_ name: String?) throws(ActionError) {
     let model = world.clients.indices.first(where: hasDataCenter) ?? 0
+    let names = world.locationNames
+    let existing =
+      name == nil ? names.indices.first { !hasDataCenter($0) } : names.firstIndex(of: name!)
     let location: Int
-    if let name {
-      location = try world.site(name).location
-      guard !hasDataCenter(location) else { throw ActionError("\(name) already has a data center") }
-    } else if let unserved = world.clients.indices.first(where: { !hasDataCenter($0) }) {
-      location = unserved
+    if let existing {
+      if hasDataCenter(existing) {
+        throw ActionError("\(names[existing]) already has a data center")
+      }
+      location = existing
     } else {
-      throw ActionError("every location already has a data center")
+      location = try addLocation(name ?? Self.newLocationName(after: names))
+      if world.settings.cache.enabled {
+        begin(.awaitingData, at: world.clients[location].caches[0])
+      }
     }
     try extendDatabase(to: location)
     for kind in Self.dataCenterKinds {
@@ -49,6 +56,7 @@ extension Simulation {
         begin(.awaitingData, at: try addMachine(kind, in: location))
       }
     }
+    if existing == nil { begin(.awaitingData, at: world.clientHosts[location]) }
     guard world.settings.path.isEnabled else { return }
     let balancer = world.balancerHosts[location]
     if world.hosts[balancer.index].state == .killed { begin(.awaitingData, at: balancer) }

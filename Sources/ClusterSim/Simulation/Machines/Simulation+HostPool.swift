@@ -1,9 +1,9 @@
 // The life cycle that machines of all tiers share: they start, serve, restart, drain and leave.
 extension Simulation {
-  /// Connects a host that was added during the run. It is on the same side of a partition as its
-  /// location's clients, and has the size of the newest machine of its kind.
-  mutating func admit(_ host: NodeID) {
-    let neighbor = world.clientHosts[Int(world.hosts[host.index].location)]
+  /// Connects a host that was added during the run. It is on the same side of a partition as
+  /// `neighbor`, which defaults to its location's clients, and has the size of the newest machine of its kind.
+  mutating func admit(_ host: NodeID, beside neighbor: NodeID? = nil) {
+    let neighbor = neighbor ?? world.clientHosts[Int(world.hosts[host.index].location)]
     world.network.admit(host, beside: neighbor)
     for index in injected.activeFaults.indices {
       injected.activeFaults[index].admit(host, beside: neighbor)
@@ -101,6 +101,10 @@ extension Simulation {
 
   private mutating func startServing(_ host: NodeID) {
     endChange(of: host)
+    if world.hosts[host.index].kind == .clients {
+      world.hosts[host.index].phase = .serving
+      return moveUsers(to: Int(world.hosts[host.index].location))
+    }
     if world.hosts[host.index].kind == .cache, world.hosts[host.index].phase == .starting {
       world.settings.cache.enabled = true
     }

@@ -1,0 +1,62 @@
+// Adds a location to a running system.
+extension Simulation {
+  private static let maxLocations = 8
+
+  /// The name that `add data-center` gives to a new location if the action has none.
+  public static func newLocationName(after names: [String]) -> String {
+    let directions = ["west", "east", "north", "south"]
+    return (directions + (1...names.count + 1).map { "dc\($0)" }).first { !names.contains($0) }!
+  }
+
+  /// Creates a location that has neither users nor servers yet, and returns its index.
+  mutating func addLocation(_ name: String) throws(ActionError) -> Int {
+    let location = world.locations.count
+    guard location < Self.maxLocations else {
+      throw ActionError("a data center can be added only up to \(Self.maxLocations) locations")
+    }
+    let cacheName = Self.cacheNames(of: name, servers: 1)[0]
+    guard !world.zoneNames.contains(name),
+      [name, cacheName, "clients-\(name)"].allSatisfy({ world.hostID(named: $0) == nil })
+    else { throw ActionError("the name '\(name)' is taken; choose another name for the location") }
+    world.locations.append(.init(name: name, weight: 0))
+    world.baseLatencies = world.settings.baseLatencies(between: world.locationNames)
+    world.metrics.addLocation()
+    world.servingLocations.append(world.servingLocations[0])
+    world.reach.append(world.reach[0])
+    world.coordinatorLocations.append(world.coordinatorLocations[0])
+    // Pinged entry points are pools of machines, which can be added in any location.
+    world.entryPoints.append(
+      world.entryPoints[0].filter(\.isPinged).map {
+        EntryPoint(tier: $0.tier, hosts: [], isPinged: true)
+      })
+    clients.retries.addLocation()
+    addClients(in: location, cacheNames: [cacheName])
+    let group = world.clients[location]
+    admit(group.host, beside: world.clientHosts[0])
+    admit(group.caches[0])
+    if !world.balancerHosts.isEmpty {
+      for balancer in webTier.addMissingBalancers(&world) { admit(balancer) }
+    }
+    for index in tiers.indices where tiers[index] != nil {
+      for host in collectHosts(ofTier: index, { $0.tiers[index]!.locationAdded(&$0.world) }) {
+        admit(host)
+      }
+      changeTier(index) { tier, world in tier.machinesChanged(&world) }
+    }
+    world.chooseCoordinators(location: location)
+    world.pingServers(location: location)
+    clients.scheduleArrival(location: location, &world)
+    world.topologyChanged()
+    return location
+  }
+
+  /// Gives a new location as many users as the average one has. The total traffic stays the same.
+  mutating func moveUsers(to location: Int) {
+    let weights = world.locations.map(\.weight).filter { $0 > 0 }
+    world.locations[location].weight = weights.reduce(0, +) / Double(weights.count)
+    world.clients[location].weight = world.locations[location].weight
+    Clients.distributeUsers(&world)
+    world.note(.path, "users begin to connect to \(world.locationNames[location])")
+    world.topologyChanged()
+  }
+}
