@@ -172,6 +172,7 @@ static const unsigned char manual_pages[] = {
 #embed "../Manual/scenarios.md" suffix(, 0,)
 #embed "../Manual/actions.md" suffix(, 0,)
 #embed "../Manual/own-cluster.md" suffix(, 0,)
+#embed "../Manual/growing.md" suffix(, 0,)
 #embed "../Manual/lessons.md" suffix(, 0,)
 #embed "../Manual/statements.md" suffix(, 0,)
 #embed "../Manual/settings.md" suffix(, 0,)

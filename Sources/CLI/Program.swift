@@ -9,7 +9,8 @@ package enum Program {
   static let commands: [Command] = [
     .dashboard, .new, .lesson, .lessons, .verifyLessons, .review, .scenarios, .run, .compare,
     .sweep,
-    .merge, .risks, .replay, .picture, .check, .predict, .isolation, .database, .ring, .cache,
+    .merge, .risks, .improve, .replay, .picture, .check, .predict, .isolation, .database, .ring,
+    .cache,
     .themes,
     .explain, .schema, .man, .completions, .bench(),
   ]

@@ -92,7 +92,8 @@ enum Footer {
     var items = [
       Item("?", "help"), Item(.right, "tier", name: "←→"), Item("A", "add"), Item("D", "remove"),
       Item(.character(">"), "size", name: "< >"), Item("K", "kill"),
-      Item(.character(")"), "traffic", name: "( )"), Item("x", "faults"), Item("u", "undo"),
+      Item(.character(")"), "traffic", name: "( )"), Item("I", "improve"), Item("x", "faults"),
+      Item("u", "undo"),
       Item("1", "back"), Item("q", "quit"),
     ]
     for name in ["x", "1", "q", "K", "u", "D"] where columns(items) + items.count / 2 > width {

@@ -25,6 +25,8 @@ struct Layout: Equatable {
     /// Whether the cluster is small enough to draw the reachability matrix, which has a cell for
     /// each pair of nodes.
     var hasMatrix = true
+    /// Whether the list of improvements is open. It needs the bottom rows and the system diagram.
+    var hasImprovements = false
   }
 
   private typealias Tiles = [(panel: PanelID, frame: Rect)]
@@ -44,7 +46,7 @@ struct Layout: Equatable {
         instrument: lesson?.instrument.map(PanelID.init),
         hasCachePanel: CachePanel.hasContent(simulation), hasWebTier: simulation.hasWebTier,
         hasSubject: SubjectHosts.isShown(lesson, simulation),
-        hasMatrix: simulation.storageNodes.count <= 16))
+        hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements))
   }
 
   init(
@@ -57,6 +59,15 @@ struct Layout: Equatable {
     self.footer = footer
     guard !isTiny else {
       (area, lesson) = (rest, .zero)
+      return
+    }
+    guard !content.hasImprovements else {
+      (area, lesson) = (
+        rest.splitBottom(ImprovementList.rows(onScreenOfHeight: size.height)).0, .zero
+      )
+      visibleTiles = Self.system(area, below: nil, rows: 0).map {
+        Tile(panel: $0.panel, frame: $0.frame)
+      }
       return
     }
     let hasRoom = rest.width >= 76 && rest.height >= 19

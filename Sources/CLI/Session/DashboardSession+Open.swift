@@ -62,6 +62,7 @@ extension DashboardSession {
       var configuration = scenario.configuration
       if let seed { configuration.seed = seed }
       open(configuration, scenario.name, scenario.recording, .zero + scenario.duration)
+      if scenarioName == scenario.name { timeline.objectives = scenario.objectives }
     } catch { state.message = Message(.error, error.description) }
   }
 
@@ -102,7 +103,9 @@ extension DashboardSession {
     state.previousCluster = "\(scenarioName) at \(StepText.clock(timeline.simulation.now))"
     if let activeLesson { suspendedLessons[activeLesson.id] = (activeLesson, timeline) }
     longTask = nil
+    let objectives = name == scenarioName ? timeline.objectives : []
     timeline = Timeline(simulation, replaying: recording, until: end)
+    timeline.objectives = objectives
     scenarioName = name
     activeLesson = nil
     AppReducer.clusterChanged(&state)

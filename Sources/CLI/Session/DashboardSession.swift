@@ -18,6 +18,8 @@ struct DashboardSession {
   var engineTrials: OnHeap<EngineComparison>?
   /// Measures the impact of each fault while the fault menu is open.
   var faultStudy: OnHeap<RiskStudy>?
+  /// Measures each possible change while the list of improvements is open.
+  var improvementStudy: OnHeap<ImprovementStudy>?
   /// The simulations that check the review statements on the learning pages, or nil if there is
   /// nothing to check.
   var statementTrials: OnHeap<StatementTrials>?
@@ -66,6 +68,7 @@ struct DashboardSession {
   ) {
     timeline = Timeline(
       simulation, replaying: scenario.recording, until: .zero + scenario.duration)
+    timeline.objectives = scenario.objectives
     scenarioName = scenario.name
     self.theme = theme
     self.seed = seed

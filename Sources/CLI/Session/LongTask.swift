@@ -10,6 +10,8 @@ enum LongTask {
   /// Lets the background simulations catch up, then compares the run with a copy that makes the
   /// opposite choice between consistency and availability.
   case compareCAP
+  /// Runs one fork without a change and one with it, up to the time at which they are compared.
+  case preview([Fork], until: Instant)
   /// Plays the solution of the current step, or of every step until `until` steps are done.
   case show(until: Int?)
 }
@@ -47,6 +49,7 @@ extension DashboardSession {
       } else {
         compareCAPSettings()
       }
+    case .preview(let forks, let end): continuePreview(forks, until: end, while: mayContinue)
     case .show(let steps):
       guard !playSolutions(until: steps, while: mayContinue) else { return }
       self.longTask = longTask

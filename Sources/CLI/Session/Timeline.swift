@@ -9,6 +9,9 @@ struct Timeline {
   /// Forks of the cluster that run without the user's actions, for comparison.
   private(set) var counterfactuals = Counterfactuals()
 
+  /// The scenario's objectives, against which `I` measures the capacity of each change.
+  var objectives: [Condition] = []
+
   private var log: [Recording.Entry] = []
   /// The number of entries in the action log that have been applied so far.
   private var position = 0

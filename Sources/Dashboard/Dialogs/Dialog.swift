@@ -95,18 +95,23 @@ extension Dialog {
   /// Fills the screen: a title, the contents, and the keys in the last row.
   private func showPage(_ canvas: inout Canvas) {
     canvas.fill()
-    let bar = Style(.soft, on: .bar)
-    for y in [0, canvas.height - 1] {
-      canvas.fill(Rect(x: 0, y: y, width: canvas.width, height: 1), " ", bar)
-    }
+    canvas.fill(Rect(x: 0, y: 0, width: canvas.width, height: 1), " ", Style(.soft, on: .bar))
     let end = canvas.phrase(1, 0, .strong(title) + "   " + .soft(subtitle), on: .bar)
     if end + note.columns + 3 < canvas.width {
       canvas.phraseRight(canvas.width - 1, 0, note, on: .bar)
     }
     canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
+    canvas.keyBar(keys, y: canvas.height - 1)
+  }
+}
+
+extension Canvas {
+  /// Fills a row with as many keys and their meanings as fit.
+  mutating func keyBar(_ keys: [(key: String, does: String)], y: Int) {
+    fill(Rect(x: 0, y: y, width: width, height: 1), " ", Style(.soft, on: .bar))
     var x = 1
-    for (key, does) in keys where x + key.columns + does.columns + 1 < canvas.width {
-      x = canvas.phrase(x, canvas.height - 1, .key(key) + .soft(" \(does)"), on: .bar) + 3
+    for (key, does) in keys where x + key.columns + does.columns + 1 < width {
+      x = phrase(x, y, .key(key) + .soft(" \(does)"), on: .bar) + 3
     }
   }
 }

@@ -20,8 +20,13 @@ struct ForksDialog: Dialog {
     now = scene.now
     past = scene.counterfactuals.past.outcomes
     switchKey =
-      scene.state.hasOtherFork
-      ? ("v", "switch to the other") : scene.choice?.key.map { ("\($0)", "choose the other") }
+      if scene.state.showsImprovements {
+        nil
+      } else if scene.state.hasOtherFork {
+        ("v", "switch to the other")
+      } else {
+        scene.choice?.key.map { ("\($0)", "choose the other") }
+      }
     this = forks.first
     other = forks.count > 1 ? forks[1] : nil
   }

@@ -153,6 +153,9 @@ public enum Keymap {
     KeyBinding(
       [character("x")], .show(.faults), word: "faults", "Show all faults and changes."),
     KeyBinding(
+      [character("I")], .show(.improve), word: "improve",
+      "Measure which change would help most: its capacity, price and catch."),
+    KeyBinding(
       [character("u")], .undo, word: "undo", "Undo the last fault or change."),
     KeyBinding(
       [character("U")], .healAll, word: "heal-all", "Heal all hosts and links."),

@@ -125,7 +125,9 @@ public struct AppReducer {
   /// Carries out an intent, whether it comes from a key, the help or the prompt.
   mutating func perform(_ intent: Intent) {
     switch intent {
-    case .show(let kind): state.overlays.append(Overlay(kind))
+    case .show(let kind):
+      if kind == .improve { state.improvements = nil }
+      state.overlays.append(Overlay(kind))
     case .lessons: state.openLessons(context.lessons)
     case .open: commands.append(.listClusters)
     case .returnToCluster: commands.append(.returnToCluster)

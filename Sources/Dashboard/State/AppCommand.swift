@@ -20,6 +20,8 @@ public enum AppCommand: Equatable, Sendable {
   case switchFork
   /// Fill `AppState.forks`, then show them.
   case compareForks
+  /// Run the cluster for this long without and with the action, then show the two forks.
+  case preview(Action, for: SimDuration)
   case quit
   /// Redraw the whole screen.
   case redraw
@@ -61,7 +63,7 @@ public enum AppCommand: Equatable, Sendable {
   /// Whether the command depends on the current time, so that a running seek must finish first.
   public var dependsOnCurrentTime: Bool {
     switch self {
-    case .inject, .revert, .switchFork, .compareForks, .step, .lesson: true
+    case .inject, .revert, .switchFork, .compareForks, .preview, .step, .lesson: true
     default: false
     }
   }

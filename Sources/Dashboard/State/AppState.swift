@@ -66,6 +66,9 @@ public struct AppState: Equatable, Sendable {
   public var engineResults: [Settings.Engine: EngineComparison.Result] = [:]
   /// What each fault would cost; set by the main loop while the menu of faults is open.
   public var faultCosts = FaultCosts()
+  /// What each change to the system would give. The main loop sets it while the list of
+  /// improvements is open, and starts a new study if it is nil.
+  public var improvements: ImprovementResults?
   /// The user's own cluster, as far as they have described it.
   public var own = UserClusterForm()
   /// The previous cluster in a few words, if there is one; set by the main loop.

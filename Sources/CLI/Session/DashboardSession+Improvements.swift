@@ -1,0 +1,55 @@
+import ClusterSim
+import Dashboard
+import Scenarios
+
+// Measures the changes in the list "What would help most?", and previews the selected one.
+extension DashboardSession {
+  /// Does one slice of the study. Closing the list cancels the study.
+  mutating func advanceImprovementStudy() -> Bool {
+    guard state.showsImprovements else {
+      improvementStudy = nil
+      return false
+    }
+    guard state.improvements != nil else {
+      improvementStudy = state.studyImprovements(
+        timeline.simulation, objectives: timeline.objectives, budget: nil
+      ).map { OnHeap(wrappedValue: $0) }
+      if let improvementStudy { state.update(improvementStudy.wrappedValue) }
+      return true
+    }
+    guard improvementStudy?.wrappedValue.advance() == true else {
+      improvementStudy = nil
+      return false
+    }
+    state.update(improvementStudy!.wrappedValue)
+    return true
+  }
+
+  /// Starts to run the cluster without and with `action`, to show the two forks side by side.
+  mutating func preview(_ action: Action, for span: SimDuration) {
+    let simulation = timeline.simulation
+    do {
+      let forks = [Fork(simulation), try Fork(simulation, applying: [action])]
+      longTask = .preview(forks, until: simulation.now + span)
+    } catch { state.message = Message(.error, error.message) }
+  }
+
+  /// Runs the forks of a preview until `mayContinue` returns false, and shows them once both have
+  /// reached `end`.
+  mutating func continuePreview(_ forks: [Fork], until end: Instant, while mayContinue: () -> Bool)
+  {
+    var forks = forks
+    for index in forks.indices {
+      while !forks[index].run(until: end) {
+        guard mayContinue() else {
+          longTask = .preview(forks, until: end)
+          return
+        }
+      }
+    }
+    let start = forks[0].start
+    let branchPoint = BranchPoint(at: start.now, before: start.metrics.outcomes.total)
+    state.forks = forks.map { ForkSummary($0.simulation, since: branchPoint) }
+    if state.top?.kind == .improve { state.overlays.append(Overlay(.forks)) }
+  }
+}

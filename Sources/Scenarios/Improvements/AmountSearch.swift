@@ -1,0 +1,128 @@
+import ClusterSim
+
+/// Chooses how much of one kind of change to make: how many machines to add, or which size to
+/// rent. It looks for the smallest amount that reaches a target capacity.
+struct AmountSearch {
+  private struct Amount {
+    let action: Action
+    /// The tier's machines or workers after the change.
+    let size: Double
+  }
+
+  private static let maxTrials = 4
+
+  /// The possible amounts, smallest first.
+  private let amounts: [Amount]
+  private let tier: SystemTier?
+  /// The tier's machines or workers before the change, in the unit of `Amount.size`.
+  private let present: Double
+  private var tried: [(index: Int, result: Improvement)] = []
+
+  /// One search for each kind of change that could raise this system's capacity.
+  static func all(for simulation: Simulation, bottleneck: Bottleneck?) -> [AmountSearch] {
+    let machines = simulation.machines
+    let groups = max(1, simulation.replicaGroups.count)
+    let additions = MachineKind.allCases.compactMap { kind -> AmountSearch? in
+      let count = machines.count { $0.tier == kind.tier }
+      switch kind {
+      // A system without web servers or services would only get more work from them.
+      case .web, .service: return count == 0 ? nil : Self(adding: kind, to: count, atMost: 64)
+      case .cache, .edge: return Self(adding: kind, to: count, atMost: 8)
+      case .consumer: return Self(adding: kind, to: max(0, count - 1), atMost: 64)
+      case .replica: return Self(adding: kind, to: max(1, count / groups), atMost: 8)
+      // Without leaders, a new shard is the same as a new replica: one more node in the ring.
+      case .shard where simulation.settings.storage.engine == .leaderless: return nil
+      case .shard: return Self(adding: kind, to: groups, atMost: 8)
+      case .sessionStore, .dataCenter: return Self(adding: kind, to: 0, atMost: 1)
+      }
+    }
+    // The other tiers do so little work that their size matters only if they are the bottleneck.
+    let resizes = SystemTier.allCases.filter {
+      [.web, .services, .database].contains($0) || bottleneck == .tier($0)
+    }.compactMap { tier in
+      Self(resizing: tier, machines.filter { $0.tier == tier }.map(\.workers))
+    }
+    return additions + resizes
+  }
+
+  /// A search with only one amount to try.
+  init(only action: Action) {
+    (amounts, tier, present) = ([Amount(action: action, size: 1)], nil, 0)
+  }
+
+  private init(adding kind: MachineKind, to count: Int, atMost limit: Int) {
+    amounts = (1...limit).map {
+      Amount(action: .add(kind, count: $0, location: nil), size: Double(count + $0))
+    }
+    (tier, present) = (kind.tier, Double(count))
+  }
+
+  private init?(resizing tier: SystemTier, _ workers: [Int]) {
+    guard let smallest = workers.min() else { return nil }
+    amounts = MachineSize.allCases.filter { $0.workers > smallest && $0.workers >= workers.max()! }
+      .map { Amount(action: .resize(host: tier.rawValue, size: $0), size: Double($0.workers)) }
+    (self.tier, present) = (tier, Double(smallest))
+    if amounts.isEmpty { return nil }
+  }
+
+  /// Whether the change adds workers to the given bottleneck.
+  func relieves(_ bottleneck: Bottleneck?) -> Bool { tier.map(Bottleneck.tier) == bottleneck }
+
+  mutating func record(_ result: Improvement) {
+    tried.append((amounts.firstIndex { $0.action == result.action }!, result))
+  }
+
+  /// Returns the next amount to try, or nil if no other amount promises a better result.
+  func next(target: Double, baseline: Improvement) -> Action? {
+    guard tried.count < Self.maxTrials else { return nil }
+    let sorted = tried.sorted { $0.index < $1.index }
+    let enough = sorted.first { $0.result.reaches(target) }
+    let short = sorted.filter { $0.index < enough?.index ?? .max }
+    let untried = (short.last?.index ?? -1) + 1..<(enough?.index ?? amounts.count)
+    guard !untried.isEmpty else { return nil }
+    let points = [(present, baseline)] + short.map { (amounts[$0.index].size, $0.result) }
+    let last = points.last!
+    let size: Double
+    if let enough {
+      // A change that works although the system had no capacity gives no slope to follow.
+      let upper = (amounts[enough.index].size, enough.result)
+      size = last.1.capacity == 0 ? (last.0 + upper.0) / 2 : Self.size(for: target, last, upper)
+      guard size <= amounts[untried.last!].size else { return nil }
+    } else if tried.isEmpty {
+      size = baseline.capacity == 0 ? 0 : present * target / Double(baseline.capacity)
+    } else {
+      let previous = points[points.count - 2]
+      let bottleneck = last.1.limit?.bottleneck
+      if last.1.carriesMore(than: previous.1),
+        bottleneck == baseline.limit?.bottleneck || relieves(bottleneck)
+      {
+        size = Self.size(for: target, previous, last)
+      } else if relieves(bottleneck), tier != .database, tried.count == 1 || last.1.capacity == 0 {
+        size = last.1.capacity == 0 ? last.0 * 3 : last.0 * target / Double(last.1.capacity)
+      } else {
+        return nil
+      }
+    }
+    return amounts[untried.first { amounts[$0].size >= size } ?? untried.last!].action
+  }
+
+  /// The cheapest amount that reaches the target. Failing that, the cheapest that meets the demand
+  /// or comes close to the largest capacity.
+  func best(target: Double) -> Improvement? {
+    let results = tried.sorted { $0.index < $1.index }.map(\.result)
+    return results.first { $0.reaches(target) } ?? results.first(where: \.meetsDemand)
+      ?? results.first { result in !results.contains { $0.carriesMore(than: result) } }
+  }
+
+  /// The size at which the straight line through two measurements reaches the target capacity.
+  private static func size(
+    for target: Double, _ small: (Double, Improvement), _ large: (Double, Improvement)
+  ) -> Double {
+    let slope = (large.0 - small.0) / Double(max(1, large.1.capacity - small.1.capacity))
+    return small.0 + (target - Double(small.1.capacity)) * slope
+  }
+}
+
+extension Improvement {
+  fileprivate func reaches(_ target: Double) -> Bool { meetsDemand && Double(capacity) >= target }
+}

@@ -1,0 +1,93 @@
+import ClusterSim
+
+/// The highest request rate at which a system meets its goal.
+struct Capacity {
+  /// Requests per second.
+  var rate: Double
+  /// What missed the goal just above `rate`. It is nil if the system carried the highest rate that
+  /// was tested, in which case `rate` is extrapolated from the busiest machine's utilization.
+  var limit: CapacityLimit?
+}
+
+/// Finds a system's capacity with load tests, until one rate that it carries and one that it
+/// doesn't are about 5% apart. Each test's utilization or throughput suggests the next rate, so
+/// that three or four tests usually suffice.
+///
+/// Utilization alone would not do. It misses workers that wait for the tier behind them, and it
+/// can't tell how busy a machine may be before its latency breaks the goal.
+struct CapacitySearch {
+  /// The upper limit of the setting `workload.rate`.
+  static let maxRate = 1_000_000.0
+  private static let resolution = 1.05
+
+  /// The system without a backlog, from which every test starts.
+  @OnHeap private var system: Simulation
+  private let goal: LoadGoal
+  /// The rates that are worth testing. A system that misses its goal at the lowest has no capacity.
+  private let range: ClosedRange<Double>
+  private var carried: LoadTest.Result?
+  private var missed: LoadTest.Result?
+  /// The smallest factor between two tested rates. It grows until the capacity has been passed.
+  private var step = Self.resolution
+  private var test: LoadTest?
+
+  /// - Parameters:
+  ///   - first: The result of running the system at the demand.
+  ///   - expected: The rate to test first, if there is a better guess than `first` suggests.
+  init(_ system: Simulation, goal: LoadGoal, first: LoadTest.Result, expected: Double?) {
+    (self.system, self.goal) = (system, goal)
+    range = max(1, min(first.rate / 20, 50))...min(Self.maxRate, max(10_000, 3 * first.rate))
+    if first.holds { carried = first } else { missed = first }
+    test = nextRate(after: first, expected: expected).map { LoadTest(system, rate: $0, goal: goal) }
+  }
+
+  /// Simulates about `events` more events. Returns the capacity once it is known.
+  mutating func advance(events: Int) -> Capacity? {
+    guard test != nil else { return capacity }
+    guard let result = test!.advance(events: events) else { return nil }
+    if result.holds {
+      carried = result
+      // Caches are warmer at the end of a test than they were before it.
+      if result.verdict.strain < 0.8 { system = test!.fork.simulation }
+    } else {
+      missed = result
+    }
+    test = nextRate(after: result).map { LoadTest(system, rate: $0, goal: goal) }
+    step *= step
+    return nil
+  }
+
+  private func nextRate(after last: LoadTest.Result, expected: Double? = nil) -> Double? {
+    let (low, high) = (carried?.rate ?? 0, missed?.rate ?? .infinity)
+    guard high > low * Self.resolution * 1.01, low < range.upperBound, high > range.lowerBound
+    else { return nil }
+    let guess = min(max(expected ?? suggestedRate(after: last), range.lowerBound), range.upperBound)
+    if low > 0, missed != nil {
+      let middle = (low * high).squareRoot()
+      let isUseful = guess > low * 1.02 && guess < high / 1.02 && high > low * 1.12
+      return isUseful ? guess : middle
+    }
+    return guess > low && guess < high ? guess : last.holds ? low * step : high / step
+  }
+
+  private func suggestedRate(after last: LoadTest.Result) -> Double {
+    let utilization = last.window.busiest?.utilization ?? 0
+    if last.holds { return max(1, last.rate) * max(step, 0.88 / max(0.001, utilization)) }
+    // If no machine is busy and nearly every request succeeds, a little less load won't help.
+    if utilization < 0.5, last.window.carriedShare > 0.98 { return last.rate / 4 }
+    return last.rate * min(1 / step, max(0.3, 0.96 * last.window.carriedShare))
+  }
+
+  private var capacity: Capacity {
+    guard let carried, carried.rate > 0 else { return Capacity(rate: 0, limit: missed?.limit) }
+    guard let missed else {
+      let utilization = max(0.001, carried.window.busiest?.utilization ?? 1)
+      return Capacity(rate: min(Self.maxRate, carried.rate * max(1, 0.95 / utilization)))
+    }
+    // Interpolate to the rate at which the strain is 1.
+    let (below, above) = (1 - carried.verdict.strain, min(3, missed.verdict.strain - 1))
+    return Capacity(
+      rate: carried.rate + (missed.rate - carried.rate) * below / (below + above),
+      limit: missed.limit)
+  }
+}

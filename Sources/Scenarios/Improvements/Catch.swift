@@ -1,0 +1,122 @@
+import ClusterSim
+import Formatting
+
+/// A drawback of a change, measured against the same system without the change.
+public enum Catch: Equatable, Sendable {
+  case missedObjective(String)
+  case lostWrites(Int)
+  /// Most requests fail for this many seconds while the change is made.
+  case downtime(seconds: Int, isRestart: Bool)
+  /// This many more requests fail while the change is made.
+  case failedRequests(Int)
+  case staleReads(share: Double)
+  /// Writes are acknowledged at once, but reach the database only after this long.
+  case writeLag(SimDuration)
+  /// This share of requests keeps failing if the named new machine dies.
+  case dependence(host: String, failedShare: Double)
+  /// A latency, in milliseconds, that is clearly higher than before.
+  case slower(metric: String, before: Double, after: Double)
+  /// The system misses its goal at the demand, because of this limit.
+  case limited(CapacityLimit)
+  /// The system carries the demand, and this limit is the next one that it would reach.
+  case nextLimit(CapacityLimit)
+  /// No limit was reached. This is the busiest tier at the demand.
+  case utilization(SystemTier, Double)
+
+  public var text: String {
+    switch self {
+    case .missedObjective(let objective): "misses \(objective)"
+    case .lostWrites(let count): "loses \(counted(count, "acknowledged write"))"
+    case .downtime(let seconds, let isRestart):
+      "down for \(seconds)s " + (isRestart ? "while it restarts" : "during the change")
+    case .failedRequests(let count): "\(counted(count, "request fails", "requests fail")) meanwhile"
+    case .staleReads(let share): "\(NumberFormat.percent(share)) of reads are stale"
+    case .writeLag(let lag):
+      "writes wait \(NumberFormat.duration(seconds: lag.seconds)) in the queue"
+    case .dependence(let host, let share): "\(NumberFormat.percent(share)) fail if \(host) dies"
+    case .slower(let metric, let before, let after):
+      "\(metric) rises from \(NumberFormat.duration(milliseconds: before)) to "
+        + NumberFormat.duration(milliseconds: after)
+    case .limited(.bottleneck(let bottleneck)): "limited by \(bottleneck.title)"
+    case .limited(.replicaLag): "replica lag keeps growing"
+    case .limited(.queueBacklog): "the backlog keeps growing"
+    case .limited(.goal(let miss)): miss
+    case .nextLimit(.bottleneck(let bottleneck)): "next limit: \(bottleneck.title)"
+    case .nextLimit(.replicaLag): "next limit: replica lag"
+    case .nextLimit(.queueBacklog): "next limit: the queue's backlog"
+    case .nextLimit(.goal(let miss)): "at the limit, \(miss)"
+    case .utilization(let tier, let share):
+      "busiest: the \(tier.title), \(NumberFormat.percent(share))"
+    }
+  }
+
+  /// Lists a trial's drawbacks, most serious first.
+  static func all(
+    of action: Action?, _ outcome: ChangeTrial.Outcome, against baseline: ChangeTrial.Outcome,
+    helps: Bool
+  ) -> [Catch] {
+    let (after, before) = (outcome.atDemand.window, baseline.atDemand.window)
+    var catches = outcome.missedObjectives
+      .filter { action == nil || !baseline.missedObjectives.contains($0) }
+      .map { Catch.missedObjective($0.text) }
+    // A system that loses writes by itself loses more of them in a longer trial.
+    if baseline.lostWrites <= 0, outcome.lostWrites > 0 {
+      catches.append(.lostWrites(outcome.lostWrites))
+    }
+    if let action, let disruption = disruption(action, outcome, normalShare: before.failedShare) {
+      catches.append(disruption)
+    }
+    if isStaler(after.clients, than: before.clients) {
+      catches.append(.staleReads(share: after.clients.staleShare!))
+    }
+    if let lag = outcome.writeLag, lag > (baseline.writeLag ?? .zero) * 2 + Outcomes.grace {
+      catches.append(.writeLag(lag))
+    }
+    if let (host, share) = outcome.dependence, share >= 2 * Diagnosis.failingThreshold {
+      catches.append(.dependence(host: host, failedShare: share))
+    }
+    if let slowdown = slowdown(after.clients, before.clients) { catches.append(slowdown) }
+    if let limit = outcome.atDemand.limit {
+      // If the change doesn't help, the reason matters more than its side effects.
+      catches.insert(.limited(limit), at: helps ? catches.count : 0)
+    } else if let limit = outcome.capacity.limit {
+      catches.append(.nextLimit(limit))
+    } else if let busiest = after.busiest {
+      catches.append(.utilization(busiest.tier, busiest.utilization))
+    }
+    return catches
+  }
+
+  /// The failures while the change is made, beyond the share that fails anyway.
+  private static func disruption(
+    _ action: Action, _ outcome: ChangeTrial.Outcome, normalShare: Double
+  ) -> Catch? {
+    var (downSeconds, extraFailures) = (0, 0.0)
+    // In an overloaded system, the share of failures varies a lot from second to second.
+    let tolerance = normalShare >= Diagnosis.failingThreshold ? 0.2 : 0.01
+    for (finished, failed) in outcome.transition {
+      let excess = Double(failed) / Double(max(1, finished)) - normalShare
+      if excess > tolerance { extraFailures += excess * Double(finished) }
+      if excess > max(tolerance, 0.7 * (1 - normalShare)) { downSeconds += 1 }
+    }
+    let isRestart = if case .resize = action { true } else { false }
+    if downSeconds > 0 { return .downtime(seconds: downSeconds, isRestart: isRestart) }
+    return extraFailures >= 20 ? .failedRequests(Int(extraFailures)) : nil
+  }
+
+  /// Whether more reads are stale than chance explains.
+  private static func isStaler(_ after: ClientMetrics, than before: ClientMetrics) -> Bool {
+    let expected = (before.staleShare ?? 0) * Double(after.readLatency.count)
+    return Double(after.stale) >= 1.25 * expected + 3 * expected.squareRoot() + 3
+  }
+
+  private static func slowdown(_ after: ClientMetrics, _ before: ClientMetrics) -> Catch? {
+    for (metric, latency) in [("p50", \ClientMetrics.readLatency), ("write p50", \.writeLatency)] {
+      guard let old = before[keyPath: latency].milliseconds(0.5),
+        let new = after[keyPath: latency].milliseconds(0.5), new > 1.4 * old, new > old + 1
+      else { continue }
+      return .slower(metric: metric, before: old, after: new)
+    }
+    return nil
+  }
+}

@@ -1,0 +1,233 @@
+import ClusterSim
+
+/// Tries one change in a fork. It runs the fork at the demand until the change has taken effect,
+/// measures what clients get, and then finds the new capacity.
+struct ChangeTrial {
+  /// Everything that the trial measured.
+  struct Outcome {
+    /// The system at the demand, after the change has taken effect.
+    var atDemand: LoadTest.Result
+    var capacity = Capacity(rate: 0)
+    let monthlyPrice: Int
+    /// How long machines took to start or to receive their data; nil if they never finished.
+    let startTime: SimDuration?
+    /// How long it took until clients were served within the goal; nil if they never were.
+    let timeToGoal: SimDuration?
+    /// The number of requests that finished and that failed, in each second of the change.
+    let transition: [(finished: Int, failed: Int)]
+    let lostWrites: Int
+    /// How long the oldest write in the queue has waited; nil unless writes go through a queue.
+    let writeLag: SimDuration?
+    /// The missed objectives, among those that don't limit capacity.
+    let missedObjectives: [Condition]
+    /// A machine that the change added, and the share of requests that keep failing if it dies.
+    var dependence: (host: String, failedShare: Double)?
+  }
+
+  private enum Stage {
+    case changing
+    case warmingUp(until: Instant)
+    case measuring(until: Instant)
+    /// Traffic is stopped so that an overloaded system can work off its backlog.
+    case draining(since: Instant, backlog: Int)
+    case searching(CapacitySearch)
+    /// A longer test at the demand, for a system that has hardly any headroom.
+    case confirming(LoadTest)
+    case killing(host: String, LoadTest)
+    case finished
+  }
+
+  /// The trial stops waiting for a change after this long.
+  private static let maxWait = SimDuration.seconds(120)
+  /// The time that health checks and failovers get to route around a dead machine.
+  private static let failoverTime = SimDuration.seconds(5)
+
+  let action: Action?
+  private let demand: Double
+  private let goal: LoadGoal
+  private let baseline: Outcome?
+  private var fork: Fork
+  private var stage = Stage.changing
+  /// One reading for each second since the change.
+  private var readings: [LoadReading]
+  private var startTime: SimDuration?
+  /// The system at the start of the measurement at the demand.
+  @OnHeap private var measuredFrom: Simulation
+  private var lastStrain = Double.infinity
+  private var outcome: Outcome?
+
+  /// - Parameters:
+  ///   - action: The change, or nil to measure the system as it is.
+  ///   - baseline: The outcome without a change, which shortens the search for the capacity.
+  init(
+    _ simulation: Simulation, _ action: Action?, demand: Double, goal: LoadGoal, baseline: Outcome?
+  ) throws(ActionError) {
+    (self.action, self.demand, self.goal, self.baseline) = (action, demand, goal, baseline)
+    fork = try Fork(
+      simulation, applying: action.map { [$0] } ?? [], isObserved: !goal.otherObjectives.isEmpty)
+    readings = [LoadReading(simulation)]
+    measuredFrom = simulation
+  }
+
+  /// Simulates about `events` more events. Returns the outcome once everything is measured.
+  mutating func advance(events: Int) -> Outcome? {
+    // Moving the stage out keeps its fork uniquely referenced, so running it copies nothing.
+    var current = Stage.finished
+    swap(&current, &stage)
+    switch consume current {
+    case .changing: stage = runSecond(events) ? afterSecondOfChange() : .changing
+    case .warmingUp(let end):
+      stage = runSecond(events) && now >= end ? beginMeasuring() : .warmingUp(until: end)
+    case .measuring(let end):
+      stage = runSecond(events) && now >= end ? endMeasuring() : .measuring(until: end)
+    case .draining(let since, let backlog):
+      stage =
+        runSecond(events)
+        ? afterSecondOfDraining(since, backlog) : .draining(since: since, backlog: backlog)
+    case .searching(var search):
+      stage = search.advance(events: events).map { found($0) } ?? .searching(search)
+    case .confirming(var test):
+      stage = test.advance(events: events).map { confirmed($0) } ?? .confirming(test)
+    case .killing(let host, var test):
+      guard let result = test.advance(events: events) else {
+        stage = .killing(host: host, test)
+        break
+      }
+      outcome!.dependence = (host, result.window.failedShare)
+    case .finished: return outcome
+    }
+    return nil
+  }
+
+  private var now: Instant { readings.last!.at }
+  private var elapsed: SimDuration { now - readings[0].at }
+
+  /// Runs toward the next whole second since the change. Returns true when it gets there.
+  private mutating func runSecond(_ events: Int) -> Bool {
+    guard fork.run(until: now + .seconds(1), events: events) else { return false }
+    readings.append(LoadReading(fork.simulation))
+    return true
+  }
+
+  // MARK: At the demand
+
+  private mutating func afterSecondOfChange() -> Stage {
+    if !fork.simulation.isChanging, startTime == nil { startTime = elapsed }
+    let isSteady = startTime != nil && fork.simulation.rampTarget == nil
+    return isSteady || elapsed >= Self.maxWait ? .warmingUp(until: now + warmUp) : .changing
+  }
+
+  /// The time that new caches need to fill, and that users need to discover a new data center.
+  private var warmUp: SimDuration {
+    let settings = fork.simulation.settings
+    let fillTime = SimDuration.seconds(
+      min(20, Double(max(8000, 4 * settings.cache.capacity)) / max(1, demand)))
+    let leadIn = LoadTest.leadIn(at: demand)
+    switch action {
+    case .add(.cache, _, _)?, .add(.edge, _, _)?, .resize?: return max(leadIn, fillTime)
+    case .add(.dataCenter, _, _)?:
+      guard case .span(let ttl)? = SettingCatalog.find("path.dns.ttl")?.get(settings) else {
+        return max(leadIn, fillTime)
+      }
+      return min(ttl, Self.maxWait) + fillTime
+    default: return max(leadIn, Instant.zero + fillTime - now)
+    }
+  }
+
+  private mutating func beginMeasuring() -> Stage {
+    measuredFrom = fork.simulation
+    return .measuring(until: now + LoadTest.length(at: demand))
+  }
+
+  private mutating func endMeasuring() -> Stage {
+    let simulation = fork.simulation
+    let result = LoadTest.Result(
+      simulation, since: LoadReading(measuredFrom), rate: demand, goal: goal)
+    // A system that is still recovering from its overload gets more time.
+    let lastSecond = LoadWindow(from: readings[readings.count - 2], to: readings.last!)
+    let isRecovering =
+      goal.verdict(on: lastSecond).holds && result.verdict.strain < lastStrain * 0.7
+    lastStrain = result.verdict.strain
+    if !result.holds, isRecovering { return beginMeasuring() }
+    outcome = Outcome(
+      atDemand: result, monthlyPrice: simulation.monthlyPrice, startTime: startTime,
+      timeToGoal: result.holds ? timeToGoal : nil,
+      transition: (0..<Int((startTime ?? elapsed).seconds) + 1).map {
+        let clients = second(min($0, readings.count - 2)).clients
+        return (clients.operations, clients.operations - clients.ok)
+      },
+      lostWrites: fork.outcome.lostWrites, writeLag: simulation.writeBacklog?.lag,
+      missedObjectives: goal.otherObjectives.filter {
+        !$0.status(in: simulation, since: measuredFrom).holdsNow
+      })
+    if result.holds { return beginSearch() }
+    fork.setRate(0)
+    return .draining(since: now, backlog: readings.last!.backlog)
+  }
+
+  private func second(_ index: Int) -> LoadWindow {
+    LoadWindow(from: readings[index], to: readings[index + 1])
+  }
+
+  /// The first second that is within the goal, and from which on the goal holds overall.
+  private var timeToGoal: SimDuration {
+    let measured = readings.firstIndex { $0.at == measuredFrom.now }!
+    let first = (0..<measured).first {
+      goal.satisfiesClients(in: second($0))
+        && goal.satisfiesClients(in: LoadWindow(from: readings[$0], to: readings.last!))
+    }
+    return .seconds(Double(first ?? measured))
+  }
+
+  // MARK: At other rates
+
+  private mutating func afterSecondOfDraining(_ since: Instant, _ backlog: Int) -> Stage {
+    let remaining = readings.last!.backlog
+    let hasRequests = second(readings.count - 2).clients.operations > 0 && now - since < .seconds(2)
+    let isShrinking = remaining > 20 && remaining < backlog && now - since < .seconds(15)
+    return hasRequests || isShrinking ? .draining(since: since, backlog: remaining) : beginSearch()
+  }
+
+  private func beginSearch() -> Stage {
+    let result = outcome!.atDemand
+    // Between two overloaded systems, capacity is about proportional to throughput.
+    let expected = baseline.flatMap { baseline -> Double? in
+      guard !result.holds, !baseline.atDemand.holds, baseline.atDemand.window.carriedShare > 0.1
+      else { return nil }
+      return 0.98 * baseline.capacity.rate * result.window.carriedShare
+        / baseline.atDemand.window.carriedShare
+    }
+    return .searching(
+      CapacitySearch(fork.simulation, goal: goal, first: result, expected: expected))
+  }
+
+  private mutating func found(_ capacity: Capacity) -> Stage {
+    outcome!.capacity = capacity
+    guard outcome!.atDemand.holds else { return .finished }
+    guard capacity.rate < demand * 1.08 else { return beginKilling() }
+    return .confirming(
+      LoadTest(
+        fork.simulation, rate: demand * 1.01, goal: goal, length: LoadTest.length(at: demand) * 5))
+  }
+
+  private mutating func confirmed(_ result: LoadTest.Result) -> Stage {
+    if result.holds { return beginKilling() }
+    outcome!.atDemand = result
+    outcome!.capacity = Capacity(rate: demand * 0.98, limit: result.limit)
+    return .finished
+  }
+
+  /// Kills a machine that the change added, to see how much the system now depends on it.
+  private func beginKilling() -> Stage {
+    guard case .add(let kind, _, _)? = action, kind != .dataCenter else { return .finished }
+    let earlier = Set(fork.start.machines.map(\.id))
+    let added = fork.simulation.machines.last { $0.tier == kind.tier && !earlier.contains($0.id) }
+    guard let added, let killed = try? Fork(fork.simulation, applying: [.kill(host: added.name)])
+    else { return .finished }
+    return .killing(
+      host: added.name,
+      LoadTest(
+        killed.simulation, rate: demand, goal: goal, leadIn: Self.failoverTime,
+        length: LoadTest.length(at: demand) / 3))
+  }
+}

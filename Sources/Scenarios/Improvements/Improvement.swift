@@ -1,0 +1,94 @@
+import ClusterSim
+import Formatting
+
+/// One change to a system, with what it measurably gives and costs.
+public struct Improvement: Equatable, Sendable {
+  /// The change, or nil for the system as it is.
+  public let action: Action?
+  /// The highest number of requests per second at which the system meets its goal.
+  public let capacity: Int
+  /// What keeps the capacity from being higher. It is nil if the capacity is beyond the highest
+  /// rate that was tested, and was extrapolated from the busiest machine's utilization.
+  public let limit: CapacityLimit?
+  /// The extra cost in dollars per month.
+  public let price: Int
+  /// Whether the system met its goal at the demand, and kept the objectives that it met before.
+  public let meetsDemand: Bool
+  /// Whether the change is measurably better than no change.
+  public private(set) var helps = false
+  /// How long the change takes to work; nil if it doesn't help.
+  public private(set) var readyAfter: SimDuration?
+  /// The measured drawbacks, most serious first.
+  public private(set) var catches: [Catch] = []
+  public let isOverBudget: Bool
+  let missedObjectives: Int
+  /// How far the system is from its goal at the demand.
+  let strain: Double
+
+  init(
+    _ action: Action?, _ outcome: ChangeTrial.Outcome, against baseline: ChangeTrial.Outcome,
+    demand: Double, budget: Int?
+  ) {
+    self.action = action
+    let holds = outcome.atDemand.holds
+    let rounded = Self.rounded(outcome.capacity.rate)
+    // Rounding must not move a capacity to the other side of the demand.
+    let needed = Int(demand.rounded(.up))
+    capacity = holds ? max(rounded, needed) : max(0, min(rounded, needed - 1))
+    limit = outcome.capacity.limit
+    price = outcome.monthlyPrice - baseline.monthlyPrice
+    isOverBudget = price > 0 && outcome.monthlyPrice > budget ?? .max
+    meetsDemand = holds && outcome.missedObjectives.allSatisfy(baseline.missedObjectives.contains)
+    missedObjectives = outcome.missedObjectives.count
+    strain = outcome.atDemand.verdict.strain
+    let curesOverload = holds && !baseline.atDemand.holds
+    helps =
+      curesOverload || outcome.capacity.rate > baseline.capacity.rate * Self.minGain
+      || (holds && missedObjectives < baseline.missedObjectives.count)
+    if helps { readyAfter = curesOverload ? outcome.timeToGoal : outcome.startTime }
+    catches = Catch.all(of: action, outcome, against: baseline, helps: helps)
+  }
+
+  /// Capacities that differ by less than this factor are the same within the measurement's error.
+  private static let minGain = 1.05
+
+  func carriesMore(than other: Improvement) -> Bool {
+    Double(capacity) > Double(other.capacity) * Self.minGain
+  }
+
+  /// Rounds to three significant digits.
+  private static func rounded(_ rate: Double) -> Int {
+    var unit = 1.0
+    while rate / unit >= 1000 { unit *= 10 }
+    return Int((rate / unit).rounded() * unit)
+  }
+}
+
+// The wording that the dashboard and `clustertop improve` share.
+extension Improvement {
+  /// The change in words: `Add 2 replicas`.
+  public var title: String {
+    switch action {
+    case nil: "No change"
+    case .add(let kind, let count, _)?:
+      "Add " + (count == 1 ? "a \(kind.noun)" : counted(count, kind.noun))
+    case .resize(let host, let size)?: "Resize \(host) to \(size.rawValue)"
+    case let action?: action.text
+    }
+  }
+
+  /// The capacity, with a `~` if it is extrapolated.
+  public var capacityText: String { (limit == nil ? "~" : "") + NumberFormat.count(capacity) }
+
+  public var priceText: String {
+    action == nil ? "" : (price < 0 ? "" : "+") + NumberFormat.dollars(price)
+  }
+
+  public var readyText: String {
+    guard action != nil else { return "" }
+    return helps ? readyAfter.map { "\(Int($0.seconds))s" } ?? "never" : "no help"
+  }
+
+  /// Every catch in one line.
+  public var catchText: String { catches.map(\.text).joined(separator: "; ") }
+}

@@ -1,0 +1,123 @@
+import ClusterSim
+
+/// Answers "What would help most?" by trying each possible change in a fork of the run. The
+/// scenario's planned actions don't happen in the forks. The work advances in slices.
+public struct ImprovementStudy {
+  /// The most copies of the run that a study keeps at once.
+  public static let maxForks = 4
+  /// A count or size is chosen to carry this multiple of the demand, so that the system doesn't
+  /// meet its goal only by luck.
+  private static let headroom = 1.05
+  /// If the system already carries the demand, counts and sizes aim at this multiple of its
+  /// capacity.
+  private static let growth = 1.25
+
+  /// The request rate that the system should carry.
+  public let demand: Double
+  public let goal: LoadGoal
+  /// What limits the system at the demand; nil if nothing does.
+  public private(set) var bottleneck: Bottleneck?
+  /// The system as it is. It is measured first.
+  public private(set) var baseline: Improvement?
+  /// The changes measured so far. The cheapest that meets the demand is first, and those that don't
+  /// meet it follow by capacity.
+  public private(set) var changes: [Improvement] = []
+
+  @OnHeap private var system: Simulation
+  private let budget: Int?
+  private var baselineOutcome: ChangeTrial.Outcome?
+  private var pending: [AmountSearch]
+  private let searchCount: Int
+  private var trial: ChangeTrial?
+
+  /// - Parameters:
+  ///   - objectives: The scenario's objectives, which define what it means to carry a load.
+  ///   - demand: The request rate to carry. The default is the present rate, including a burst, or
+  ///     the rate that a ramp is heading for.
+  ///   - budget: The most that the whole system may cost, in dollars per month.
+  ///   - actions: The changes to try; nil for every possible one.
+  public init(
+    _ simulation: Simulation, objectives: [Condition] = [], demand: Double? = nil,
+    budget: Int? = nil, actions: [Action]? = nil
+  ) {
+    var fork = Fork(simulation, isObserved: true)
+    var rate = simulation.rampTarget ?? simulation.settings.workload.rate
+    // A burst would end in the middle of a measurement, so its traffic becomes the lasting rate.
+    for fault in simulation.faults where fault.isActive {
+      guard case .burst(let factor, _) = fault.action else { continue }
+      try? fork.apply(.heal(fault: fault.number))
+      rate = min(CapacitySearch.maxRate, rate * factor)
+      fork.setRate(rate)
+    }
+    if let demand, demand != rate { fork.setRate(demand) }
+    (system, self.demand, self.budget) = (fork.simulation, demand ?? rate, budget)
+    goal = LoadGoal(objectives, locations: simulation.locationNames)
+    bottleneck = demand == nil ? simulation.bottleneck : nil
+    pending =
+      actions?.map(AmountSearch.init(only:))
+      ?? AmountSearch.all(for: simulation, bottleneck: bottleneck)
+    searchCount = pending.count
+    // Without an action there is nothing that the cluster could reject.
+    trial = try! ChangeTrial(fork.simulation, nil, demand: self.demand, goal: goal, baseline: nil)
+  }
+
+  /// The share of the work that is done.
+  public var progress: Double {
+    baseline == nil ? 0 : 1 - Double(pending.count) / Double(searchCount + 1)
+  }
+
+  /// The changes and the baseline in one ranking. If the system already meets the demand, no change
+  /// is the cheapest way to meet it.
+  public var ranking: [Improvement] {
+    guard let baseline else { return [] }
+    return baseline.meetsDemand && baseline.missedObjectives == 0
+      ? [baseline] + changes : changes + [baseline]
+  }
+
+  /// Simulates about `events` more events. Returns false if everything had been measured already.
+  public mutating func advance(events: Int = Fork.slice) -> Bool {
+    guard trial != nil else { return beginNextTrial() }
+    guard let outcome = trial!.advance(events: events) else { return true }
+    let result = Improvement(
+      trial!.action, outcome, against: baselineOutcome ?? outcome, demand: demand, budget: budget)
+    trial = nil
+    guard baseline == nil else {
+      pending[0].record(result)
+      return true
+    }
+    (baseline, baselineOutcome) = (result, outcome)
+    bottleneck = bottleneck ?? outcome.atDemand.limit?.bottleneck
+    // The most promising rows appear first.
+    pending =
+      pending.filter { $0.relieves(bottleneck) } + pending.filter { !$0.relieves(bottleneck) }
+    return true
+  }
+
+  private mutating func beginNextTrial() -> Bool {
+    guard let search = pending.first, let baseline else { return false }
+    let target =
+      baseline.meetsDemand ? Double(baseline.capacity) * Self.growth : demand * Self.headroom
+    // The cluster rejects a change that doesn't apply to it, such as a shard without a primary.
+    trial = search.next(target: target, baseline: baseline).flatMap {
+      try? ChangeTrial(system, $0, demand: demand, goal: goal, baseline: baselineOutcome)
+    }
+    guard trial == nil else { return true }
+    pending.removeFirst()
+    if let best = search.best(target: target) {
+      changes.insert(best, at: changes.firstIndex(where: best.ranks(before:)) ?? changes.count)
+    }
+    return true
+  }
+}
+
+extension Improvement {
+  fileprivate func ranks(before other: Improvement) -> Bool {
+    if isOverBudget != other.isOverBudget { return other.isOverBudget }
+    let (isCure, otherIsCure) = (meetsDemand && helps, other.meetsDemand && other.helps)
+    if isCure != otherIsCure { return isCure }
+    guard isCure else { return (other.capacity, strain) < (capacity, other.strain) }
+    return (missedObjectives, price, other.capacity) < (
+      other.missedObjectives, other.price, capacity
+    )
+  }
+}

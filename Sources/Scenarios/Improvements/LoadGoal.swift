@@ -1,0 +1,128 @@
+import ClusterSim
+import Formatting
+
+/// Defines what it means for a system to carry a load: enough requests succeed, they are fast
+/// enough, and no backlog keeps growing.
+public struct LoadGoal: Sendable {
+  /// The part of the goal that a system came closest to missing, or missed by the most.
+  struct Verdict {
+    enum Part {
+      case clause(Condition.Clause, measured: Double)
+      case inFlight, replicaLag, queueBacklog
+    }
+
+    let part: Part
+    /// The measured value as a multiple of its limit. The goal holds up to 1.
+    let strain: Double
+
+    var holds: Bool { strain <= 1 }
+  }
+
+  private static let defaultAvailability = Condition.Clause(
+    metric: .measured(name: "availability", of: .part(nil, .run)), comparison: .greaterOrEqual,
+    threshold: .number(0.99))
+  private static let defaultLatency = Condition.Clause(
+    metric: .measured(name: "p99", of: .part(nil, .run)), comparison: .lessOrEqual,
+    threshold: .number(400))
+
+  /// The lower limits on availability and the upper limits on latency.
+  private let clauses: [Condition.Clause]
+  private let locations: [String]
+  /// The objectives that don't limit capacity, such as those about stale reads or lost writes.
+  let otherObjectives: [Condition]
+
+  /// Uses the objectives about availability and latency. If there are none, 99% of requests must
+  /// succeed with a p99 of at most 400ms.
+  init(_ objectives: [Condition], locations: [String]) {
+    self.locations = locations
+    var (clauses, others) = ([Condition.Clause](), [Condition]())
+    for objective in objectives {
+      var alternatives = objective.alternatives
+      if alternatives.count == 1 {
+        clauses += alternatives[0].filter(\.limitsLoad).map { $0.measured(over: .run) }
+        alternatives[0].removeAll(where: \.limitsLoad)
+        if alternatives[0].isEmpty { continue }
+      }
+      others.append(
+        Condition(
+          text: alternatives.map { $0.map(\.text).joined(separator: " and ") }
+            .joined(separator: " or "),
+          alternatives: alternatives.map { $0.map { $0.measured(over: .step) } },
+          holdDuration: .zero))
+    }
+    if clauses.isEmpty { clauses = [Self.defaultLatency] }
+    if !clauses.contains(where: { $0.metric.unit == .share }) {
+      clauses.insert(Self.defaultAvailability, at: 0)
+    }
+    (self.clauses, otherObjectives) = (clauses, others)
+  }
+
+  /// The goal in the syntax of objectives: `availability >= 99%, p99 <= 400ms`.
+  public var text: String {
+    clauses.map { "\($0.metric.text) \($0.comparison.rawValue) \($0.format($0.limit))" }
+      .joined(separator: ", ")
+  }
+
+  func verdict(on window: LoadWindow) -> Verdict {
+    let backlogs = [
+      Verdict(part: .replicaLag, strain: window.replicaLag.strain),
+      Verdict(part: .queueBacklog, strain: window.queueBacklog.strain),
+      Verdict(part: .inFlight, strain: window.inFlight.strain),
+    ]
+    return (clauses.compactMap { verdict(of: $0, on: window) } + backlogs)
+      .max { $0.strain < $1.strain }!
+  }
+
+  /// Whether clients were served well enough, regardless of any backlog.
+  func satisfiesClients(in window: LoadWindow) -> Bool {
+    clauses.allSatisfy { verdict(of: $0, on: window)?.holds ?? true }
+  }
+
+  /// Returns nil if no request that the clause is about has finished.
+  private func verdict(of clause: Condition.Clause, on window: LoadWindow) -> Verdict? {
+    guard case .measured(let name, .part(let location, _)) = clause.metric,
+      case .clients(let measure, _)? = MetricCatalog.find(name)?.source,
+      let value = measure(
+        location.flatMap(locations.firstIndex).map { window.byLocation[$0] } ?? window.clients)
+    else { return nil }
+    let ratio =
+      clause.metric.unit == .share
+      ? (1 - value) / max(1e-4, 1 - clause.limit) : value / max(1e-3, clause.limit)
+    let holds = clause.comparison.holds(value, clause.limit)
+    return Verdict(
+      part: .clause(clause, measured: value), strain: holds ? min(1, ratio) : max(1.001, ratio))
+  }
+}
+
+extension Condition.Clause {
+  /// Whether the clause is a lower limit on availability or an upper limit on latency.
+  fileprivate var limitsLoad: Bool {
+    guard case .measured(let name, _) = metric, let definition = MetricCatalog.find(name),
+      case .clients = definition.source
+    else { return false }
+    switch comparison {
+    case .greater, .greaterOrEqual, .equal: return definition.name == "availability"
+    case .less, .lessOrEqual:
+      return definition.unit == .milliseconds && !definition.name.hasPrefix("staleness")
+    case .notEqual: return false
+    }
+  }
+
+  fileprivate var limit: Double { if case .number(let value) = threshold { value } else { 0 } }
+
+  /// Formats an availability or a latency.
+  func format(_ value: Double) -> String {
+    metric.unit == .share
+      ? NumberFormat.trimmed(value * 100, 3) + "%" : NumberFormat.duration(milliseconds: value)
+  }
+
+  /// The same clause over another time window, if its metric supports that window.
+  fileprivate func measured(over window: MetricWindow) -> Self {
+    guard case .measured(let name, .part(let part, _)) = metric,
+      MetricCatalog.find(name)?.supportsInterval == true
+    else { return self }
+    return Self(
+      metric: .measured(name: name, of: .part(part, window)), comparison: comparison,
+      threshold: threshold)
+  }
+}

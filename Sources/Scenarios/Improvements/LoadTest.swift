@@ -1,0 +1,120 @@
+import ClusterSim
+import Formatting
+
+/// Runs a fork at one request rate, and reports whether the system carries that load.
+struct LoadTest {
+  struct Result {
+    let rate: Double
+    let window: LoadWindow
+    let verdict: LoadGoal.Verdict
+    /// What keeps the system from carrying the load; nil if the goal holds.
+    let limit: CapacityLimit?
+
+    /// Judges the time from `start` to the present of `simulation`.
+    init(_ simulation: Simulation, since start: LoadReading, rate: Double, goal: LoadGoal) {
+      self.rate = rate
+      window = LoadWindow(from: start, to: LoadReading(simulation))
+      verdict = goal.verdict(on: window)
+      limit = verdict.holds ? nil : CapacityLimit(verdict, window, simulation)
+    }
+
+    var holds: Bool { verdict.holds }
+  }
+
+  /// How long queues get to reach their steady length before a measurement begins.
+  static func leadIn(at rate: Double) -> SimDuration {
+    .seconds(min(10, max(1, 1200 / max(1, rate))))
+  }
+
+  /// How long a measurement lasts. With 6,000 requests, a capacity is accurate to about 3%.
+  static func length(at rate: Double) -> SimDuration {
+    .seconds(min(60, max(1, 6000 / max(1, rate))))
+  }
+
+  private(set) var fork: Fork
+  private let rate: Double
+  private let goal: LoadGoal
+  private let start: Instant
+  /// The times at which the test is judged. It ends before the last one if the verdict is clear.
+  private var checks: ArraySlice<Instant>
+  private var first: LoadReading?
+
+  /// - Parameter length: How long to measure. If nil, the test ends as soon as its verdict is clear.
+  init(
+    _ simulation: Simulation, rate: Double, goal: LoadGoal, leadIn: SimDuration? = nil,
+    length: SimDuration? = nil
+  ) {
+    (self.rate, self.goal) = (rate, goal)
+    fork = Fork(simulation)
+    fork.setRate(rate)
+    start = simulation.now + (leadIn ?? Self.leadIn(at: rate))
+    let full = Self.length(at: rate)
+    checks = length.map { [start + $0] } ?? [start + full / 3, start + full]
+  }
+
+  /// Simulates about `events` more events. Returns the result once it is known.
+  mutating func advance(events: Int) -> Result? {
+    guard let first else {
+      if fork.run(until: start, events: events) { first = LoadReading(fork.simulation) }
+      return nil
+    }
+    guard fork.run(until: checks.first!, events: events) else { return nil }
+    checks.removeFirst()
+    let result = Result(fork.simulation, since: first, rate: rate, goal: goal)
+    let isClear =
+      result.verdict.strain > 5 || (result.verdict.strain < 0.6 && result.window.failedShare == 0)
+    return checks.isEmpty || isClear ? result : nil
+  }
+}
+
+extension Fork {
+  /// Sets the request rate, which also ends a ramp.
+  mutating func setRate(_ rate: Double) {
+    let value = NumberFormat.trimmed(min(rate, CapacitySearch.maxRate), 3)
+    // The setting accepts every rate up to `maxRate`.
+    try? apply(.set(path: "workload.rate", value: value))
+  }
+}
+
+/// What keeps a system from carrying more load.
+public enum CapacityLimit: Equatable, Sendable {
+  case bottleneck(Bottleneck)
+  case replicaLag, queueBacklog
+  /// The goal is missed although nothing is saturated. The value describes the miss.
+  case goal(String)
+
+  fileprivate init(_ verdict: LoadGoal.Verdict, _ window: LoadWindow, _ simulation: Simulation) {
+    let busy = window.busiest.flatMap { $0.utilization > 0.5 ? Bottleneck.tier($0.tier) : nil }
+    switch verdict.part {
+    case .replicaLag: self = .replicaLag
+    case .queueBacklog: self = .queueBacklog
+    case .inFlight:
+      self = (simulation.bottleneck ?? busy).map(Self.bottleneck) ?? .goal("requests pile up")
+    case .clause(let clause, let measured):
+      let value =
+        clause.metric.unit == .share ? NumberFormat.percent(measured) : clause.format(measured)
+      self =
+        (simulation.bottleneck ?? busy).map(Self.bottleneck)
+        ?? .goal("\(clause.metric.text) is \(value)")
+    }
+  }
+
+  var bottleneck: Bottleneck? {
+    switch self {
+    case .bottleneck(let bottleneck): bottleneck
+    case .replicaLag: .tier(.database)
+    case .queueBacklog: .tier(.queue)
+    case .goal: nil
+    }
+  }
+
+  /// The name in reports.
+  public var id: String {
+    switch self {
+    case .bottleneck(let bottleneck): bottleneck.id
+    case .replicaLag: "replica-lag"
+    case .queueBacklog: "queue-backlog"
+    case .goal: "goal"
+    }
+  }
+}

@@ -1,0 +1,115 @@
+import ClusterSim
+
+/// A run's counters at one moment. Two readings make a `LoadWindow`.
+struct LoadReading {
+  /// Work that was accepted but is not done yet: a replica's missing log entries, or queued jobs.
+  fileprivate struct Backlog {
+    let size: Int
+    /// The number of entries or jobs that have ever been added.
+    let added: Int
+    var isLoadingSnapshot = false
+  }
+
+  fileprivate struct Replica: Hashable {
+    let group: Int
+    let host: NodeID
+  }
+
+  let at: Instant
+  fileprivate let clients: [ClientMetrics]
+  fileprivate let machines: [MachineView]
+  fileprivate var replicas: [Replica: Backlog] = [:]
+  fileprivate let queue: Backlog?
+
+  init(_ simulation: Simulation) {
+    at = simulation.now
+    clients = simulation.metrics.locations
+    machines = simulation.machines
+    queue = TierCatalog.all.first { $0.name == SystemTier.queue.rawValue }?.flow(simulation).map {
+      Backlog(size: $0.waiting, added: $0.entered)
+    }
+    guard simulation.settings.storage.engine == .primaryReplica else { return }
+    for (group, servers) in simulation.replicaGroups.enumerated() {
+      guard let primary = servers.first(where: { $0.role == .primary }) else { continue }
+      // A dead or unreachable replica falls behind at any load, so it says nothing about capacity.
+      for server in servers
+      where server.isRunning && server.counts && simulation.reachable(primary.host, server.host) {
+        replicas[Replica(group: group, host: server.host)] = Backlog(
+          size: server.lagEntries, added: Int(primary.last),
+          isLoadingSnapshot: server.snapshotProgress != nil)
+      }
+    }
+  }
+
+  /// The log entries and queued jobs that are waiting, in total.
+  var backlog: Int { replicas.values.reduce(queue?.size ?? 0) { $0 + $1.size } }
+}
+
+/// What the clients and the machines did between two moments of a run.
+struct LoadWindow {
+  /// How much a queue grew during the window.
+  struct Growth {
+    /// The growth, as a share of everything that was added to the queue.
+    var share = 0.0
+    /// The growth, as a multiple of what chance alone can cause in a stable queue.
+    var strain = 0.0
+
+    init() {}
+
+    init(by growth: Int, added: Int, noise: Double) {
+      share = Double(growth) / Double(max(1, added))
+      strain = Double(growth) / (5 + 0.015 * Double(added) + noise)
+    }
+  }
+
+  let length: SimDuration
+  let byLocation: [ClientMetrics]
+  let clients: ClientMetrics
+  /// The machine whose workers worked for the largest share of the window.
+  let busiest: (tier: SystemTier, utilization: Double)?
+  /// The growth in the number of requests that wait for a response.
+  let inFlight: Growth
+  /// The growth of the replication lag of the replica that fell behind fastest.
+  let replicaLag: Growth
+  let queueBacklog: Growth
+
+  init(from start: LoadReading, to end: LoadReading) {
+    let length = end.at - start.at
+    self.length = length
+    byLocation = zip(end.clients, start.clients).map { $0.since($1) }
+    clients = .sum(byLocation)
+    let earlierWork = Dictionary(uniqueKeysWithValues: start.machines.map { ($0.id, $0.work) })
+    busiest = end.machines.map { machine in
+      let work = machine.work - earlierWork[machine.id, default: .zero]
+      return (machine.tier, work.seconds / length.seconds / Double(max(1, machine.concurrency)))
+    }.max { $0.1 < $1.1 }
+    let waiting = start.clients.reduce(0) { $0 + $1.begun - $1.operations }
+    inFlight = Growth(
+      by: clients.begun - clients.operations, added: clients.begun,
+      noise: 3 * Double(max(0, waiting)).squareRoot())
+    queueBacklog = Self.growth(from: start.queue, to: end.queue)
+    replicaLag =
+      end.replicas.map { Self.growth(from: start.replicas[$0], to: $1) }
+      .max { ($0.strain, $0.share) < ($1.strain, $1.share) } ?? Growth()
+  }
+
+  var failedShare: Double { 1 - (clients.availability ?? 1) }
+
+  /// The share of the offered load that the system kept up with.
+  var carriedShare: Double {
+    let served = Double(clients.ok) / Double(max(1, clients.begun))
+    let behind = [replicaLag, queueBacklog].filter { $0.strain > 1 }.map(\.share).max() ?? 0
+    return min(1, served, 1 - behind)
+  }
+
+  private static func growth(from start: LoadReading.Backlog?, to end: LoadReading.Backlog?)
+    -> Growth
+  {
+    guard let start, let end else { return Growth() }
+    let added = max(0, end.added - start.added)
+    // A replica that is too far behind loads a snapshot, which resets its lag without curing it.
+    let growth =
+      start.isLoadingSnapshot ? max(added / 4, end.size - start.size) : end.size - start.size
+    return Growth(by: growth, added: added, noise: Double(added).squareRoot())
+  }
+}

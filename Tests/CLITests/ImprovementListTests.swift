@@ -1,0 +1,75 @@
+import CellUI
+import ClusterSim
+import Scenarios
+import Testing
+
+@testable import CLI
+@testable import Dashboard
+
+@Suite struct ImprovementListTests {
+  /// A paused dashboard whose one small web server gets twice the traffic that it can serve.
+  private static func session(_ overrides: [String] = [], keys: [Key?] = []) throws
+    -> DashboardSession
+  {
+    let text = """
+      name: shop
+      cluster: {nodes: {east: 1}}
+      workload: {rate: 100, keys: 100}
+      storage: {engine: primary-replica, shards: 1, n: 1}
+      cache: {enabled: false}
+      path: {web: {servers: 1, workers: 2, queue: 16, service: exponential 30ms}}
+      """
+    let scenario = try Scenario.read(Array(text.utf8), file: "shop.yaml")
+      .applying(overrides: overrides)
+    var session = DashboardSession(
+      try Simulation(scenario.configuration), scenario, theme: try ThemeStore.find("dark"), seed: 1,
+      terminal: ScriptedTerminal(keys))
+    session.keepsProgress = false
+    session.advance(.seconds(5))
+    session.state.isPaused = true
+    return session
+  }
+
+  @Test func enter_makesTheFirstChange_whichWorksWhenTheListSaid() throws {
+    var session = try Self.session()
+    session.handleKeys(.character("I"))
+    while session.doBackgroundWork() {}
+    session.draw()
+    let best = try #require(session.state.improvements?.ranking.first)
+    #expect(session.shown.text.contains(best.title))
+    #expect(session.shown.text.contains("needed now: 100 req/s"))
+
+    session.handleKeys(.character("V"))
+    session.finishPendingWork { true }
+    #expect(session.state.forks[1].outcomes.failed < session.state.forks[0].outcomes.failed)
+    session.handleKeys(.escape)
+
+    let price = session.timeline.simulation.monthlyPrice
+    session.handleKeys(.enter)
+    #expect(session.state.overlays.isEmpty)
+    session.state.isPaused = false
+    session.advance(try #require(best.readyAfter))
+    let ready = session.timeline.simulation
+    session.advance(.seconds(20))
+    #expect(session.timeline.simulation.outcome(since: ready).clients.availability! >= 0.99)
+    #expect(session.timeline.simulation.monthlyPrice == price + best.price)
+  }
+
+  @Test func key_isHandledBeforeTheStudyEnds() throws {
+    var session = try Self.session(keys: [.character("I"), nil, nil, nil, .escape, .character("q")])
+    #expect(session.run() == 0)
+    #expect(try #require(session.state.improvements).progress < 1)
+  }
+
+  @Test func clusterTooLargeToFork_saysSo() throws {
+    var session = try Self.session(["workload.keys=100000"])
+    session.handleKeys(.character("I"))
+    while session.doBackgroundWork() {}
+    session.draw()
+    #expect(session.shown.text.contains("too large to fork"))
+  }
+
+  @Test(arguments: MachineKind.allCases) func lessonOfEachChange_exists(kind: MachineKind) throws {
+    _ = try LessonStore.find(ImprovementList.lesson(about: kind))
+  }
+}

@@ -1,0 +1,135 @@
+import ClusterSim
+import Testing
+
+@testable import Scenarios
+
+@Suite struct ImprovementStudyTests {
+  /// A shop whose web workers need 30ms per request, and whose database serves 400 req/s per node.
+  private static func shop(
+    rate: Int, web: String, reads: String = "95%", replicas: Int = 1, more: String = ""
+  ) throws -> Scenario {
+    let text = """
+      name: shop
+      cluster: {nodes: {east: \(replicas)}}
+      workload: {rate: \(rate), read_share: \(reads), keys: 1000}
+      storage: {engine: primary-replica, shards: 1, n: \(replicas)}
+      host: {workers: 2, read_service: exponential 5ms, write_service: exponential 5ms}
+      cache: {enabled: false, capacity: 200, ttl: 30s}
+      path: {web: {\(web), queue: 16, service: exponential 30ms}}
+      \(more)
+      """
+    return try Scenario.read(Array(text.utf8), file: "shop.yaml")
+  }
+
+  private static func running(_ scenario: Scenario) throws -> Simulation {
+    var simulation = try Simulation(scenario.configuration)
+    simulation.run(until: .second(5))
+    return simulation
+  }
+
+  private static func study(_ scenario: Scenario, _ actions: [Action]? = nil, budget: Int? = nil)
+    throws -> ImprovementStudy
+  {
+    var study = ImprovementStudy(
+      try running(scenario), objectives: scenario.objectives, budget: budget, actions: actions)
+    while study.advance(events: 100_000) {}
+    #expect(study.progress == 1)
+    return study
+  }
+
+  /// Whether a plain run at this rate serves 99% of its requests with a p99 of at most 400ms.
+  private static func carries(_ rate: Double, _ scenario: Scenario, after action: Action?) throws
+    -> Bool
+  {
+    var simulation = try Simulation(
+      scenario.applying(overrides: ["workload.rate=10"]).configuration)
+    if let action { try simulation.inject(action) }
+    repeat { simulation.run(until: simulation.now + .seconds(1)) } while simulation.isChanging
+    try simulation.inject(.set(path: "workload.rate", value: "\(Int(rate))"))
+    simulation.run(until: simulation.now + .seconds(10))
+    let before = simulation.metrics.total
+    simulation.run(until: simulation.now + .seconds(30))
+    let clients = simulation.metrics.total.since(before)
+    return clients.availability! >= 0.99 && clients.readLatency.milliseconds(0.99)! <= 400
+  }
+
+  @Test func everyCapacity_isWithin15PercentOfPlainRuns() throws {
+    let scenario = try Self.shop(rate: 300, web: "servers: 1, workers: 8")
+    let study = try Self.study(scenario)
+    #expect(study.bottleneck == .tier(.web))
+    #expect(study.changes.count >= 6)
+    for change in study.ranking {
+      let capacity = Double(change.capacity)
+      #expect(try Self.carries(capacity * 0.85, scenario, after: change.action), "\(change.title)")
+      #expect(try !Self.carries(capacity * 1.15, scenario, after: change.action), "\(change.title)")
+    }
+  }
+
+  /// One small web server does 56 req/s, so 140 req/s need three of them.
+  @Test func count_isTheSmallestThatMeetsTheDemand() throws {
+    let scenario = try Self.shop(rate: 140, web: "servers: 1, workers: 2")
+    let study = try Self.study(scenario)
+    let added = try #require(study.changes.first { $0.title.contains("web server") })
+    #expect(added.action == .add(.web, count: 2))
+    let prices = study.changes.prefix(while: \.meetsDemand).map(\.price)
+    #expect(!prices.isEmpty && prices == prices.sorted())
+    #expect(try Self.carries(140, scenario, after: study.changes[0].action))
+  }
+
+  @Test func moreWebServers_dontHelpASaturatedDatabase() throws {
+    let scenario = try Self.shop(rate: 600, web: "servers: 4, workers: 8")
+    let study = try Self.study(
+      scenario, [.add(.web, count: 4), .add(.cache), .resize(host: "database", size: .large)])
+    #expect(study.bottleneck == .tier(.database))
+    let (cache, resize, web) = (study.changes[0], study.changes[1], study.changes[2])
+    #expect(web.action == .add(.web, count: 4) && !web.helps && web.readyAfter == nil)
+    #expect(web.catchText.hasPrefix("limited by the database; p50 rises"))
+    #expect(cache.meetsDemand && cache.catchText.contains("fail if c-east dies"))
+    #expect(resize.meetsDemand && resize.catchText.contains("while it restarts"))
+  }
+
+  /// A replica replays 200 writes a second, although the primary could accept 400.
+  @Test func growingReplicationLag_limitsTheCapacity() throws {
+    let scenario = try Self.shop(rate: 300, web: "servers: 4, workers: 8", reads: "0%", replicas: 2)
+    let baseline = try #require(try Self.study(scenario, []).baseline)
+    #expect(!baseline.meetsDemand && baseline.limit == .replicaLag)
+    #expect((170...230).contains(baseline.capacity))
+  }
+
+  @Test func latencyObjective_replacesTheDefaultGoal() throws {
+    let scenario = try Self.shop(
+      rate: 100, web: "servers: 1, workers: 8", more: "objectives: [p50(phase) <= 10ms]")
+    let study = try Self.study(scenario, [])
+    #expect(study.goal.text == "availability >= 99%, p50 <= 10ms")
+    #expect(study.baseline?.capacity == 0)
+  }
+
+  @Test func changeThatBreaksAnotherObjective_doesNotMeetTheDemand() throws {
+    let scenario = try Self.shop(
+      rate: 500, web: "servers: 4, workers: 8", more: "objectives: [stale_reads = 0]")
+    let replica = try Self.study(scenario, [.add(.replica)]).changes[0]
+    #expect(replica.capacity > 500 && !replica.meetsDemand)
+    #expect(replica.catches.first == .missedObjective("stale_reads = 0"))
+  }
+
+  @Test func changeOverBudget_goesLast() throws {
+    let scenario = try Self.shop(rate: 80, web: "servers: 1, workers: 2")
+    let budget = try Self.running(scenario).monthlyPrice + 100
+    let study = try Self.study(scenario, [.add(.web, count: 8), .add(.cache)], budget: budget)
+    #expect(study.changes.map(\.isOverBudget) == [false, true])
+  }
+
+  @Test func healthySystem_needsNoChange() throws {
+    let study = try Self.study(try Self.shop(rate: 50, web: "servers: 1, workers: 8"), [.add(.web)])
+    #expect(study.bottleneck == nil)
+    #expect(study.ranking.map(\.title) == ["No change", "Add a web server"])
+  }
+
+  @Test func burst_countsAsDemand() throws {
+    var simulation = try Self.running(try Self.shop(rate: 50, web: "servers: 1, workers: 8"))
+    try simulation.inject(.burst(factor: 6, length: .seconds(2)))
+    var study = ImprovementStudy(simulation, actions: [])
+    while study.advance() {}
+    #expect(study.demand == 300 && study.baseline?.meetsDemand == false)
+  }
+}
