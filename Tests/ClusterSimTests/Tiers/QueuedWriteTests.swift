@@ -75,7 +75,8 @@ import Testing
   func writesToOneKey_keepTheirOrder(_ engine: [(String, String)]) throws {
     var sim = try cluster(
       Self.queued + engine + [
-        ("storage.n", "3"), ("workload.rate", "0"), ("path.web.service", "constant 1ms"),
+        ("storage.n", "3"), ("workload.keys", "10"), ("workload.rate", "0"),
+        ("path.web.service", "constant 1ms"),
         ("path.queue.write_service", "exponential 50ms"),
       ], nodes: 3)
     sim.run(seconds: 3)
@@ -134,6 +135,48 @@ import Testing
     var sim = try cluster([("path.web.servers", "1"), ("storage.versions", "vector")], nodes: 3)
     #expect(throws: ActionError.self) { try sim.inject(.add(.consumer)) }
     #expect(sim.hostID(named: "queue") == nil && !sim.settings.tiers.queue.writes)
+  }
+
+  /// Whatever happens to the queue, its consumers and the database, each queued write ends up stored
+  /// or reported as lost.
+  @Test(arguments: ["leaderless", "raft", "primary-replica", "multi-primary"], 1...3)
+  func randomChangesAndFaults_leaveNoWriteBehind(_ engine: String, _ seed: Int) throws {
+    var sim = try Clusters.two(
+      east: 2, west: 1, seed: UInt64(seed),
+      [
+        ("storage.engine", engine), ("storage.shards", "1"), ("workload.keys", "50"),
+        ("workload.rate", "40"), ("workload.read_share", "60%"), ("path.web.servers", "1"),
+        ("path.dns.ttl", "2s"), ("path.proxy.servers", "1"), ("client.retries", "\(seed - 1)"),
+      ])
+    var random = RandomStream(seed: UInt64(seed), purpose: UInt64(engine.count))
+    func pick<Element>(_ list: [Element]) -> Element {
+      list[Int(random.unit() * Double(list.count))]
+    }
+    try sim.inject(.add(.consumer))
+    sim.run(seconds: 6)
+    for _ in 0..<40 {
+      let host = pick(sim.machines.filter { [.queue, .cdn, .database].contains($0.tier) }).name
+      let broken = sim.machines.first { $0.phase == .down }?.name ?? host
+      try? sim.inject(
+        pick([
+          .add(.consumer, location: pick(["east", "west"])), .remove(host: "consumer"), .add(.edge),
+          .remove(host: "edge"), .resize(host: "queue", size: pick(MachineSize.allCases)),
+          .kill(host: host), .freeze(host: host), .recover(host: broken), .recover(host: broken),
+          .partition(.dataCenter(location: "west")), .outage(location: pick(["east", "west"])),
+          .heal(fault: nil), .heal(fault: nil), .tier(verb: "purge-queue"),
+        ]))
+      sim.run(seconds: 2 * random.unit())
+    }
+    for fault in sim.activeFaultTimelines { try sim.inject(.heal(fault: fault.number)) }
+    try sim.inject(.set(path: "workload.rate", value: "0"))
+    sim.run(seconds: 40)
+    let queue = try #require(sim.messageQueue)
+    #expect(queue.flow.entered > 0)
+    #expect(queue.calls.isEmpty && queue.latestWrites.isEmpty)
+    #expect(TierCatalog.all.allSatisfy { $0.flow(sim)?.waiting ?? 0 == 0 })
+    #expect(!(0..<50).contains { sim.world.queuedWrites.isPending($0) })
+    #expect(sim.world.lostWrites.count(.queue) <= queue.flow.lost)
+    #expect(!sim.isChanging && sim.messagesAddUp && sim.leakedRequests.isEmpty)
   }
 
   /// With its only consumer dead, the queue holds every write that was ever acknowledged.
