@@ -94,9 +94,9 @@ enum Footer {
       Item(.character(">"), "size", name: "< >"), Item("K", "kill"),
       Item(.character(")"), "traffic", name: "( )"), Item("I", "improve"), Item("x", "faults"),
       Item("u", "undo"),
-      Item("1", "back"), Item("q", "quit"),
+      Item(.escape, "back", name: "Esc"), Item("q", "quit"),
     ]
-    for name in ["x", "1", "q", "K", "u", "D"] where columns(items) + items.count / 2 > width {
+    for name in ["x", "Esc", "q", "K", "u", "D"] where columns(items) + items.count / 2 > width {
       items.removeAll { $0.name == name }
     }
     return items

@@ -43,6 +43,16 @@ struct DiagramBox {
   /// The height at which every machine and note has its own row.
   var fullHeight: Int { 2 + max(1, machines.count + notes.count) }
 
+  /// The height that the box uses if it may take up to `limit` rows.
+  func height(within limit: Int) -> Int {
+    guard machines.count > limit - 2 else { return min(fullHeight, limit) }
+    // The machines share their rows as vertical bars. A large tier needs all the rows it can get.
+    return machines.count > 30 ? limit : min(limit, 3 + Self.barHeight + notes.count)
+  }
+
+  /// The rows of the vertical bars that stand for machines when there is no row for each.
+  private static let barHeight = 4
+
   /// The width that shows the longest title and notes of a dotted box, or a readable bar.
   var fullWidth: Int {
     let text = notes.compactMap(\.first?.columns).max() ?? 0
@@ -51,10 +61,11 @@ struct DiagramBox {
     return max(text, title, row) + 4
   }
 
-  /// The width below which the title is cut off, or a bar has no room beside its machine's name.
+  /// The width below which a title, a dotted box's note or a machine's load is cut off.
   var minWidth: Int {
-    let row = machines.first?.utilization == nil ? 0 : min(nameWidth + 7, 13)
-    return max(titles[titles.count - 1].columns, row) + 4
+    let row = machines.first?.utilization == nil ? 0 : min(nameWidth + 5, 11)
+    let note = isDotted ? notes.first?.last?.columns ?? 0 : 0
+    return max(titles[titles.count - 1].columns, row, note) + 4
   }
 
   var edgeStyle: Style {
@@ -136,12 +147,13 @@ struct DiagramBox {
       canvas.put(0, 0, isDotted ? "(" : "[", edgeStyle)
       canvas.put(end, 0, isDotted ? ")" : "]", edgeStyle)
     }
-    let title = isDotted || showsRate ? titles[0] : titles[titles.count - 1]
+    let room = showsRate ? 12 : isDotted ? end - 3 : 0
+    let title = titles.first { $0.columns <= room } ?? titles[titles.count - 1]
     let lead = isSelected ? "▸" : isDotted && showsRate ? "+" : " "
     var x = canvas.phrase(showsRate ? 0 : 1, 0, Phrase(lead + title + " ", titleStyle), end: end)
     if showsRate { x = max(x, 14) }
     let text = bottleneck.map { [Phrase.bold("bottleneck", $0), .bold("▲", $0)] } ?? alert
-    let cells = min(machines.count, text.isEmpty ? end - x : max(1, (end - x) / 3))
+    let cells = min(machines.count, max(1, text.isEmpty ? end - x - 1 : (end - x) / 3))
     if cells > 0 {
       canvas.inside(Rect(x: x, y: 0, width: min(cells, end - x), height: 1)) { drawColumns(&$0) }
       x += cells + 1
@@ -155,7 +167,7 @@ struct DiagramBox {
   /// the most interesting one gets a row. Returns the number of rows used.
   private func drawMachines(_ canvas: inout Canvas) -> Int {
     let isCramped =
-      canvas.height == 1 && machines.first?.utilization != nil && canvas.width < nameWidth + 7
+      canvas.height == 1 && machines.first?.utilization != nil && canvas.width < nameWidth + 5
     guard machines.count > canvas.height || isCramped else {
       for (y, machine) in machines.enumerated() { draw(machine, y, &canvas) }
       return machines.count
@@ -180,7 +192,8 @@ struct DiagramBox {
       return 1
     }
     let wrapped = (machines.count + canvas.width - 1) / canvas.width
-    let rows = min(canvas.height - 1, max(wrapped, featured.utilization == nil ? 1 : 4))
+    let rows = min(
+      canvas.height - 1, max(wrapped, featured.utilization == nil ? 1 : Self.barHeight))
     canvas.inside(canvas.bounds.splitTop(rows).top) { drawColumns(&$0) }
     draw(featured, rows, &canvas)
     return rows + 1
@@ -206,7 +219,9 @@ struct DiagramBox {
     }
     let hasDetail = canvas.width - x >= 22
     let end = canvas.width - (hasDetail ? 9 : 0)
-    Bar(utilization, style: barStyle(machine)).draw(&canvas, x, y, width: end - x - 5)
+    if end - x >= 8 {
+      Bar(utilization, style: barStyle(machine)).draw(&canvas, x, y, width: end - x - 5)
+    }
     canvas.textRight(
       end, y, Self.percent(utilization), machine.isOverloaded ? barStyle(machine) : .text)
     if hasDetail { canvas.text(end + 1, y, machine.detail, .soft, width: 8) }

@@ -110,7 +110,7 @@ struct DiagramLayout {
         arrows.append(Arrow(frame: Rect(x: x, y: axis, width: length, height: 1), target: box))
         x += length
       }
-      let height = min(box.fullHeight, row.height)
+      let height = box.height(within: row.height)
       let frame = Rect(x: x, y: axis - (height - 1) / 2, width: widths[2 * index], height: height)
       items.append(Item(box: box, frame: frame))
       x = frame.maxX
@@ -153,7 +153,7 @@ struct DiagramLayout {
       starts[index] = min(starts[index], end - widths[index])
     }
     for (index, box) in boxes.enumerated() {
-      let height = min(box.fullHeight, row.height)
+      let height = box.height(within: row.height)
       let frame = Rect(
         x: starts[index], y: isAbove ? row.maxY - height : row.y, width: widths[index],
         height: height)

@@ -169,12 +169,13 @@ struct SystemDiagram {
     }
   }
 
-  /// Says what the web servers' workers wait for, if requests queue up while another tier is the
-  /// bottleneck.
+  /// Says what occupies the web servers' workers while requests fail from overload.
   private var blockedWorkers: DiagramBox.Line {
-    guard let bottleneck, bottleneck != .tier(.web),
-      outline.hosts(in: .tier(.web)).contains(where: { simulation.host($0).queue > 0 })
+    let tiers = [SystemTier.web, .sessions, .services, .cache, .database].map(Bottleneck.tier)
+    guard let bottleneck, tiers.contains(bottleneck) || bottleneck == .distance,
+      scene.diagnosis.isFailing
     else { return [] }
+    guard bottleneck != .tier(.web) else { return ["no worker is free", "no free worker"] }
     let short = bottleneck == .tier(.database) ? "blocked on DB" : "blocked"
     return [.soft("blocked on \(bottleneck.id)"), .soft(short)]
   }

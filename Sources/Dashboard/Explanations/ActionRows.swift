@@ -105,6 +105,9 @@ struct ActionRows {
       let wording = CostWording(cost, in: simulation)
       (row.cost, row.comparison) = (wording.summary, wording.comparison)
     }
+    if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
+      row.effect = progress(simulation)
+    }
     if first.action.movesKeys {
       let moved =
         (pastActions.upperBound < simulation.pastActions.count
@@ -118,6 +121,14 @@ struct ActionRows {
       row.remark = .soft(durationText(fault, simulation.now))
     }
     return row
+  }
+
+  /// Names a machine that is still changing, or else gives the system's new price.
+  private static func progress(_ simulation: Simulation) -> Phrase {
+    let changing = simulation.machines.filter { $0.phase != .serving && $0.phase != .down }
+    if let machine = changing.first { return Phrase("\(machine.name) is \(machine.phase)") }
+    return simulation.isChanging
+      ? "moving data" : Phrase("now \(NumberFormat.dollars(simulation.monthlyPrice)) a month")
   }
 
   /// The value that the quorum setting R or W had after the first `count` actions of the run.
@@ -257,6 +268,7 @@ struct ActionRows {
   private static func short(_ action: Action) -> String {
     switch action {
     case .coldCache: "empty"
+    case .ramp: "traffic"
     case .fault: action.record?.name ?? action.verb
     case .set(_, let value): value
     default: action.verb
@@ -286,6 +298,13 @@ struct ActionRows {
 }
 
 extension Action {
+  fileprivate var changesMachines: Bool {
+    switch self {
+    case .add, .remove, .resize: true
+    default: false
+    }
+  }
+
   /// Whether the action changes ring membership, so that keys move to new replicas.
   fileprivate var movesKeys: Bool {
     switch self {

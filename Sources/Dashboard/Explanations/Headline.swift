@@ -42,7 +42,10 @@ struct Headline {
     case .healing, .healed: return ["Healed"]
     case .healthy:
       if diagnosis.outcomes.total == 0 { return ["Starting"] }
-      if scene.marksBottleneck, let bottleneck = scene.bottleneck {
+      // A busy machine that clients don't notice is news only beside the system diagram.
+      if scene.state.focus == .path || isSlow, lostWork == nil, scene.marksBottleneck,
+        let bottleneck = scene.bottleneck
+      {
         return [bottleneck.title.capitalizedFirst + " is the bottleneck"]
       }
       return [lostWork == nil && !isSlow ? "Healthy" : "All nodes are up"]

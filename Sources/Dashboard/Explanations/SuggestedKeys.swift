@@ -25,6 +25,9 @@ enum SuggestedKeys {
         ("w", scene.diagnosis.isFailing ? "trace a failed request" : "trace a stale read"))
     }
     if !scene.simulation.activeFaultTimelines.isEmpty { return keys + [("U", "heal")] }
+    if scene.state.focus == .path {
+      return keys + [("I", "what would help most?"), (")", "raise the traffic")]
+    }
     return keys + [
       ("K", "kill \(scene.selectedName)"), ("P", "partition the network"), ("x", "list all faults"),
     ]

@@ -40,6 +40,8 @@ extension AppReducer {
       state.isZoomed = false
     } else if !state.nodeFilter.isEmpty {
       state.nodeFilter = ""
+    } else if state.focus == .path, !hasLesson {
+      state.focus = .clients
     }
   }
 
