@@ -160,7 +160,7 @@ struct HeadlessTests {
   @Test func bench_everyName_runsSmall() {
     let small = [
       "gossip --size 10", "quorum --operations 2000", "default --operations 2000",
-      "frame --operations 2",
+      "fork --operations 1", "frame --operations 2",
     ]
     for arguments in small {
       let outcome = Program.run("bench \(arguments)")

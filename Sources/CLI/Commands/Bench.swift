@@ -49,7 +49,7 @@ package struct Bench: Sendable {
   }
 
   static let all: [Bench] = [
-    hold, gossip, quorum, defaultScenario, frame, keys, memory,
+    hold, gossip, quorum, defaultScenario, fork, frame, keys, memory,
   ]
 
   /// Measures the event queue with the classic hold model: the queue has `size` pending events, and
@@ -86,6 +86,30 @@ package struct Bench: Sendable {
     return Outcome(
       operations: simulation.eventsProcessed, stateHash: simulation.stateHash,
       nanoseconds: Clock.cpuTime - start)
+  }
+
+  /// Forks the default scenario after 30 simulated seconds, kills a node in the fork, and runs the
+  /// fork for 20 seconds, as `risks` does for each failure. Each fork counts as one operation.
+  /// Copying is lazy, so `start_ms` includes the fork's first 10ms of simulated time.
+  private static let fork = Bench(
+    name: "fork", sizes: [8], range: 8...8, operations: 20
+  ) { _, operations, seed throws(Failure) in
+    var simulation = try defaultSimulation(seed)
+    simulation.run(until: .zero + .seconds(30))
+    var (starting, stateHash) = (Int64(0), "")
+    let start = Clock.cpuTime
+    for _ in 0..<operations! {
+      let forkStart = Clock.cpuTime
+      var fork = Fork(simulation)
+      fork.schedule(TimedAction(at: simulation.now, action: .kill(host: "n3")))
+      _ = fork.run(until: simulation.now + .milliseconds(10), events: .max)
+      starting += Clock.cpuTime - forkStart
+      _ = fork.run(until: simulation.now + .seconds(20), events: .max)
+      stateHash = fork.simulation.stateHash
+    }
+    return Outcome(
+      operations: operations!, stateHash: stateHash, nanoseconds: Clock.cpuTime - start,
+      metrics: [("start_ms", Double(starting) / 1e6 / Double(operations!))])
   }
 
   /// Draws dashboard frames and diffs each against the previous one. The size is the number of

@@ -77,7 +77,7 @@ enum LatencyPrediction {
       }
     return "mean of " + wait + " + the client's round trip"
       + (writesBack
-        ? "; for the share that writes back, until W replicas have it: W + A once more, or a response in flight"
+        ? "; a read that writes back also waits until W replicas have its value"
         : "")
   }
 
