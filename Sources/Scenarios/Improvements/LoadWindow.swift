@@ -76,7 +76,10 @@ struct LoadWindow {
   init(from start: LoadReading, to end: LoadReading) {
     let length = end.at - start.at
     self.length = length
-    byLocation = zip(end.clients, start.clients).map { $0.since($1) }
+    // A new data center can add a location during the window.
+    byLocation = end.clients.enumerated().map {
+      $0 < start.clients.count ? $1.since(start.clients[$0]) : $1
+    }
     clients = .sum(byLocation)
     let earlierWork = Dictionary(uniqueKeysWithValues: start.machines.map { ($0.id, $0.work) })
     busiest = end.machines.map { machine in
