@@ -47,7 +47,8 @@ struct LoadTest {
     (self.rate, self.goal) = (rate, goal)
     fork = Fork(simulation)
     fork.setRate(rate)
-    start = simulation.now + (leadIn ?? Self.leadIn(at: rate))
+    let start = simulation.now + (leadIn ?? Self.leadIn(at: rate))
+    self.start = start
     let full = Self.length(at: rate)
     checks = length.map { [start + $0] } ?? [start + full / 3, start + full]
   }
