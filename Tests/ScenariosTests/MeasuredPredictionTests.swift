@@ -119,6 +119,17 @@ extension Prediction {
     }
   }
 
+  /// Each invalidation of a popular key sends a bunch of cache misses to the database. After a burst,
+  /// the nodes also replay hints into full queues.
+  @Test(arguments: [["cache.coalesce=false"], ["cache.enabled=false", "workload.rate=220"]])
+  func queue_onTheDefaultCluster_doesNotMisleadAfterABurst(overrides: [String]) throws {
+    let services = ["host.read_service=exponential 6ms", "host.write_service=exponential 6ms"]
+    var simulation = try built("default", seconds: 5, overrides + services)
+    try simulation.inject(.burst(factor: 5, length: .seconds(10)))
+    simulation.run(until: .zero + .seconds(45))
+    #expect(try !prediction("queue_wait", simulation).misleads)
+  }
+
   /// Requests that were sent during a partition don't count toward the availability after it heals.
   @Test func availability_afterAHeal_countsOnlyLaterRequests() throws {
     var simulation = try built("partition", seconds: 21.5)

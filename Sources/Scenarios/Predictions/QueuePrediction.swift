@@ -33,7 +33,10 @@ enum QueuePrediction {
             && (simulation.settings.workload.readShare == 1
               || areSimilar(host.readService.mean, host.writeService.mean))
         ),
-        .init("the queue is not full", queue.wait <= queue.service * Double(host.queue)),
+        .init(
+          "requests arrive at random, not in bunches of cache misses",
+          !simulation.settings.cache.enabled || simulation.settings.cache.coalesce),
+        .init("the queue was never full", queue.maxLength < host.queue),
         .init("the workers can keep up", load < Double(queue.servers)),
         .init(
           "load is steady: no bursts, no backlog", PredictionCatalog.isSteady(queue)),

@@ -38,7 +38,7 @@ enum WebQueuePrediction {
           "a worker's time per request is nearly exponential",
           QueuePrediction.isExponential(path.service) && own > 0.9 * queue.service),
         .init("requests arrive at random, not round-robin or by load", keepsPoisson),
-        .init("the queue is not full", queue.wait <= queue.service * Double(path.queue)),
+        .init("the queue was never full", queue.maxLength < path.queue),
         .init("the workers can keep up", load < Double(queue.servers)),
         .init(
           "load is steady: no bursts, no backlog", PredictionCatalog.isSteady(queue)),
