@@ -31,7 +31,7 @@ struct ScreenClaims {
   var violations: [String] {
     let invariants = [
       namesTheLargestCause, claimsNoFalseSuccess, blamesTheRightFault, labelsOnlyATradeoff,
-      costsNoMoreThanWasLost, countsAsTheReportDoes, describesThisCluster, suggestsOnlyWhatHappened,
+      costsNoMoreThanWasLost, comparesLikeWithLike ?? countsAsTheReportDoes, describesThisCluster, suggestsOnlyWhatHappened,
     ]
     return invariants.enumerated().compactMap { index, problem in
       problem.map { "invariant \(index + 1): \($0)" }
@@ -46,7 +46,8 @@ struct ScreenClaims {
     explanation.filter { $0.hasPrefix(" Now ") || $0.hasPrefix(" With") }
   }
   private var why: String {
-    explanation.drop { !$0.hasPrefix(" Why ") }.prefix { !bars.contains($0) }.joined(separator: " ")
+    explanation.drop { !$0.hasPrefix(" Why ") }.prefix { $0.hasPrefix(" Why ") || $0.hasPrefix("   ") }
+      .joined(separator: " ")
   }
 
   // MARK: Causes
@@ -160,6 +161,24 @@ struct ScreenClaims {
       $0.loss.failed > lost.failed || $0.loss.stale > lost.stale || $0.loss.writes > lost.writes
     }
     .map { "\($0.actions[0].text) cost \($0.loss), but the run lost \(lost)" }
+  }
+
+  /// Checks that both numbers of a phrase such as "30 failed with it, 20 without" count what the
+  /// phrase says, over the same period.
+  private var comparesLikeWithLike: String? {
+    let metrics: [(noun: String, count: (Loss) -> Int)] = [
+      ("failed", \.failed), ("stale", \.stale), ("write lost", \.writes), ("writes lost", \.writes),
+      ("overwritten", \.overwritten), ("slower than 100ms", \.slow),
+    ]
+    let truths = costs.flatMap { cost in
+      metrics.map { noun, count in
+        let (with, without) = (count(cost.actualLoss), count(cost.baselineLoss))
+        return " \(NumberFormat.count(with)) \(noun) with it, \(NumberFormat.count(without)) without"
+      }
+    }
+    return explanation.dropFirst().first { row in
+      row.contains(" with it, ") && row.contains(" without") && !truths.contains { row.contains($0) }
+    }.map { "compares different things in '\($0)'" }
   }
 
   private var countsAsTheReportDoes: String? {

@@ -124,6 +124,48 @@ import Testing
     #expect(scene.diagnosis.blamedFaults.first?.action == lossy)
   }
 
+  @Test func faultsThatLeaveOnlyAGrayNode_areNamedWithIt() throws {
+    let actions = [(1, Action.gray(host: "n1")), (1, .kill(host: "n3")), (1, .kill(host: "n2"))]
+    let scene = try Self.scene("power-failure", [], actions, until: 8)
+    #expect(
+      Headline(scene).phrase().text.hasPrefix("n1 has a gray failure, and n2 and n3 are down."))
+  }
+
+  @Test func narrowHeadline_keepsTheMostCostlyFault() throws {
+    let actions = [
+      (1, Action.gray(host: "n1")), (1, .lossy(host: "n2", share: 0.2)),
+      (1, .outage(location: "west")),
+    ]
+    let simulation = try Self.scene("dc-outage", [], actions, until: 2).simulation
+    #expect(
+      FaultText.states(of: simulation.faults.reversed(), simulation) == [
+        "n1 has a gray failure, n2 loses 20% of its messages, and west is down",
+        "n2 loses 20% of its messages and west is down, with 1 other fault",
+        "west is down, with 2 other faults",
+      ])
+  }
+
+  @Test func coldCachesDuringAPartition_areNamedWithIt() throws {
+    let scene = try Self.scene("cold-cache", [], [(2, Self.west), (5, .coldCache(location: nil))], until: 7)
+    #expect(scene.diagnosis.blamedFaults.map(\.action) == [Self.west, .coldCache(location: nil)])
+  }
+
+  @Test func cacheRacesOnAHotKey_areBlamedOnIt() throws {
+    let hotKey = Action.hotKey(share: 0.5, length: .seconds(30))
+    let scene = try Self.scene("kill-one", [], [(2, hotKey)], until: 6)
+    #expect(scene.diagnosis.mainStaleReads.map(\.kind) == [.cache])
+    #expect(scene.diagnosis.blamedFaults.map(\.action) == [hotKey])
+  }
+
+  @Test func writesLostInAnEarlierFailover_areNotShownBesideALaterFault() throws {
+    let failover = [(2, Action.kill(host: "n1")), (8, .restart(host: "n1"))]
+    let recovered = try Self.scene("failover-async", [], failover, until: 12)
+    #expect(Headline(recovered).phrase().text.contains("lost"))
+    let burst = (12, Action.burst(factor: 2, length: .seconds(10)))
+    let later = try Self.scene("failover-async", [], failover + [burst], until: 16)
+    #expect(Headline(later).phrase().text == "Traffic is 2x normal. No requests are failing.")
+  }
+
   @Test func skewedClock_isTheCauseOfStaleReads() throws {
     let skew = Action.skew(host: "n2", offset: .milliseconds(500), drift: 0)
     let scene = try Self.scene("skewed-clocks", [], [(1, skew)], until: 5)

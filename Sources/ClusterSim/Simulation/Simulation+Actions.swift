@@ -9,9 +9,10 @@ extension Simulation {
   public mutating func inject(_ action: Action) throws(ActionError) {
     let action = try resolvingLeader(in: action)
     makeTablesUnique()
+    let lostWork = loss.writes
     try perform(action, by: .you)
     runDeferred()
-    recordPastAction(action, isPlanned: false)
+    recordPastAction(action, isPlanned: false, lostWork: lostWork)
     injected.actionLog.append(TimedAction(at: world.now, action: action))
     world.hash.mix(UInt64(bitPattern: world.now.nanoseconds))
     world.hash.mix(UInt64(injected.actionLog.count))
@@ -25,8 +26,9 @@ extension Simulation {
     let action = world.configuration.actions[index].action
     do {
       let action = try resolvingLeader(in: action)
+      let lostWork = loss.writes
       try perform(action, by: .plan)
-      recordPastAction(action, isPlanned: true)
+      recordPastAction(action, isPlanned: true, lostWork: lostWork)
     } catch {
       world.note(.plan, "not done: \(action.text): \(error.message)")
       guard injected.refusedActions.count < RefusedAction.maxCount else { return }

@@ -169,7 +169,7 @@ struct ActionRows {
     // A burst, a hot key or a cold cache gives the failure detector nothing to detect.
     switch fault.action {
     case .burst, .hotKey, .coldCache: return nil
-    case .fault where fault.action.record?.group == .nodes: return "heartbeats continue"
+    case .fault: return "heartbeats continue"
     default: break
     }
     return fault.firstSuspicion == nil ? "not detected yet" : "suspected"

@@ -23,7 +23,10 @@ struct CauseText {
     let isCurrent = simulation.pastActions.last.map {
       !$0.action.isSetting || $0.at < scene.diagnosis.end
     }
-    return (isCurrent ?? true ? specifics : nil) ?? [finding.kind.summary]
+    let clauses = (isCurrent ?? true ? specifics : nil) ?? [finding.kind.summary]
+    // Requests that don't need the faulty hosts fail too if they share a queue with those that do.
+    guard finding.queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
+    return [clauses[0] + "; waiting requests fill the queues"] + clauses
   }
 
   private var specifics: [String]? {
@@ -131,7 +134,7 @@ struct CauseText {
       ].prefix(needed * 2 > replicas ? 2 : 1) + ["a side reaches too few replicas"]
     }
     let affected = names.indices.filter { scene.usable[$0] == worst }.map { names[$0] }
-    let who = names.count == 1 || affected.count > 3 ? "clients" : FaultText.list(affected)
+    let who = affected.count == names.count || affected.count > 3 ? "clients" : FaultText.list(affected)
     let keys = worst == 0 ? "any key" : "\(NumberFormat.percent(1 - scene.usable[index])) of keys"
     return ["\(who) can't reach \(quorum) for \(keys)", "\(who) can't reach \(quorum)"]
   }

@@ -41,8 +41,7 @@ struct ChoiceBars {
       let baseline = scene.counterfactuals.latestFaultBaseline
       (key, currentLabel, alternativeLabel) = (nil, "", "")
       let action = baseline?.cost.actions[0] ?? fault.action
-      alternativeName = .strong(
-        "Without " + [action.verb, action.host].compactMap { $0 }.joined(separator: " "))
+      alternativeName = .strong("Without " + Self.name(of: action, simulation))
       fork = baseline.map { ($0.got, []) }
     } else {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
@@ -59,6 +58,19 @@ struct ChoiceBars {
       guard slices.upperBound > Diagnosis.slice(at: fault.at) + 1 else { return nil }
       let diagnosis = Diagnosis(record, slices: slices, faults: faults)
       return diagnosis.outcomes.total > 0 ? diagnosis : nil
+    }
+  }
+
+  /// A short name for the action that the second bar omits.
+  private static func name(of action: Action, _ simulation: Simulation) -> String {
+    switch action {
+    case .partition:
+      simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
+        ? "the last partition" : "partition"
+    case .fault(let verb, let host, _): "\(verb) \(host)"
+    case .burst, .outage: action.verb
+    case .coldCache: "cold caches"
+    default: action.label(simulation)
     }
   }
 

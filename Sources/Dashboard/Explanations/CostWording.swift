@@ -39,7 +39,10 @@ struct CostWording {
     }
     add(cost.lostWrites, \.writes, "\(plural(abs(cost.loss.writes), "write")) lost", .failed)
     add(cost.overwrittenWrites, \.overwritten, "overwritten", .failed)
-    if differences.isEmpty { add(cost.slow, \.slow, "slower than 100ms", .strong) }
+    // Fewer slow requests are no gain if the requests failed instead.
+    if differences.isEmpty, cost.loss.slow > 0 || cost.actualLoss.failed <= cost.baselineLoss.failed {
+      add(cost.slow, \.slow, "slower than 100ms", .strong)
+    }
   }
 
   /// The component that served nearly all stale reads while the action's cost was measured. Nil if
@@ -88,7 +91,13 @@ struct CostWording {
   /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. They
   /// are given for the first metric whose difference alone would be misleading.
   var comparison: Phrase? {
-    differences.first(where: \.needsTotals).map {
+    let (with, without) = (cost.actualLoss.failed, cost.baselineLoss.failed)
+    // An action can seem free because as many requests would have failed without it.
+    let masked =
+      cost.isCompared && cost.failed != .cost(with - without)
+        && min(with, without) > 10 * ActionCost.noiseThreshold
+      ? Difference(with: with, without: without, noun: "failed", role: .failed) : nil
+    return (differences.first(where: \.needsTotals) ?? masked).map {
       .soft(
         "\(NumberFormat.count($0.with)) \($0.noun) with it, \(NumberFormat.count($0.without)) without"
       )

@@ -4,37 +4,65 @@ import Formatting
 /// Describes faults by the state that they cause, such as "n1 is down". Labels, in contrast, name
 /// the action.
 enum FaultText {
-  /// A clause such as "n1 and n2 are down". At most two kinds of fault are named, and any others
-  /// are only counted.
+  /// A clause such as "n1 and n2 are down". `faults` must be in order of importance.
   static func state(of faults: [FaultTimeline], _ simulation: Simulation) -> String {
-    let active = faults.filter(\.isActive)
-    guard !active.isEmpty else { return faults.first.map { ended($0.action, simulation) } ?? "" }
-    var down: [String] = []
-    var clauses: [String] = []
-    let slow = active.compactMap { fault -> String? in
-      if case .fault("slow", let host, _) = fault.action { host } else { nil }
+    states(of: faults, simulation).first ?? ""
+  }
+
+  /// Wordings of `state`, from longest to shortest. The shorter ones name only the most important
+  /// faults and count the others.
+  static func states(of faults: [FaultTimeline], _ simulation: Simulation) -> [String] {
+    guard faults.contains(where: \.isActive) else {
+      return faults.prefix(1).map { ended($0.action, simulation) }
     }
-    if slow.count > 1 { clauses.append("\(list(slow.sorted())) are slow") }
-    for fault in active.sorted(by: { $0.number < $1.number }) {
-      switch fault.action {
+    var wordings: [String] = []
+    var previous: [String] = []
+    for count in (1...faults.count).reversed() {
+      let clauses = clauses(faults.prefix(count), simulation)
+      guard clauses.count <= 3, clauses.count != previous.count else { continue }
+      previous = clauses
+      let needsComma = clauses.count > 2 || clauses.count > 1 && clauses.joined().contains(" and ")
+      let named =
+        clauses.count == 1
+        ? clauses[0]
+        : clauses.dropLast().joined(separator: ", ") + (needsComma ? ", and " : " and ")
+          + clauses.last!
+      let others = faults.count - count
+      wordings.append(others == 0 ? named : "\(named), with \(counted(others, "other fault"))")
+    }
+    return wordings
+  }
+
+  /// One clause for each kind of fault. Their order doesn't depend on the faults' importance, so
+  /// that the text stays the same from one second to the next.
+  private static func clauses(_ faults: ArraySlice<FaultTimeline>, _ simulation: Simulation)
+    -> [String]
+  {
+    var (slow, down, clauses, past) = ([Action](), [String](), [String](), [String]())
+    for fault in faults.sorted(by: { $0.number < $1.number }) {
+      let action = fault.action
+      switch action {
+      case _ where !fault.isActive:
+        let isRepeated = faults.contains {
+          $0.isActive && $0.action.verb == action.verb && $0.action.host == action.host
+        }
+        if !isRepeated { past.append(pastState(action, simulation)) }
       case .kill(let host), .wipe(let host): down.append(host)
-      case .fault("slow", _, _) where slow.count > 1: break
       case .outage(let location): down.append(simulation.shorteningLocations(location))
-      default:
-        let clause = state(fault.action)
-        if !clauses.contains(clause) { clauses.append(clause) }
+      case .fault("slow", _, _): slow.append(action)
+      default: clauses.append(state(action))
       }
     }
-    if !down.isEmpty { clauses.append("\(list(down)) \(plural(down.count, "is", "are")) down") }
-    // Include nodes that have just restarted, because they were still down during the requests
-    // being counted.
-    for fault in faults where !fault.isActive {
-      if case .kill(let host) = fault.action, !down.contains(host) {
-        clauses.append("\(host) was down")
-      }
+    func inHostOrder(_ names: [String]) -> String {
+      list(
+        names.sorted {
+          simulation.hostID(named: $0)?.index ?? .max < simulation.hostID(named: $1)?.index ?? .max
+        })
     }
-    guard clauses.count <= 2 else { return "\(clauses[0]), with \(clauses.count - 1) other faults" }
-    return clauses.joined(separator: down.count > 1 || slow.count > 1 ? ", and " : " and ")
+    clauses += slow.count > 1 ? ["\(inHostOrder(slow.compactMap(\.host))) are slow"] : slow.map(state)
+    if !down.isEmpty { clauses.append("\(inHostOrder(down)) \(plural(down.count, "is", "are")) down") }
+    var seen = Set<String>()
+    return (clauses + past).filter { seen.insert($0).inserted }
   }
 
   /// Joins names into a phrase such as "n1", "n1 and n2", "n1, n2 and n3" or "5 servers".
@@ -56,6 +84,19 @@ enum FaultText {
         "Messages", with: "messages")
         ?? "\(host) has a \(action.record?.name ?? "fault")"
     default: action.text
+    }
+  }
+
+  /// Describes a fault that has ended, for a sentence that also names active faults.
+  private static func pastState(_ action: Action, _ simulation: Simulation) -> String {
+    switch action {
+    case .partition: "the network was partitioned"
+    case .coldCache: "the caches were cold"
+    case .burst: "there was a burst"
+    case .hotKey: "one key was hot"
+    case .outage(let location): "\(simulation.shorteningLocations(location)) was down"
+    case .fault(_, let host, _): "\(host) was faulty"
+    default: "\(action.host ?? "a server") was down"
     }
   }
 

@@ -38,7 +38,7 @@ struct Headline {
       return [main.title(simulation)]
     }
     switch scene.situation.status {
-    case .partitioned, .faulty: return wordings(of: simulation.activeFaultTimelines)
+    case .partitioned, .faulty: return wordings(of: simulation.activeFaultTimelines.reversed())
     case .healing, .healed: return ["Healed"]
     case .healthy:
       if diagnosis.outcomes.total == 0 { return ["Starting"] }
@@ -59,13 +59,12 @@ struct Headline {
         ? ["Split brain: both sides have a primary", "Split brain"]
         : ["Network partitioned", "Partitioned"]
     }
-    let state = FaultText.state(of: faults, simulation)
-    // Host names keep their case.
-    let startsWithName =
-      simulation.hostID(named: String(state.prefix { !" ',".contains($0) })) != nil
     let active = faults.count(where: \.isActive)
-    return [startsWithName ? state : state.capitalizedFirst]
-      + (active > 1 ? ["\(active) faults"] : [])
+    return FaultText.states(of: faults, simulation).map { state in
+      // Host names keep their case.
+      let name = String(state.prefix { !" ',".contains($0) })
+      return simulation.hostID(named: name) == nil ? state.capitalizedFirst : state
+    } + (active > 1 ? ["\(active) faults"] : [])
   }
 
   // MARK: What clients get
@@ -147,8 +146,12 @@ struct Headline {
     ]
   }
 
-  /// Acknowledged work that was lost, in any part of the cluster.
+  /// Acknowledged work that was lost, in any part of the cluster. Nil if all of it was lost before the
+  /// faults that the headline is about.
   private var lostWork: Phrase? {
+    let start = scene.episodeStart
+    let before = start.flatMap { start in simulation.pastActions.first { $0.at >= start } }
+    guard simulation.loss.writes > before?.lostWork ?? 0 else { return nil }
     let all = simulation.lostWork.map { "\(NumberFormat.count($0.count)) \($0.text)" }
     return all.isEmpty ? nil : .bold(all.joined(separator: ", ") + ".", .failed)
   }
@@ -157,6 +160,15 @@ struct Headline {
 }
 
 extension Scene {
+  /// When the first of the active faults began, or the first of those that the cluster is
+  /// recovering from. Nil if the cluster is healthy.
+  var episodeStart: Instant? {
+    guard situation.isRepaired, let last = simulation.lastEndedFault else {
+      return simulation.activeFaultTimelines.first?.at
+    }
+    return simulation.faults.first { $0.endedAt ?? now >= last.at }?.at
+  }
+
   /// The number of keys for which the last write on one side of a partition was overwritten when
   /// the latest fault ended.
   var overwrittenWrites: Int {

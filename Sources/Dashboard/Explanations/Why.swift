@@ -55,9 +55,9 @@ struct Why {
 
   // MARK: When clients are served
 
-  /// Why acknowledged writes were lost, if that happened recently.
+  /// Why acknowledged writes were lost, unless that happened before the current faults began.
   private var lostWrites: [String]? {
-    guard let loss = simulation.lostWrites.latest.last else {
+    guard let loss = simulation.lostWrites.latest.last, loss.at >= scene.episodeStart ?? .zero else {
       guard scene.situation.isRepaired, scene.overwrittenWrites > 0 else { return nil }
       let keys = counted(scene.overwrittenWrites, "key")
       return [
@@ -65,9 +65,6 @@ struct Why {
         "Both sides wrote to \(keys), and last-write-wins kept one write.",
       ]
     }
-    let since =
-      scene.situation.isRepaired ? simulation.lastEndedFault?.at ?? .zero : scene.now - .seconds(5)
-    guard loss.at >= since else { return nil }
     let text =
       switch loss.cause {
       case .clocks: "Clock skew: last-write-wins kept an earlier write with a later timestamp."
@@ -114,6 +111,9 @@ struct Why {
         return []
       }
       let host = simulation.host(id)
+      if host.state == .left || host.ringRole == .leaving, host.operationsPerSecond == 0 {
+        return ["\(host.name) is out of service, so it gets no requests."]
+      }
       if host.state == .up, !host.gray {
         return host.slowFactor > 1 ? slowness(of: host) : linkFault(fault)
       }

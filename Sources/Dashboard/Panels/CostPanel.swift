@@ -35,9 +35,9 @@ enum CostPanel: Panel {
       if scene.situation.isRepaired, !scene.counterfactuals.recovery.counts.isEmpty,
         canvas.height >= 6
       {
-        drawRecovery(rows, scene, &canvas)
+        drawRecovery(rows, scene, &canvas, hasMessage: message != nil)
       } else {
-        drawExplanation(rows, choice, scene, &canvas)
+        drawExplanation(rows, choice, scene, &canvas, hasMessage: message != nil)
       }
     }
     if let message { drawMessage(message, &canvas, canvas.height - 1) }
@@ -63,14 +63,16 @@ enum CostPanel: Panel {
 
   /// Draws the latest actions, the causes of failures, two bars that compare the current and
   /// alternative settings, and the suggested keys. If the panel is too short, the older actions are
-  /// dropped first, then the keys, then the bars.
+  /// dropped first, then the keys, then the bars. A message takes the last row, in place of the keys.
   private static func drawExplanation(
-    _ rows: [ActionRows.Row], _ choice: ChoiceBars?, _ scene: Scene, _ canvas: inout Canvas
+    _ rows: [ActionRows.Row], _ choice: ChoiceBars?, _ scene: Scene, _ canvas: inout Canvas,
+    hasMessage: Bool
   ) {
-    let height = canvas.height - 1
+    let height = canvas.height - (hasMessage ? 2 : 1)
+    let rows = hasMessage && height < 2 && scene.diagnosis.affectsClients ? [] : rows
     let bars = height >= 4 ? choice : nil
     var free = height - min(1, rows.count) - (bars == nil ? 0 : 2)
-    let keys = free >= 3 ? SuggestedKeys.keys(scene, choice: choice) : []
+    let keys = free >= 3 && !hasMessage ? SuggestedKeys.keys(scene, choice: choice) : []
     if !keys.isEmpty { free -= 1 }
     let why = Why(scene).lines(width: canvas.width - whyColumn(canvas) - 1, rows: min(3, free))
     free -= why.count
@@ -88,12 +90,12 @@ enum CostPanel: Panel {
   }
 
   /// Draws the convergence of the replicas, with the "Why" explanation below it.
-  private static func drawRecovery(_ rows: [ActionRows.Row], _ scene: Scene, _ canvas: inout Canvas)
+  private static func drawRecovery(_ rows: [ActionRows.Row], _ scene: Scene, _ canvas: inout Canvas, hasMessage: Bool)
   {
     let why = Why(scene).lines(width: canvas.width - whyColumn(canvas) - 1, rows: 1)
     RecoveryView.draw(scene, rows, &canvas)
     guard !why.isEmpty else { return }
-    let y = canvas.height - (canvas.height >= 8 ? 2 : 1)
+    let y = canvas.height - (canvas.height >= 8 || hasMessage ? 2 : 1)
     canvas.fill(Rect(x: 0, y: y, width: canvas.width, height: 1))
     drawWhy(why, &canvas, y)
   }

@@ -15,6 +15,8 @@ public struct Diagnosis: Sendable {
     /// The faults responsible, most costly first. The list is empty if together they account for
     /// less than half of `count`.
     public let faults: [FaultTimeline]
+    /// How many of these requests failed in a queue that was full of others with this cause.
+    public let queued: Int
   }
 
   /// What the database gives up during a partition.
@@ -117,9 +119,18 @@ public struct Diagnosis: Sendable {
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
 
   /// The faults that caused the problems that clients notice. The list is empty if they account for
-  /// less than half of those problems.
+  /// less than half of those problems. Faults that only contributed to those problems come last.
   public var blamedFaults: [FaultTimeline] {
-    Self.blame(counts.filter { $0.cause.kind.isStale ? isStale : isFailing }, faults)
+    let noticed = counts.filter { $0.cause.kind.isStale ? isStale : isFailing }
+    let main = Self.blame(noticed, faults)
+    guard !main.isEmpty else { return [] }
+    return main
+      + noticed.ranked(by: \.contributingFault).compactMap { number, count in
+        guard count * 5 >= noticed.total, !main.contains(where: { $0.number == number }) else {
+          return nil
+        }
+        return faults.first { $0.number == number }
+      }
   }
 
   /// Where most stale reads come from, such as "cache" or "replicas"; nil if there are none.
@@ -191,7 +202,7 @@ public struct Diagnosis: Sendable {
       return Finding(
         kind: kind, count: count, share: Double(count) / Double(counts.total),
         hosts: hosts.filter { $0.count * 5 >= hosts[0].count }.map(\.key),
-        faults: blame(own, faults))
+        faults: blame(own, faults), queued: own.filter(\.cause.isQueued).total)
     }
   }
 

@@ -51,7 +51,7 @@ extension Clients {
     } else if marked == location, !traceIsOver(&world) {
       let isRead = workloadStream.unit() < world.settings.workload.readShare
       var key = world.configuration.trace == nil ? drawKey() : tracedKey(&world)
-      if let hotShare, workloadStream.unit() < hotShare { key = 0 }
+      if let hotShare, workloadStream.unit() < hotShare { key = Self.hotKey }
       let greedyRate = world.settings.workload.greedyRate
       let isGreedy =
         greedyRate > 0 && workloadStream.unit() * totalRate(world.settings.workload) < greedyRate

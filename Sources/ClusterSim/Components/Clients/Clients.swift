@@ -16,6 +16,8 @@ struct Clients {
   var nextWrite: UInt64 = 0
   var burst = 1.0
   var hotShare: Double?
+  /// The key that gets `hotShare` of the requests.
+  static var hotKey: UInt32 { 0 }
   var queries: Queries
   var siblingSessions = SiblingSessions()
   var recorder: RunRecorder<HistoryLine>?

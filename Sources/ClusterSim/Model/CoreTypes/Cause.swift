@@ -60,24 +60,45 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     var index: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
   }
 
-  public let kind: Kind
+  public private(set) var kind: Kind
+  /// Whether the request failed in a queue that was full of other requests with this cause.
+  public internal(set) var isQueued = false
   private let hostNumber: UInt16
-  private let faultNumber: UInt32
+  private let faultNumber: UInt16
+  private var contributorNumber: UInt16 = 0
 
   public init(_ kind: Kind, host: NodeID? = nil, fault: Int? = nil) {
     self.kind = kind
     hostNumber = host?.rawValue ?? .max
-    faultNumber = UInt32(clamping: fault ?? 0)
+    faultNumber = UInt16(exactly: fault ?? 0) ?? 0
   }
 
   public var host: NodeID? { hostNumber == .max ? nil : NodeID(hostNumber) }
   /// The `FaultTimeline.number` of the fault responsible, or nil if no injected fault is.
   public var fault: Int? { faultNumber == 0 ? nil : Int(faultNumber) }
+  /// The number of a second fault without which the request would probably have succeeded, such as
+  /// the loss of a cache that would have served it.
+  public var contributingFault: Int? { contributorNumber == 0 ? nil : Int(contributorNumber) }
 
-  /// Returns a cause with the same host and fault but a different kind.
-  func with(_ kind: Kind) -> Cause { Cause(kind, host: host, fault: fault) }
+  /// Returns a cause with the same host and faults but a different kind.
+  func with(_ kind: Kind) -> Cause {
+    var cause = self
+    cause.kind = kind
+    return cause
+  }
 
-  fileprivate var sortKey: (Int, UInt16, UInt32) { (kind.index, hostNumber, faultNumber) }
+  /// Returns this cause with a contributing fault. The cause is unchanged unless it already blames
+  /// a different fault.
+  func with(contributingFault other: Int?) -> Cause {
+    guard let other, let fault, other != fault else { return self }
+    var cause = self
+    cause.contributorNumber = UInt16(exactly: other) ?? 0
+    return cause
+  }
+
+  fileprivate var sortKey: (Int, UInt16, UInt16, UInt16, Int) {
+    (kind.index, hostNumber, faultNumber, contributorNumber, isQueued ? 1 : 0)
+  }
 }
 
 /// How many requests had one cause.

@@ -12,6 +12,8 @@ public struct PastAction: Sendable {
   public let pendingHints: Int
   /// The number of acknowledged writes that had been lost before the action.
   public let lostWrites: Int
+  /// The total of `Simulation.lostWork` before the action, which also counts what tiers have lost.
+  public let lostWork: Int
   /// The number of key replicas that joins and leaves had moved before the action.
   public let keysMoved: Int
 

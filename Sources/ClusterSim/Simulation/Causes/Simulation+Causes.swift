@@ -7,12 +7,27 @@ struct Inquiry {
   var since: Int64
   /// A number used to choose among equally likely causes, so that each cause is blamed for its
   /// share of the requests.
-  let turn: UInt64
+  var turn: UInt64
   /// Faults that began after this time, in nanoseconds, are ignored.
   var until = Int64.max
 
-  func pick(_ causes: [Cause]) -> Cause? {
-    causes.isEmpty ? nil : causes[Int(turn % UInt64(causes.count))]
+  func pick<Option>(_ options: [Option]) -> Option? {
+    options.isEmpty ? nil : options[Int(turn % UInt64(options.count))]
+  }
+
+  /// The same request with a `turn` whose choices are independent of this one's.
+  var reshuffled: Inquiry {
+    var other = self
+    other.turn = ((turn &+ 1) &* 0x9E37_79B9_7F4A_7C15) >> 32
+    return other
+  }
+}
+
+extension Inquiry {
+  init(_ operation: Operation) {
+    self.init(
+      key: operation.key, kind: operation.kind, since: operation.invoked,
+      turn: TraceRing.number(operation.trace))
   }
 }
 
@@ -41,7 +56,8 @@ extension Simulation {
       case .stale(let read): cause = staleCause(of: operation, read)
       case .missedQueuedWrite(let since): cause = queueLagCause(since: since)
       case .failed(let reason, let site, let retry):
-        cause = failureCause(of: operation, reason, at: site)
+        let nearest = failureCause(of: operation, reason, at: site)
+        cause = nearest.with(contributingFault: contributingFault(to: nearest, of: operation))
         noteFailure(of: operation, cause)
         if let retry {
           if world.operations.contains(retry) { world.operations[retry].earlierCause = cause }
@@ -62,9 +78,7 @@ extension Simulation {
   private mutating func failureCause(
     of operation: Operation, _ reason: FailureReason, at site: FailureSite?
   ) -> Cause {
-    let inquiry = Inquiry(
-      key: operation.key, kind: operation.kind, since: operation.invoked,
-      turn: TraceRing.number(operation.trace))
+    let inquiry = Inquiry(operation)
     // A request that was already overdue when a fault began was held up by something else.
     var early = inquiry
     if operation.attempt == 0 { early.until = operation.invoked + Outcomes.slowAfter.nanoseconds }
@@ -176,6 +190,58 @@ extension Simulation {
     return Cause(.noServer, host: server, fault: fault)
   }
 
+  /// Finds a second fault that exposed the request to `cause`, by removing a cache that would have
+  /// served it or a server that could have taken the faulty one's place.
+  private mutating func contributingFault(to cause: Cause, of operation: Operation) -> Int? {
+    guard let fault = cause.fault, let host = cause.host,
+      injected.activeFaults.contains(where: { $0.timeline.number != fault })
+    else { return nil }
+    let inquiry = Inquiry(operation).reshuffled
+    let client = world.clients[Int(operation.location)].host
+    var found = [cause.contributingFault]
+    if operation.kind == .read, world.settings.cache.enabled,
+      world.hosts[host.index].kind == .storage
+    {
+      found.append(
+        injected.activeFaults.first {
+          if case .cold = $0.effect { return true }
+          return $0.down?.contains {
+            world.hosts[$0.index].kind == .cache
+              && world.hosts[$0.index].location == world.hosts[client.index].location
+          } ?? false
+        }?.timeline.number)
+    }
+    switch cause.kind {
+    case .noLeader:
+      // Lost messages delay both the detection of a leader's failure and its successor's catch-up.
+      found.append(
+        injected.activeFaults.first { $0.obstacle(from: client, to: host) == .packetLoss }?
+          .timeline.number)
+    case .unresponsive, .slow, .packetLoss, .overloaded:
+      // Examining one peer at random blames its fault in proportion to the peers that are gone.
+      if let peer = inquiry.reshuffled.pick(peers(of: host, key: operation.key)),
+        let obstacle = obstacle(from: client, to: peer, inquiry), obstacle.isBlocking
+      {
+        found.append(obstacle.fault)
+      }
+    default: break
+    }
+    let irrelevant = [fault] + (cause.kind == .overloaded ? faultsAfterOverloadBegan : [])
+    return inquiry.pick(found.compactMap { $0 }.filter { !irrelevant.contains($0) })
+  }
+
+  /// The other hosts that can do the work of `host` for this key.
+  private mutating func peers(of host: NodeID, key: UInt32) -> [NodeID] {
+    let (kind, location) = (world.hosts[host.index].kind, world.hosts[host.index].location)
+    let replicas = kind == .storage ? groups.servers.replicaNodes(of: key, world) : []
+    if replicas.contains(host) { return replicas.filter { $0 != host } }
+    let servers = kind == .storage ? world.storageNodes : kind == .web ? webServers : []
+    return servers.filter {
+      $0 != host && world.hosts[$0.index].location == location
+        && world.hosts[$0.index].state != .left
+    }
+  }
+
   // MARK: Faults on one hop
 
   /// Returns the worst fault that a request from `sender` to `host` has encountered since it began.
@@ -205,7 +271,10 @@ extension Simulation {
   /// The fault, active or just ended, that explains why `sender` still avoids `host`.
   mutating func recentObstacle(from sender: NodeID, to host: NodeID) -> Cause? {
     let since = (world.now - .seconds(10)).nanoseconds
-    return obstacle(from: sender, to: host, Inquiry(key: 0, kind: .read, since: since, turn: 0))
+    let found = faults(since: since).compactMap { fault in
+      fault.obstacle(from: sender, to: host).map { Cause($0, host: host, fault: fault.timeline.number) }
+    }
+    return found.first(where: \.isBlocking) ?? found.first { !$0.kind.isStale }
   }
 
   /// What keeps `host` from serving `sender` promptly: a fault, or its own saturated workers.
@@ -216,12 +285,13 @@ extension Simulation {
   }
 
   /// Returns the faults that have been active at any point after `since`, a time in nanoseconds.
-  /// Faults that are still active come first.
+  /// Faults that are still active come first, and within each part the oldest comes first.
   mutating func faults(since: Int64) -> [ActiveFault] {
     guard let last = injected.endedFaults.last, last.timeline.endedAt!.nanoseconds >= since else {
       return injected.activeFaults
     }
     return injected.activeFaults
       + injected.endedFaults.reversed().prefix { $0.timeline.endedAt!.nanoseconds >= since }
+      .sorted { $0.timeline.number < $1.timeline.number }
   }
 }

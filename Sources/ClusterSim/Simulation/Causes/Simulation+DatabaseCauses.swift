@@ -134,17 +134,18 @@ extension Simulation {
       return Cause(.shardMove, host: leader)
     }
     if target == nil, let cause = falseSuspicion(of: [leader], by: coordinator) { return cause }
-    var fault = recentObstacle(from: coordinator, to: leader)?.fault
-    // A Raft follower that hears no heartbeats can depose its leader.
-    for follower in followers where isRaft && fault == nil {
-      fault = recentObstacle(from: leader, to: follower)?.fault
-    }
     let isSteady =
       reason == .timeout
       && groups.servers.leaderships.contains {
         $0.host == leader && $0.group == world.shardGroup(of: inquiry.key) + 1 && $0.until == nil
           && world.now - $0.from > .seconds(2)
       }
+    var fault = recentObstacle(from: coordinator, to: leader)?.fault
+    // A Raft follower that hears no heartbeats can depose its leader, and any follower can be a
+    // former leader that some nodes still address.
+    for follower in followers where (isRaft || !isSteady) && fault == nil {
+      fault = recentObstacle(from: leader, to: follower)?.fault
+    }
     let isPlanned = injected.pastActions.reversed().prefix { world.now - $0.at < .seconds(5) }
       .contains {
         switch $0.action {
@@ -204,7 +205,9 @@ extension Simulation {
     let counts = missing.map { cause in missing.count { $0.fault == cause.fault } }
     let decisive = min(missing.count - spare, counts.max() ?? 0)
     let causes = zip(missing, counts).filter { $1 >= decisive }.map(\.0)
-    return inquiry.pick(causes)?.with(.noQuorum) ?? Cause(.noQuorum)
+    guard let cause = inquiry.pick(causes) else { return Cause(.noQuorum) }
+    let other = inquiry.reshuffled.pick(causes.filter { $0.fault != cause.fault })
+    return cause.with(.noQuorum).with(contributingFault: other?.fault)
   }
 
   /// Looks for a false suspicion: one of these working nodes that the observer has marked as down.

@@ -51,15 +51,15 @@ extension Simulation {
       let inquiry = Inquiry(key: wait.key, kind: wait.kind, since: since, turn: turn)
       if let cause = cause(of: wait, at: host, inquiry) { causes.append(cause) }
     }
-    // A fault that came after the overload began is not its cause.
-    if let start = overloadStart {
-      let later = injected.activeFaults.filter { $0.timeline.at > start + .seconds(1) }.map(
-        \.timeline.number)
-      causes.removeAll { $0.kind != .overloaded && $0.fault.map(later.contains) == true }
-    }
+    let later = faultsAfterOverloadBegan
+    causes.removeAll { $0.kind != .overloaded && $0.fault.map(later.contains) == true }
     let behind = causes.filter { $0.kind != .distance }
     let utilization = world.hosts[host.index].utilization
-    if behind.count * 2 > waits.count { return behind[Int(turn) % behind.count] }
+    if behind.count * 2 > waits.count {
+      var cause = behind[Int(turn) % behind.count]
+      cause.isQueued = true
+      return cause
+    }
     if let busier = behind.first(where: {
       $0.kind == .overloaded && world.hosts[$0.host!.index].utilization > utilization
     }) {
@@ -176,6 +176,12 @@ extension Simulation {
     recentCauses.overload.flatMap { world.now - $0.upperBound < .seconds(2) ? $0.lowerBound : nil }
   }
 
+  /// The numbers of the active faults that are too recent to have caused the current overload.
+  var faultsAfterOverloadBegan: [Int] {
+    guard let start = overloadStart else { return [] }
+    return injected.activeFaults.filter { $0.timeline.at > start + .seconds(1) }.map(\.timeline.number)
+  }
+
   /// Returns the cause of a host's overload. It blames a fault that is currently slowing the host
   /// or adding load. Failing that, it blames a fault that did so when the overload began, because a
   /// retry storm can outlast its trigger.
@@ -212,7 +218,8 @@ extension Simulation {
       case .links: break
       }
     }
-    return inquiry.pick(current) ?? burst ?? inquiry.pick(triggering) ?? inquiry.pick(shifting)
-      ?? Cause(.overloaded, host: host)
+    let trigger = burst ?? inquiry.pick(triggering)
+    return inquiry.pick(current)?.with(contributingFault: trigger?.fault) ?? trigger
+      ?? inquiry.pick(shifting) ?? Cause(.overloaded, host: host)
   }
 }

@@ -1,7 +1,28 @@
+extension StaleRead {
+  /// Whether the missed write is older at `time` than replicas and caches lag without any fault.
+  fileprivate func isLong(at time: Int64) -> Bool { time - since > Outcomes.grace.nanoseconds }
+}
+
 // Why a read returned a stale value.
 extension Simulation {
   mutating func staleCause(of operation: Operation, _ read: StaleRead) -> Cause {
     let faults = faults(since: read.since)
+    let cause = staleCause(of: operation, read, faults)
+    guard cause.fault == nil, !read.isLong(at: operation.invoked) else { return cause }
+    // The read raced with a recent write. The more often a key is written, the more reads do that.
+    let load = faults.last {
+      switch $0.timeline.action {
+      case .burst(let factor, _): factor > 1
+      case .hotKey: operation.key == Clients.hotKey
+      default: false
+      }
+    }
+    return Cause(cause.kind, host: cause.host, fault: load?.timeline.number)
+  }
+
+  private mutating func staleCause(
+    of operation: Operation, _ read: StaleRead, _ faults: [ActiveFault]
+  ) -> Cause {
     if read.isOvertaken, world.settings.storage.engine == .primaryReplica {
       // A replicated log doesn't order writes by timestamp, so clock skew can't be the cause. The
       // write must have been lost because a deposed primary accepted it.
@@ -39,7 +60,7 @@ extension Simulation {
       kind == .cdn
       ? world.settings.tiers.cdn.mode == .push
       : kind == .cache && world.settings.cache.invalidate != .none
-    guard isUpdated, operation.invoked - read.since > Outcomes.grace.nanoseconds else {
+    guard isUpdated, read.isLong(at: operation.invoked) else {
       return Cause(kind)
     }
     let sender = world.clients[Int(world.hosts[read.writer.index].location)].host
@@ -99,8 +120,7 @@ extension Simulation {
     -> Cause
   {
     guard !faults.isEmpty else { return Cause(.replica) }
-    // Replicas lag a little without any fault.
-    let isLong = operation.invoked - read.since > Outcomes.grace.nanoseconds
+    let isLong = read.isLong(at: operation.invoked)
     let reader = world.clients[Int(operation.location)].host
     var found: Cause?
     for host in groups.servers.replicaNodes(of: operation.key, world) + [reader] {
@@ -110,7 +130,8 @@ extension Simulation {
       for fault in faults {
         let cause = Cause(.replica, host: host == reader ? nil : host, fault: fault.timeline.number)
         switch fault.obstacle(from: read.writer, to: host) {
-        case .unreachable?: return cause
+        case .unreachable? where isLong || host == reader || host.rawValue == operation.coordinator:
+          return cause
         // A replica that is still down can't have served the read.
         case .unresponsive? where isLong && (!fault.timeline.isActive || host == read.writer):
           found = cause

@@ -59,13 +59,13 @@ extension Simulation {
   // MARK: Past actions
 
   /// Records the client outcomes up to `action`. Call this right after applying the action.
-  mutating func recordPastAction(_ action: Action, isPlanned: Bool) {
+  mutating func recordPastAction(_ action: Action, isPlanned: Bool, lostWork: Int) {
     if injected.pastActions.count == PastAction.capacity { injected.pastActions.removeFirst() }
     injected.pastActions.append(
       PastAction(
         action: action, at: world.now, isPlanned: isPlanned, before: world.metrics.outcomes.total,
         differingKeys: differingKeys, pendingHints: hintsWaiting,
-        lostWrites: world.lostWrites.count, keysMoved: world.keysMoved))
+        lostWrites: world.lostWrites.count, lostWork: lostWork, keysMoved: world.keysMoved))
   }
 
   /// The client outcomes from one action until the next, or until now.
