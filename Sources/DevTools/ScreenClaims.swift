@@ -31,7 +31,8 @@ struct ScreenClaims {
   var violations: [String] {
     let invariants = [
       namesTheLargestCause, claimsNoFalseSuccess, blamesTheRightFault, labelsOnlyATradeoff,
-      costsNoMoreThanWasLost, comparesLikeWithLike ?? countsAsTheReportDoes, describesThisCluster, suggestsOnlyWhatHappened,
+      costsNoMoreThanWasLost, comparesLikeWithLike ?? countsAsTheReportDoes, describesThisCluster,
+      suggestsOnlyWhatHappened,
     ]
     return invariants.enumerated().compactMap { index, problem in
       problem.map { "invariant \(index + 1): \($0)" }
@@ -46,8 +47,10 @@ struct ScreenClaims {
     explanation.filter { $0.hasPrefix(" Now ") || $0.hasPrefix(" With") }
   }
   private var why: String {
-    explanation.drop { !$0.hasPrefix(" Why ") }.prefix { $0.hasPrefix(" Why ") || $0.hasPrefix("   ") }
-      .joined(separator: " ")
+    explanation.drop { !$0.hasPrefix(" Why ") }.prefix {
+      $0.hasPrefix(" Why ") || $0.hasPrefix("   ")
+    }
+    .joined(separator: " ")
   }
 
   // MARK: Causes
@@ -96,7 +99,10 @@ struct ScreenClaims {
         (diagnosis.isFailing ? outcomes.failed : 0) + (diagnosis.isStale ? outcomes.stale : 0)
       return Double(lost) / Double(max(1, outcomes.total))
     }
-    let others = simulation.faults.filter { fault in !named.contains { $0.number == fault.number } }
+    let blamed = simulation.pastActions.filter { past in named.contains { begins($0, past) } }
+    let others = simulation.faultsAndRestarts.filter { fault in
+      !blamed.contains { begins(fault, $0) }
+    }
     guard !others.isEmpty else { return nil }
     let alone = loss(rerun(without: others))
     if alone * 2 >= loss(outcomes) { return nil }
@@ -112,8 +118,7 @@ struct ScreenClaims {
     var configuration = simulation.configuration
     configuration.actions = []
     guard var other = try? Simulation(configuration) else { return Outcomes() }
-    for past in simulation.pastActions
-    where !faults.contains(where: { $0.at == past.at && $0.action == past.action }) {
+    for past in simulation.pastActions where !faults.contains(where: { begins($0, past) }) {
       other.run(until: past.at)
       var action = past.action
       // Faults are numbered differently in this run.
@@ -127,6 +132,15 @@ struct ScreenClaims {
     }
     other.run(until: simulation.now)
     return other.metrics.outcomes.outcomes(in: window)
+  }
+
+  /// Whether the action began the fault. One resize can restart several machines, long after it was
+  /// ordered.
+  private func begins(_ fault: FaultTimeline, _ past: PastAction) -> Bool {
+    guard case .resize(let host, let size) = fault.action,
+      case .resize(let target, size) = past.action
+    else { return fault.at == past.at && fault.action == past.action }
+    return target == host || simulation.hostID(named: target) == nil
   }
 
   // MARK: Bars and rows
@@ -173,11 +187,13 @@ struct ScreenClaims {
     let truths = costs.flatMap { cost in
       metrics.map { noun, count in
         let (with, without) = (count(cost.actualLoss), count(cost.baselineLoss))
-        return " \(NumberFormat.count(with)) \(noun) with it, \(NumberFormat.count(without)) without"
+        return
+          " \(NumberFormat.count(with)) \(noun) with it, \(NumberFormat.count(without)) without"
       }
     }
     return explanation.dropFirst().first { row in
-      row.contains(" with it, ") && row.contains(" without") && !truths.contains { row.contains($0) }
+      row.contains(" with it, ") && row.contains(" without")
+        && !truths.contains { row.contains($0) }
     }.map { "compares different things in '\($0)'" }
   }
 

@@ -14,6 +14,7 @@ struct ScreenTrial {
   private(set) var blames = 0
   private var dashboard: HeadlessDashboard
   private var random: RandomStream
+  private var commandStream: RandomStream
   private var keys = ""
 
   private static let scenarios = Catalog.names.filter {
@@ -23,8 +24,15 @@ struct ScreenTrial {
     "K", "Down K", "Down Down K", "S", "Y", "L", "B", "H", "C", "A", "D", "P Enter", "P Enter",
     "P Enter", "a", "a", "U", "u",
   ]
+  /// Commands that change the machines. A cluster refuses those that don't apply to it.
+  private static let commands = [
+    "add web", "add cache", "add replica", "add shard", "add edge", "add consumer", "remove web",
+    "remove cache", "remove replica", "remove n1", "resize n1 large", "resize n2 small",
+    "resize database large", "resize web small", "resize cache large",
+  ]
 
   init(seed: UInt64) throws {
+    commandStream = RandomStream(seed: seed, purpose: 98, index: 1)
     random = RandomStream(seed: seed, purpose: 98)
     let name = Self.scenarios[Int(seed % UInt64(Self.scenarios.count))]
     let size = random.pick([
@@ -47,15 +55,23 @@ struct ScreenTrial {
   mutating func play() {
     wait(2 + random.below(9))
     for _ in 0..<3 where violations.isEmpty {
-      for name in random.pick(Self.presses).split(separator: " ") {
-        dashboard.press(
-          ["Down": .down, "Enter": .enter][name] ?? .character(name.unicodeScalars.first!))
-        keys += " \(name)"
+      if commandStream.below(4) == 0 {
+        let command = commandStream.pick(Self.commands)
+        press([":"] + command.map { $0 == " " ? "Space" : String($0) } + ["Enter"])
       }
+      press(random.pick(Self.presses).split(separator: " ").map(String.init))
       wait(1 + random.below(3))
       if violations.isEmpty { wait(1 + random.below(5)) }
     }
     story[0] += " --format text --keys \"\(keys.dropFirst())\""
+  }
+
+  private mutating func press(_ names: [String]) {
+    let special: [String: Key] = ["Down": .down, "Enter": .enter, "Space": .character(" ")]
+    for name in names {
+      dashboard.press(special[name] ?? .character(name.unicodeScalars.first!))
+      keys += " \(name)"
+    }
   }
 
   private mutating func wait(_ seconds: Int) {

@@ -146,7 +146,8 @@ import Testing
   }
 
   @Test func coldCachesDuringAPartition_areNamedWithIt() throws {
-    let scene = try Self.scene("cold-cache", [], [(2, Self.west), (5, .coldCache(location: nil))], until: 7)
+    let scene = try Self.scene(
+      "cold-cache", [], [(2, Self.west), (5, .coldCache(location: nil))], until: 7)
     #expect(scene.diagnosis.blamedFaults.map(\.action) == [Self.west, .coldCache(location: nil)])
   }
 
@@ -164,6 +165,16 @@ import Testing
     let burst = (12, Action.burst(factor: 2, length: .seconds(10)))
     let later = try Self.scene("failover-async", [], failover + [burst], until: 16)
     #expect(Headline(later).phrase().text == "Traffic is 2x normal. No requests are failing.")
+  }
+
+  @Test func restartForAResize_isNamed_whetherOrNotRequestsFail() throws {
+    let resize = [(1, Action.resize(host: "n1", size: .large))]
+    let calm = try Self.scene("failover-async", ["storage.engine=leaderless"], resize, until: 7)
+    #expect(Headline(calm).phrase().text.hasPrefix("n1 is restarting."))
+    let single = ["storage.engine=leaderless", "storage.n=1", "storage.r=1", "storage.w=1"]
+    let failing = try Self.scene("failover-async", single, resize, until: 6)
+    #expect(Self.why(failing).hasPrefix("No replica"))
+    #expect(failing.diagnosis.blamedFaults.map(\.action) == [resize[0].1])
   }
 
   @Test func skewedClock_isTheCauseOfStaleReads() throws {

@@ -134,7 +134,8 @@ struct CauseText {
       ].prefix(needed * 2 > replicas ? 2 : 1) + ["a side reaches too few replicas"]
     }
     let affected = names.indices.filter { scene.usable[$0] == worst }.map { names[$0] }
-    let who = affected.count == names.count || affected.count > 3 ? "clients" : FaultText.list(affected)
+    let who =
+      affected.count == names.count || affected.count > 3 ? "clients" : FaultText.list(affected)
     let keys = worst == 0 ? "any key" : "\(NumberFormat.percent(1 - scene.usable[index])) of keys"
     return ["\(who) can't reach \(quorum) for \(keys)", "\(who) can't reach \(quorum)"]
   }
@@ -213,6 +214,9 @@ struct CauseText {
         "\(host.name) sends heartbeats but serves nothing, so it keeps getting requests",
         "\(host.name) looks healthy but serves nothing",
       ]
+    }
+    if case .resize = fault.action {
+      return ["requests still go to \(hosts) during the restart", "requests still go to \(hosts)"]
     }
     switch host.kind {
     case .balancer, .tier:

@@ -47,7 +47,7 @@ struct ChoiceBars {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
       alternativeName = .strong("With ") + .key("a")
       fork = scene.counterfactuals.oppositeCAPRun(simulation).map {
-        ($0.metrics.outcomes, $0.faults)
+        ($0.metrics.outcomes, $0.faultsAndRestarts)
       }
     }
     let window = now.window

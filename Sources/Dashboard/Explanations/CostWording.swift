@@ -40,7 +40,8 @@ struct CostWording {
     add(cost.lostWrites, \.writes, "\(plural(abs(cost.loss.writes), "write")) lost", .failed)
     add(cost.overwrittenWrites, \.overwritten, "overwritten", .failed)
     // Fewer slow requests are no gain if the requests failed instead.
-    if differences.isEmpty, cost.loss.slow > 0 || cost.actualLoss.failed <= cost.baselineLoss.failed {
+    if differences.isEmpty, cost.loss.slow > 0 || cost.actualLoss.failed <= cost.baselineLoss.failed
+    {
       add(cost.slow, \.slow, "slower than 100ms", .strong)
     }
   }

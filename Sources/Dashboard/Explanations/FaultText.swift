@@ -59,8 +59,11 @@ enum FaultText {
           simulation.hostID(named: $0)?.index ?? .max < simulation.hostID(named: $1)?.index ?? .max
         })
     }
-    clauses += slow.count > 1 ? ["\(inHostOrder(slow.compactMap(\.host))) are slow"] : slow.map(state)
-    if !down.isEmpty { clauses.append("\(inHostOrder(down)) \(plural(down.count, "is", "are")) down") }
+    clauses +=
+      slow.count > 1 ? ["\(inHostOrder(slow.compactMap(\.host))) are slow"] : slow.map(state)
+    if !down.isEmpty {
+      clauses.append("\(inHostOrder(down)) \(plural(down.count, "is", "are")) down")
+    }
     var seen = Set<String>()
     return (clauses + past).filter { seen.insert($0).inserted }
   }
@@ -76,6 +79,7 @@ enum FaultText {
     switch action {
     case .partition: "the network is partitioned"
     case .freeze(let host): "\(host) is frozen"
+    case .resize(let host, _): "\(host) is restarting"
     case .coldCache: "the caches are cold"
     case .burst(let factor, _): "traffic is \(NumberFormat.compact(factor))x normal"
     case .hotKey(let share, _): "one key gets \(NumberFormat.percent(share)) of the traffic"
@@ -91,6 +95,7 @@ enum FaultText {
   private static func pastState(_ action: Action, _ simulation: Simulation) -> String {
     switch action {
     case .partition: "the network was partitioned"
+    case .resize(let host, _): "\(host) was restarting"
     case .coldCache: "the caches were cold"
     case .burst: "there was a burst"
     case .hotKey: "one key was hot"
@@ -103,6 +108,7 @@ enum FaultText {
   private static func ended(_ action: Action, _ simulation: Simulation) -> String {
     switch action {
     case .partition: "the partition has healed"
+    case .resize(let host, _): "\(host) has restarted"
     case .coldCache: "the caches have refilled"
     case .burst: "the burst is over"
     case .hotKey: "the hot key has cooled down"

@@ -37,10 +37,11 @@ struct Headline {
       }
       return [main.title(simulation)]
     }
+    let disruptions = scene.disruptions
+    guard disruptions.isEmpty else { return wordings(of: disruptions.reversed()) }
     switch scene.situation.status {
-    case .partitioned, .faulty: return wordings(of: simulation.activeFaultTimelines.reversed())
     case .healing, .healed: return ["Healed"]
-    case .healthy:
+    default:
       if diagnosis.outcomes.total == 0 { return ["Starting"] }
       // A busy machine that clients don't notice is news only beside the system diagram.
       if scene.state.focus == .path || isSlow, lostWork == nil, scene.marksBottleneck,
@@ -160,11 +161,18 @@ struct Headline {
 }
 
 extension Scene {
+  /// The active faults and the planned restarts that are under way, oldest first.
+  var disruptions: [FaultTimeline] {
+    (simulation.activeFaultTimelines + simulation.restarts.filter(\.isActive)).sorted {
+      $0.at < $1.at
+    }
+  }
+
   /// When the first of the active faults began, or the first of those that the cluster is
   /// recovering from. Nil if the cluster is healthy.
   var episodeStart: Instant? {
     guard situation.isRepaired, let last = simulation.lastEndedFault else {
-      return simulation.activeFaultTimelines.first?.at
+      return disruptions.first?.at
     }
     return simulation.faults.first { $0.endedAt ?? now >= last.at }?.at
   }
@@ -177,7 +185,7 @@ extension Scene {
 
   /// Whether the latest fault is so recent that requests sent after it have not had time to fail.
   var isMeasuring: Bool {
-    guard !hidesCause, let fault = simulation.activeFaultTimelines.last else { return false }
+    guard !hidesCause, let fault = disruptions.last else { return false }
     return diagnosis.end <= fault.at + min(settings.client.timeout, .seconds(2))
   }
 }

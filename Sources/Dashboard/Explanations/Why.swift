@@ -57,7 +57,8 @@ struct Why {
 
   /// Why acknowledged writes were lost, unless that happened before the current faults began.
   private var lostWrites: [String]? {
-    guard let loss = simulation.lostWrites.latest.last, loss.at >= scene.episodeStart ?? .zero else {
+    guard let loss = simulation.lostWrites.latest.last, loss.at >= scene.episodeStart ?? .zero
+    else {
       guard scene.situation.isRepaired, scene.overwrittenWrites > 0 else { return nil }
       let keys = counted(scene.overwrittenWrites, "key")
       return [
@@ -99,7 +100,7 @@ struct Why {
         "Catching up through \(catchUp).",
       ]
     }
-    let faults = simulation.activeFaultTimelines
+    let faults = scene.disruptions
     guard !faults.isEmpty, !scene.isMeasuring, diagnosis.outcomes.total > 0 else { return [] }
     // Prefer to explain a fault that removed replicas over one that only added load.
     let fault = faults.last { $0.agreement != nil } ?? faults.last!
@@ -107,14 +108,15 @@ struct Why {
     case .burst, .hotKey, .coldCache: return load
     case .partition, .outage: return redundancy
     default:
-      guard let id = fault.action.host.flatMap({ simulation.hostID(named: $0) }) else {
+      let name = if case .resize(let host, _) = fault.action { host } else { fault.action.host }
+      guard let id = name.flatMap({ simulation.hostID(named: $0) }) else {
         return []
       }
       let host = simulation.host(id)
       if host.state == .left || host.ringRole == .leaving, host.operationsPerSecond == 0 {
         return ["\(host.name) is out of service, so it gets no requests."]
       }
-      if host.state == .up, !host.gray {
+      if case .fault = fault.action, host.state == .up, !host.gray {
         return host.slowFactor > 1 ? slowness(of: host) : linkFault(fault)
       }
       if host.kind == .storage { return redundancy }
@@ -167,7 +169,7 @@ struct Why {
       ]
     case .multiPrimary: return ["Every key still has a reachable primary, and one is enough."]
     case .primaryReplica:
-      let since = simulation.activeFaultTimelines[0].at
+      let since = scene.disruptions[0].at
       let promoted = simulation.leaderships.last { $0.from > since && $0.until == nil }
       let failover = promoted.map { "\(scene.name($0.host)) took over. " } ?? ""
       return [failover + "Every key has a reachable primary."]

@@ -90,8 +90,9 @@ enum CostPanel: Panel {
   }
 
   /// Draws the convergence of the replicas, with the "Why" explanation below it.
-  private static func drawRecovery(_ rows: [ActionRows.Row], _ scene: Scene, _ canvas: inout Canvas, hasMessage: Bool)
-  {
+  private static func drawRecovery(
+    _ rows: [ActionRows.Row], _ scene: Scene, _ canvas: inout Canvas, hasMessage: Bool
+  ) {
     let why = Why(scene).lines(width: canvas.width - whyColumn(canvas) - 1, rows: 1)
     RecoveryView.draw(scene, rows, &canvas)
     guard !why.isEmpty else { return }

@@ -63,7 +63,7 @@ public struct Diagnosis: Sendable {
   }
 
   public init(_ simulation: Simulation, slices: Range<Int>) {
-    self.init(simulation.metrics.outcomes, slices: slices, faults: simulation.faults)
+    self.init(simulation.metrics.outcomes, slices: slices, faults: simulation.faultsAndRestarts)
   }
 
   /// - Parameter faults: The faults of the run that `record` belongs to.
@@ -74,7 +74,9 @@ public struct Diagnosis: Sendable {
   /// Diagnoses everything since the start of the run.
   public init(wholeRun simulation: Simulation) {
     let record = simulation.metrics.outcomes
-    self.init(record, 0..<record.current + 1, record.total, record.totalCauses, simulation.faults)
+    self.init(
+      record, 0..<record.current + 1, record.total, record.totalCauses, simulation.faultsAndRestarts
+    )
   }
 
   private init(

@@ -6,6 +6,8 @@ struct InjectedFaults {
   var falseSuspicions = 0
   var activeFaults: [ActiveFault] = []
   var endedFaults: [ActiveFault] = []
+  /// The restarts of machines for a resize, which are recorded only to explain failures.
+  var restarts: [ActiveFault] = []
   var nextFault = 1
   /// Planned actions that could not be applied, oldest first.
   var refusedActions: [RefusedAction] = []

@@ -64,17 +64,17 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   /// Whether the request failed in a queue that was full of other requests with this cause.
   public internal(set) var isQueued = false
   private let hostNumber: UInt16
-  private let faultNumber: UInt16
-  private var contributorNumber: UInt16 = 0
+  private let faultNumber: Int16
+  private var contributorNumber: Int16 = 0
 
   public init(_ kind: Kind, host: NodeID? = nil, fault: Int? = nil) {
     self.kind = kind
     hostNumber = host?.rawValue ?? .max
-    faultNumber = UInt16(exactly: fault ?? 0) ?? 0
+    faultNumber = Int16(exactly: fault ?? 0) ?? 0
   }
 
   public var host: NodeID? { hostNumber == .max ? nil : NodeID(hostNumber) }
-  /// The `FaultTimeline.number` of the fault responsible, or nil if no injected fault is.
+  /// The `FaultTimeline.number` of the fault or planned restart responsible, or nil if there is none.
   public var fault: Int? { faultNumber == 0 ? nil : Int(faultNumber) }
   /// The number of a second fault without which the request would probably have succeeded, such as
   /// the loss of a cache that would have served it.
@@ -92,11 +92,11 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   func with(contributingFault other: Int?) -> Cause {
     guard let other, let fault, other != fault else { return self }
     var cause = self
-    cause.contributorNumber = UInt16(exactly: other) ?? 0
+    cause.contributorNumber = Int16(exactly: other) ?? 0
     return cause
   }
 
-  fileprivate var sortKey: (Int, UInt16, UInt16, UInt16, Int) {
+  fileprivate var sortKey: (Int, UInt16, Int16, Int16, Int) {
     (kind.index, hostNumber, faultNumber, contributorNumber, isQueued ? 1 : 0)
   }
 }

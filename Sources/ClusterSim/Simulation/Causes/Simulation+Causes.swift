@@ -193,9 +193,9 @@ extension Simulation {
   /// Finds a second fault that exposed the request to `cause`, by removing a cache that would have
   /// served it or a server that could have taken the faulty one's place.
   private mutating func contributingFault(to cause: Cause, of operation: Operation) -> Int? {
-    guard let fault = cause.fault, let host = cause.host,
-      injected.activeFaults.contains(where: { $0.timeline.number != fault })
-    else { return nil }
+    guard let fault = cause.fault, let host = cause.host else { return nil }
+    let others = faults(since: world.now.nanoseconds).filter { $0.timeline.number != fault }
+    guard !others.isEmpty else { return nil }
     let inquiry = Inquiry(operation).reshuffled
     let client = world.clients[Int(operation.location)].host
     var found = [cause.contributingFault]
@@ -203,7 +203,7 @@ extension Simulation {
       world.hosts[host.index].kind == .storage
     {
       found.append(
-        injected.activeFaults.first {
+        others.first {
           if case .cold = $0.effect { return true }
           return $0.down?.contains {
             world.hosts[$0.index].kind == .cache
@@ -215,7 +215,7 @@ extension Simulation {
     case .noLeader:
       // Lost messages delay both the detection of a leader's failure and its successor's catch-up.
       found.append(
-        injected.activeFaults.first { $0.obstacle(from: client, to: host) == .packetLoss }?
+        others.first { $0.obstacle(from: client, to: host) == .packetLoss }?
           .timeline.number)
     case .unresponsive, .slow, .packetLoss, .overloaded:
       // Examining one peer at random blames its fault in proportion to the peers that are gone.
@@ -252,9 +252,6 @@ extension Simulation {
   ) -> Cause? {
     let ignoresSlowness = isCoordinating && world.hosts[host.index].kind == .storage
     var found: [Cause] = []
-    if world.hosts[host.index].phase == .restarting, !world.hosts[host.index].isRunning {
-      found.append(Cause(.unresponsive, host: host))
-    }
     for fault in faults(since: inquiry.since) where fault.timeline.at.nanoseconds <= inquiry.until {
       guard let kind = fault.obstacle(from: sender, to: host), !kind.isStale else { continue }
       switch fault.effect {
@@ -272,7 +269,9 @@ extension Simulation {
   mutating func recentObstacle(from sender: NodeID, to host: NodeID) -> Cause? {
     let since = (world.now - .seconds(10)).nanoseconds
     let found = faults(since: since).compactMap { fault in
-      fault.obstacle(from: sender, to: host).map { Cause($0, host: host, fault: fault.timeline.number) }
+      fault.obstacle(from: sender, to: host).map {
+        Cause($0, host: host, fault: fault.timeline.number)
+      }
     }
     return found.first(where: \.isBlocking) ?? found.first { !$0.kind.isStale }
   }
@@ -284,14 +283,18 @@ extension Simulation {
       ? overload(of: host, inquiry) : obstacle
   }
 
-  /// Returns the faults that have been active at any point after `since`, a time in nanoseconds.
-  /// Faults that are still active come first, and within each part the oldest comes first.
+  /// Returns the faults and planned restarts that have been active at any point after `since`, a
+  /// time in nanoseconds. Active faults come first, oldest first, and then the ended ones likewise.
   mutating func faults(since: Int64) -> [ActiveFault] {
-    guard let last = injected.endedFaults.last, last.timeline.endedAt!.nanoseconds >= since else {
-      return injected.activeFaults
+    func isRecent(_ fault: ActiveFault) -> Bool {
+      fault.timeline.endedAt?.nanoseconds ?? .max >= since
     }
-    return injected.activeFaults
-      + injected.endedFaults.reversed().prefix { $0.timeline.endedAt!.nanoseconds >= since }
-      .sorted { $0.timeline.number < $1.timeline.number }
+    var faults = injected.activeFaults
+    if injected.endedFaults.last.map(isRecent) == true {
+      faults += injected.endedFaults.reversed().prefix(while: isRecent)
+        .sorted { $0.timeline.number < $1.timeline.number }
+    }
+    for restart in injected.restarts where isRecent(restart) { faults.append(restart) }
+    return faults
   }
 }

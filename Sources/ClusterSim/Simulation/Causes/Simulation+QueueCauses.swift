@@ -179,7 +179,8 @@ extension Simulation {
   /// The numbers of the active faults that are too recent to have caused the current overload.
   var faultsAfterOverloadBegan: [Int] {
     guard let start = overloadStart else { return [] }
-    return injected.activeFaults.filter { $0.timeline.at > start + .seconds(1) }.map(\.timeline.number)
+    return injected.activeFaults.filter { $0.timeline.at > start + .seconds(1) }.map(
+      \.timeline.number)
   }
 
   /// Returns the cause of a host's overload. It blames a fault that is currently slowing the host

@@ -32,6 +32,7 @@ extension Simulation {
     } else {
       machineChanges.append(change)
     }
+    if case .stopping(let size) = step { recordRestart(of: host, as: size) }
     switch step {
     case .starting, .awaitingData: setPhase(.starting, of: host)
     case .draining: setPhase(.draining, of: host)
@@ -163,6 +164,7 @@ extension Simulation {
 
   private mutating func setPhase(_ phase: MachinePhase, of host: NodeID) {
     world.hosts[host.index].phase = phase
+    if phase != .restarting { recordEndOfRestart(of: host) }
     updateRouting(to: host)
     world.topologyChanged()
   }
