@@ -106,12 +106,15 @@ extension Simulation {
     }
     if let problem = changed.engineContradiction { throw ActionError(problem) }
     var configuration = world.configuration
-    configuration.settings = changed
+    configuration.settings = world.settings
     configuration.locations = world.locations
     configuration.nodes = world.storageNodes.map { world.hosts[$0.index] }.filter {
       $0.ringRole != .left
     }.map { .init(name: $0.name, location: world.locationNames[Int($0.location)]) }
-    if let problem = configuration.locationProblem {
+    // A location may have lost nodes that `storage.n` asks for, which must not block other settings.
+    let known = configuration.locationProblem?.text
+    configuration.settings = changed
+    if let problem = configuration.locationProblem, problem.text != known {
       throw ActionError("\(problem.path): \(problem.text)")
     }
     if world.settings.storage.engine != .leaderless,

@@ -17,6 +17,8 @@ extension Action {
     case .fault(let verb, let host, let amounts):
       .fault(verb: verb, host: try rename(host), amounts: amounts)
     case .decommission(let node): .decommission(node: try rename(node))
+    case .remove(let host): .remove(host: try rename(host))
+    case .resize(let host, let size): .resize(host: try rename(host), size: size)
     case .transfer(let node, let group): .transfer(node: try rename(node), group: group)
     case .promote(let node, let group): .promote(node: try rename(node), group: group)
     case .partition(.isolate(let node)): .partition(.isolate(node: try rename(node)))

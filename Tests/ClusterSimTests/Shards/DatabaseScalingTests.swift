@@ -116,6 +116,32 @@ struct DatabaseScalingTests {
     #expect(sim.misreportedLosses(latestMayBeLost: false) == [])
   }
 
+  @Test func addShard_underRaft_endsWhenACommitTakesLongerThanARetry() throws {
+    var sim = try cluster(
+      east: 1, west: 1,
+      [
+        ("storage.engine", "raft"), ("storage.n", "2"), ("network.between", "50ms"),
+        ("host.write_service", "1ms"), ("workload.keys", "6000"),
+      ])
+    sim.run(seconds: 3)
+    #expect(try change(&sim, .add(.shard)) < 15)
+  }
+
+  @Test func removeLeader_handsOverFirst() throws {
+    var sim = try cluster(east: 3, [("storage.n", "3")])
+    sim.run(seconds: 2)
+    try change(&sim, .remove(host: "leader"))
+    #expect(layout(sim) == [["n2", "n3"]] && sim.lostAcknowledgedWrites() == 0)
+  }
+
+  @Test func locationWithTooFewNodes_blocksNoOtherSetting() throws {
+    var sim = try cluster(
+      east: 2, west: 2, [("storage.engine", "leaderless"), ("storage.n", "{east: 2, west: 1}")])
+    try change(&sim, .decommission(node: "n1"))
+    #expect(refusal(&sim, .set(path: "workload.rate", value: "10")) == "")
+    #expect(refusal(&sim, .set(path: "storage.n", value: "{east: 3}")).contains("can't hold 3"))
+  }
+
   @Test func newShard_getsAsManyReplicasAsTheOthers() throws {
     var sim = try cluster(east: 3, [("storage.n", "2")])
     try change(&sim, .add(.shard), .add(.replica))

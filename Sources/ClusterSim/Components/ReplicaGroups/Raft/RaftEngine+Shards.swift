@@ -257,6 +257,13 @@ extension RaftEngine {
     if node.role == .leader {
       let held = node.shards.entry(of: batch.shard, parents: node.parents)
       guard held.ownership == .receiving, held.move == batch.move else { return }
+      // A large batch can take longer to commit than its sender waits before a retry. Logging it
+      // again would make the next batch slower still.
+      var isInLog = false
+      servers.moves.pendingReplies.visit {
+        if $1.server == server, $1.answer.request == batch.answer.request { isInLog = true }
+      }
+      if isInLog, servers.scaling != nil { return }
     }
     propose(
       batch.entries + [RaftEntry(term: 0, kind: .shard, key: UInt32(batch.shard))], server,
