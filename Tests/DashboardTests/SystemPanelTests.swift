@@ -160,7 +160,9 @@ import Testing
 
   @Test func boxes_atAnySize_stayInsideThePanelAndApart() throws {
     for simulation in [Fixture.running, try Self.shop(seconds: 2), try Self.cluster(seconds: 2)] {
-      let scene = Scene(simulation, AppState(), lesson: nil)
+      var state = AppState()
+      state.focus = .path
+      let scene = Scene(simulation, state, lesson: nil)
       let boxes = SystemDiagram(scene, glyphs: .braille).boxes
       for (width, height) in [77, 80, 99, 120, 250].flatMap({ w in (7...30).map { (w, $0) } }) {
         let panel = Rect(x: 0, y: 0, width: width, height: height)

@@ -192,8 +192,9 @@ struct DiagramBox {
       return 1
     }
     let wrapped = (machines.count + canvas.width - 1) / canvas.width
-    let rows = min(
+    var rows = min(
       canvas.height - 1, max(wrapped, featured.utilization == nil ? 1 : Self.barHeight))
+    if rows > wrapped { rows -= rows % wrapped }
     canvas.inside(canvas.bounds.splitTop(rows).top) { drawColumns(&$0) }
     draw(featured, rows, &canvas)
     return rows + 1
@@ -203,9 +204,9 @@ struct DiagramBox {
     canvas.phrase(0, y, name(machine))
     var x = nameWidth + 1
     if let condition = machine.condition {
-      let wordings = [condition.word + ", " + machine.detail, condition.word, ""]
-        .dropFirst(machine.detail.isEmpty ? 1 : 0)
-        .map { Phrase("\(condition.glyph) \($0)", condition.style) }
+      let mark = "\(condition.glyph) \(condition.word)"
+      let full = machine.detail.isEmpty ? mark : "\(mark), \(machine.detail)"
+      let wordings = [full, mark, condition.word].map { Phrase($0, condition.style) }
       canvas.phrase(x, y, Self.wording(wordings, width: canvas.width - x))
       return
     }

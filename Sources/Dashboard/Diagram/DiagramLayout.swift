@@ -170,11 +170,10 @@ struct DiagramLayout {
 
   // MARK: List
 
-  /// Gives each box one row, and then opens as many boxes as there is room for. Boxes for what
-  /// could be added are listed only while the panel has the focus.
+  /// Gives each box one row, and then opens as many boxes as there is room for.
   private mutating func stack(_ all: [DiagramBox], in area: Rect) {
     let isFocused = all.contains(where: \.isSelected)
-    var boxes = all.filter { isFocused || !$0.isDotted }
+    var boxes = all
     for id in [BoxID.dataCenter, .users, .dns] where boxes.count > area.height && !isFocused {
       boxes.removeAll { $0.id == id && $0.bottleneck == nil }
     }

@@ -65,7 +65,9 @@ struct DiagramOutline {
     ]
     boxes = all.filter { box in
       switch box {
-      case .users, .dataCenter, .tier(.web), .tier(.cache), .tier(.database), .replica, .shard: true
+      case .users, .dataCenter, .tier(.web), .tier(.cache), .tier(.database), .shard: true
+      // A leaderless database grows by nodes, and its number of replicas is a setting.
+      case .replica: simulation.settings.storage.engine != .leaderless
       case .dns, .otherServers, .tier(.proxy), .tier(.balancer): hosts[box] != nil
       // These tiers get no requests without web servers, so they are not offered before then.
       case .tier(.cdn), .tier(.sessions), .tier(.services), .tier(.queue):
@@ -103,7 +105,7 @@ struct DiagramOutline {
     let step = move == .up ? -1 : 1
     if isList { return box(index + step) }
     let band = DiagramLayout.Band(rawValue: band(of: start.box).rawValue + step)
-    let nearest = boxes.indices.filter { self.band(of: boxes[$0]) == band }
+    let nearest = boxes.indices.reversed().filter { self.band(of: boxes[$0]) == band }
       .min { abs($0 - index) < abs($1 - index) }
     return nearest.map(box) ?? start
   }

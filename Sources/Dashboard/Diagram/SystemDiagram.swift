@@ -16,10 +16,14 @@ struct SystemDiagram {
     self.glyphs = glyphs
   }
 
+  /// Boxes for what could be added are left out while the user is busy with something else.
   var boxes: [DiagramBox] {
+    let isBuilding = scene.state.focus == .path || scene.state.showsImprovements
     let selection = scene.state.focus == .path ? outline.resolve(scene.state.diagram) : nil
-    return outline.boxes.map { id in
+    return outline.boxes.compactMap { id in
       var box = box(id)
+      guard isBuilding || !box.isDotted || box.bottleneck != nil || outline.band(of: id) == .middle
+      else { return nil }
       box.isSelected = id == selection?.box
       if box.isSelected { box.selectedMachine = selection?.machine }
       return box
@@ -32,6 +36,8 @@ struct SystemDiagram {
     case .dataCenter: return dataCenters
     case .tier(let tier): return box(tier)
     case .replica: return dotted(id, ["Replica"], "more reads", "reads")
+    case .shard where scene.settings.storage.engine == .leaderless:
+      return dotted(id, ["Node"], "more capacity", "capacity")
     case .shard: return dotted(id, ["Shard"], "more writes", "writes")
     case .dns: return DiagramBox(id: id, titles: ["DNS"], machines: machines(in: id))
     case .otherServers:
@@ -93,8 +99,8 @@ struct SystemDiagram {
     } else if let far = locationsWithUsers.first(where: { !built.contains($0) }) {
       box.notes = [[.soft("for users in \(names[far])"), .soft("in \(names[far])")]]
     }
-    let latencies = locationsWithUsers.filter { $0 > 0 }.compactMap {
-      simulation.links(from: 0, to: $0).latency
+    let latencies = locationsWithUsers.flatMap { from in
+      built.filter { $0 != from }.compactMap { simulation.links(from: from, to: $0).latency }
     }
     if let longest = latencies.max() {
       let time = NumberFormat.duration(milliseconds: 2 * longest / 1e6)
@@ -154,10 +160,11 @@ struct SystemDiagram {
       return [
         [ratio + .soft(", " + DiagramBox.label(traffic?.hits)), ratio, Phrase(percent(hits))]
       ]
-    case .web: return [blockedWorkers]
+    case .web: return [healthChecks, blockedWorkers]
     case .queue:
       let waiting = NumberFormat.count(queue?.waiting ?? 0) + " waiting"
       let rate = DiagramBox.label(traffic?.arriving)
+      if backlog(tier) != nil { return [[Phrase(rate)]] }
       return [(rate.isEmpty ? [] : [Phrase(rate) + .soft(", " + waiting)]) + [.soft(waiting)]]
     case .database:
       let reads = share(\.writes).map { percent(1 - $0) }
@@ -167,6 +174,19 @@ struct SystemDiagram {
       ]
     case .balancer, .sessions, .services: return []
     }
+  }
+
+  /// Shows how close a web server is to being ejected by its load balancer, or to being used again.
+  private var healthChecks: DiagramBox.Line {
+    let serving = outline.machines.filter {
+      $0.tier == .web && [.serving, .down].contains($0.phase)
+    }
+    let server = serving.lazy.compactMap { simulation.webServers.firstIndex(of: $0.id) }
+      .map(simulation.webServer).first { $0.probes > 0 }
+    guard let server else { return [] }
+    let count = "\(server.probes)/\(server.threshold)"
+    let result = server.isUsed ? "failed" : "passed"
+    return [Phrase("\(count) health checks \(result)"), Phrase("\(count) \(result)")]
   }
 
   /// Says what occupies the web servers' workers while requests fail from overload.
