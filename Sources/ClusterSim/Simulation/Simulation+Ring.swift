@@ -9,8 +9,10 @@ extension Simulation {
       let servers = scaling.layout.enumerated().flatMap { group, hosts in
         hosts.map { groups.servers.server(of: group, on: $0) }
       }
+      let otherSteps = scaling.removals.count + (scaling.needsBalancing ? 1 : 0)
       return MovementView(
-        total: servers.count, done: servers.compactMap { $0 }.count { groups.servers[$0].counts })
+        total: servers.count + otherSteps,
+        done: servers.compactMap { $0 }.count { groups.servers[$0].counts })
     }
     return ring.move.map { MovementView(total: $0.total, done: $0.done) }
   }
