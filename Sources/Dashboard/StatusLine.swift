@@ -45,7 +45,10 @@ enum StatusLine {
     // Check the other servers too, because a dead one can make the nodes unreachable even if they
     // are all up.
     let dead = scene.simulation.otherServers.map { scene.simulation.host($0) }
-      .filter { $0.state == .killed && ($0.kind != .cache || scene.settings.cache.enabled) }
+      .filter {
+        $0.state == .killed && $0.phase != .restarting
+          && ($0.kind != .cache || scene.settings.cache.enabled)
+      }
     guard let first = dead.first else { return nodes }
     let others = dead.count > 1 ? "\(dead.count) servers" : first.name
     return nodes + "   " + .bold("\(others) dead", .failed)

@@ -308,7 +308,7 @@ struct SystemDiagram {
   /// Adds the load balancer's view of a web server, which can differ from its actual state.
   private func addHealthChecks(_ server: WebServerView, to machine: inout DiagramBox.Machine) {
     if machine.condition != nil {
-      machine.detail = server.isUsed ? "in use" : "ejected"
+      machine.detail = server.isUsed ? "in use" : server.isEjected ? "ejected" : ""
     } else if server.isEjected {
       machine.condition = Mark(glyph: glyphs.dead, word: "ejected", style: Style(.failed))
       machine.detail = ""

@@ -179,6 +179,7 @@ enum PathText {
       return server.probes == 0
         ? "in rotation" : "in rotation, \(server.probes) of \(server.threshold) checks failed"
     }
+    guard server.isEjected else { return "not in rotation" }
     return "out of rotation, \(server.probes) of \(server.threshold) checks passed"
   }
 

@@ -42,6 +42,9 @@ extension RunReport {
 
   static func state(_ host: HostView) -> String {
     switch host.state {
+    case .up where host.phase == .starting: "starting"
+    case .up where host.phase == .draining: "draining"
+    case .up where host.phase == .restarting, .killed where host.phase == .restarting: "restarting"
     case .up: "up"
     case .killed: "killed"
     case .frozen: "frozen"

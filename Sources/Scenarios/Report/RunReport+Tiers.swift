@@ -94,7 +94,8 @@ extension RunReport {
       let server = simulation.webServer(index)
       let host = simulation.host(server.host)
       table.append([
-        host.name, state(host), server.isUsed ? "used" : "ejected", "\(server.requests)",
+        host.name, state(host), server.isUsed ? "used" : server.isEjected ? "ejected" : "-",
+        "\(server.requests)",
         "\(server.refused)", "\(server.noResponse)", MetricUnit.share.text(server.utilization),
         MetricUnit.share.text(server.workingShare), time(server.waits.mean),
         time(server.responses.quantile(0.5).map(Double.init)),

@@ -103,6 +103,24 @@ import Testing
     #expect(sim.lostWrites.count == 0 && !sim.isChanging)
   }
 
+  @Test(arguments: ["primary-replica", "raft"])
+  func resizingAReplicatedDatabase_handsLeadershipOver(_ engine: String) throws {
+    var sim = try Clusters.two(
+      east: 3, west: 0,
+      [
+        ("storage.engine", engine), ("storage.shards", "1"), ("cache.enabled", "false"),
+        ("workload.rate", "100"), ("workload.read_share", "50%"), ("workload.keys", "100"),
+      ])
+    sim.run(seconds: 2)
+    let before = sim.failures
+    try sim.inject(.resize(host: "database", size: .xlarge))
+    for _ in 0..<60 where sim.isChanging { sim.run(seconds: 1) }
+    #expect(sim.machines.map(\.workers) == [16, 16, 16] && sim.lostWrites.count == 0)
+    // Requests fail only until the nodes switch to the new primary. An unplanned failover takes 3s.
+    let pause = engine == "raft" ? 0.1 : sim.settings.replication.redirect.seconds
+    #expect(Double(sim.failures - before) <= 100 * pause)
+  }
+
   @Test func eachSize_costsMoreThanTwiceTheOneBefore() {
     for tier in SystemTier.allCases {
       let prices = MachineSize.allCases.map { PriceTable.price(tier, workers: $0.workers) }

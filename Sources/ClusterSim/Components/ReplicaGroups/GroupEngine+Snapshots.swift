@@ -116,7 +116,7 @@ extension GroupServers {
     // A clone keeps its rate over a long round trip by sending larger chunks.
     let waited = stream.lastSentAt.map { min(chunkTimeout, world.now.nanoseconds - $0) }
     let (rate, span) =
-      scaling == nil
+      !isScaled
       ? (world.settings.ring.moveRate, chunkPeriod)
       : (world.settings.storage.cloneRate, waited ?? chunkPeriod)
     let maxKeys = max(1, rate * Int(span) / 1_000_000_000)

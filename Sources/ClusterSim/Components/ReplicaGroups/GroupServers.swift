@@ -49,8 +49,8 @@ struct GroupServers {
   /// The `add` and `remove` actions under way; nil if there are none. They never overlap with a
   /// join or leave.
   var scaling: GroupScaling?
-  /// Whether `add` or `remove` has been used on the groups. From then on, reads prefer nearby
-  /// replicas and avoid lagging ones. Other runs route as their recordings expect.
+  /// Whether `add`, `remove` or `resize` has been used on the groups. From then on, reads prefer
+  /// nearby replicas and avoid lagging ones. Other runs route as their recordings expect.
   var isScaled = false
   /// The number of servers that were added to or removed from a running group.
   var memberChanges = 0

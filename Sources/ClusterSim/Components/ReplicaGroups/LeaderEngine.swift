@@ -145,16 +145,45 @@ extension LeaderEngine {
       change(to: voters, by: leader, &servers, &world)
       return false
     }
-    func rank(_ other: Int) -> (distance: Int, lag: Int) {
-      let isNear =
-        world.hosts[servers[other].host.index].location == world.hosts[host.index].location
-      return (isNear ? 0 : 1, lag(of: other, behind: leader, at: world.now)?.entries ?? .max)
-    }
     let candidates = staying.filter { servers.scaling?.removals.contains($0) != true }
-    if let successor = candidates.min(by: { rank($0) < rank($1) }) {
+    if let successor = closestSuccessor(of: leader, among: candidates, servers, &world) {
       handOver(from: leader, to: successor, &servers, &world)
     }
     return false
+  }
+
+  /// Begins to transfer the leadership of every group that a host leads, before the host restarts.
+  /// Returns false if the host leads no group that another server could take over.
+  mutating func stepDown(_ host: NodeID, _ servers: inout GroupServers, _ world: inout World)
+    -> Bool
+  {
+    var isTransferring = false
+    for server in servers.on(host) {
+      let group = servers[server].group
+      guard leader(of: group, &servers, &world) == server else { continue }
+      let candidates = servers.running(group, &world).filter {
+        $0 != server && servers[$0].counts && world.reachable(host, servers[$0].host)
+      }
+      guard let successor = closestSuccessor(of: server, among: candidates, servers, &world)
+      else { continue }
+      isTransferring = true
+      if !members(knownTo: server).hasSuccessor {
+        handOver(from: server, to: successor, &servers, &world)
+      }
+    }
+    return isTransferring
+  }
+
+  /// Prefers a server in the leader's location, and among those the one with the least lag.
+  private func closestSuccessor(
+    of leader: Int, among candidates: [Int], _ servers: GroupServers, _ world: inout World
+  ) -> Int? {
+    let location = world.hosts[servers[leader].host.index].location
+    func rank(_ other: Int) -> (distance: Int, lag: Int) {
+      let isNear = world.hosts[servers[other].host.index].location == location
+      return (isNear ? 0 : 1, lag(of: other, behind: leader, at: world.now)?.entries ?? .max)
+    }
+    return candidates.min { rank($0) < rank($1) }
   }
 }
 

@@ -8,10 +8,12 @@ struct MachineChange {
     case draining
     /// A resize waits for the previous one in its tier, so that only one machine is down at a time.
     case awaitingTurn(MachineSize)
+    /// A database node passes the leadership of its groups to other nodes.
+    case steppingDown(MachineSize)
     /// The machine finishes its requests, and then reboots with the new size.
     case stopping(MachineSize)
     case rebooting
-    /// A database node has rebooted and is catching up with the others.
+    /// A database node has rebooted and gets no requests until it has caught up with the others.
     case catchingUp
   }
 
@@ -24,13 +26,17 @@ struct MachineChange {
   /// A machine drains for at least the lower bound, because requests may still be on their way to
   /// it. At the upper bound it stops even if it has work left.
   static let drainTime = SimDuration.seconds(1)...SimDuration.seconds(30)
+  /// A database node restarts after this long even if no other node has taken over from it.
+  static let stepDownTimeout = SimDuration.seconds(5)
+  /// A rebooted database node serves after this long even if it still lags.
+  static let catchUpTimeout = SimDuration.seconds(20)
   /// The longest that a change waits for the database, which may be stalled by a fault.
   static let databaseTimeout = SimDuration.seconds(120)
 
   /// Whether the change keeps other machines of the tier from restarting.
   var isRestart: Bool {
     switch step {
-    case .stopping, .rebooting, .catchingUp: true
+    case .steppingDown, .stopping, .rebooting, .catchingUp: true
     case .starting, .awaitingData, .draining, .awaitingTurn: false
     }
   }

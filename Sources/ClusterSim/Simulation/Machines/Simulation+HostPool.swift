@@ -19,7 +19,7 @@ extension Simulation {
   /// The number of workers that a machine will have once a pending resize is done.
   public func plannedWorkers(of host: NodeID) -> Int {
     switch machineChanges.first(where: { $0.host == host })?.step {
-    case .awaitingTurn(let size)?, .stopping(let size)?: size.workers
+    case .awaitingTurn(let size)?, .steppingDown(let size)?, .stopping(let size)?: size.workers
     default: world.hosts[host.index].workerCount
     }
   }
@@ -36,9 +36,8 @@ extension Simulation {
     switch step {
     case .starting, .awaitingData: setPhase(.starting, of: host)
     case .draining: setPhase(.draining, of: host)
-    case .stopping, .rebooting: setPhase(.restarting, of: host)
-    case .catchingUp: setPhase(.serving, of: host)
-    case .awaitingTurn: break
+    case .stopping, .rebooting, .catchingUp: setPhase(.restarting, of: host)
+    case .awaitingTurn, .steppingDown: break
     }
   }
 
@@ -69,6 +68,9 @@ extension Simulation {
         return
       }
       if tier == .database, waitsForDatabase, isDatabaseChanging { return }
+      begin(stepDown(host) ? .steppingDown(size) : .stopping(size), at: host)
+    case .steppingDown(let size):
+      if elapsed < MachineChange.stepDownTimeout, stepDown(host) { return }
       begin(.stopping(size), at: host)
     case .stopping(let size):
       if hasDrained(host, after: elapsed) { reboot(host, as: size) }
@@ -78,16 +80,27 @@ extension Simulation {
       if !injected.activeFaults.contains(where: { $0.down?.contains(host) == true }) {
         bringUp(host)
       }
-      startServing(host)
-      if world.hosts[host.index].kind == .storage { begin(.catchingUp, at: host) }
+      guard world.hasGroups, world.hosts[host.index].kind == .storage else {
+        return startServing(host)
+      }
+      groups.engine!.markLogs(&groups.servers, &world)
+      begin(.catchingUp, at: host)
     case .catchingUp:
-      let hasCaughtUp = groups.engine?.hasRecovered(&groups.servers, &world) != false
-      if elapsed >= MachineChange.startUpTime * 2
-        || hasCaughtUp && elapsed >= MachineChange.drainTime.lowerBound
+      if elapsed >= MachineChange.catchUpTimeout || state != .up
+        || groups.engine!.hasRecovered(&groups.servers, &world)
       {
-        endChange(of: host)
+        startServing(host)
       }
     }
+  }
+
+  /// Returns whether the host is a database node that is still passing leadership to others.
+  private mutating func stepDown(_ host: NodeID) -> Bool {
+    guard world.hosts[host.index].kind == .storage, var engine = groups.engine as? any LeaderEngine
+    else { return false }
+    groups.servers.isScaled = true
+    defer { groups.engine = engine }
+    return engine.stepDown(host, &groups.servers, &world)
   }
 
   func isInOutage(_ host: NodeID) -> Bool {

@@ -54,6 +54,12 @@ extension Simulation {
     let candidates = location.map { [$0] } ?? usualLocations(of: kind)
     // A tier that is switched on starts in every location that needs it.
     if world.staying(kind).isEmpty { count *= candidates.count }
+    // The default number of web workers is more than the largest size has.
+    if kind == .web, world.webServers.isEmpty,
+      world.settings.path.workers == Settings().path.workers
+    {
+      world.settings.path.workers = MachineSize.large.workers
+    }
     for _ in 0..<count {
       let busiest = candidates.min {
         machinesPerUser(kind, in: $0) < machinesPerUser(kind, in: $1)
@@ -210,7 +216,7 @@ extension Simulation {
       switch machineChanges.first(where: { $0.host == host })?.step {
       case .starting?, .awaitingData?, .rebooting?:
         world.hosts[host.index].workerCount = size.workers
-      case .stopping?: begin(.stopping(size), at: host)
+      case .stopping?, .catchingUp?: begin(.stopping(size), at: host)
       default: begin(.awaitingTurn(size), at: host)
       }
     }

@@ -60,7 +60,9 @@ extension PrimaryReplicaEngine {
     let replicas = servers.hosts(ofGroup: group)
     if replicas.contains(node) { return node }
     let table = world.members[node.index]!.table
-    var usable = replicas.filter { table.isNotDead($0) }
+    var usable = replicas.filter {
+      table.isNotDead($0) && world.hosts[$0.index].phase != .restarting
+    }
     if servers.isScaled {
       let location = world.hosts[node.index].location
       let near = usable.filter { world.hosts[$0.index].location == location }
