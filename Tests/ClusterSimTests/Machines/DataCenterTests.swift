@@ -43,6 +43,20 @@ import Testing
     #expect(medianMilliseconds(remoteUsers(&sim)) < 10 && sim.activeFaultTimelines.isEmpty)
   }
 
+  @Test func aLeaderlessDataCenter_servesEveryKeyDuringAnOutageOfTheFirst() throws {
+    var sim = try Clusters.two(
+      east: 3, west: 0,
+      settings + [
+        ("storage.engine", "leaderless"), ("storage.n", "3"), ("storage.r", "1"),
+        ("path.data_centers", "1"),
+      ])
+    try sim.inject(.add(.dataCenter))
+    _ = remoteUsers(&sim)
+    try sim.inject(.outage(location: "east"))
+    let users = remoteUsers(&sim)
+    #expect(users.ok > 150 && users.ok == users.operations)
+  }
+
   @Test func aNewLocation_takesHalfOfTheUsers() throws {
     var sim = try Clusters.one(settings + [("path.dns.ttl", "2s")])
     sim.run(seconds: 1)

@@ -79,6 +79,11 @@ extension Simulation {
     let count = min(world.settings.storage.n, locations.count { $0 == locations[0] }) - 1
     // Raft serves no reads from followers, and two voters would need each other for every write.
     guard count > 0 || world.settings.storage.engine != .raft else { return }
+    // A ring that ignores locations would leave some keys without a replica in the new one.
+    if !world.hasGroups, world.settings.storage.n > 1, world.settings.ring.spread != .location {
+      world.settings.ring.spread = .location
+      beginChange(.rearrange)
+    }
     try addReplicas(max(1, count), in: location)
   }
 
