@@ -47,7 +47,7 @@ public enum VerdictText {
   }
 
   private static func note(_ answer: Answer) -> String {
-    answer == .unknown ? "operations lack a version, and values repeat" : ""
+    answer == .unknown ? "some operations lack a version" : ""
   }
 
   private static func name(_ key: String) -> String {
