@@ -58,16 +58,18 @@ extension Diagnosis {
     let main = mainFailures.first
     switch main?.kind {
     case .distance: return .distance
-    case .overloaded:
-      let machine = simulation.machines.first { $0.id == main?.hosts.first }
-      if let machine { return .tier(machine.tier) }
-    case nil, .slow, .timeout: break
+    case nil, .overloaded, .slow, .timeout: break
     default: return nil
     }
     if let busiest = simulation.busiestMachine,
       simulation.sustainedUtilization(of: busiest.id) >= Bottleneck.saturation
     {
       return .tier(busiest.tier)
+    }
+    if let main, main.kind == .overloaded,
+      let machine = simulation.machines.first(where: { $0.id == main.hosts.first })
+    {
+      return .tier(machine.tier)
     }
     return isSlowedByDistance(simulation) ? .distance : nil
   }
@@ -85,12 +87,15 @@ extension Diagnosis {
       let roundTrips = outcomes.indices.map {
         $0 == location ? 0 : 2 * (simulation.links(from: location, to: $0).latency ?? 0)
       }
+      // A trace that begins at a CDN edge doesn't name the web server behind it.
+      let web = simulation.machines.filter { $0.tier == .web && $0.phase == .serving }
+      let remoteWebServer = web.contains { $0.location == location } ? nil : web.first?.id
       let own = recent.filter { Int($0.location) == location }.suffix(200)
       let far = own.count { trace in
         guard let latency = trace.latency, latency > Outcomes.slowAfter else { return false }
         let replicas = trace.targets.filter { $0.repliedAt > 0 && $0.repliedAt <= trace.ended }
         let hosts =
-          [trace.server, trace.coordinator] + replicas.map(\.node)
+          [trace.server, trace.coordinator, remoteWebServer] + replicas.map(\.node)
           + traces.steps(of: trace).map(\.by)
         return hosts.contains { host in
           host.map { roundTrips[simulation.host($0).location] * 3 >= Double(latency.nanoseconds) }
