@@ -85,7 +85,9 @@ extension Simulation {
     let users = world.clients.indices.filter {
       kind == .edge ? $0 == location : world.servingLocations[$0] == location
     }.reduce(0) { $0 + world.clients[$1].weight }
-    return users > 0 ? Double(world.staying(kind, in: location).count) / users : .infinity
+    let count = world.staying(kind, in: location).count
+    // A location without users gets its first machine, so that it is ready for them, but no more.
+    return count == 0 ? 0 : users > 0 ? Double(count) / users : .infinity
   }
 
   /// Creates a machine that gets no requests yet.
