@@ -113,6 +113,7 @@ static const unsigned char lessons[] = {
 #embed "../Scenarios/Library/Lessons/the-lost-letter.yaml" suffix(, 0,)
 #embed "../Scenarios/Library/Lessons/all-lights-green.yaml" suffix(, 0,)
 #embed "../Scenarios/Library/Lessons/a-million-people.yaml" suffix(, 0,)
+#embed "../Scenarios/Library/Lessons/grow.yaml" suffix(, 0,)
 #embed "../Scenarios/Library/Lessons/ticket-sale.yaml" suffix(, 0,)
 #embed "../Scenarios/Library/Lessons/three-cities.yaml" suffix(, 0,)
 #embed "../Scenarios/Library/Lessons/village-bank.yaml" suffix(, 0,)

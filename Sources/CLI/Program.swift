@@ -7,7 +7,7 @@ import Scenarios
 package enum Program {
   /// The dashboard comes first: it runs if no other command is named.
   static let commands: [Command] = [
-    .dashboard, .new, .lesson, .lessons, .verifyLessons, .review, .scenarios, .run, .compare,
+    .dashboard, .new, .grow, .lesson, .lessons, .verifyLessons, .review, .scenarios, .run, .compare,
     .sweep,
     .merge, .risks, .improve, .replay, .picture, .check, .predict, .isolation, .database, .ring,
     .cache,

@@ -124,6 +124,8 @@ enum Footer {
         Item(.enter, lesson.step?.design == nil ? "predict" : "run"), Item("i", "hint"),
         Item("n", "skip"),
       ] + around
+    case .watching: return [pause, Item("+", "faster"), Item("n", "skip")] + around
+    case .acting where lesson.step?.growth != nil: return LessonKeys.growth + [pause] + around
     case .acting where lesson.step?.predict != nil && lesson.step?.design == nil:
       return LessonKeys.items(lesson, kill: kill, scene) + [
         Item("i", "hint"), pause, Item("R", "retry"), Item("n", "skip"),

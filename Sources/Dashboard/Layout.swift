@@ -27,6 +27,8 @@ struct Layout: Equatable {
     var hasMatrix = true
     /// Whether the list of improvements is open. It needs the bottom rows and the system diagram.
     var hasImprovements = false
+    /// Whether the lesson is about growing a system. Its diagram then needs the full width.
+    var isGrowth = false
   }
 
   private typealias Tiles = [(panel: PanelID, frame: Rect)]
@@ -46,7 +48,8 @@ struct Layout: Equatable {
         instrument: lesson?.instrument.map(PanelID.init),
         hasCachePanel: CachePanel.hasContent(simulation), hasWebTier: simulation.hasWebTier,
         hasSubject: SubjectHosts.isShown(lesson, simulation),
-        hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements))
+        hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements,
+        isGrowth: lesson?.lesson.isGrowth == true))
   }
 
   init(
@@ -71,7 +74,9 @@ struct Layout: Equatable {
       return
     }
     let hasRoom = rest.width >= 76 && rest.height >= 19
-    if withLesson, hasRoom || size.width >= 100 {
+    if content.isGrowth, rest.width >= 72 {
+      (area, lesson) = rest.splitBottom(min(rest.height, rest.height >= 30 ? 11 : 9))
+    } else if withLesson, hasRoom || size.width >= 100 {
       (lesson, area) = rest.splitLeft(size.width >= 100 ? 42 : 40)
     } else {
       (area, lesson) = rest.splitBottom(withLesson ? min(13, rest.height * 2 / 3) : 0)
@@ -79,6 +84,10 @@ struct Layout: Equatable {
     var tiles: Tiles = []
     if isZoomed, focus != .lesson {
       tiles = [(focus, area)]
+    } else if content.isGrowth {
+      tiles =
+        [.path, .lesson, .clients].contains(focus)
+        ? Self.system(area, below: nil, rows: 0) : [(focus, area)]
     } else if focus == .path, area.height >= 14 {
       tiles = Self.system(area, below: .cost, rows: area.height >= 34 ? 6 : 3)
     } else if hasRoom {

@@ -89,7 +89,15 @@ public enum PlainText {
         let what = metric.unit == .share ? "a percentage" : "a number"
         lines.append("Type answer and \(what), or skip.")
       }
+    } else if let growth = step.growth, lesson.stage == .watching {
+      lines.append("Type run \(Int(growth.watchDuration.seconds))s to see the load rise.")
     } else {
+      if step.growth != nil {
+        lines =
+          (lesson.earlyScore.map { [LessonLines.verdict($0)] } ?? []) + [
+            "Type changes such as add web, add replica x2, resize web large or remove cache."
+          ]
+      }
       lines += lesson.goals.map { "\($0.holds ? "Reached" : "Still to do"): \($0.text)." }
       if let control = step.control {
         let name = control.name.map { "For \($0): type" } ?? "Type"
@@ -101,7 +109,28 @@ public enum PlainText {
 
   /// The result of a finished step.
   public static func result(_ result: LessonRunner.StepResult) -> [String] {
-    ["Done at \(NumberFormat.clock(result.at))."]
-      + (result.score.map { [LessonLines.verdict($0)] } ?? []) + [result.conclusion]
+    var lines = ["Done at \(NumberFormat.clock(result.at))."]
+    if let report = result.report {
+      lines += (report.machines + report.service + [report.priceRow]).map {
+        sentence("\($0.label): from \($0.before) to \($0.after)")
+      }
+      lines += report.explanations
+    } else if let score = result.score {
+      lines.append(LessonLines.verdict(score))
+    }
+    return lines + [result.conclusion]
+  }
+
+  /// The system that the learner has grown, and the failure that would hurt it most.
+  public static func grownSystem(_ simulation: Simulation, risks: [Risk]) -> [String] {
+    let architecture = Architecture(simulation)
+    return [architecture.summary(of: simulation)]
+      + architecture.tiers.map {
+        sentence("\($0.tier.title): \($0.sizes), \(NumberFormat.dollars($0.price))")
+      }
+      + Risk.ranked(risks).prefix(1).map { risk, cost in
+        "Weakest point: \(architecture.title(of: risk)). "
+          + "\(NumberFormat.percent(cost.failedShare)) of requests fail; \(cost.summary())."
+      }
   }
 }

@@ -78,7 +78,8 @@ public enum Screen {
     canvas.inside(area) { part in
       part.fill()
       part.phrase(1, 0, .strong(LessonPanel.title(scene)) + .soft("  " + LessonPanel.note(scene)))
-      part.inside(part.bounds.inset(left: 1, top: 2, right: 1)) { LessonPanel.draw(scene, &$0) }
+      let top = part.height > 10 ? 2 : 1
+      part.inside(part.bounds.inset(left: 1, top: top, right: 1)) { LessonPanel.draw(scene, &$0) }
       part.restyle(part.bounds) { $0.background == .page ? $0.on(.pop) : $0 }
     }
   }

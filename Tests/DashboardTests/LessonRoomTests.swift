@@ -14,7 +14,8 @@ import Testing
     let maxRows = frame.height - 2
     for (id, scenario) in try Catalog.lessons() {
       let lesson = try #require(scenario.lesson)
-      for (index, step) in lesson.steps.enumerated() {
+      // Growth stages have another layout, which `GrowTests` checks by playing them.
+      for (index, step) in lesson.steps.enumerated() where step.growth == nil {
         let simulation = try Simulation(step.cluster ?? scenario.configuration)
         for (page, runner) in try pages(lesson, step, simulation) {
           var state = AppState()

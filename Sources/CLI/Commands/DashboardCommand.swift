@@ -89,6 +89,15 @@ extension Command {
         try ScenarioLoader.load("default", arguments), lesson: id, menu: false, arguments)
     })
 
+  static let grow = Command(
+    "grow", "Guides you from one server to millions of users, on a budget",
+    options: screenOptions,
+    notes: "At each stage you predict the bottleneck, change the system, and see what it bought.",
+    run: { arguments throws(Failure) in
+      try open(
+        try ScenarioLoader.load("default", arguments), lesson: "grow", menu: false, arguments)
+    })
+
   /// Opens the screen and runs until the user quits.
   static func open(
     _ scenario: Scenario, lesson: String?, menu: Bool, _ arguments: Arguments

@@ -11,8 +11,10 @@ extension DashboardSession {
       return false
     }
     guard state.improvements != nil else {
+      let stage = activeLesson?.runner.step.flatMap { $0.growth == nil ? nil : $0 }
       improvementStudy = state.studyImprovements(
-        timeline.simulation, objectives: timeline.objectives, budget: nil
+        timeline.simulation, objectives: stage?.goals.map(\.condition) ?? timeline.objectives,
+        budget: stage?.growth?.budget
       ).map { OnHeap(wrappedValue: $0) }
       if let improvementStudy { state.update(improvementStudy.wrappedValue) }
       return true

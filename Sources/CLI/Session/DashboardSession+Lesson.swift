@@ -12,6 +12,9 @@ struct ActiveLesson {
   /// holds the solution's remaining actions.
   private var solutionStart = Instant.zero
   private var pendingActions: ArraySlice<TimedAction> = []
+  /// The search for the weakest point of the system that the learner has grown. It begins when the
+  /// lesson is done.
+  @OnHeap var weakestPointStudy: RiskStudy? = nil
 
   /// Throws `Failure` if there is no such lesson, or if its cluster cannot be built.
   init(_ id: String, seed: UInt64?) throws(Failure) {
@@ -33,6 +36,18 @@ struct ActiveLesson {
       if let fresh = try runner.next(in: timeline.simulation) { timeline = Timeline(fresh) }
     } catch { preconditionFailure("a cluster that was read cannot be built: \(error.message)") }
     start = timeline
+    if runner.stage == .done, runner.lesson.isGrowth {
+      weakestPointStudy = Architecture(timeline.simulation).riskStudy(of: timeline.simulation)
+    }
+  }
+
+  /// Applies the load that is due in a growth stage, and checks the goals.
+  mutating func update(_ timeline: inout Timeline) {
+    for action in runner.takeDueLoad(at: timeline.simulation.now) {
+      // The learner's system may reject part of the load, such as a setting that it doesn't use.
+      _ = try? timeline.inject(action)
+    }
+    runner.update(timeline.simulation)
   }
 
   /// Restarts the step, with the cluster as it was when the step began.
@@ -46,7 +61,7 @@ struct ActiveLesson {
     guard let step = runner.step, step.night == nil, step.design == nil else { return false }
     restartStep(&timeline)
     runner.predict(.skipped)
-    solutionStart = timeline.simulation.now
+    solutionStart = runner.actingStart
     pendingActions = step.act[...]
     return true
   }
@@ -54,19 +69,19 @@ struct ActiveLesson {
   /// Plays the solution of the lesson's current step until the step's goals are reached or time
   /// runs out. Returns false if `mayContinue` stopped playback first.
   mutating func playSolution(_ timeline: inout Timeline, while mayContinue: () -> Bool) -> Bool {
-    while runner.stage == .acting, timeline.simulation.now - solutionStart < LessonProof.stepTimeout
-    {
+    while runner.isRunning, timeline.simulation.now - solutionStart < LessonProof.stepTimeout {
       guard mayContinue() else { return false }
-      while let next = pendingActions.first,
+      while runner.stage == .acting, let next = pendingActions.first,
         next.at - .zero <= timeline.simulation.now - solutionStart
       {
         pendingActions.removeFirst()
         runner.willAct(in: timeline.simulation)
         _ = try? timeline.inject(next.action)
       }
-      runner.update(timeline.simulation)
+      update(&timeline)
+      if pendingActions.isEmpty, runner.isBlocked(timeline.simulation) { break }
       // Advance by whole frames, so that the result does not depend on the playback speed.
-      if runner.stage == .acting {
+      if runner.isRunning {
         timeline.advance(to: timeline.simulation.now + LessonProof.frame)
       }
     }
@@ -141,7 +156,7 @@ extension DashboardSession {
         }
         self.activeLesson = activeLesson
       }
-      AppReducer.lessonStarted(&state)
+      AppReducer.lessonStarted(&state, activeLesson?.runner.lesson)
     } catch {
       state.message = Message(.error, error.message)
     }
@@ -149,7 +164,7 @@ extension DashboardSession {
 
   /// Continues playing the lesson's solutions. If `steps` is given, stops once that many steps are
   /// done. Returns false if `mayContinue` stopped playback early.
-  mutating func playSolutions(until steps: Int?, while mayContinue: () -> Bool) -> Bool {
+  mutating func playSolutions(until steps: inout Int?, while mayContinue: () -> Bool) -> Bool {
     guard var activeLesson else { return true }
     defer {
       self.activeLesson = activeLesson
@@ -157,6 +172,15 @@ extension DashboardSession {
     }
     while activeLesson.playSolution(&timeline, while: mayContinue) {
       guard activeLesson.runner.stage == .concluding else {
+        // A growth stage's solution may not fit the system that the learner has built. It does fit
+        // the system that the solutions of the earlier stages build, so play those, too.
+        if steps == nil, activeLesson.runner.lesson.isGrowth,
+          var fresh = try? ActiveLesson(activeLesson.id, seed: seed), fresh.startSolution(&timeline)
+        {
+          steps = activeLesson.runner.stepIndex + 1
+          activeLesson = fresh
+          continue
+        }
         state.message = Message(.error, "this step can't be skipped")
         return true
       }
@@ -164,10 +188,22 @@ extension DashboardSession {
       activeLesson.next(&timeline)
       AppReducer.stepBegan(&state)
       guard activeLesson.runner.stepsDone < steps, activeLesson.startSolution(&timeline) else {
+        if activeLesson.runner.lesson.isGrowth {
+          state.message = Message(.note, "You continue with the lesson's own architecture.")
+        }
+        if activeLesson.runner.stage == .done { state.overlays = [Overlay(.lessonEnd)] }
         return true
       }
     }
     return false
+  }
+
+  /// Runs one slice of the search for the weakest point while the lesson's last page is open.
+  mutating func advanceWeakestPointStudy() -> Bool {
+    guard state.overlays.last?.kind == .lessonEnd else { return false }
+    let isRunning = activeLesson?.weakestPointStudy?.advance() == true
+    state.learn.weakPoints = activeLesson?.weakestPointStudy?.risks ?? []
+    return isRunning
   }
 
   private mutating func startNextLesson(after id: String) {
@@ -186,7 +222,11 @@ extension DashboardSession {
   /// Checks the lesson's goals against the cluster, unless the timeline is rewound.
   mutating func updateLesson() {
     guard !timeline.isBehind else { return }
-    activeLesson?.runner.update(timeline.simulation)
+    let wasWatching = activeLesson?.runner.stage == .watching
+    activeLesson?.update(&timeline)
+    if wasWatching, activeLesson?.runner.stage == .acting {
+      AppReducer.loadHasRisen(&state, timeline.simulation)
+    }
     recordProgress()
   }
 

@@ -50,9 +50,9 @@ extension DashboardSession {
         compareCAPSettings()
       }
     case .preview(let forks, let end): continuePreview(forks, until: end, while: mayContinue)
-    case .show(let steps):
-      guard !playSolutions(until: steps, while: mayContinue) else { return }
-      self.longTask = longTask
+    case .show(var steps):
+      guard !playSolutions(until: &steps, while: mayContinue) else { return }
+      self.longTask = .show(until: steps)
       state.message = Message(.note, "Playing the solution. Esc takes over.")
     case nil: break
     }

@@ -1,6 +1,7 @@
 import ClusterSim
 import Dashboard
 import FileFormats
+import Platform
 import Scenarios
 
 // Handles actions that are typed in full or chosen from numbered lists.
@@ -18,6 +19,9 @@ extension PlainSession {
     let action: Action
     do { action = try ActionGrammar.parse(line, names: names) } catch {
       return try printLines([PlainText.sentence(error.message)])
+    }
+    if let objection = activeLesson?.runner.objection(to: action, at: timeline.simulation.now) {
+      return try printLines([objection])
     }
     do { try timeline.inject(action) } catch {
       return try printLines([PlainText.sentence("Rejected: \(error.message)")])
@@ -133,7 +137,7 @@ extension PlainSession {
   /// anyway.
   mutating func updateLesson() throws(Failure) {
     guard !timeline.isBehind, var activeLesson else { return }
-    activeLesson.runner.update(timeline.simulation)
+    activeLesson.update(&timeline)
     if activeLesson.runner.stage == .concluding, let result = activeLesson.runner.results.last {
       try printLines(PlainText.result(result))
       progress.record(activeLesson.runner, of: activeLesson.id)
@@ -143,6 +147,10 @@ extension PlainSession {
       var timeline = timeline
       activeLesson.next(&timeline)
       if activeLesson.runner.step?.cluster != nil { begin(timeline) }
+      if var study = activeLesson.weakestPointStudy {
+        while StopSignal.pending == nil, study.advance() {}
+        try printLines(PlainText.grownSystem(timeline.simulation, risks: study.risks))
+      }
     }
     self.activeLesson = activeLesson
   }

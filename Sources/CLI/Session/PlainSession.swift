@@ -158,10 +158,11 @@ extension PlainSession {
       return try printLines(["Time is stopped until you make a prediction."])
     }
     let end = timeline.simulation.now + span
-    let steps = activeLesson?.runner.stepIndex
-    while timeline.simulation.now < end, activeLesson?.runner.stepIndex == steps,
-      StopSignal.pending == nil
-    {
+    let (steps, stage) = (activeLesson?.runner.stepIndex, activeLesson?.runner.stage)
+    var hasMovedOn: Bool {
+      activeLesson?.runner.stepIndex != steps || activeLesson?.runner.stage != stage
+    }
+    while timeline.simulation.now < end, !hasMovedOn, StopSignal.pending == nil {
       timeline.advance(to: min(end, timeline.simulation.now + Self.checkInterval)) {
         StopSignal.pending == nil
       }
@@ -174,7 +175,7 @@ extension PlainSession {
       }
     }
     try printLines([PlainText.brief(scene())])
-    if activeLesson?.runner.stepIndex != steps { try printLesson() }
+    if hasMovedOn { try printLesson() }
   }
 
   private mutating func printEvents() throws(Failure) {

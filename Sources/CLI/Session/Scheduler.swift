@@ -5,8 +5,8 @@ import Scenarios
 /// The dashboard's background jobs, most urgent first. Each answers a what-if question by
 /// simulating copies of the run.
 private enum Job: CaseIterable {
-  case myCluster, statements, faultMenu, improvements, engines, actionCosts, quorumSweep,
-    gossipSpread
+  case myCluster, statements, weakestPoint, faultMenu, improvements, engines, actionCosts,
+    quorumSweep, gossipSpread
 }
 
 // Schedules all background work. A job does one slice of about a millisecond at a time, and the main
@@ -23,6 +23,7 @@ extension DashboardSession {
     switch job {
     case .myCluster: advanceMyClusterTrial()
     case .statements: advanceStatementTrials()
+    case .weakestPoint: advanceWeakestPointStudy()
     case .faultMenu: advanceFaultStudy()
     case .improvements: advanceImprovementStudy()
     case .engines: advanceEngineTrials()

@@ -18,6 +18,9 @@ public struct LearnState: Equatable, Sendable {
   /// The id of the lesson to start after the last statement in `playlist`.
   public var nextLesson: String?
 
+  /// The failures that are tried on the system that the learner has grown.
+  public var weakPoints: [Risk] = []
+
   /// The learning path that the learner is following, which decides what comes after a lesson.
   public var path: String?
 

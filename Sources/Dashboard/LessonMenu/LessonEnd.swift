@@ -76,6 +76,10 @@ struct LessonEnd: PageDialog {
   private func drawPage(_ page: inout Canvas) {
     let isLarge = page.height >= 30
     let x = page.width >= 100 ? 3 : 1
+    if let lesson = scene.lesson, lesson.lesson.isGrowth {
+      let y = GrowthEnd(scene, lesson).draw(&page, x)
+      return drawNext(&page, x, y, isLarge)
+    }
     var y = drawTerm(&page, x, isLarge ? 1 : 0, isLarge)
     let predictions = predictions
     let shown = predictions.prefix(page.width >= 100 ? 3 : 2)

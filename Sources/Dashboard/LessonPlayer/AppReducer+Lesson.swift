@@ -16,6 +16,8 @@ extension AppReducer {
     }
     switch lesson.stage {
     case .asking: return handlePrediction(key, lesson)
+    case .watching: return false
+    case .acting where lesson.step?.growth != nil: return false
     // The learner can't intervene while a design is being tested.
     case .acting where lesson.step?.design != nil: return blockChanges(key)
     case .acting: return lesson.isUnguided && blockUndo(key) || adjustControl(key, lesson)
@@ -24,8 +26,8 @@ extension AppReducer {
     }
   }
 
-  /// Intercepts keys that would leave the lesson, and shows a note instead. Returns true if the key
-  /// was intercepted.
+  /// Intercepts keys that would leave the lesson or give away its answer, and shows a note instead.
+  /// Returns true if the key was intercepted.
   private mutating func interceptExit(_ key: Key, _ isQuitting: Bool) -> Bool {
     switch Keymap.record(for: key, focus: state.focus)?.intent {
     case .quit where !isQuitting:
@@ -37,6 +39,12 @@ extension AppReducer {
       return true
     case .reset:
       say(.note, "You are in a lesson. R restarts this step.")
+      return true
+    case .show(.improve) where context.lesson?.stage == .asking:
+      say(.note, "Make your prediction first (Enter).")
+      return true
+    case .show(.improve) where context.lesson?.stage == .watching:
+      say(.note, "First watch what the new load does to the system.")
       return true
     case .compareForks, .switchFork:
       say(.note, "Not during a lesson: it would give away the next answer.")
@@ -53,7 +61,7 @@ extension AppReducer {
     case .lessonContinue: advance(lesson)
     case .lessonHint:
       state.hintStep = state.hintStep == lesson.stepIndex ? nil : lesson.stepIndex
-    case .lessonSkip where lesson.stage == .asking || lesson.stage == .acting:
+    case .lessonSkip where lesson.stage == .asking || lesson.isRunning:
       commands.append(.lesson(.skip))
     case .lessonRetry: commands.append(.lesson(.retry))
     case .lessonLeave:
@@ -72,7 +80,7 @@ extension AppReducer {
       commands.append(.lesson(.predict(PredictionInput.answer(state, predict))))
       state.lessonPrediction = nil
       selectTarget(of: lesson.step)
-    case .acting: state.isPaused = false
+    case .watching, .acting: state.isPaused = false
     case .concluding, .done:
       state.speed = 1
       commands.append(.lesson(.next))
@@ -165,8 +173,13 @@ extension AppReducer {
     }
   }
 
-  /// Whether the action would end a fault that the learner must find; if so, shows a message.
+  /// Whether the lesson doesn't allow the action, for example because it would end a fault that the
+  /// learner must find. If so, shows a message.
   mutating func isForbidden(_ action: Action) -> Bool {
+    if let objection = context.lesson?.objection(to: action, at: simulation.now) {
+      say(.note, objection)
+      return true
+    }
     guard context.lesson?.isUnguided == true else { return false }
     switch action {
     case .heal, .recover, .thaw:

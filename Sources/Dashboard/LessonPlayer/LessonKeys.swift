@@ -4,6 +4,12 @@ import Scenarios
 /// The keys that the footer offers during a step with a prediction. Only the step's own actions are
 /// offered, because others would lead to a result that the lesson does not explain.
 enum LessonKeys {
+  /// The keys with which the learner changes the system in a growth stage.
+  static let growth = [
+    Footer.Item("I", "improve"), Footer.Item("u", "undo"), Footer.Item("i", "hint"),
+    Footer.Item("R", "retry"), Footer.Item("n", "skip"),
+  ]
+
   static func items(_ lesson: LessonRunner, kill: Footer.Item, _ scene: Scene) -> [Footer.Item] {
     guard let step = lesson.step else { return [] }
     var items: [Footer.Item] = []

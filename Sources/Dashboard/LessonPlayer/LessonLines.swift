@@ -10,47 +10,52 @@ struct LessonLines {
     var mark: Unicode.Scalar?
   }
 
-  private(set) var first: [Line] = []
-  private(set) var second: [Line] = []
-  private let width: Int
-  private let scene: Scene
-  private let lesson: LessonRunner
+  var first: [Line] = []
+  var second: [Line] = []
+  let width: Int
+  let scene: Scene
+  let lesson: LessonRunner
 
-  init(_ scene: Scene, _ lesson: LessonRunner, width: Int) {
+  /// - Parameter rows: The height of a column, to which a growth stage fits its explanations.
+  init(_ scene: Scene, _ lesson: LessonRunner, width: Int, rows: Int = .max) {
     self.width = max(8, width)
     self.scene = scene
     self.lesson = lesson
+    if let step = lesson.step, step.growth != nil {
+      addGrowth(step, rows: rows)
+      return
+    }
     switch lesson.stage {
     case .asking:
       addQuestion()
       addHint()
-    case .acting: addTask()
+    case .watching, .acting: addTask()
     case .concluding: addConclusion()
     case .done: addEnd()
     }
   }
 
-  private static let emphasis = Style.strong
+  static let emphasis = Style.strong
 
-  private func lines(_ text: String, _ style: Style, mark: Unicode.Scalar? = nil) -> [Line] {
+  func lines(_ text: String, _ style: Style, mark: Unicode.Scalar? = nil) -> [Line] {
     TextWrap.lines(text, width: width).enumerated().map {
       Line(text: Phrase($1, style), mark: $0 == 0 ? mark : nil)
     }
   }
 
-  private var blank: Line { Line(text: "") }
+  var blank: Line { Line(text: "") }
 
   /// A blank line, then one line of keys with their labels.
   private func keys(_ keys: (String, String)...) -> [Line] { self.keys(keys) }
 
-  private func keys(_ keys: [(String, String)]) -> [Line] {
+  func keys(_ keys: [(String, String)]) -> [Line] {
     let parts = keys.enumerated().map { index, key in
       Phrase(index == 0 ? "" : "   ") + .key(key.0) + .soft(" \(key.1)")
     }
     return [blank, Line(text: parts.reduce(Phrase()) { $0 + $1 })]
   }
 
-  private var story: [Line] {
+  var story: [Line] {
     guard let step = lesson.step else { return [] }
     let notice = step.cluster == nil ? [] : lines("A new cluster.", .soft)
     return notice + lines(lesson.text(step.say, in: lesson.start), .text)
@@ -62,20 +67,23 @@ struct LessonLines {
     first = story
     second = lines("Predict first", Self.emphasis) + [blank]
     second += lines(lesson.text(predict.ask, in: lesson.start), .text) + [blank]
+    second += answers(predict)
+  }
+
+  /// The choices or the slider, and the keys that operate them.
+  func answers(_ predict: Lesson.Prediction) -> [Line] {
     switch predict.kind {
     case .choices(let choices):
       let chosen = PredictionInput.position(scene.state, predict)
-      for (index, choice) in choices.enumerated() {
-        let isChosen = index == chosen
-        second += lines(
-          "\(index + 1)  \(choice.text)", isChosen ? Self.emphasis : .text,
-          mark: isChosen ? "▸" : nil)
-      }
-      second += keys(("↑ ↓", "choose"), ("Enter", "predict"))
+      return choices.enumerated().flatMap { index, choice in
+        lines(
+          "\(index + 1)  \(choice.text)", index == chosen ? Self.emphasis : .text,
+          mark: index == chosen ? "▸" : nil)
+      } + keys(("↑ ↓", "choose"), ("Enter", "predict"))
     case .number(let metric, _, let maxValue):
       let guess = PredictionInput.value(scene.state, predict)
-      second += slider(guess, maxValue, "your prediction \(metric.unit.words(guess))")
-      second += keys(("← →", "move"), ("Enter", "predict"))
+      return slider(guess, maxValue, "your prediction \(metric.unit.words(guess))")
+        + keys(("← →", "move"), ("Enter", "predict"))
     }
   }
 
@@ -151,10 +159,7 @@ struct LessonLines {
       if scene.state.hintStep != lesson.stepIndex { second += clues }
       return
     }
-    for goal in lesson.goals {
-      second += lines(
-        goal.text, goal.holds ? Style(.fresh) : .text, mark: goal.holds ? "✓" : "○")
-    }
+    second += goalLines
     if let design = step.design {
       let left = max(0, Int((.zero + design.length - scene.now).seconds))
       second += lines("\(left)s to go", .soft)
@@ -165,6 +170,12 @@ struct LessonLines {
     if scene.state.isPaused { second += keys(("Enter", "paused: continue")) }
     addHint()
     if step.isUnguided, scene.state.hintStep != lesson.stepIndex { second += clues }
+  }
+
+  var goalLines: [Line] {
+    lesson.goals.flatMap {
+      lines($0.text, $0.holds ? Style(.fresh) : .text, mark: $0.holds ? "✓" : "○")
+    }
   }
 
   /// Returns lines that name an action the learner took but the lesson didn't ask for, and say how
@@ -269,13 +280,13 @@ struct LessonLines {
       + [Line(text: .key("-") + .strong(" " + values + " ") + .key("+"))]
   }
 
-  private func held(_ step: Lesson.Step) -> String? {
+  func held(_ step: Lesson.Step) -> String? {
     guard let share = lesson.holdProgress(at: scene.now), share > 0 else { return nil }
     let seconds = Int(share * step.holdDuration.seconds)
     return "\(seconds) of \(Int(step.holdDuration.seconds))s"
   }
 
-  private func predictionText(_ step: Lesson.Step) -> String? {
+  func predictionText(_ step: Lesson.Step) -> String? {
     switch (lesson.answer, step.predict?.kind) {
     case (.number(let value), .number(let metric, _, _)):
       "your prediction: \(metric.unit.words(value))"

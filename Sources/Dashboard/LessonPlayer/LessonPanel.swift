@@ -1,5 +1,6 @@
 import CellUI
 import ClusterSim
+import Formatting
 import Scenarios
 
 /// Shows the current lesson: its story and question, its goals, or its result. A wide panel has two
@@ -7,12 +8,19 @@ import Scenarios
 enum LessonPanel: Panel {
   static let id = PanelID.lesson
 
-  static func title(_ scene: Scene) -> String { scene.lesson?.lesson.title ?? "Lesson" }
+  static func title(_ scene: Scene) -> String {
+    scene.lesson?.step?.growth?.name ?? scene.lesson?.lesson.title ?? "Lesson"
+  }
 
   static func note(_ scene: Scene) -> String {
     guard let lesson = scene.lesson else { return "t lists the lessons" }
     let count = lesson.lesson.steps.count
-    return lesson.stage == .done ? "done" : "\(lesson.stepIndex + 1) of \(count)"
+    guard let step = lesson.step else { return "done" }
+    let position = "\(lesson.stepIndex + 1) of \(count)"
+    return step.growth.map {
+      "stage \(position), budget \(NumberFormat.dollars($0.budget)) a month"
+    }
+      ?? position
   }
 
   static func detail(_ scene: Scene) -> Overlay { Overlay(.lessons) }
@@ -28,7 +36,7 @@ enum LessonPanel: Panel {
     guard let lesson = scene.lesson else { return }
     let isWide = canvas.width >= 70
     let width = (isWide ? canvas.width / 2 : canvas.width) - 3
-    let text = LessonLines(scene, lesson, width: width)
+    let text = LessonLines(scene, lesson, width: width, rows: canvas.height)
     var (left, right) = (text.first, text.second)
     if !isWide {
       left += left.isEmpty ? right : [.init(text: "")] + right

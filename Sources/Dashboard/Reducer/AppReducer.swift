@@ -36,12 +36,22 @@ public struct AppReducer {
   }
 
   /// Call when a lesson's scenario has been loaded.
-  public static func lessonStarted(_ state: inout AppState) {
+  public static func lessonStarted(_ state: inout AppState, _ lesson: Lesson? = nil) {
     clusterChanged(&state)
     stepBegan(&state)
     state.design = []
     state.speed = 1
-    state.focus = .lesson
+    state.focus = lesson?.isGrowth == true ? .path : .lesson
+  }
+
+  /// Call when the learner may begin to act in a growth stage. Selects the bottleneck in the
+  /// diagram, so that the next key changes it.
+  public static func loadHasRisen(_ state: inout AppState, _ simulation: Simulation) {
+    state.focus = .path
+    switch simulation.bottleneck {
+    case .tier(let tier)?: state.diagram = DiagramSelection(box: .tier(tier))
+    case .distance?, nil: break
+    }
   }
 
   /// Call when another cluster has been opened, to clear selections that referred to the previous

@@ -264,6 +264,9 @@ public enum MetricCatalog {
       name: "reaches", unit: .yesOrNo, meaning: "messages from the first host reach the second",
       source: .pair { $0.isBlocked(from: $1, to: $2) ? 0 : 1 }),
     ConditionMetric(
+      name: "price", unit: .count, meaning: "price of all machines, in dollars per month",
+      source: .cluster { Double($0.monthlyPrice) }),
+    ConditionMetric(
       name: "time", unit: .seconds, meaning: "virtual time since the start",
       source: .since { ($0.now - ($1?.now ?? .zero)).seconds }),
   ]

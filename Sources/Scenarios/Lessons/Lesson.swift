@@ -11,6 +11,8 @@ public struct Lesson: Equatable, Sendable {
   public let steps: [Step]
   /// The dashboard panel that the lesson teaches.
   public var instrument: Instrument?
+  /// Why each kind of change helps, for the lesson's growth stages.
+  public var explanations: [ChangeExplanation] = []
   /// The automated test for the whole lesson. It is set only in the legacy lesson format, in which
   /// one test covers all steps.
   var proof: Proof?
@@ -44,6 +46,8 @@ public struct Lesson: Equatable, Sendable {
     public var night: Night?
     /// A dashboard panel that this step teaches in place of the lesson's own panel.
     public var instrument: Instrument?
+    /// The load and the budget, if the learner grows the system in this step.
+    public var growth: GrowthStage?
   }
 
   /// A goal, as a sentence for the learner and the condition that checks it.
@@ -79,8 +83,13 @@ public struct Lesson: Equatable, Sendable {
       case number(Metric, tolerance: Double, maximum: Double)
     }
     public struct Choice: Equatable, Sendable {
+      enum Truth: Equatable, Sendable {
+        case condition(Condition)
+        /// The system has this bottleneck, or none if the value is nil.
+        case bottleneck(Bottleneck?)
+      }
       public let text: String
-      public let when: Condition
+      let truth: Truth
     }
   }
 
@@ -117,8 +126,29 @@ extension Lesson {
     let words = steps.reduce(0) {
       $0 + $1.say.wordCount + ($1.predict?.ask.wordCount ?? 0) + $1.conclude.wordCount
     }
-    let held = steps.reduce(0) { $0 + ($1.design?.length ?? $1.holdDuration).seconds }
+    let held =
+      steps.reduce(0) { $0 + ($1.design?.length ?? $1.holdDuration).seconds }
+      + steps.reduce(0) { $0 + ($1.growth?.watchDuration.seconds ?? 0) }
     return max(1, Int((Double(words) / 150 + (held + 30 * Double(steps.count)) / 60).rounded()))
+  }
+}
+
+extension Lesson.Prediction.Choice {
+  init(text: String, when condition: Condition) {
+    self.init(text: text, truth: .condition(condition))
+  }
+
+  init(_ bottleneck: Bottleneck?) {
+    self.init(text: bottleneck?.title ?? "no bottleneck", truth: .bottleneck(bottleneck))
+  }
+
+  var condition: Condition? { if case .condition(let condition) = truth { condition } else { nil } }
+
+  func isTrue(in simulation: Simulation, since start: Simulation?) -> Bool {
+    switch truth {
+    case .condition(let condition): condition.status(in: simulation, since: start).holdsNow
+    case .bottleneck(let bottleneck): simulation.bottleneck == bottleneck
+    }
   }
 }
 

@@ -53,10 +53,13 @@ struct LessonChanges {
 }
 
 extension Lesson.Step {
+  /// Whether only the step's own actions lead to the result that its conclusion explains.
+  private var isScripted: Bool { predict != nil && design == nil && growth == nil && !isUnguided }
+
   /// The first burst, hot key or cache flush that the step doesn't ask for. These faults end by
   /// themselves, but may leave servers permanently overloaded.
   func disturbance(from start: Instant, in simulation: Simulation) -> LessonRunner.Detour? {
-    guard predict != nil, design == nil, !isUnguided else { return nil }
+    guard isScripted else { return nil }
     return simulation.faults.first { fault in
       fault.at >= start && fault.action.endsByItself
         && !act.contains { $0.action == fault.action }
@@ -94,7 +97,7 @@ extension Lesson.Step {
   /// early. In both cases, the step's conclusion would no longer match what the learner sees. A
   /// step without a prediction accepts any approach, so the result is then always nil.
   func detour(_ changes: LessonChanges, in simulation: Simulation) -> LessonRunner.Detour? {
-    guard predict != nil, design == nil, !isUnguided else { return nil }
+    guard isScripted else { return nil }
     var asked = act.map(\.action)
     let paths = asked.compactMap { if case .set(let path, _) = $0 { path } else { nil } }
     for change in changes.settings {

@@ -47,7 +47,8 @@ public struct LessonProof: Equatable, Sendable {
   /// How long quick and slow learners think before they act.
   static let thinkTimes = [SimDuration.zero, .seconds(40)]
   /// The lesson's wrong approaches (bypasses) are tried on only this many seeds, because one that
-  /// works on one seed usually works on all.
+  /// works on one seed usually works on all. A growth stage tries them on every seed, because a
+  /// system near its capacity can pass by chance.
   static let bypassSeedCount = 2
   /// The interval between updates of the runner, which matches a dashboard at ten frames per
   /// second.
@@ -63,6 +64,7 @@ public struct LessonProof: Equatable, Sendable {
     measures = lesson.steps.map { step in
       var metrics: [Metric] = []
       if case .number(let metric, _, _)? = step.predict?.kind { metrics = [metric] }
+      if step.growth != nil { metrics.append(.measured(name: "price", of: .part(nil, .run))) }
       for metric in step.conclude.metrics where !metrics.contains(metric) {
         if case .measured = metric { metrics.append(metric) }
       }
@@ -89,6 +91,7 @@ public struct LessonProof: Equatable, Sendable {
           guard try play(design, &runner, &simulation, seedIndex, name) else { break }
           continue
         }
+        if step.growth != nil { watch(&runner, &simulation, name) }
         let before = (runner: runner, simulation: simulation)
         trials += 1
         let elapsed = play(
@@ -107,7 +110,7 @@ public struct LessonProof: Equatable, Sendable {
               runner: before.runner, simulation: before.simulation, elapsed: elapsed,
               correctChoices: runner.correctChoices(in: simulation)))
         }
-        if seedIndex < Self.bypassSeedCount {
+        if seedIndex < Self.bypassSeedCount || step.growth != nil {
           // On the first seed, `tryThinkTimes` already covers doing nothing.
           let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "nothing done", actions: [])]
           for bypass in nothing + step.bypasses {
@@ -126,9 +129,33 @@ public struct LessonProof: Equatable, Sendable {
     }
     for stepStart in stepStarts {
       tryThinkTimes(stepStart)
+      checkPrediction(stepStart)
+      // A growth stage accepts any change that works, and reports what it measured.
+      guard stepStart.runner.step?.growth == nil else { continue }
       tryWrongActions(stepStart)
       tryLateSettings(stepStart)
-      checkPrediction(stepStart)
+    }
+  }
+
+  /// Runs a growth stage up to the moment at which the learner may act.
+  private mutating func watch(
+    _ runner: inout LessonRunner, _ simulation: inout Simulation, _ name: String
+  ) {
+    runner.predict(.skipped)
+    while runner.stage == .watching {
+      applyLoad(&runner, &simulation, name)
+      simulation.run(until: simulation.now + Self.frame)
+      runner.update(simulation)
+    }
+  }
+
+  private mutating func applyLoad(
+    _ runner: inout LessonRunner, _ simulation: inout Simulation, _ name: String
+  ) {
+    for action in runner.takeDueLoad(at: simulation.now) {
+      do { try simulation.inject(action) } catch {
+        problems.append("\(name): \(action.text): \(error.message)")
+      }
     }
   }
 
@@ -199,9 +226,10 @@ public struct LessonProof: Equatable, Sendable {
           problems.append("\(name): \(next.action.text): \(error.message)")
         } catch { return nil }
       }
+      applyLoad(&runner, &simulation, name)
       runner.update(simulation)
       if runner.stage == .concluding { return simulation.now - start }
-      if pending.isEmpty, runner.detour != nil { return nil }
+      if pending.isEmpty, runner.isBlocked(simulation) { return nil }
       simulation.run(until: simulation.now + Self.frame)
     }
     return nil

@@ -32,6 +32,7 @@ struct LessonReader {
       Field("topic", .text, "the heading under which the menu lists it", isRequired: true),
       Field("review", .list(.choice(review)), "the review topics that the lesson covers"),
       showField,
+      Field("explain", .map(.text), "why `resize` and each kind of machine help in a `stage`"),
       Field("steps", .list(.record(stepFields)), "what the learner does", isRequired: true),
     ])
 
@@ -51,6 +52,7 @@ struct LessonReader {
       Field("act", actions, "the actions that reach the goal"),
       Field("instead", .map(actions), "actions that must not reach the goal, each with a name"),
       Field("design", .record(DesignReader.fields), "a cluster for the learner to size"),
+      Field("stage", .record(stageFields), "a rise in load that the learner meets on a budget"),
       showField,
       Field(
         "unguided", .flag, "the learner has to find what broke, without undo", aliases: ["alone"]),
@@ -61,6 +63,9 @@ struct LessonReader {
     [
       Field("ask", .text, "the question", isRequired: true),
       Field("choices", .map(.text), "answers, each with the condition under which it is correct"),
+      Field(
+        "bottleneck", .list(.choice(bottlenecks.map(\.id))),
+        "answers, of which the measured bottleneck is correct"),
       Field("number", .record(numberFields), "an answer on a slider"),
     ])
 
@@ -104,7 +109,8 @@ struct LessonReader {
     if steps.isEmpty { throw reader.fail(stepsNode.position, "a lesson needs at least one step") }
     return Lesson(
       title: title, topic: topic, review: review, steps: steps,
-      instrument: try instrument(fields))
+      instrument: try instrument(fields),
+      explanations: try fields.node("explain").map(explanations) ?? [])
   }
 
   private func instrument(_ fields: FieldReader.Fields) throws(ScenarioError) -> Instrument? {
@@ -129,6 +135,13 @@ struct LessonReader {
     let list = ActionListReader(reader: reader, isRelativeToStep: true)
     var design: Design?
     if let node = fields.node("design") { design = try DesignReader(reader: reader).design(node) }
+    var growth: GrowthStage?
+    if let node = fields.node("stage") {
+      guard design == nil else {
+        throw reader.fail(node.position, "a step has either a `design` or a `stage`")
+      }
+      growth = try stage(node, names)
+    }
     let act =
       design == nil ? try list.actions(try reader.require(fields, "act"), names).planned : []
     let before = names
@@ -159,8 +172,9 @@ struct LessonReader {
       holdDuration: holdDuration,
       hint: try reader.text(try reader.require(fields, "hint"), "hint", limit: 200),
       conclude: try text(try reader.require(fields, "conclude"), "conclude", known), act: act,
-      bypasses: bypasses, design: design, isUnguided: isUnguided, instrument: try instrument(fields)
-    )
+      bypasses: bypasses, design: design, isUnguided: isUnguided,
+      instrument: try instrument(fields),
+      growth: growth)
   }
 
   /// Reads a mapping from sentences to conditions, all of which must hold.
@@ -214,13 +228,16 @@ struct LessonReader {
   ) throws(ScenarioError) -> Lesson.Prediction {
     let fields = try reader.fields(node, Self.predictionFields)
     let ask = try text(try reader.require(fields, "ask"), "ask", names)
-    switch (fields.node("choices"), fields.node("number")) {
-    case (let choices?, nil):
+    switch (fields.node("choices"), fields.node("number"), fields.node("bottleneck")) {
+    case (let choices?, nil, nil):
       return .init(ask: ask, kind: .choices(try self.choices(choices, names)))
-    case (nil, let number?):
+    case (nil, let number?, nil):
       return try self.number(number, ask, names)
-    case (nil, nil), (_?, _?):
-      throw reader.fail(node.position, "a prediction has either `choices` or a `number`")
+    case (nil, nil, let bottlenecks?):
+      return .init(ask: ask, kind: .choices(try bottleneckChoices(bottlenecks)))
+    default:
+      throw reader.fail(
+        node.position, "a prediction has either `choices` or a `number` or a `bottleneck`")
     }
   }
 

@@ -28,6 +28,8 @@ public struct LessonRunner {
   public enum Stage: Equatable, Sendable {
     /// A question is open, and the simulation is paused.
     case asking
+    /// The load of a growth stage rises, and the learner may not change anything yet.
+    case watching
     /// The learner acts until the goals are reached.
     case acting
     /// The goals are reached. The conclusion stays until the learner continues.
@@ -52,6 +54,8 @@ public struct LessonRunner {
     /// The conclusion, with its metrics as measured when the goals were reached.
     public let conclusion: String
     public let score: PredictionScore?
+    /// The effect of the learner's changes, if the step is a growth stage.
+    public var report: StageReport?
   }
 
   public let lesson: Lesson
@@ -81,6 +85,12 @@ public struct LessonRunner {
   /// The copies of the simulation in which an on-call exercise runs without the learner, for
   /// comparison.
   @OnHeap private var forks: NightForks? = nil
+  /// In a growth stage, the prediction's result. It is known as soon as the learner may act.
+  public private(set) var earlyScore: PredictionScore?
+  /// In a growth stage, the time since the start of the step up to which the load has been applied.
+  private var loadedThrough: SimDuration?
+  /// In a growth stage, the simulation's state at `heldSince`.
+  @OnHeap private var settled: Simulation? = nil
 
   public init(_ lesson: Lesson, in simulation: Simulation) {
     self.lesson = lesson
@@ -98,6 +108,12 @@ public struct LessonRunner {
   /// Whether the clock is stopped. It stops while a question is open, and while the learner reads
   /// the conclusion, so that the conclusion's metrics match the screen.
   public var isPaused: Bool { stage == .asking || stage == .concluding }
+  /// Whether the current step's goals are still to be reached while time runs.
+  public var isRunning: Bool { stage == .watching || stage == .acting }
+  /// The most that the system may cost in this step, in dollars per month; nil if there is no limit.
+  public var budget: Int? { step?.growth?.budget }
+  /// The time from which the learner may act in this step.
+  public var actingStart: Instant { start.now + (step?.growth?.watchDuration ?? .zero) }
   /// The number of steps whose goals were reached.
   public var stepsDone: Int { results.count }
   public var isComplete: Bool { results.count == lesson.steps.count }
@@ -110,10 +126,32 @@ public struct LessonRunner {
   /// Call this before each of the learner's actions, so that metrics count from the first intended
   /// action.
   public mutating func willAct(in simulation: Simulation) {
-    guard stage == .acting, let step, step.design == nil,
+    guard stage == .acting, let step, step.design == nil, step.growth == nil,
       !step.isBegun(LessonChanges(from: start, to: simulation), in: simulation)
     else { return }
     since = simulation
+  }
+
+  /// Returns the actions of a growth stage's load that have fallen due since the last call. The
+  /// caller must inject them.
+  public mutating func takeDueLoad(at now: Instant) -> [Action] {
+    guard isRunning, let growth = step?.growth, now >= start.now else { return [] }
+    defer { loadedThrough = now - start.now }
+    return growth.load(after: loadedThrough, through: now - start.now)
+  }
+
+  /// Why the learner may not take this action in a growth stage; nil if the action is allowed.
+  public func objection(to action: Action, at now: Instant) -> String? {
+    guard step?.growth != nil, !action.isOperation else { return nil }
+    if action.isSetting { return "The traffic and the settings are given. Change the machines." }
+    if stage == .concluding { return "This stage is done. Enter starts the next one." }
+    return now < actingStart ? "First watch what the new load does to the system." : nil
+  }
+
+  /// Whether waiting can't finish the step, because the learner has taken a detour or the finished
+  /// system is over budget.
+  public func isBlocked(_ simulation: Simulation) -> Bool {
+    detour != nil || budget.map { simulation.monthlyPrice > $0 && !simulation.isChanging } == true
   }
 
   func value(_ metric: Metric, in simulation: Simulation) -> Double? {
@@ -124,7 +162,9 @@ public struct LessonRunner {
   func correctChoices(in simulation: Simulation) -> [Int] {
     guard case .choices(let choices)? = step?.predict?.kind else { return [] }
     return choices.indices.filter {
-      choices[$0].when.status(in: simulation, since: since).holdsNow
+      step?.growth == nil
+        ? choices[$0].isTrue(in: simulation, since: since)
+        : choices[$0].isTrue(in: since, since: start)
     }
   }
 
@@ -147,7 +187,7 @@ public struct LessonRunner {
     case (.choices, _), (.number, _): return
     }
     self.answer = answer
-    stage = .acting
+    stage = step?.growth == nil ? .acting : .watching
   }
 
   /// Builds the learner's design and starts it; nil if this step has no design.
@@ -194,7 +234,13 @@ public struct LessonRunner {
   public mutating func update(_ simulation: Simulation) {
     trace.addSample(simulation)
     if stage != .done { timeline.addSample(simulation) }
+    if stage == .watching, simulation.now >= actingStart {
+      earlyScore = step?.predict?.score(answer ?? .skipped, in: simulation, since: start)
+      since = simulation
+      stage = .acting
+    }
     guard stage == .acting, let step else { return }
+    if step.growth != nil { return checkGrowth(step, simulation) }
     forks?.run(until: simulation.now)
     // The learner rewound to before their first action.
     if since.now > simulation.now { since = start }
@@ -217,19 +263,53 @@ public struct LessonRunner {
       return GoalStatus(text: text(goal.text, in: simulation), holds: holds)
     }
     if let design = step.design { return checkDesign(design, simulation) }
-    guard allHold else {
-      heldSince = nil
-      return
-    }
-    // Restart the timer for how long the goals have held if it has not started, or if a rewind has
-    // left `heldSince` in the future.
-    if heldSince.map({ $0 > simulation.now }) ?? true { heldSince = simulation.now }
-    guard let heldSince, simulation.now - heldSince >= step.holdDuration else { return }
+    guard hasHeld(allHold, for: step.holdDuration, at: simulation.now) else { return }
     results.append(
       StepResult(
         at: simulation.now, conclusion: conclusion(step, simulation),
         score: step.predict.map { $0.score(answer ?? .skipped, in: simulation, since: since) }))
     stage = .concluding
+  }
+
+  /// Checks the goals and the budget of a growth stage. They count only while no machine is
+  /// starting or leaving, so that the report describes the finished system.
+  private mutating func checkGrowth(_ step: Lesson.Step, _ simulation: Simulation) {
+    guard let budget else { return }
+    goals = step.goals.map {
+      GoalStatus(
+        text: text($0.text, in: simulation),
+        holds: $0.condition.status(in: simulation, since: since).holdsNow)
+    }
+    let price = simulation.monthlyPrice
+    goals.append(
+      GoalStatus(
+        text: "\(NumberFormat.dollars(budget)) a month at most, now \(NumberFormat.dollars(price))",
+        holds: price <= budget))
+    let allHold =
+      goals.allSatisfy(\.holds) && !simulation.isChanging && simulation.now >= actingStart
+    let isDone = hasHeld(allHold, for: step.holdDuration, at: simulation.now)
+    if heldSince == simulation.now { settled = simulation }
+    guard isDone, let settled else { return }
+    results.append(
+      StepResult(
+        at: simulation.now, conclusion: text(step.conclude, in: simulation), score: earlyScore,
+        report: StageReport(
+          before: since, settled: settled, after: simulation, explanations: lesson.explanations)))
+    stage = .concluding
+  }
+
+  /// Records whether the goals hold now, and returns true once they have held for `duration`.
+  private mutating func hasHeld(_ allHold: Bool, for duration: SimDuration, at now: Instant) -> Bool
+  {
+    guard allHold else {
+      heldSince = nil
+      return false
+    }
+    // Restart the timer for how long the goals have held if it has not started, or if a rewind has
+    // left `heldSince` in the future.
+    let began = min(heldSince ?? now, now)
+    heldSince = began
+    return now - began >= duration
   }
 
   private func conclusion(_ step: Lesson.Step, _ simulation: Simulation) -> String {
@@ -275,8 +355,11 @@ public struct LessonRunner {
     hasFailed = false
     failureSummary = ""
     goals = []
+    earlyScore = nil
+    loadedThrough = nil
+    settled = nil
     let isAsked = step?.predict != nil || step?.design != nil
-    stage = step == nil ? .done : isAsked ? .asking : .acting
+    stage = step == nil ? .done : isAsked ? .asking : step?.growth == nil ? .acting : .watching
   }
 }
 
@@ -303,10 +386,12 @@ extension Lesson.Prediction {
     let question = ask.text(in: start ?? simulation)
     switch kind {
     case .choices(let choices):
-      let correct = choices.indices.filter {
-        choices[$0].when.status(in: simulation, since: start).holdsNow
+      // The measured bottleneck is the answer even if the question did not offer it.
+      let isBottleneck = choices.contains { $0.condition == nil }
+      let correct = (choices + (isBottleneck ? [Choice(simulation.bottleneck)] : [])).filter {
+        $0.isTrue(in: simulation, since: start)
       }
-      let truth = correct.first.map { choices[$0].text } ?? "-"
+      let truth = correct.first?.text ?? "-"
       guard case .choice(let index) = answer else {
         return .init(
           question: question, answer: answer, guessed: "-", measured: truth, value: nil,
@@ -315,7 +400,7 @@ extension Lesson.Prediction {
       return .init(
         question: question, answer: answer, guessed: choices[index].text, measured: truth,
         value: nil,
-        isCorrect: correct.isEmpty ? nil : correct.contains(index))
+        isCorrect: correct.isEmpty ? nil : correct.contains(choices[index]))
     case .number(let metric, let tolerance, let maximum):
       let value = metric.value(in: simulation, since: start)
       let truth = metric.unit.words(value)

@@ -34,6 +34,7 @@ public struct LessonSubject: Sendable {
   /// Picks what a lesson step is about. This is the first subject whose main metric the step
   /// mentions or, failing that, the first subject whose tier the step mentions.
   public static func of(_ step: Lesson.Step) -> LessonSubject? {
+    guard step.growth == nil else { return nil }
     let named = step.metricNames
     func tier(_ name: String) -> Substring { name.prefix { $0 != "." } }
     let tiers = named.filter { $0.contains(".") }.map(tier)
@@ -113,7 +114,7 @@ extension Lesson.Step {
     var metrics = conclude.metrics + goals.flatMap(\.text.metrics)
     if case .number(let metric, _, _)? = predict?.kind { metrics.insert(metric, at: 0) }
     if case .choices(let choices)? = predict?.kind {
-      metrics += choices.flatMap { $0.when.alternatives.joined().map(\.metric) }
+      metrics += choices.compactMap(\.condition).flatMap { $0.alternatives.joined().map(\.metric) }
     }
     metrics += goals.flatMap { $0.condition.alternatives.joined().map(\.metric) }
     return metrics.compactMap { if case .measured(let name, _) = $0 { name } else { nil } }

@@ -17,6 +17,12 @@ review:
       takeaway: One minute of arithmetic tells you whether you need 4 servers or 400.
       advice: Divide the daily requests by 86,400, and plan for several times that.
       try: B send a burst. How much can your design take?
+    grow:
+      term: Bottleneck
+      keywords: [zero to millions, grow, architecture, budget]
+      takeaway: Only a change to the bottleneck adds capacity, and then another tier is the bottleneck.
+      advice: Measure which tier is busiest before you buy anything.
+      try: x see what every other failure would cost your system.
     ticket-sale:
       term: Peak load
       keywords: [load test, traffic spike, flash sale, Black Friday]

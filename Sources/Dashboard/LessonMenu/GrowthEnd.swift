@@ -1,0 +1,79 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Scenarios
+
+/// The last page of a lesson in which the learner grew a system: the architecture, its price, how
+/// the price rose with the traffic, and the failure that would hurt most.
+struct GrowthEnd {
+  private let scene: Scene
+  private let lesson: LessonRunner
+  private let architecture: Architecture
+
+  init(_ scene: Scene, _ lesson: LessonRunner) {
+    self.scene = scene
+    self.lesson = lesson
+    architecture = Architecture(lesson.start)
+  }
+
+  /// Draws everything above the heading "What's next", and returns the next free row.
+  func draw(_ page: inout Canvas, _ x: Int) -> Int {
+    let gap = page.height >= 30 ? 1 : 0
+    page.phrase(x, gap, .strong(architecture.summary(of: lesson.start)), end: page.width - 1)
+    let top = 2 + gap
+    let height = 1 + max(architecture.tiers.count, lesson.results.count)
+    let (left, right) = Rect(x: 0, y: top, width: page.width, height: height)
+      .splitLeft(page.width * 9 / 20)
+    page.inside(left) { drawArchitecture(&$0, x) }
+    page.inside(right) { drawStages(&$0) }
+    let y = top + height + 1
+    let rows = max(2, min(architecture.tiers.count + 3, page.height - y - 4 - 2 * gap))
+    page.inside(Rect(x: 0, y: y, width: page.width, height: rows)) { drawWeakPoints(&$0, x) }
+    return y + rows + 1
+  }
+
+  private func drawArchitecture(_ part: inout Canvas, _ x: Int) {
+    let count = architecture.dataCenterCount
+    Page.rule("Architecture", count > 1 ? "in \(count) data centers" : "", &part, y: 0)
+    for (index, tier) in architecture.tiers.enumerated() {
+      part.text(x, index + 1, tier.tier.title, .soft)
+      part.text(x + 14, index + 1, tier.sizes, .text, width: max(0, part.width - x - 23))
+      part.phraseRight(part.width - 2, index + 1, .strong(NumberFormat.dollars(tier.price)))
+    }
+  }
+
+  private func drawStages(_ part: inout Canvas) {
+    let scores = lesson.results.compactMap(\.score?.isCorrect)
+    let note = scores.isEmpty ? "" : "\(scores.count { $0 }) of \(scores.count) predictions right"
+    Page.rule("Stages", note, &part, y: 0)
+    let highest = max(1, lesson.results.compactMap(\.report?.price).max() ?? 0)
+    for (index, (step, result)) in zip(lesson.lesson.steps, lesson.results).enumerated() {
+      guard let report = result.report, let growth = step.growth else { continue }
+      let y = index + 1
+      if let isCorrect = result.score?.isCorrect {
+        part.put(1, y, isCorrect ? "✓" : "✗", Style(isCorrect ? .fresh : .failed))
+      }
+      part.text(3, y, growth.name, .text, width: 18)
+      part.phraseRight(33, y, .soft(NumberFormat.rate(report.rate)))
+      part.phraseRight(41, y, .strong(NumberFormat.dollars(report.price)))
+      guard part.width >= 54 else { continue }
+      ShareBar.draw(
+        Double(report.price) / Double(highest), .fresh, &part, 43, y, width: part.width - 46)
+    }
+  }
+
+  private func drawWeakPoints(_ part: inout Canvas, _ x: Int) {
+    let risks = scene.state.learn.weakPoints
+    let isMeasuring = risks.isEmpty || risks.contains { $0.cost == nil && !$0.isRefused }
+    let note = isMeasuring ? "measuring…" : "each failure tried in a fork of your system"
+    Page.rule("Weakest point", note, &part, y: 0)
+    for (index, (risk, cost)) in Risk.ranked(risks).prefix(part.height - 1).enumerated() {
+      let (y, isWorst) = (index + 1, index == 0 && !isMeasuring)
+      part.text(x, y, architecture.title(of: risk), isWorst ? .strong : .text, width: 33)
+      let share = NumberFormat.percent(cost.failedShare) + " fail"
+      part.phraseRight(x + 45, y, isWorst ? .bold(share, .failed) : Phrase(share))
+      part.text(
+        x + 47, y, cost.summary(isShort: true), .soft, width: max(0, part.width - x - 48))
+    }
+  }
+}

@@ -1,0 +1,87 @@
+import CellUI
+import ClusterSim
+import Formatting
+import Scenarios
+
+// The text of a growth stage. It is shown below the system diagram, in two short columns.
+extension LessonLines {
+  /// - Parameter rows: The height of a column.
+  mutating func addGrowth(_ step: Lesson.Step, rows: Int) {
+    let wantsHint = scene.state.hintStep == lesson.stepIndex
+    switch lesson.stage {
+    case .asking:
+      first = wantsHint ? lines(Self.predictionHint, Self.emphasis) : story
+      guard let predict = step.predict else { return }
+      second = lines(lesson.text(predict.ask, in: lesson.start), Self.emphasis) + answers(predict)
+    case .watching:
+      first = story
+      second = lines("Watch the bars fill.", Self.emphasis)
+      second += lines("Traffic: " + NumberFormat.rate(scene.settings.workload.rate), .text)
+      second += predictionText(step).map { [blank] + lines($0, .soft) } ?? []
+    case .acting:
+      first = verdict + [blank] + (wantsHint ? lines(step.hint, Self.emphasis) : instructions(step))
+      second = lines("Your goal", Self.emphasis) + goalLines + [blank] + progress(step)
+    case .concluding:
+      if let result = lesson.results.last, let report = result.report {
+        addReport(report, conclusion: result.conclusion, rows: rows)
+      }
+    case .done: break
+    }
+  }
+
+  private static let predictionHint =
+    "A bar shows how busy a machine is now. Which one fills first when the load grows? "
+    + "A wrong guess costs nothing."
+
+  private var verdict: [Line] {
+    guard let score = lesson.earlyScore else { return [] }
+    return lines(Self.verdict(score), score.isCorrect == true ? Style(.fresh, .bold) : .strong)
+  }
+
+  private func instructions(_ step: Lesson.Step) -> [Line] {
+    // The list of improvements measures a steady load, so it can't find the cure for a burst.
+    let help = step.growth?.period == nil ? ("I", "what would help most?") : ("i", "show a hint")
+    let rows = [
+      [("← →", "select a box")], [("A", "add a machine"), ("D", "remove one")],
+      [(">", "bigger machines"), ("<", "smaller")], [help],
+    ]
+    return rows.flatMap { keys($0).dropFirst() }
+  }
+
+  /// Says what the stage is waiting for.
+  private func progress(_ step: Lesson.Step) -> [Line] {
+    let simulation = scene.simulation
+    if scene.state.isPaused { return lines("Paused. Enter continues.", .soft) }
+    if let budget = lesson.budget, simulation.monthlyPrice > budget {
+      let excess = NumberFormat.dollars(simulation.monthlyPrice - budget)
+      return lines("\(excess) over budget. u undoes a change, R restarts the stage.", Style(.stale))
+    }
+    if simulation.isChanging { return lines("Your change is under way…", .soft) }
+    if let held = held(step) { return lines("Holding: \(held)", Style(.fresh)) }
+    if let bottleneck = simulation.bottleneck {
+      return lines("The bottleneck is now \(bottleneck.title).", .soft)
+    }
+    return []
+  }
+
+  private mutating func addReport(_ report: StageReport, conclusion: String, rows: Int) {
+    let table = report.machines + report.service + [report.priceRow]
+    if report.machines.isEmpty {
+      first = verdict + [blank] + lines("Your system coped as it was.", .text)
+    } else {
+      let labelWidth = table.map(\.label.columns).max() ?? 0
+      first = table.map { row in
+        let change = Phrase("\(row.before) → ") + .strong(row.after)
+        let aligned = Phrase.soft(row.label.leftAligned(labelWidth + 2)) + change
+        return Line(text: aligned.columns <= width ? aligned : .soft(row.label + " ") + change)
+      }
+    }
+    let moral = lines(conclusion, Self.emphasis)
+    for explanation in report.explanations {
+      let paragraph = lines(explanation, .text)
+      guard second.isEmpty || second.count + paragraph.count + moral.count <= rows else { break }
+      second += paragraph + [blank]
+    }
+    second += moral
+  }
+}
