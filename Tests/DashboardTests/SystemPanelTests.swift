@@ -166,7 +166,14 @@ import Testing
       let boxes = SystemDiagram(scene, glyphs: .braille).boxes
       for (width, height) in [77, 80, 99, 120, 250].flatMap({ w in (7...30).map { (w, $0) } }) {
         let panel = Rect(x: 0, y: 0, width: width, height: height)
-        let frames = DiagramLayout(boxes, scene.diagramOutline, in: panel.size).items.map(\.frame)
+        let layout = DiagramLayout(boxes, scene.diagramOutline, in: panel.size)
+        let frames = layout.items.map(\.frame)
+        if width >= 80 {
+          let hanging = boxes.count {
+            scene.diagramOutline.band(of: $0.id) != .middle && $0.id != .otherServers
+          }
+          #expect(layout.connectors.count == hanging, "\(width)x\(height)")
+        }
         #expect(frames.count == boxes.count)
         for frame in frames {
           #expect(panel.intersection(frame) == frame, "\(width)x\(height)")

@@ -251,12 +251,16 @@ struct DiagramBox {
         canvas.put(x, bottom, condition.glyph, condition.style)
       } else if let utilization = machine.utilization {
         let eighths = max(1, Int((utilization * Double(height * 8)).rounded()))
+        // Bars that touch alternate in shade, so that they can be counted.
+        let shade: UInt8 = pitch == 1 && !index.isMultiple(of: 2) ? 5 : 0
+        let bar = Style(style.role, on: .track, shade: shade, backgroundShade: shade)
         for row in 0..<height {
-          for column in x..<x + max(1, pitch - 1) {
-            canvas.put(
-              column, bottom - row, canvas.glyphs.column(eighths - row * 8),
-              canvas.glyphs.isASCII ? style : style.on(.track))
-          }
+          let filled = eighths - row * 8
+          let plain: Unicode.Scalar = filled >= 4 ? "#" : row == 0 ? "_" : "."
+          canvas.fill(
+            Rect(x: x, y: bottom - row, width: max(1, pitch - 1), height: 1),
+            canvas.glyphs.isASCII ? plain : canvas.glyphs.column(filled),
+            canvas.glyphs.isASCII ? style : bar)
         }
       } else {
         canvas.put(x, bottom, canvas.glyphs.alive, style)

@@ -139,18 +139,21 @@ struct DiagramLayout {
   private mutating func hang(_ boxes: [DiagramBox], in row: Rect, isAbove: Bool) {
     let anchors = boxes.map { anchor(of: $0.id) }
     var widths = boxes.map { min($0.fullWidth, max(19, row.width / 5 + 2)) }
-    while widths.reduce(0, +) + widths.count - 1 > row.width {
-      let slack = zip(widths, boxes).map { $0 - $1.minWidth }
-      widths[slack.firstIndex(of: slack.max()!)!] -= 1
+    var starts = Self.starts(widths, anchors, in: row)
+    /// The columns in which a straight line could join a box to its anchor.
+    func overlap(_ index: Int) -> Range<Int> {
+      let interior = starts[index] + 1..<starts[index] + max(1, widths[index] - 1)
+      return interior.clamped(to: anchors[index].x..<anchors[index].maxX)
     }
-    var starts: [Int] = []
-    for (index, anchor) in anchors.enumerated() {
-      let free = index == 0 ? row.x : starts[index - 1] + widths[index - 1] + 1
-      starts.append(max(free, anchor.x + (anchor.width - widths[index]) / 2))
-    }
-    for index in boxes.indices.reversed() {
-      let end = index == boxes.count - 1 ? row.maxX : starts[index + 1] - 1
-      starts[index] = min(starts[index], end - widths[index])
+    // Narrow the boxes until they fit, and then, as far as their contents allow, until each one
+    // reaches its anchor.
+    while let slack = zip(widths, boxes).map({ $0 - $1.minWidth }).enumerated().max(by: {
+      $0.element < $1.element
+    }) {
+      let isAdrift = boxes.indices.contains { overlap($0).isEmpty && boxes[$0].id != .otherServers }
+      guard starts[0] < row.x || isAdrift && slack.element > 0 else { break }
+      widths[slack.offset] -= 1
+      starts = Self.starts(widths, anchors, in: row)
     }
     for (index, box) in boxes.enumerated() {
       let height = box.height(within: row.height)
@@ -159,13 +162,27 @@ struct DiagramLayout {
         height: height)
       items.append(Item(box: box, frame: frame))
       let anchor = anchors[index]
-      let (left, right) = (max(frame.x + 1, anchor.x), min(frame.maxX - 1, anchor.maxX))
-      guard left < right, box.id != .otherServers else { continue }
+      guard !overlap(index).isEmpty, box.id != .otherServers else { continue }
       let (top, bottom) = isAbove ? (frame.maxY, anchor.y) : (anchor.maxY, frame.y)
-      let x = min(max(left, anchor.x + anchor.width / 2), right - 1)
+      let x = min(max(overlap(index).first!, anchor.x + anchor.width / 2), overlap(index).last!)
       let line = Rect(x: x, y: top, width: 1, height: bottom - top)
       connectors.append(Connector(frame: line, box: box))
     }
+  }
+
+  /// Centers each box on its anchor, and then pushes the boxes apart. If they are too wide for the
+  /// row, the first one starts left of it.
+  private static func starts(_ widths: [Int], _ anchors: [Rect], in row: Rect) -> [Int] {
+    var starts: [Int] = []
+    for (index, anchor) in anchors.enumerated() {
+      let free = index == 0 ? row.x : starts[index - 1] + widths[index - 1] + 1
+      starts.append(max(free, anchor.x + (anchor.width - widths[index]) / 2))
+    }
+    for index in starts.indices.reversed() {
+      let end = index == starts.count - 1 ? row.maxX : starts[index + 1] - 1
+      starts[index] = min(starts[index], end - widths[index])
+    }
+    return starts
   }
 
   // MARK: List

@@ -35,6 +35,9 @@ struct Headline {
       guard let main = diagnosis.mainFailures.first, main.share > 0.5 else {
         return scene.situation.isRepaired ? ["Healed"] : []
       }
+      if main.kind == .overloaded, case .tier(let tier)? = scene.bottleneck {
+        return [tier.title.capitalizedFirst + " overloaded"]
+      }
       return [main.title(simulation)]
     }
     let disruptions = scene.disruptions
