@@ -110,6 +110,25 @@ import Testing
     #expect(violation.tags.first == 20 && violation.tags.suffix(2) == [900, 950])
   }
 
+  @Test func evidence_omitsHarmlessReadsOfDiscardedWrites() throws {
+    var limits = LiveLimits()
+    limits.recent = 4
+    var checker = LiveChecker(limits)
+    var time: Int64 = 0
+    func perform(_ value: UInt64, isWrite: Bool) {
+      time += 2
+      let index = checker.invoke(process: time, key: 0, writes: isWrite ? value : nil, at: time)
+      checker.complete(index, key: 0, .ok, value: value, version: nil, at: time + 1)
+    }
+    for value: UInt64 in 1...10 {
+      perform(value, isWrite: true)
+      if value <= 3 { perform(value, isWrite: false) }
+    }
+    perform(9, isWrite: false)
+    let violation = try #require(checker.concluded().violations.first)
+    #expect(violation.operations.map(\.process) == [24, 26, 28])
+  }
+
   @Test func unseenWrites_beyondTheBound_leaveItOpen() {
     var limits = LiveLimits()
     limits.unseenWrites = 2

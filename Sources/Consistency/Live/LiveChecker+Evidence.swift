@@ -30,6 +30,17 @@ extension LiveChecker {
           tag: operation.tag))
     }
     kept.sort { $0.begin < $1.begin }
+    // Reads can be kept for longer than writes. A read that began before the oldest kept write ended
+    // may have preceded or overlapped a discarded write, so it proves nothing about that write.
+    let writes = kept.filter(\.isWrite)
+    if recents[Int(key)].hasForgotten,
+      let oldest = writes.filter({ $0.outcome == .ok }).map(\.end).min()
+    {
+      let values = Set(writes.map(\.value))
+      kept.removeAll {
+        $0.begin < oldest && $0.value <= largestWritten && !values.contains($0.value)
+      }
+    }
     // If the write of a value is no longer kept, assume that it came before all kept operations. A
     // value larger than all written so far was never written.
     let isWhole = !recents[Int(key)].hasForgotten

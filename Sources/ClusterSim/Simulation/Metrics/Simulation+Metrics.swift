@@ -94,7 +94,7 @@ extension Simulation {
       $0.replicationMetrics?.split ?? 0
     },
     .init("replica_lag", .milliseconds, "how far the slowest replica is behind") {
-      Double(($0.replicationMetrics?.worstLag ?? $0.replicaLag).nanoseconds) / 1e6
+      ($0.replicationMetrics?.worstLag ?? $0.replicaLag).map { Double($0.nanoseconds) / 1e6 }
     },
     .count("elections", "raft: elections won") { $0.raftMetrics?.elections ?? 0 },
     .gauge("term", "raft: the highest term on any server") {

@@ -197,9 +197,11 @@ extension Simulation {
       worstLag: running.compactMap(\.lag).max() ?? .zero)
   }
 
-  /// How far the slowest running replica or primary is behind the others. Raft logs have no times.
-  var replicaLag: SimDuration {
-    replicaGroups.joined().filter(\.isRunning).compactMap(\.lag).max() ?? .zero
+  /// How far the slowest running replica or primary is behind the others. Nil while a Raft follower
+  /// lacks entries, because Raft's log doesn't record when they were written.
+  var replicaLag: SimDuration? {
+    if raftGroups.contains(where: { $0.servers.contains { $0.lag ?? 0 > 0 } }) { return nil }
+    return replicaGroups.joined().filter(\.isRunning).compactMap(\.lag).max() ?? .zero
   }
 
   /// Increases whenever a server starts or stops accepting requests as a primary.
