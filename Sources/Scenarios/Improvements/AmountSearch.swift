@@ -89,7 +89,10 @@ struct AmountSearch {
       size = last.1.capacity == 0 ? (last.0 + upper.0) / 2 : Self.size(for: target, last, upper)
       guard size <= amounts[untried.last!].size else { return nil }
     } else if tried.isEmpty {
-      size = baseline.capacity == 0 ? 0 : present * target / Double(baseline.capacity)
+      // Large trials are slow, so a tier that may not be the limit starts with a small one.
+      let maxFactor = relieves(baseline.limit?.bottleneck) && tier != .database ? .infinity : 1.5
+      size =
+        baseline.capacity == 0 ? 0 : present * min(maxFactor, target / Double(baseline.capacity))
     } else {
       let previous = points[points.count - 2]
       let bottleneck = last.1.limit?.bottleneck

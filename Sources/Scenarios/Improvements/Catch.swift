@@ -76,7 +76,7 @@ public enum Catch: Equatable, Sendable {
       catches.append(.dependence(host: host, failedShare: share))
     }
     if let slowdown = slowdown(after.clients, before.clients) { catches.append(slowdown) }
-    if let limit = outcome.atDemand.limit {
+    if !outcome.atDemand.holds, let limit = outcome.capacity.limit {
       // If the change doesn't help, the reason matters more than its side effects.
       catches.insert(.limited(limit), at: helps ? catches.count : 0)
     } else if let limit = outcome.capacity.limit {
@@ -107,7 +107,7 @@ public enum Catch: Equatable, Sendable {
   /// Whether more reads are stale than chance explains.
   private static func isStaler(_ after: ClientMetrics, than before: ClientMetrics) -> Bool {
     let expected = (before.staleShare ?? 0) * Double(after.readLatency.count)
-    return Double(after.stale) >= 1.25 * expected + 3 * expected.squareRoot() + 3
+    return Double(after.stale) >= 1.5 * expected + 3 * expected.squareRoot() + 3
   }
 
   private static func slowdown(_ after: ClientMetrics, _ before: ClientMetrics) -> Catch? {

@@ -77,7 +77,7 @@ struct ChangeTrial {
     switch consume current {
     case .changing: stage = runSecond(events) ? afterSecondOfChange() : .changing
     case .warmingUp(let end):
-      stage = runSecond(events) && now >= end ? beginMeasuring() : .warmingUp(until: end)
+      stage = runSecond(events) && isWarm(after: end) ? beginMeasuring() : .warmingUp(until: end)
     case .measuring(let end):
       stage = runSecond(events) && now >= end ? endMeasuring() : .measuring(until: end)
     case .draining(let since, let backlog):
@@ -124,7 +124,7 @@ struct ChangeTrial {
       min(20, Double(max(8000, 4 * settings.cache.capacity)) / max(1, demand)))
     let leadIn = LoadTest.leadIn(at: demand)
     switch action {
-    case .add(.cache, _, _)?, .add(.edge, _, _)?, .resize?: return max(leadIn, fillTime)
+    case .add(.cache, _, _)?, .add(.edge, _, _)?: return max(leadIn, fillTime)
     case .add(.dataCenter, _, _)?:
       guard case .span(let ttl)? = SettingCatalog.find("path.dns.ttl")?.get(settings) else {
         return max(leadIn, fillTime)
@@ -132,6 +132,13 @@ struct ChangeTrial {
       return min(ttl, Self.maxWait) + fillTime
     default: return max(leadIn, Instant.zero + fillTime - now)
     }
+  }
+
+  /// A database node that was restarted may have to load a snapshot before it is of any use.
+  private func isWarm(after end: Instant) -> Bool {
+    guard case .resize(SystemTier.database.rawValue, _)? = action, readings.last!.isLoadingSnapshot
+    else { return now >= end }
+    return now >= end + Self.maxWait / 3
   }
 
   private mutating func beginMeasuring() -> Stage {

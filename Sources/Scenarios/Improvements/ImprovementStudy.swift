@@ -86,7 +86,7 @@ public struct ImprovementStudy {
       return true
     }
     (baseline, baselineOutcome) = (result, outcome)
-    bottleneck = bottleneck ?? outcome.atDemand.limit?.bottleneck
+    bottleneck = bottleneck ?? (result.meetsDemand ? nil : result.limit?.bottleneck)
     // The most promising rows appear first.
     pending =
       pending.filter { $0.relieves(bottleneck) } + pending.filter { !$0.relieves(bottleneck) }

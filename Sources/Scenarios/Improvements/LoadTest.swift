@@ -85,18 +85,19 @@ public enum CapacityLimit: Equatable, Sendable {
   case goal(String)
 
   fileprivate init(_ verdict: LoadGoal.Verdict, _ window: LoadWindow, _ simulation: Simulation) {
-    let busy = window.busiest.flatMap { $0.utilization > 0.5 ? Bottleneck.tier($0.tier) : nil }
+    func busiest(above utilization: Double) -> Bottleneck? {
+      window.busiest.flatMap { $0.utilization > utilization ? .tier($0.tier) : nil }
+    }
+    // Workers that wait for another tier can limit a system in which no machine is saturated.
+    let bottleneck = busiest(above: 0.75) ?? simulation.bottleneck ?? busiest(above: 0.5)
     switch verdict.part {
     case .replicaLag: self = .replicaLag
     case .queueBacklog: self = .queueBacklog
-    case .inFlight:
-      self = (simulation.bottleneck ?? busy).map(Self.bottleneck) ?? .goal("requests pile up")
+    case .inFlight: self = bottleneck.map(Self.bottleneck) ?? .goal("requests pile up")
     case .clause(let clause, let measured):
       let value =
         clause.metric.unit == .share ? NumberFormat.percent(measured) : clause.format(measured)
-      self =
-        (simulation.bottleneck ?? busy).map(Self.bottleneck)
-        ?? .goal("\(clause.metric.text) is \(value)")
+      self = bottleneck.map(Self.bottleneck) ?? .goal("\(clause.metric.text) is \(value)")
     }
   }
 

@@ -41,6 +41,8 @@ struct LoadReading {
     }
   }
 
+  var isLoadingSnapshot: Bool { replicas.values.contains(where: \.isLoadingSnapshot) }
+
   /// The log entries and queued jobs that are waiting, in total.
   var backlog: Int { replicas.values.reduce(queue?.size ?? 0) { $0 + $1.size } }
 }
