@@ -72,7 +72,7 @@ private struct ImproveCommand {
         ("action", .string(change.action!.text)), ("capacity", .integer(change.capacity)),
         ("price", .integer(change.price)), ("ready_s", .number(change.readyAfter?.seconds ?? .nan)),
         ("catch", .string(change.catchText)), ("meets_demand", .bool(change.meetsDemand)),
-        ("helps", .bool(change.helps)), ("limit", limit(change)),
+        ("helps", .bool(change.helps)), ("limit", limit(change)), ("throughput", .integer(change.throughput)),
       ])
     }
     return JSONValue.object([
@@ -81,7 +81,7 @@ private struct ImproveCommand {
       ("goal", .string(study.goal.text)),
       ("bottleneck", study.bottleneck.map { .string($0.id) } ?? .null),
       ("capacity", .integer(baseline.capacity)), ("meets_demand", .bool(baseline.meetsDemand)),
-      ("limit", limit(baseline)),
+      ("limit", limit(baseline)), ("throughput", .integer(baseline.throughput)),
       ("actions_left_out", .array(actionsLeftOut.map { .string($0.action.text) })),
       ("changes", .array(changes)),
     ]).text + "\n"
@@ -119,7 +119,12 @@ private struct ImproveCommand {
 
   private func summary(_ study: ImprovementStudy) -> String {
     guard study.baseline?.meetsDemand == false else { return "The system carries its load." }
-    let cause = study.bottleneck.map { "The bottleneck is \($0.title). " } ?? ""
+    var cause = study.bottleneck.map { "The bottleneck is \($0.title). " } ?? ""
+    if let baseline = study.baseline, [.replicaLag, .queueBacklog].contains(baseline.limit) {
+      cause +=
+        "Clients get \(NumberFormat.rate(Double(baseline.throughput))), but "
+        + "\(Catch.limited(baseline.limit!).text).\n"
+    }
     guard let best = study.changes.first, best.helps else { return cause + "No change helps." }
     return cause
       + (best.meetsDemand

@@ -33,6 +33,9 @@ struct AmountSearch {
       // Without leaders, a new shard is the same as a new replica: one more node in the ring.
       case .shard where simulation.settings.storage.engine == .leaderless: return nil
       case .shard: return Self(adding: kind, to: groups, atMost: 8)
+      // A session store would also only add work, unless users are tied to their web servers.
+      case .sessionStore where SettingCatalog.find("path.web.sessions")?.get(simulation.settings) != .word("sticky"):
+        return nil
       case .sessionStore, .dataCenter: return Self(adding: kind, to: 0, atMost: 1)
       }
     }

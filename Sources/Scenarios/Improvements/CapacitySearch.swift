@@ -62,16 +62,15 @@ struct CapacitySearch {
     guard high > low * Self.resolution * 1.01, low < range.upperBound, high > range.lowerBound
     else { return nil }
     let guess = min(max(expected ?? suggestedRate(after: last), range.lowerBound), range.upperBound)
-    if low > 0, missed != nil {
-      let middle = (low * high).squareRoot()
-      let isUseful = guess > low * 1.02 && guess < high / 1.02 && high > low * 1.12
-      return isUseful ? guess : middle
-    }
-    return guess > low && guess < high ? guess : last.holds ? low * step : high / step
+    guard low > 0, missed != nil else { return guess < high ? guess : high / step }
+    let middle = (low * high).squareRoot()
+    if last.holds { return min(guess, middle) }
+    return guess > low * 1.02 && high > low * 1.12 ? guess : middle
   }
 
   private func suggestedRate(after last: LoadTest.Result) -> Double {
     let utilization = last.window.busiest?.utilization ?? 0
+    if last.holds, missed != nil { return last.rate * step }
     if last.holds { return max(1, last.rate) * max(step, 0.88 / max(0.001, utilization)) }
     // If no machine is busy and nearly every request succeeds, a little less load won't help.
     if utilization < 0.5, last.window.carriedShare > 0.98 { return last.rate / 4 }

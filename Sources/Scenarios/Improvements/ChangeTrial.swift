@@ -79,7 +79,7 @@ struct ChangeTrial {
     case .warmingUp(let end):
       stage = runSecond(events) && isWarm(after: end) ? beginMeasuring() : .warmingUp(until: end)
     case .measuring(let end):
-      stage = runSecond(events) && now >= end ? endMeasuring() : .measuring(until: end)
+      stage = runSecond(events) && (now >= end || isClearlyOverloaded) ? endMeasuring() : .measuring(until: end)
     case .draining(let since, let backlog):
       stage =
         runSecond(events)
@@ -136,7 +136,8 @@ struct ChangeTrial {
 
   /// A database node that was restarted may have to load a snapshot before it is of any use.
   private func isWarm(after end: Instant) -> Bool {
-    guard case .resize(SystemTier.database.rawValue, _)? = action, readings.last!.isLoadingSnapshot
+    guard case .resize(SystemTier.database.rawValue, _)? = action, readings.last!.isLoadingSnapshot,
+      baseline?.capacity.limit == .bottleneck(.tier(.database)) || baseline?.atDemand.holds == true
     else { return now >= end }
     return now >= end + Self.maxWait / 3
   }
@@ -144,6 +145,12 @@ struct ChangeTrial {
   private mutating func beginMeasuring() -> Stage {
     measuredFrom = fork.simulation
     return .measuring(until: now + LoadTest.length(at: demand))
+  }
+
+  /// Whether half of the measurement is enough, because the system is far from its goal.
+  private var isClearlyOverloaded: Bool {
+    guard now - measuredFrom.now >= LoadTest.length(at: demand) / 2, action != nil else { return false }
+    return second(readings.count - 2).failedShare > 0.1
   }
 
   private mutating func endMeasuring() -> Stage {
@@ -192,7 +199,9 @@ struct ChangeTrial {
     let remaining = readings.last!.backlog
     let hasRequests = second(readings.count - 2).clients.operations > 0 && now - since < .seconds(2)
     let isShrinking = remaining > 20 && remaining < backlog && now - since < .seconds(15)
-    return hasRequests || isShrinking ? .draining(since: since, backlog: remaining) : beginSearch()
+    let isLoading = readings.last!.isLoadingSnapshot && now - since < Self.maxWait / 3
+    guard hasRequests || isShrinking || isLoading else { return beginSearch() }
+    return .draining(since: since, backlog: remaining)
   }
 
   private func beginSearch() -> Stage {
@@ -214,7 +223,7 @@ struct ChangeTrial {
     guard capacity.rate < demand * 1.08 else { return beginKilling() }
     return .confirming(
       LoadTest(
-        fork.simulation, rate: demand * 1.01, goal: goal, length: LoadTest.length(at: demand) * 5))
+        fork.simulation, rate: demand * (action == nil ? 1 : 1.02), goal: goal, length: LoadTest.length(at: demand) * 4))
   }
 
   private mutating func confirmed(_ result: LoadTest.Result) -> Stage {

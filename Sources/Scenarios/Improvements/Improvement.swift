@@ -10,6 +10,9 @@ public struct Improvement: Equatable, Sendable {
   /// What keeps the capacity from being higher. It is nil if the capacity is beyond the highest
   /// rate that was tested, and was extrapolated from the busiest machine's utilization.
   public let limit: CapacityLimit?
+  /// The requests per second that succeed at the demand. A system can exceed its capacity here, at
+  /// the cost of latency or of a growing backlog.
+  public let throughput: Int
   /// The extra cost in dollars per month.
   public let price: Int
   /// Whether the system met its goal at the demand, and kept the objectives that it met before.
@@ -35,6 +38,7 @@ public struct Improvement: Equatable, Sendable {
     // Rounding must not move a capacity to the other side of the demand.
     let needed = Int(demand.rounded(.up))
     capacity = holds ? max(rounded, needed) : max(0, min(rounded, needed - 1))
+    throughput = Self.rounded(outcome.atDemand.window.throughput)
     limit = outcome.capacity.limit
     price = outcome.monthlyPrice - baseline.monthlyPrice
     isOverBudget = price > 0 && outcome.monthlyPrice > budget ?? .max
@@ -50,7 +54,7 @@ public struct Improvement: Equatable, Sendable {
   }
 
   /// Capacities that differ by less than this factor are the same within the measurement's error.
-  private static let minGain = 1.05
+  private static let minGain = 1.08
 
   func carriesMore(than other: Improvement) -> Bool {
     Double(capacity) > Double(other.capacity) * Self.minGain

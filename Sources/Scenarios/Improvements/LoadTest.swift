@@ -63,7 +63,7 @@ struct LoadTest {
     checks.removeFirst()
     let result = Result(fork.simulation, since: first, rate: rate, goal: goal)
     let isClear =
-      result.verdict.strain > 5 || (result.verdict.strain < 0.6 && result.window.failedShare == 0)
+      result.verdict.strain > 3.5 || (result.verdict.strain < 0.6 && result.window.failedShare == 0)
     return checks.isEmpty || isClear ? result : nil
   }
 }

@@ -100,11 +100,14 @@ struct LoadWindow {
 
   var failedShare: Double { 1 - (clients.availability ?? 1) }
 
+  /// Successful requests per second.
+  var throughput: Double { Double(clients.ok) / length.seconds }
+
   /// The share of the offered load that the system kept up with.
   var carriedShare: Double {
     let served = Double(clients.ok) / Double(max(1, clients.begun))
     let behind = [replicaLag, queueBacklog].filter { $0.strain > 1 }.map(\.share).max() ?? 0
-    return min(1, served, 1 - behind)
+    return min(1, served) * max(0, 1 - behind)
   }
 
   private static func growth(from start: LoadReading.Backlog?, to end: LoadReading.Backlog?)
