@@ -276,7 +276,7 @@ struct ImprovementList: Dialog {
 extension Catch {
   fileprivate var style: Style {
     switch self {
-    case .missedObjective, .lostWrites, .downtime, .failedRequests: Style(.failed)
+    case .missedObjective, .lostWrites, .downtime, .failedRequests, .staysOverloaded: Style(.failed)
     case .staleReads, .writeLag: Style(.stale)
     case .dependence, .slower, .limited, .nextLimit, .utilization: .text
     }

@@ -29,16 +29,26 @@ struct CapacitySearch {
   private var missed: LoadTest.Result?
   /// The smallest factor between two tested rates. It grows until the capacity has been passed.
   private var step = Self.resolution
+  /// Whether an overloaded system has shown its throughput, which is close to its capacity.
+  private var hasSeenThroughput: Bool
+  /// The number of requests that the system's caches need to fill again, or 0 if they are warm.
+  private var coldRequests: Int
   private var test: LoadTest?
 
   /// - Parameters:
   ///   - first: The result of running the system at the demand.
   ///   - expected: The rate to test first, if there is a better guess than `first` suggests.
-  init(_ system: Simulation, goal: LoadGoal, first: LoadTest.Result, expected: Double?) {
+  ///   - isCold: Whether the system's cached objects have expired.
+  init(
+    _ system: Simulation, goal: LoadGoal, first: LoadTest.Result, expected: Double?, isCold: Bool
+  ) {
     (self.system, self.goal) = (system, goal)
     range = max(1, min(first.rate / 20, 50))...min(Self.maxRate, max(10_000, 3 * first.rate))
-    if first.holds { carried = first } else { missed = first }
-    test = nextRate(after: first, expected: expected).map { LoadTest(system, rate: $0, goal: goal) }
+    coldRequests = isCold ? 4 * system.settings.cache.capacity : 0
+    hasSeenThroughput = !first.holds && !first.window.hasCollapsed
+    // A heavy overload can outlast its cause, so it does not prove that the capacity is lower.
+    if first.holds { carried = first } else if !first.isClearMiss { missed = first }
+    beginTest(at: nextRate(after: first, expected: expected))
   }
 
   /// Simulates about `events` more events. Returns the capacity once it is known.
@@ -48,13 +58,21 @@ struct CapacitySearch {
     if result.holds {
       carried = result
       // Caches are warmer at the end of a test than they were before it.
-      if result.verdict.strain < 0.8 { system = test!.fork.simulation }
+      if result.verdict.strain < 0.8 { (system, coldRequests) = (test!.fork.simulation, 0) }
     } else {
       missed = result
+      hasSeenThroughput = hasSeenThroughput || !result.window.hasCollapsed
     }
-    test = nextRate(after: result).map { LoadTest(system, rate: $0, goal: goal) }
+    beginTest(at: nextRate(after: result))
     step *= step
     return nil
+  }
+
+  private mutating func beginTest(at rate: Double?) {
+    test = rate.map { rate in
+      let fillTime = SimDuration.seconds(min(20, Double(coldRequests) / rate))
+      return LoadTest(system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)))
+    }
   }
 
   private func nextRate(after last: LoadTest.Result, expected: Double? = nil) -> Double? {
@@ -62,7 +80,8 @@ struct CapacitySearch {
     guard high > low * Self.resolution * 1.01, low < range.upperBound, high > range.lowerBound
     else { return nil }
     let guess = min(max(expected ?? suggestedRate(after: last), range.lowerBound), range.upperBound)
-    guard low > 0, missed != nil else { return guess < high ? guess : high / step }
+    guard low > 0 else { return guess < high ? guess : high / step }
+    guard missed != nil else { return max(guess, min(low * step, range.upperBound)) }
     let middle = (low * high).squareRoot()
     if last.holds { return min(guess, middle) }
     return guess > low * 1.02 && high > low * 1.12 ? guess : middle
@@ -70,8 +89,10 @@ struct CapacitySearch {
 
   private func suggestedRate(after last: LoadTest.Result) -> Double {
     let utilization = last.window.busiest?.utilization ?? 0
-    if last.holds, missed != nil { return last.rate * step }
-    if last.holds { return max(1, last.rate) * max(step, 0.88 / max(0.001, utilization)) }
+    if last.holds {
+      let headroom = hasSeenThroughput ? 1 : 0.88 / max(0.001, utilization)
+      return max(1, last.rate) * max(step, headroom)
+    }
     // If no machine is busy and nearly every request succeeds, a little less load won't help.
     if utilization < 0.5, last.window.carriedShare > 0.98 { return last.rate / 4 }
     return last.rate * min(1 / step, max(0.3, 0.96 * last.window.carriedShare))
@@ -85,8 +106,13 @@ struct CapacitySearch {
     }
     // Interpolate to the rate at which the strain is 1.
     let (below, above) = (1 - carried.verdict.strain, min(3, missed.verdict.strain - 1))
+    var limit = missed.limit
+    // Open circuit breakers leave the machines idle, so the load just below shows the bottleneck.
+    if case .goal? = limit, let busiest = carried.window.busiest, busiest.utilization > 0.5 {
+      limit = .bottleneck(.tier(busiest.tier))
+    }
     return Capacity(
       rate: carried.rate + (missed.rate - carried.rate) * below / (below + above),
-      limit: missed.limit)
+      limit: limit)
   }
 }

@@ -18,6 +18,8 @@ public enum Catch: Equatable, Sendable {
   case slower(metric: String, before: Double, after: Double)
   /// The system misses its goal at the demand, because of this limit.
   case limited(CapacityLimit)
+  /// The capacity would be enough, but the system doesn't recover while the traffic goes on.
+  case staysOverloaded
   /// The system carries the demand, and this limit is the next one that it would reach.
   case nextLimit(CapacityLimit)
   /// No limit was reached. This is the busiest tier at the demand.
@@ -41,6 +43,7 @@ public enum Catch: Equatable, Sendable {
     case .limited(.replicaLag): "replica lag keeps growing"
     case .limited(.queueBacklog): "the backlog keeps growing"
     case .limited(.goal(let miss)): miss
+    case .staysOverloaded: "recovers only if traffic drops"
     case .nextLimit(.bottleneck(let bottleneck)): "next limit: \(bottleneck.title)"
     case .nextLimit(.replicaLag): "next limit: replica lag"
     case .nextLimit(.queueBacklog): "next limit: the queue's backlog"
@@ -76,7 +79,9 @@ public enum Catch: Equatable, Sendable {
       catches.append(.dependence(host: host, failedShare: share))
     }
     if let slowdown = slowdown(after.clients, before.clients) { catches.append(slowdown) }
-    if !outcome.atDemand.holds, let limit = outcome.capacity.limit {
+    if outcome.staysOverloaded {
+      catches.insert(.staysOverloaded, at: 0)
+    } else if !outcome.atDemand.holds, let limit = outcome.capacity.limit {
       // If the change doesn't help, the reason matters more than its side effects.
       catches.insert(.limited(limit), at: helps ? catches.count : 0)
     } else if let limit = outcome.capacity.limit {

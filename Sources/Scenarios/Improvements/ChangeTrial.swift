@@ -22,6 +22,10 @@ struct ChangeTrial {
     let missedObjectives: [Condition]
     /// A machine that the change added, and the share of requests that keep failing if it dies.
     var dependence: (host: String, failedShare: Double)?
+
+    /// Whether the system has the capacity for the demand, but can't recover from its overload
+    /// while the traffic goes on (a metastable failure).
+    var staysOverloaded: Bool { !atDemand.holds && capacity.rate >= atDemand.rate }
   }
 
   private enum Stage {
@@ -100,6 +104,7 @@ struct ChangeTrial {
   }
 
   private var now: Instant { readings.last!.at }
+  private var isAddition: Bool { if case .add? = action { true } else { false } }
   private var elapsed: SimDuration { now - readings[0].at }
 
   /// Runs toward the next whole second since the change. Returns true when it gets there.
@@ -114,7 +119,9 @@ struct ChangeTrial {
   private mutating func afterSecondOfChange() -> Stage {
     if !fork.simulation.isChanging, startTime == nil { startTime = elapsed }
     let isSteady = startTime != nil && fork.simulation.rampTarget == nil
-    return isSteady || elapsed >= Self.maxWait ? .warmingUp(until: now + warmUp) : .changing
+    // New database nodes may never get their data from a database that has collapsed.
+    let isStuck = elapsed >= Self.maxWait / 4 && isAddition && second(readings.count - 2).hasCollapsed
+    return isSteady || isStuck || elapsed >= Self.maxWait ? .warmingUp(until: now + warmUp) : .changing
   }
 
   /// The time that new caches need to fill, and that users need to discover a new data center.
@@ -170,13 +177,20 @@ struct ChangeTrial {
         let clients = second(min($0, readings.count - 2)).clients
         return (clients.operations, clients.operations - clients.ok)
       },
-      lostWrites: fork.outcome.lostWrites, writeLag: simulation.writeBacklog?.lag,
+      lostWrites: lostWrites, writeLag: simulation.writeBacklog?.lag,
       missedObjectives: goal.otherObjectives.filter {
         !$0.status(in: simulation, since: measuredFrom).holdsNow
       })
     if result.holds { return beginSearch() }
     fork.setRate(0)
     return .draining(since: now, backlog: readings.last!.backlog)
+  }
+
+  /// The acknowledged writes lost since the change, except in conflicts between primaries, which
+  /// happen without any change.
+  private var lostWrites: Int {
+    let conflicts = [fork.simulation, fork.start].map { $0.lostWrites.count(.conflict) }
+    return fork.outcome.lostWrites - (conflicts[0] - conflicts[1])
   }
 
   private func second(_ index: Int) -> LoadWindow {
@@ -196,25 +210,36 @@ struct ChangeTrial {
   // MARK: At other rates
 
   private mutating func afterSecondOfDraining(_ since: Instant, _ backlog: Int) -> Stage {
-    let remaining = readings.last!.backlog
-    let hasRequests = second(readings.count - 2).clients.operations > 0 && now - since < .seconds(2)
-    let isShrinking = remaining > 20 && remaining < backlog && now - since < .seconds(15)
-    let isLoading = readings.last!.isLoadingSnapshot && now - since < Self.maxWait / 3
-    guard hasRequests || isShrinking || isLoading else { return beginSearch() }
-    return .draining(since: since, backlog: remaining)
+    let (remaining, waited) = (readings.last!.backlog, now - since)
+    let isBusy =
+      second(readings.count - 2).clients.operations > 0 || (remaining > 20 && remaining < backlog)
+      || readings.last!.isLoadingSnapshot || fork.simulation.isChanging
+    if isBusy, waited < Self.maxWait { return .draining(since: since, backlog: remaining) }
+    let cache = fork.simulation.settings.cache
+    return beginSearch(isCold: cache.enabled && waited > cache.ttl / 2)
   }
 
-  private func beginSearch() -> Stage {
-    let result = outcome!.atDemand
-    // Between two overloaded systems, capacity is about proportional to throughput.
-    let expected = baseline.flatMap { baseline -> Double? in
-      guard !result.holds, !baseline.atDemand.holds, baseline.atDemand.window.carriedShare > 0.1
-      else { return nil }
-      return 0.98 * baseline.capacity.rate * result.window.carriedShare
-        / baseline.atDemand.window.carriedShare
-    }
-    return .searching(
-      CapacitySearch(fork.simulation, goal: goal, first: result, expected: expected))
+  private func beginSearch(isCold: Bool = false) -> Stage {
+    .searching(
+      CapacitySearch(
+        fork.simulation, goal: goal, first: outcome!.atDemand, expected: expectedCapacity,
+        isCold: isCold))
+  }
+
+  /// A guess from the baseline's capacity, slightly on the low side.
+  private var expectedCapacity: Double? {
+    guard let baseline, baseline.capacity.rate > 0,
+      baseline.atDemand.holds == outcome!.atDemand.holds
+    else { return nil }
+    let (before, after) = (baseline.atDemand.window, outcome!.atDemand.window)
+    let gain =
+      if baseline.atDemand.holds {
+        (before.busiest?.utilization ?? 0) / max(0.001, after.busiest?.utilization ?? 0)
+      } else {
+        before.hasCollapsed || after.hasCollapsed
+          ? 1 : after.carriedShare / max(0.01, before.carriedShare)
+      }
+    return 0.98 * baseline.capacity.rate * gain
   }
 
   private mutating func found(_ capacity: Capacity) -> Stage {

@@ -19,7 +19,7 @@ public struct Improvement: Equatable, Sendable {
   public let meetsDemand: Bool
   /// Whether the change is measurably better than no change.
   public private(set) var helps = false
-  /// How long the change takes to work; nil if it doesn't help.
+  /// How long the change takes to work; nil if it doesn't help, or never takes effect.
   public private(set) var readyAfter: SimDuration?
   /// The measured drawbacks, most serious first.
   public private(set) var catches: [Catch] = []
@@ -37,7 +37,7 @@ public struct Improvement: Equatable, Sendable {
     let rounded = Self.rounded(outcome.capacity.rate)
     // Rounding must not move a capacity to the other side of the demand.
     let needed = Int(demand.rounded(.up))
-    capacity = holds ? max(rounded, needed) : max(0, min(rounded, needed - 1))
+    capacity = outcome.capacity.rate >= demand ? max(rounded, needed) : min(rounded, needed - 1)
     throughput = Self.rounded(outcome.atDemand.window.throughput)
     limit = outcome.capacity.limit
     price = outcome.monthlyPrice - baseline.monthlyPrice
@@ -49,7 +49,9 @@ public struct Improvement: Equatable, Sendable {
     helps =
       curesOverload || outcome.capacity.rate > baseline.capacity.rate * Self.minGain
       || (holds && missedObjectives < baseline.missedObjectives.count)
-    if helps { readyAfter = curesOverload ? outcome.timeToGoal : outcome.startTime }
+    if helps, !outcome.staysOverloaded {
+      readyAfter = curesOverload ? outcome.timeToGoal : outcome.startTime
+    }
     catches = Catch.all(of: action, outcome, against: baseline, helps: helps)
   }
 

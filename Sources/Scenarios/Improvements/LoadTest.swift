@@ -19,6 +19,8 @@ struct LoadTest {
     }
 
     var holds: Bool { verdict.holds }
+    /// Whether the goal is missed by more than chance can explain, even in a short test.
+    var isClearMiss: Bool { verdict.strain > 3.5 }
   }
 
   /// How long queues get to reach their steady length before a measurement begins.
@@ -63,7 +65,7 @@ struct LoadTest {
     checks.removeFirst()
     let result = Result(fork.simulation, since: first, rate: rate, goal: goal)
     let isClear =
-      result.verdict.strain > 3.5 || (result.verdict.strain < 0.6 && result.window.failedShare == 0)
+      result.isClearMiss || (result.verdict.strain < 0.6 && result.window.failedShare == 0)
     return checks.isEmpty || isClear ? result : nil
   }
 }

@@ -20,11 +20,13 @@ struct LoadReading {
   fileprivate let machines: [MachineView]
   fileprivate var replicas: [Replica: Backlog] = [:]
   fileprivate let queue: Backlog?
+  private let hints: Int
 
   init(_ simulation: Simulation) {
     at = simulation.now
     clients = simulation.metrics.locations
     machines = simulation.machines
+    hints = simulation.hintsWaiting
     queue = TierCatalog.all.first { $0.name == SystemTier.queue.rawValue }?.flow(simulation).map {
       Backlog(size: $0.waiting, added: $0.entered)
     }
@@ -43,8 +45,8 @@ struct LoadReading {
 
   var isLoadingSnapshot: Bool { replicas.values.contains(where: \.isLoadingSnapshot) }
 
-  /// The log entries and queued jobs that are waiting, in total.
-  var backlog: Int { replicas.values.reduce(queue?.size ?? 0) { $0 + $1.size } }
+  /// The log entries, hints and queued jobs that are waiting, in total.
+  var backlog: Int { replicas.values.reduce(hints + (queue?.size ?? 0)) { $0 + $1.size } }
 }
 
 /// What the clients and the machines did between two moments of a run.
@@ -99,6 +101,10 @@ struct LoadWindow {
   }
 
   var failedShare: Double { 1 - (clients.availability ?? 1) }
+
+  /// Whether most requests fail, as happens when queues are so long that clients time out first.
+  /// The throughput then says nothing about the capacity.
+  var hasCollapsed: Bool { failedShare > 0.7 }
 
   /// Successful requests per second.
   var throughput: Double { Double(clients.ok) / length.seconds }
