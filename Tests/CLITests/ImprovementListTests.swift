@@ -37,7 +37,7 @@ import Testing
     session.draw()
     let best = try #require(session.state.improvements?.ranking.first)
     #expect(session.shown.text.contains(best.title))
-    #expect(session.shown.text.contains("needed now: 100 req/s"))
+    #expect(session.shown.text.contains("needed 100 req/s"))
 
     session.handleKeys(.character("V"))
     session.finishPendingWork { true }

@@ -96,6 +96,21 @@ import Testing
     #expect((170...230).contains(baseline.capacity))
   }
 
+  /// Four nodes that serve 400 req/s each, with three replicas per request, carry about 533 req/s.
+  /// Their queues are so long that an overload makes every request time out.
+  @Test func collapsedQuorumCluster_isMeasuredWithoutItsBacklog() throws {
+    let text = """
+      cluster: {nodes: {east: 4}}
+      workload: {rate: 900, read_share: 80%, keys: 5000}
+      host: {workers: 2, read_service: exponential 5ms, write_service: exponential 5ms}
+      cache: {enabled: false}
+      """
+    let scenario = try Scenario.read(Array(text.utf8), file: "quorum.yaml")
+    let baseline = try #require(try Self.study(scenario, []).baseline)
+    #expect(baseline.throughput < 100)
+    #expect((450...570).contains(baseline.capacity))
+  }
+
   @Test func latencyObjective_replacesTheDefaultGoal() throws {
     let scenario = try Self.shop(
       rate: 100, web: "servers: 1, workers: 8", more: "objectives: [p50(phase) <= 10ms]")

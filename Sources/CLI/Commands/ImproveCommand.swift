@@ -72,7 +72,8 @@ private struct ImproveCommand {
         ("action", .string(change.action!.text)), ("capacity", .integer(change.capacity)),
         ("price", .integer(change.price)), ("ready_s", .number(change.readyAfter?.seconds ?? .nan)),
         ("catch", .string(change.catchText)), ("meets_demand", .bool(change.meetsDemand)),
-        ("helps", .bool(change.helps)), ("limit", limit(change)), ("throughput", .integer(change.throughput)),
+        ("helps", .bool(change.helps)), ("limit", limit(change)),
+        ("throughput", .integer(change.throughput)),
       ])
     }
     return JSONValue.object([

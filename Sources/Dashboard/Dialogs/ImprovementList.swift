@@ -140,15 +140,16 @@ struct ImprovementList: Dialog {
   private func drawTitle(_ canvas: inout Canvas) {
     canvas.hline(0, 0, canvas.width)
     let end = canvas.phrase(1, 0, Phrase(" ") + .key("I") + .strong(" \(title) "))
-    guard !results.ranking.isEmpty else { return }
-    let needed: Phrase = .soft("needed now: ") + .strong(NumberFormat.rate(results.demand))
+    guard let baseline = results.ranking.first(where: { $0.action == nil }) else { return }
+    let standing: Phrase =
+      .soft("capacity ") + .strong(baseline.capacityText) + .soft(", needed ")
+      + .strong(NumberFormat.rate(results.demand))
     let method: Phrase = .soft(
       results.progress < 1
         ? "measuring… \(NumberFormat.percent(results.progress))" : "each tried in a fork")
     let note = Phrase.longest(
-      Self.hasBars(canvas.width)
-        ? [method + .soft(" of this run")].filter { _ in results.progress == 1 } + [method]
-        : [method + .soft(" · ") + needed, needed], within: canvas.width - end - 4)
+      [method + .soft(" · ") + standing, results.progress < 1 ? method : standing],
+      within: canvas.width - end - 4)
     if !note.isEmpty { canvas.phraseRight(canvas.width - 1, 0, Phrase(" ") + note + " ") }
   }
 

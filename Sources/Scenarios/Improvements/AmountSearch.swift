@@ -34,7 +34,8 @@ struct AmountSearch {
       case .shard where simulation.settings.storage.engine == .leaderless: return nil
       case .shard: return Self(adding: kind, to: groups, atMost: 8)
       // A session store would also only add work, unless users are tied to their web servers.
-      case .sessionStore where SettingCatalog.find("path.web.sessions")?.get(simulation.settings) != .word("sticky"):
+      case .sessionStore
+      where SettingCatalog.find("path.web.sessions")?.get(simulation.settings) != .word("sticky"):
         return nil
       case .sessionStore, .dataCenter: return Self(adding: kind, to: 0, atMost: 1)
       }
@@ -112,11 +113,12 @@ struct AmountSearch {
     return amounts[untried.first { amounts[$0].size >= size } ?? untried.last!].action
   }
 
-  /// The cheapest amount that reaches the target. Failing that, the cheapest that meets the demand
-  /// or comes close to the largest capacity.
+  /// The cheapest amount that reaches the target. Failing that, the cheapest that meets the demand,
+  /// has the capacity for it, or comes close to the largest capacity.
   func best(target: Double) -> Improvement? {
     let results = tried.sorted { $0.index < $1.index }.map(\.result)
     return results.first { $0.reaches(target) } ?? results.first(where: \.meetsDemand)
+      ?? results.first { Double($0.capacity) >= target }
       ?? results.first { result in !results.contains { $0.carriesMore(than: result) } }
   }
 

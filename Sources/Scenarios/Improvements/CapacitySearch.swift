@@ -71,7 +71,8 @@ struct CapacitySearch {
   private mutating func beginTest(at rate: Double?) {
     test = rate.map { rate in
       let fillTime = SimDuration.seconds(min(20, Double(coldRequests) / rate))
-      return LoadTest(system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)))
+      return LoadTest(
+        system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)))
     }
   }
 

@@ -83,7 +83,9 @@ struct ChangeTrial {
     case .warmingUp(let end):
       stage = runSecond(events) && isWarm(after: end) ? beginMeasuring() : .warmingUp(until: end)
     case .measuring(let end):
-      stage = runSecond(events) && (now >= end || isClearlyOverloaded) ? endMeasuring() : .measuring(until: end)
+      stage =
+        runSecond(events) && (now >= end || isClearlyOverloaded)
+        ? endMeasuring() : .measuring(until: end)
     case .draining(let since, let backlog):
       stage =
         runSecond(events)
@@ -120,8 +122,10 @@ struct ChangeTrial {
     if !fork.simulation.isChanging, startTime == nil { startTime = elapsed }
     let isSteady = startTime != nil && fork.simulation.rampTarget == nil
     // New database nodes may never get their data from a database that has collapsed.
-    let isStuck = elapsed >= Self.maxWait / 4 && isAddition && second(readings.count - 2).hasCollapsed
-    return isSteady || isStuck || elapsed >= Self.maxWait ? .warmingUp(until: now + warmUp) : .changing
+    let isStuck =
+      elapsed >= Self.maxWait / 4 && isAddition && second(readings.count - 2).hasCollapsed
+    return isSteady || isStuck || elapsed >= Self.maxWait
+      ? .warmingUp(until: now + warmUp) : .changing
   }
 
   /// The time that new caches need to fill, and that users need to discover a new data center.
@@ -156,7 +160,9 @@ struct ChangeTrial {
 
   /// Whether half of the measurement is enough, because the system is far from its goal.
   private var isClearlyOverloaded: Bool {
-    guard now - measuredFrom.now >= LoadTest.length(at: demand) / 2, action != nil else { return false }
+    guard now - measuredFrom.now >= LoadTest.length(at: demand) / 2, action != nil else {
+      return false
+    }
     return second(readings.count - 2).failedShare > 0.1
   }
 
@@ -248,7 +254,8 @@ struct ChangeTrial {
     guard capacity.rate < demand * 1.08 else { return beginKilling() }
     return .confirming(
       LoadTest(
-        fork.simulation, rate: demand * (action == nil ? 1 : 1.02), goal: goal, length: LoadTest.length(at: demand) * 4))
+        fork.simulation, rate: demand * (action == nil ? 1 : 1.02), goal: goal,
+        length: LoadTest.length(at: demand) * 4))
   }
 
   private mutating func confirmed(_ result: LoadTest.Result) -> Stage {

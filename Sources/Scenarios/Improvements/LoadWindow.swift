@@ -25,7 +25,9 @@ struct LoadReading {
   init(_ simulation: Simulation) {
     at = simulation.now
     clients = simulation.metrics.locations
-    machines = simulation.machines
+    // A queue that only runs its own jobs is equally busy at any request rate.
+    let queuesWrites = simulation.writeBacklog != nil
+    machines = simulation.machines.filter { $0.tier != .queue || queuesWrites }
     hints = simulation.hintsWaiting
     queue = TierCatalog.all.first { $0.name == SystemTier.queue.rawValue }?.flow(simulation).map {
       Backlog(size: $0.waiting, added: $0.entered)
