@@ -53,7 +53,9 @@ extension RingMoves {
     while budget > 0, let transfer = move.waiting.popFirst() {
       budget -= 1
       // A killed node cannot send, so the next replica in the list does.
-      guard let source = transfer.from.first(where: { world.hosts[$0.index].state == .up }) else {
+      guard let source = transfer.from.first(where: { world.hosts[$0.index].state == .up }),
+        !Self.isBacklogged(transfer.to, &world)
+      else {
         move.waiting.append(transfer)
         continue
       }
@@ -70,6 +72,14 @@ extension RingMoves {
     } else {
       world.queue.push(time: world.now.nanoseconds + Self.movePeriod, kind: .movement)
     }
+  }
+
+  /// Whether a node has more than half a second of queued work. Keys sent to such a node could be
+  /// acknowledged only after their timeout of one second, and would be sent again forever.
+  private static func isBacklogged(_ node: NodeID, _ world: inout World) -> Bool {
+    let work = Double(world.hosts[node.index].workers.waiting.count)
+      * world.settings.host.writeService.mean
+    return work > 500_000_000 * Double(world.hosts[node.index].workerCount)
   }
 
   mutating func serveTransfer(_ message: Message, _ world: inout World) {
