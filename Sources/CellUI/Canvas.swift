@@ -1,12 +1,12 @@
 import Formatting
 
-/// A drawing surface over a grid, with a clip rectangle that has its own origin. Drawing outside
-/// the clip is allowed and has no effect.
+/// A surface for drawing on a grid of cells. Coordinates are relative to the current drawing area,
+/// and anything drawn outside that area is clipped.
 public struct Canvas {
   public private(set) var grid: CellGrid
   public let glyphs: Glyphs
-  /// The position of the hardware cursor in grid coordinates. It rests on the selected item so that
-  /// screen readers find it. Set it with ``placeCursor(_:_:visible:)``.
+  /// The position of the terminal's cursor in grid coordinates. The cursor rests on the selected
+  /// item, so that screen readers find that item. Set it with ``placeCursor(_:_:visible:)``.
   public private(set) var cursor: Point?
   /// Whether the cursor should be visible, as in an input line.
   public private(set) var cursorVisible = false
@@ -35,8 +35,8 @@ public struct Canvas {
     visible = frame
   }
 
-  /// Draws with the origin at the top left of `rect`, given in current coordinates, and clips to
-  /// it.
+  /// Calls `draw` with `rect` as the drawing area: the origin moves to the top left of `rect`, and
+  /// drawing is clipped to `rect`. `rect` is given in the current coordinates.
   @discardableResult
   public mutating func inside<T>(_ rect: Rect, _ draw: (inout Canvas) throws -> T) rethrows -> T {
     let saved = (frame, visible)
@@ -60,7 +60,8 @@ public struct Canvas {
     let gy = frame.y + y
     guard gy >= visible.y, gy < visible.maxY else { return columns }
     if columns == 1 {
-      // A replacement for a wide character fills both columns, so that text stays aligned.
+      // When a wide character is replaced by a substitute, fill both of its columns so that the
+      // text stays aligned.
       if shown != scalar && scalar.columns == 2 {
         if gx + 1 >= visible.x && gx + 1 < visible.maxX { store(gx + 1, gy, Cell(shown, style)) }
         if gx >= visible.x && gx < visible.maxX { store(gx, gy, Cell(shown, style)) }
@@ -87,7 +88,7 @@ public struct Canvas {
     _ x: Int, _ y: Int, _ string: String, _ style: Style, width: Int? = nil
   ) -> Int {
     let limit = max(0, width ?? Int.max)
-    // Counting is only needed when the text may not fit.
+    // Count the text's columns only if the text may be too long to fit.
     let isTruncated = string.utf8.count > limit && string.columns > limit
     let available = isTruncated ? max(0, limit - 1) : limit
     var used = 0
@@ -140,7 +141,8 @@ public struct Canvas {
     }
   }
 
-  /// The cells in an area of the current frame, which must be visible.
+  /// Returns a copy of the cells in `area`, which is relative to the current drawing area and must
+  /// be visible.
   public func picture(of area: Rect) -> CellGrid {
     var picture = CellGrid(width: area.width, height: area.height)
     for y in 0..<area.height {
@@ -151,7 +153,8 @@ public struct Canvas {
     return picture
   }
 
-  /// Copies a finished picture to the top left of the frame, clipped to the visible part.
+  /// Copies a grid of cells to the top left of the current drawing area. Cells outside the visible
+  /// part are clipped.
   public mutating func paste(_ picture: CellGrid) {
     let area = Rect(x: frame.x, y: frame.y, width: picture.width, height: picture.height)
       .intersection(visible)
@@ -233,7 +236,7 @@ public struct Canvas {
 }
 
 extension Canvas {
-  /// Draws a border around the current frame.
+  /// Draws a border around the current drawing area.
   public mutating func frame(_ edge: Style) {
     hline(1, 0, width - 2, edge)
     hline(1, height - 1, width - 2, edge)

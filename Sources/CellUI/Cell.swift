@@ -15,14 +15,14 @@ public struct Cell: Equatable, Hashable, Sendable {
     self.style = style
   }
 
-  /// Compares both fields as one number, for speed: every frame compares all cells.
+  /// Compares both fields as one number. This must be fast, because every frame compares all cells.
   public static func == (lhs: Cell, rhs: Cell) -> Bool {
     unsafeBitCast(lhs, to: UInt64.self) == unsafeBitCast(rhs, to: UInt64.self)
   }
 
   public static let blank = Cell(" ", Style(.text))
 
-  /// The right half of a wide character.
+  /// Returns the placeholder cell that stands for the right half of a wide character.
   public static func filler(_ style: Style) -> Cell { Cell(code: 0, style: style) }
 
   public var isFiller: Bool { code == 0 }

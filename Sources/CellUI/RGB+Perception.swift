@@ -53,7 +53,7 @@ extension RGB {
 private let linearTable: [Double] = (0...255).map { byte in
   let value = Double(byte) / 255
   if value <= 0.04045 { return value / 12.92 }
-  // x^2.4 = x^2 * (x^2)^(1/5)
+  // Compute x^2.4 as x^2 * (x^2)^(1/5), which needs only a fifth root.
   let base = (value + 0.055) / 1.055
   return base * base * fifthRoot(base * base)
 }

@@ -1,7 +1,9 @@
-/// What a color means. Drawing code uses only roles, and a ``Theme`` maps them to colors.
+/// The meaning of a color. Drawing code names roles instead of colors, and a ``Theme`` maps each
+/// role to a color.
 ///
-/// Green, yellow and red show request outcomes. Location colors are used only to identify
-/// locations. White marks the user's controls: keyboard shortcuts and the selection.
+/// Green, yellow and red show request outcomes. Each location (such as a data center) has a color
+/// that is used for nothing else. White marks the user's controls: keyboard shortcuts and the
+/// selection.
 public enum Role: UInt8, CaseIterable, Sendable {
   /// The backgrounds: `page` for the page, `bar` for the status line and footer, `pop` for dialogs,
   /// and `chip` for key labels and the selected row.
@@ -13,7 +15,7 @@ public enum Role: UInt8, CaseIterable, Sendable {
   case text, strong, soft
   /// Request outcomes.
   case fresh, stale, failed
-  /// The first, second and third location.
+  /// The colors that identify the first, second and third location, such as a data center.
   case location1, location2, location3
   /// The fill colors for chart areas that have no text on them. Each is a gradient from shade 0 at
   /// the bottom to shade 15 at the top.

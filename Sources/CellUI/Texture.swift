@@ -1,5 +1,6 @@
-/// Patterns that replace color in the filled areas of charts. Fresh responses are solid, stale
-/// responses are hatched, and failed requests are sparse.
+/// Patterns that replace color in the filled areas of charts. The area for fresh responses is
+/// solid, the area for stale responses is hatched, and the area for failed requests is sparsely
+/// filled.
 extension Style {
   /// The character to draw instead of `scalar` so that a filled cell is recognizable without color,
   /// or nil if `scalar` is clear enough.
@@ -16,7 +17,8 @@ extension Style {
         : ink > 0 && !role.isArea ? nil : Style.texture(background, ascii)
     }
     if background == .track { return ink == 0 ? Style.texture(.failedArea, ascii) : nil }
-    // In a heat map, the shade carries the meaning.
+    // A heat map shows each value as a color shade, so without color the character must show the
+    // shade.
     if role == .text, shade > 0, scalar == "█" {
       return (ascii ? Glyphs.ascii : .block).shade(4 - Int(shade) / 4)
     }
@@ -29,8 +31,9 @@ extension Style {
   /// Without color, such text is drawn in reverse video.
   var isOnFreshArea: Bool { role == .strong && background == .freshArea }
 
-  /// Removes dots from a braille character so that request outcomes differ without color. Fresh
-  /// keeps all dots, stale keeps half, and failed keeps one.
+  /// Removes dots from a braille character so that request outcomes can be told apart without
+  /// color. A fresh response keeps all dots, a stale response keeps half, and a failed request
+  /// keeps one.
   private func dots(_ scalar: Unicode.Scalar) -> Unicode.Scalar? {
     guard role.isArea, !isPainted, (0x2801...0x28FF).contains(scalar.value) else { return nil }
     switch role {
@@ -43,7 +46,8 @@ extension Style {
   /// Whether the cell's background carries meaning. The plain page background does not.
   private var isPainted: Bool { background.isArea || background >= .text }
 
-  /// Returns the style that draws a fill pattern in the filled area's color on the page background.
+  /// Returns the style for drawing a chart's fill pattern. The pattern takes the color of the chart
+  /// area that it replaces, and is drawn on the page background.
   func ofTexture(_ scalar: Unicode.Scalar) -> Style {
     isPainted && !(role.isArea && Style.coverage(scalar) >= 4)
       ? Style(background, shade: backgroundShade) : Style(role, shade: shade)

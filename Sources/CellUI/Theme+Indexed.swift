@@ -29,7 +29,7 @@ extension Theme {
     return (isDark ? 233 : Self.entry(quantized.role, quantized.shade), background)
   }
 
-  /// Quantizes a shade to one of the few that can be told apart.
+  /// Rounds a color shade to one of the few shades that can be told apart in the 256-color palette.
   private static func step(_ role: Role, _ shade: UInt8) -> UInt8 {
     switch role {
     case .freshArea: shade >= 8 ? 15 : 4

@@ -4,7 +4,8 @@ extension Theme {
     /// A palette index, `0xRRGGBB` with ``ColorDepth/direct``, or -1 for the terminal's default.
     public var foreground: Int
     public var background: Int
-    /// The attributes, with `.selected` and `.veiled` resolved to colors, `.reverse` or `.dim`.
+    /// The text attributes to send to the terminal. `.selected` and `.veiled` have already been
+    /// converted to colors, `.reverse` or `.dim`.
     public var attributes: Attributes
   }
 
@@ -56,8 +57,8 @@ extension Theme {
       }
       guard depth != .mono else {
         if veiled { attributes = .dim }
-        // Use reverse video for text on a chart area that shows fresh responses. In monochrome, no
-        // other solid area has text on it.
+        // Use reverse video for text that is drawn on a chart's area for fresh responses. In
+        // monochrome, that is the only solid area with text on it.
         if style.isOnFreshArea { attributes.formSymmetricDifference(.reverse) }
         let isDeep = style.role == .freshArea && style.shade < 11
         if !marked && (isDeep || [.soft, .rule, .track, .failedArea].contains(style.role)) {
@@ -85,7 +86,8 @@ extension Theme {
   private func usesTerminalColor(ofBackground style: Style) -> Bool {
     let isMarked = style.attributes.contains(.selected) && style.background <= .pop
     return usesTerminalColor(style.background) && style.backgroundShade == 0 && !isMarked
-      // Behind a dialog, the page background is the only background that keeps its color.
+      // Cells behind a dialog lose their background color, unless that color is the page
+      // background.
       && (style.background == .page || !style.attributes.contains(.veiled))
   }
 

@@ -5,8 +5,8 @@ public struct Theme: Equatable, Sendable {
   /// The theme's name, as shown to the user.
   public var name: String
   public var variant: Variant
-  /// The colors, indexed by `Role.rawValue`. After the last role come the top colors of the area
-  /// gradients.
+  /// The color of each role, indexed by `Role.rawValue`. These are followed by the top color of
+  /// each chart area's gradient.
   private var colors: [RGB]
   /// A bit set of the roles that use the terminal's default color. For those roles, `colors` holds
   /// a guess at that color, which is used for blending.
@@ -56,8 +56,8 @@ public struct Theme: Equatable, Sendable {
     set(.chip, palette[2].muted(on: page, ratio: 1.6))
     set(.rule, palette[3].muted(on: page, ratio: 1.8))
     set(.track, page.mixed(with: self[.chip], 0.5))
-    // Themes made for code editors often have text that is too faint for reading numbers at a
-    // glance.
+    // Color themes made for code editors often have faint text. Raise the contrast so that numbers
+    // can be read at a glance.
     let backgrounds = [page, self[.bar], self[.pop], self[.chip]]
     let ink = RGB(hex: variant == .dark ? 0xFFFFFF : 0x000000)
     func readable(_ color: RGB) -> RGB { color.readable(on: backgrounds, toward: ink) }
@@ -86,7 +86,8 @@ public struct Theme: Equatable, Sendable {
       .failedArea, page.mixed(with: palette[0x8], 0.4), top: page.mixed(with: palette[0x8], 0.8))
   }
 
-  /// The theme used until one is loaded. It has the colors of Themes/dark.yaml.
+  /// The default theme, which is used until another theme is loaded. It has the colors of
+  /// Themes/dark.yaml.
   public static let standard: Theme = {
     var theme = Theme(name: "Clustertop Dark", palette: standardPalette)
     theme.set(.pop, RGB(hex: 0x131A25))

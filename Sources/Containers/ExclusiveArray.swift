@@ -69,5 +69,6 @@ public final class ArrayTable<Element> {
   }
 }
 
-/// Copies share read-only memory until `makeUnique()`, which checks for uniqueness atomically.
+/// Sharing an array between threads is safe. Copies only read their shared memory until
+/// `makeUnique()` is called, and that method checks for uniqueness atomically.
 extension ExclusiveArray: @unchecked Sendable where Element: Sendable {}

@@ -9,8 +9,8 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
   private var cells: UnsafeMutablePointer<SlabTable<Element>.Cell>
   /// The peak number of slots in use since the last `trim`.
   private var size = 0
-  /// The initial generation of a new slot. It is high enough that an old handle to a trimmed slot
-  /// cannot match the new slot.
+  /// The generation number that a newly created storage slot starts with. It is high enough that an
+  /// old handle to a slot removed by `trim` can't match the new slot.
   private var first: UInt32 = 0
   private var firstFree = Self.none
   public private(set) var count = 0
@@ -119,7 +119,8 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
       size = end
       move(to: max(16, end * 2))
     }
-    // Reuse the lowest slots first, so that the higher ones are free by the next trim.
+    // Rebuild the free list so that the lowest-numbered slots are reused first. The higher slots
+    // are then likely to be free at the next `trim`.
     firstFree = Self.none
     for index in (0..<size).reversed() where cells[index].generation & 1 == 0 {
       cells[index].nextFree = firstFree
@@ -142,7 +143,8 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
 /// uninitialized until its first use, so unneeded memory is never touched.
 public final class SlabTable<Element: BitwiseCopyable> {
   public struct Cell {
-    /// The slot's generation, which is odd while the slot is in use.
+    /// The storage slot's generation number, which lets stale handles be detected. It is odd while
+    /// the slot is in use.
     var generation: UInt32
     /// While the slot is free: the next slot in the free list.
     var nextFree: UInt32
@@ -160,10 +162,11 @@ public final class SlabTable<Element: BitwiseCopyable> {
   }
 
   deinit {
-    // The elements are trivial: there is nothing to deinitialize.
+    // The elements are trivial values, so the memory can be freed without deinitializing them.
     UnsafeMutableRawPointer(cells).deallocate()
   }
 }
 
-/// Copies share read-only memory until `makeUnique()`, which checks for uniqueness atomically.
+/// Sharing a slab between threads is safe. Copies only read their shared memory until
+/// `makeUnique()` is called, and that method checks for uniqueness atomically.
 extension ExclusiveSlab: @unchecked Sendable {}

@@ -2,10 +2,11 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// Values that are slow to compute and seldom change, kept between frames by the drawing loop. They
-/// depend only on their inputs, so a cache can be dropped at any time.
+/// A cache of values that are slow to compute and seldom change, which the drawing loop keeps
+/// between frames. Every value can be recomputed, so the cache can be dropped at any time.
 public struct DrawCache {
-  /// The inputs from which `access` was computed. It is recomputed when any of them changes.
+  /// The inputs that determine which keys each location's clients can read and write (`access`).
+  /// `access` is recomputed when any of these inputs changes.
   private struct AccessInputs: Equatable {
     var availability: Simulation.AvailabilityInputs
     var settings: Settings
@@ -16,7 +17,8 @@ public struct DrawCache {
   private var accessInputs: AccessInputs?
   /// The app state when the previous frame was drawn.
   private var state: AppState?
-  /// Each location's access to the keys, by key number.
+  /// For each location and key number, whether that location's clients get fresh data, stale data
+  /// or no response.
   private(set) var access: [[KeyAccess]] = []
   private(set) var usable: [Double] = []
   /// The storage nodes as the panels show them.
@@ -96,7 +98,8 @@ public struct DrawCache {
 final class PictureCache {
   let ring = RingCache()
   private var forecasts: [String: String] = [:]
-  /// The cached pictures by panel. The entry for nil holds the lines between panels.
+  /// The cached pictures, keyed by panel. The nil key holds the picture of the dividing lines
+  /// between panels.
   private var pictures: [PanelID?: (key: [Int], grid: CellGrid)] = [:]
 
   private struct Drawn {
@@ -105,7 +108,7 @@ final class PictureCache {
     let picture: CellGrid
     let cursor: Point?
   }
-  /// The cached panels. The entry for nil holds the footer.
+  /// The cached drawing of each panel. The nil key holds the footer.
   private var panels: [PanelID?: Drawn] = [:]
 
   /// Invalidates all panels. Call this at each sample and after each user action.
@@ -138,7 +141,8 @@ final class PictureCache {
     forecasts = [:]
   }
 
-  /// The text that `tryOut` returns for a partition, cached until access to the keys changes.
+  /// Returns the forecast text for a partition, calling `tryOut` to compute it. The text is cached
+  /// until there is a change in which keys clients can read or write.
   func forecast(_ partition: PartitionShape, _ tryOut: () -> String) -> String {
     if let known = forecasts[partition.text] { return known }
     let text = tryOut()

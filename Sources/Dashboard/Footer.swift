@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The row of key hints at the bottom. Keys stay in fixed columns so that they are easy to find.
-/// Lessons have their own row, and dialogs list their own keys.
+/// The row of keyboard hints at the bottom of the screen. Each hint stays in a fixed column, so
+/// that it is easy to find. Lessons show a different set of hints, and dialogs list their own keys.
 enum Footer {
   struct Item {
     let key: Key
@@ -47,8 +47,8 @@ enum Footer {
     items.reduce(1) { $0 + $1.name.columns + $1.word.columns + 2 }
   }
 
-  /// The focused panel's own keys, most useful first. Returns nil for the first panel, which uses
-  /// the global keys.
+  /// Returns the keyboard shortcuts that are specific to the focused panel, most useful first.
+  /// Returns nil for the first panel, which uses the global shortcuts.
   private static func panelItems(_ focus: PanelID, _ scene: Scene) -> [Item]? {
     let choose = Item(.down, "select", name: "↑↓")
     switch focus {
@@ -103,7 +103,8 @@ enum Footer {
     return items
   }
 
-  /// The focused panel's keys, placed between the few keys that always work.
+  /// Returns the footer items for the focused panel. The panel's own shortcuts are placed between
+  /// the few shortcuts that always work.
   private static func focused(_ own: [Item], _ scene: Scene, width: Int) -> [Item] {
     let before = [Item("?", "help")] + (width >= 100 ? [pause("pause")] : [])
     let hasGrid = scene.state.focus == .quorum && scene.settings.storage.usesNumericQuorum

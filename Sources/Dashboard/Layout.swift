@@ -2,8 +2,9 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// Where everything is on the screen. It depends only on size and state, so a click is resolved by
-/// computing the layout again. Panels adapt to their rectangles.
+/// The position of every panel on the screen. The layout depends only on the screen size and the
+/// app state, so a mouse click can be resolved by recomputing it. Each panel adapts to the
+/// rectangle that it is given.
 struct Layout: Equatable {
   struct Tile: Equatable {
     let panel: PanelID
@@ -16,7 +17,8 @@ struct Layout: Equatable {
   struct Content {
     /// The panel that the lesson teaches, if it names one.
     var instrument: PanelID?
-    /// Whether panel 5 has something to show: a cache, leaders or another server.
+    /// Whether the cache panel (panel 5) has something to show. Besides a cache, it can show
+    /// leaders or another kind of server.
     var hasCachePanel = true
     var hasWebTier = false
     /// Whether the lesson is about servers other than the storage nodes. If so, those servers are
@@ -130,8 +132,8 @@ struct Layout: Equatable {
       case ..<37: (7, 6)
       default: (9, 8)
       }
-    // Screen rows that the hash ring panel can't use at this width go to the panels above and below
-    // it.
+    // At this width, the hash ring panel may not be able to use all of its height. Give the spare
+    // rows to the panels above and below it.
     let spare = max(0, area.height - top - bottom - max(21, area.width / 8))
     top += spare / 3
     bottom += spare - spare / 3

@@ -1,14 +1,15 @@
 import CellUI
 import Formatting
 
-/// Builds wrapped lines with optional leading marks, for the text of lessons and details.
+/// Builds the wrapped lines of text for lessons and detail dialogs. A line can start with a symbol,
+/// such as a bullet.
 struct LineWriter {
   struct Line: Equatable {
     let text: String
     let style: Style
     let mark: Unicode.Scalar?
     let isChosen: Bool
-    /// Bars drawn over the spaces in the text.
+    /// The bar charts in this line. They are drawn over the blank parts of the line's text.
     var strips: [Strip] = []
   }
 
@@ -40,7 +41,7 @@ struct LineWriter {
     }
   }
 
-  /// A row of a table with bars.
+  /// Adds one row of a table that contains bar charts.
   mutating func add(_ text: String, _ style: Style = .text, strips: [Strip]) {
     lines.append(Line(text: text, style: style, mark: nil, isChosen: false, strips: strips))
   }

@@ -1,7 +1,8 @@
 import ClusterSim
 
-/// The storage nodes, with some totals. It is computed once per sample instead of once per frame,
-/// because with a thousand nodes that takes longer than drawing.
+/// A snapshot of the storage nodes, with some totals. It is computed once per metrics sample rather
+/// than once per frame, because with a thousand nodes computing it takes longer than drawing a
+/// frame.
 struct NodeRecord {
   /// The nodes in ID order.
   let nodes: [HostView]

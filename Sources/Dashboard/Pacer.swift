@@ -1,8 +1,8 @@
 import ClusterSim
 
 /// Converts wall time into virtual time, within a time budget for each frame. If the budget runs
-/// out, virtual time lags and `ratio` shows it; events are never skipped. It reads no clock: the
-/// main loop passes the time of any monotonic clock, in nanoseconds.
+/// out, virtual time falls behind, which shows in `ratio`. Events are never skipped. This type
+/// reads no clock itself. The main loop passes in the time from a monotonic clock, in nanoseconds.
 public struct Pacer: Equatable, Sendable {
   /// The wall time that the simulation may take per frame.
   public var budgetNanoseconds: Int64

@@ -3,7 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The screen as sentences, for screen readers and pipes (`--plain`): lines instead of panels.
+/// Describes the dashboard in plain sentences instead of panels, for screen readers and pipes
+/// (`--plain`).
 public enum PlainText {
   /// The state of the cluster in a few lines. The first line says what clients get.
   public static func status(_ scene: Scene) -> [String] {

@@ -17,14 +17,15 @@ public final class Scene {
   /// The index in `nodes` of the node whose view of cluster membership is shown. It is nil if there
   /// are no nodes.
   let observer: Int?
-  /// The observer's belief about each of `nodes`. An entry is nil if the observer has never heard
-  /// of that node or is not running.
+  /// For each of `nodes`, whether the observing node believes it alive, suspect or dead. An entry
+  /// is nil if the observing node has never heard of that node or is not running itself.
   private(set) lazy var beliefs: [BeliefView?] = nodes.map { node in
     observer.flatMap { simulation.belief(of: nodes[$0].id, about: node.id) }
   }
   var up: Int { record.up }
   var present: Int { record.present }
-  /// What each location's clients can do with every key, and the share of keys they can use.
+  /// For each location, whether its clients get fresh data, stale data or no response for each key.
+  /// `usable` holds the share of keys that each location's clients can use.
   let keyAccess: [[KeyAccess]]
   let usable: [Double]
   let pictures: PictureCache
@@ -33,17 +34,19 @@ public final class Scene {
   let situation: Situation
   /// What clients got in the last two seconds, and why.
   public let diagnosis: Diagnosis
-  /// These are lazy, because only panels that are redrawn need them.
+  /// The following properties are lazy, because they are needed only when a panel is redrawn.
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
   private(set) lazy var diagramOutline = DiagramOutline(simulation)
   private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)
   let gossipSpread: GossipSpread
-  /// Empty unless a dialog shows predictions.
+  /// The values that formulas predict for the cluster. The list is empty unless a dialog is showing
+  /// them.
   let predictions: [Prediction]
   /// The selected node as an index into `nodes`.
   let selected: Int
-  /// The replicas of the key that the user follows on the screen, in preference order.
+  /// The replicas of the database key that the user is tracking on the dashboard, in preference
+  /// order.
   let replicas: [NodeID]
 
   public convenience init(
@@ -74,7 +77,8 @@ public final class Scene {
     pictures = cache?.pictures ?? PictureCache()
     gossipSpread = cache?.gossipSpread ?? GossipSpread()
     quorumSweep = cache?.quorumSweep.results ?? [:]
-    // Use the per-second counts that panel 6 draws, so that the headline agrees with that panel.
+    // Use the per-second counts of divergent keys that the cost panel draws, so that the headline
+    // agrees with that panel.
     let counted = counterfactuals.recovery.counts.last
     situation = Situation(simulation) { counted ?? cache?.differingKeys ?? 0 }
     diagnosis = Diagnosis(simulation)
@@ -90,9 +94,10 @@ public final class Scene {
     }
   }
 
-  /// Returns the selected observer, or else the first running node, or else the first node. It
-  /// skips nodes that have just restarted, because they missed heartbeats while they were dead. It
-  /// also skips nodes that can't reach most other nodes.
+  /// Returns the node whose view of the cluster is shown. This is the node that the user selected,
+  /// or else the first running node, or else the first node. The automatic choice skips nodes that
+  /// have just restarted, because they missed heartbeats while they were down. It also skips nodes
+  /// that can't reach most other nodes.
   private static func observer(
     _ state: AppState, _ nodes: [HostView], _ simulation: Simulation
   ) -> Int? {
@@ -116,8 +121,9 @@ public final class Scene {
 
   var now: Instant { simulation.now }
 
-  /// The whole seconds elapsed as of the latest sample. Panels are redrawn only at samples, and
-  /// must agree with the status line.
+  /// Returns the whole seconds from `start` to the latest metrics sample. The sample time is used
+  /// because panels are redrawn only when metrics are sampled, and they must agree with the status
+  /// line.
   func wholeSeconds(since start: Instant) -> Int {
     let period = Metrics.samplePeriod.nanoseconds
     return Int(max(0, now.nanoseconds / period * period - start.nanoseconds) / 1_000_000_000)

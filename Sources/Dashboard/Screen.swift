@@ -60,8 +60,8 @@ public enum Screen {
     }
   }
 
-  /// Draws the message in the bottom row if the cost panel, which normally shows it, is not
-  /// visible.
+  /// Draws the status message in the bottom row of the screen. This is needed only if the cost
+  /// panel, which normally shows the message, is not visible.
   private static func drawMessage(_ scene: Scene, _ layout: Layout, _ canvas: inout Canvas) {
     guard !layout.visibleTiles.isEmpty, layout.tile(of: .cost) == nil, scene.state.line == nil,
       let message = scene.state.message

@@ -33,7 +33,7 @@ enum SmallScreen {
       ClientsPanel.drawChart(scene, &$0)
     }
     guard isTall else {
-      // A message replaces the node names.
+      // While there is a status message, draw it in place of the node names.
       let draw = scene.state.message == nil ? drawNames : drawLast
       return draw(scene, &canvas, canvas.height - 1)
     }
@@ -74,7 +74,7 @@ enum SmallScreen {
     drawLast(scene, &canvas, canvas.height - 1)
   }
 
-  /// Availability and freshness, in color while they are low enough to matter.
+  /// Returns the availability and freshness metrics. Each is colored if it is low enough to matter.
   private static func numbers(_ scene: Scene) -> [(name: String, value: Phrase)] {
     let diagnosis = scene.diagnosis
     func value(_ share: Double?, _ role: Role) -> Phrase {

@@ -106,7 +106,8 @@ enum Words {
       : "N=\(storage.n) \(storage.engine.rawValue)"
   }
 
-  /// Compares `r + w` with `n` in a sentence; `holds` is true if reads see the last write.
+  /// Returns a sentence that compares the sum of the quorum sizes, R + W, with the replication
+  /// factor N. `holds` is true if reads are guaranteed to see the last write.
   static func overlap(_ settings: Settings) -> (text: String, holds: Bool) {
     let storage = settings.storage
     if let engine = storage.engine.record {
@@ -132,7 +133,8 @@ enum Words {
     return ("R+W=\(sum) > N=\(storage.n): a read overlaps the last completed write", true)
   }
 
-  /// Like `overlap`, for consistency levels that count replicas per location.
+  /// Returns a sentence that says whether read and write quorums overlap, for consistency levels
+  /// that count replicas per location.
   private static func levels(
     _ read: Settings.Level, _ write: Settings.Level
   ) -> (text: String, holds: Bool) {

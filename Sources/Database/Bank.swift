@@ -45,8 +45,8 @@ public struct Bank: Sendable {
         CREATE TABLE transfer (
           id INTEGER PRIMARY KEY, source INTEGER, target INTEGER, amount INTEGER)
         """)
-      // This text pads the account rows so that they span about six database pages, and a transfer
-      // changes two or three of them.
+      // Padding text for the account rows. It makes the accounts fill about six database pages, so
+      // that a transfer changes two or three pages.
       let note = Value.text(String(repeating: "x", count: 400))
       for id in 1...Self.accounts {
         try session.run(
@@ -87,9 +87,9 @@ public struct Bank: Sendable {
     return database.disk.usage - before
   }
 
-  /// Undoes the last transfer and runs it again on `disk`, which is the disk as it was before that
-  /// transfer. The power fails after `steps` writes and syncs, so the transfer does not count as
-  /// acknowledged.
+  /// Reruns the last transfer with a power failure in the middle. `disk` is the disk as it was
+  /// before that transfer. The power fails after `steps` writes and syncs, so the transfer does not
+  /// count as acknowledged.
   public mutating func interrupt(_ transfer: Transfer, on disk: Disk, after steps: Int) {
     acknowledged -= 1
     database.replace(disk)

@@ -2,8 +2,8 @@ import CSQLite
 
 /// A SQLite database whose files are on a simulated disk.
 ///
-/// Like the disk, this is a value type whose pages are its entire state. The connection is only a
-/// cache, and is reopened after a copy or a power failure.
+/// Like the disk, this is a value type, and the pages on the disk are its entire state. The SQLite
+/// connection is only a cache, and is reopened after a copy or a power failure.
 public struct Database: Sendable {
   /// SQLite's `PRAGMA synchronous`: which syncs a transaction waits for before it is acknowledged.
   public enum Synchronous: String, CaseIterable, Sendable {
@@ -11,7 +11,8 @@ public struct Database: Sendable {
     /// Like `full`, but also syncs the deletion of a rollback journal.
     case extra
 
-    /// With a write-ahead log, `extra` is the same as `full`.
+    /// The settings to offer. `extra` is left out, because with a write-ahead log it is the same as
+    /// `full`.
     public static let allCases: [Synchronous] = [.full, .normal, .off]
   }
 
@@ -135,8 +136,8 @@ extension Database {
     }
 
     deinit {
-      // The database has already taken its disk back, so discard anything that SQLite writes on
-      // close.
+      // Give the driver an empty disk, so that anything SQLite writes while closing is discarded.
+      // The `Database` value already has the real disk.
       driver.disk = Disk()
       driver.disk.stepsUntilFailure = 0
       statements.finalizeAll()
@@ -146,16 +147,16 @@ extension Database {
 
   private mutating func connect() throws(DatabaseError) -> Connection {
     if connection != nil, isKnownUniquelyReferenced(&connection) { return connection! }
-    // Don't count the disk reads for reopening a copied database. Otherwise a fork's timing would
-    // differ from the original's.
+    // Don't count the disk reads that reopen a copied database. Otherwise a copy of the simulation
+    // would have different timing from the original.
     var unmetered = disk
     unmetered.isUnmetered = true
     let opened = try Connection(unmetered)
     let session = Session(statements: opened.statements)
     // Without shared memory, a write-ahead log needs exclusive locking. A rollback journal must not
-    // use it: exclusive locking keeps the journal file, whose old pages could be mistaken for new
-    // ones after a power failure. SQLite's checksum would not catch that, because it covers only
-    // every 200th byte.
+    // use exclusive locking, because that mode keeps the journal file. After a power failure, old
+    // pages in the file could be mistaken for new ones. SQLite's checksum would not catch the
+    // mistake, because it covers only every 200th byte.
     let lock = journal == .log ? "EXCLUSIVE" : "NORMAL"
     for setting in [
       "locking_mode = \(lock)", "journal_mode = \(journal.rawValue)",
@@ -164,7 +165,7 @@ extension Database {
     ] {
       try session.run("PRAGMA " + setting)
     }
-    // The first read also reads the log and the schema.
+    // Run a first query now, which makes SQLite load the write-ahead log and the schema.
     try session.run("SELECT count(*) FROM sqlite_schema")
     sqlite3_db_release_memory(opened.handle)
     disk = opened.driver.disk

@@ -160,7 +160,8 @@ extension Disk {
     if bytes.count >= Self.blockSize { usage.blocksWritten += 1 }
     usage.bytesWritten += bytes.count
     files[file].content.write(offset, bytes)
-    // Coalesce repeated writes to one range, or retries on a full disk would pile up in memory.
+    // Merge repeated writes to the same range of the file. Otherwise, retries on a full disk would
+    // pile up in memory.
     if let last = files[file].pending.last, last.offset == offset, last.bytes?.count == bytes.count
     {
       files[file].pending.removeLast()

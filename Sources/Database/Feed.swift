@@ -1,7 +1,7 @@
-/// A social network whose users read pages and write posts.
+/// A social network whose users read their feeds and write posts.
 ///
-/// A page shows the latest posts by the users that its reader follows. It is either joined from
-/// three tables or read from a denormalized page that is stored for each reader.
+/// A feed page shows the latest posts by the users whom the reader follows. The page is either
+/// built by joining three tables, or read from a denormalized copy that is stored for each reader.
 public struct Feed: Sendable {
   /// When a new post is copied (fanned out) to its readers' precomputed feed pages.
   public enum FanOut: String, CaseIterable, Sendable {

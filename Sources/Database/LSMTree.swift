@@ -30,7 +30,8 @@ public struct LSMTree: Sendable {
     changes = 3 * rows
   }
 
-  /// The number of times an updated row is eventually written.
+  /// The write amplification, which is how many times each updated row is written to disk in total,
+  /// including by compactions.
   public var writeAmplification: Double { Double(written) / Double(changes) }
 
   /// The number of rows on disk per live row.
@@ -60,7 +61,8 @@ public struct LSMTree: Sendable {
     merge(Array(keys[first..<last]), into: level + 1)
   }
 
-  /// Rewrites the range of the level between the first and last new keys.
+  /// Merges new keys into a level of the LSM tree. This rewrites the part of the level that lies
+  /// between the first and the last new key.
   private mutating func merge(_ new: [Int], into level: Int) {
     if level == levels.count { levels.append(Level()) }
     let existing = levels[level].keys

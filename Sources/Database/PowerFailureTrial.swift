@@ -25,8 +25,8 @@ public struct PowerFailureTrial: Sendable {
   }
 
   private let bank: Bank
-  /// The power fails within this many writes and syncs. With a write-ahead log that is about
-  /// 330 transfers.
+  /// The power fails after at most this many disk writes and syncs. With a write-ahead log, that is
+  /// about 330 transfers.
   private static let maxSteps = 2000
 
   public init(
@@ -41,7 +41,7 @@ public struct PowerFailureTrial: Sendable {
     func nextRandom(_ bound: Int) -> Int { random.next(bound) }
     var bank = bank
     bank.schedulePowerFailure(steps: 20 + nextRandom(Self.maxSteps))
-    // Only the power failure ends this loop.
+    // The loop runs transfers until the simulated power failure throws an error.
     do throws(DatabaseError) {
       while true {
         try bank.transfer(

@@ -74,7 +74,8 @@ public struct Session: ~Copyable {
         rows.append((0..<sqlite3_column_count(statement)).map { Self.column($0, statement) })
       case SQLITE_DONE:
         counters.steps = Int(sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_VM_STEP, 0))
-        // SQLite counts the steps between rows, which is one less than the number of rows.
+        // For a table scan, SQLite counts the steps from one row to the next, so its count is one
+        // less than the number of rows.
         let scanSteps = Int(sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_FULLSCAN_STEP, 0))
         counters.scanned = scanSteps > 0 ? scanSteps + 1 : 0
         counters.sorts = Int(sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_SORT, 0))

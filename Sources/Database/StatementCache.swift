@@ -12,7 +12,8 @@ final class StatementCache {
 
   init(_ handle: OpaquePointer) {
     self.handle = handle
-    // Some queries, such as a join without a condition, would run practically forever.
+    // Limit the work per statement, because some queries, such as a join without a condition, would
+    // run practically forever.
     checks.initialize(to: 0)
     sqlite3_progress_handler(
       handle, Self.checkInterval,
@@ -41,8 +42,8 @@ final class StatementCache {
 
   func prepared(_ sql: String) throws(DatabaseError) -> OpaquePointer {
     if let statement = compiled[sql] { return statement }
-    // After a schema change, SQLite recompiles each cached statement and counts that as the
-    // statement's work. Clearing the cache keeps the counters accurate.
+    // Clear the statement cache on a schema change. Otherwise SQLite would recompile each cached
+    // statement and count the recompilation as part of that statement's work.
     if sql.hasPrefix("CREATE ") || sql.hasPrefix("DROP ") { finalizeAll() }
     let statement = try compile(sql)
     compiled[sql] = statement

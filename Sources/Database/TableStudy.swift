@@ -62,8 +62,8 @@ public struct TableStudy: Sendable {
     return Double(usage.randomReads + usage.sequentialReads) / Double(queries)
   }
 
-  /// Write amplification of single-row updates: whole pages go into the log first, then into
-  /// the table.
+  /// Measures the write amplification of single-row updates. Each update writes whole pages, first
+  /// to the log and then to the table.
   public func bytesWritten() throws(DatabaseError) -> (log: Double, table: Double) {
     var database = Database(disk: database.disk, synchronous: .normal)
     try database.checkpoint()

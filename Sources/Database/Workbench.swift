@@ -1,5 +1,5 @@
-/// Measures the typical queries of a social network, with and without an index and denormalized
-/// pages.
+/// Measures the typical queries of a social network, with and without an index and precomputed
+/// (denormalized) feed pages.
 public struct Workbench: Sendable {
   public struct Query: Sendable {
     public let name: String

@@ -1,8 +1,9 @@
 import ClusterSim
 import Scenarios
 
-/// A random session with faults, heals and CAP toggles. Each action's cost must equal the difference
-/// between two separate runs, one with the action and one without it.
+/// A randomized test of the action costs on the dashboard. It plays a session of faults, heals and
+/// switches between consistency and availability. Each action's reported cost must equal the
+/// difference between two separate runs, one with the action and one without it.
 struct CostTrial {
   private(set) var simulation: Simulation
   private(set) var counterfactuals = Counterfactuals()

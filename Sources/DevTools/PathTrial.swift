@@ -66,11 +66,12 @@ struct PathTrial: Sendable {
     return 1 - Double(first) / 10_000
   }
 
-  /// Measures the share of requests that still go to the old address in each sixth of the TTL after
-  /// a DNS change, and compares it with h (1 - t/T). The hit ratio is h = rT / (1 + rT), here with
-  /// rT = 6.
+  /// Returns the largest error in the share of requests that still go to the old address after a
+  /// DNS change. The share is measured in each sixth of the TTL and compared with the formula h (1
+  /// - t/T). Here T is the TTL, t is the time since the change, and h is the resolver's hit ratio.
+  /// With a request rate r, h = rT / (1 + rT), and this test uses rT = 6.
   private static func largestErrorOfOldShares() throws -> Double {
-    // One request per second and location. Each location has its own resolver.
+    // Each location sends one request per second and has its own DNS resolver.
     var simulation = try cluster(
       locations: ["east", "west"],
       [

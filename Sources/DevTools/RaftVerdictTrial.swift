@@ -103,7 +103,8 @@ public struct RaftVerdictTrial {
     settings.network.transport = stream.chance(1, 2) ? .tcp : .udp
     settings.network.loss = stream.pick([0, 0, 0.01])
     settings.network.between = .milliseconds(Int64(stream.pick([1, 10, 40])))
-    // Keep writes with unknown outcome rare per key, or the checker's search takes forever.
+    // Use enough keys that each has few writes with an unknown outcome. Otherwise the
+    // linearizability search would take too long.
     settings.workload.keys = 10 + stream.below(30)
     settings.workload.distribution = .uniform
     settings.workload.rate = Double(40 + stream.below(100))
@@ -155,8 +156,8 @@ public struct RaftVerdictTrial {
       return .join(node: "m\(simulation.storageNodes.count)", location: "east", weight: 1)
     case 21: return .decommission(node: node)
     case 22:
-      // A lease depends on the clock's rate but not on its absolute time, so don't add drift when
-      // reads use leases.
+      // Leases depend on the clock's rate but not on its absolute time. So when reads use leases,
+      // clocks may be offset but must not drift.
       let drift = reads == .lease ? 0 : Double(stream.below(200) - 100) / 1000
       return .skew(
         host: node, offset: .milliseconds(Int64(stream.below(4000)) - 2000), drift: drift)

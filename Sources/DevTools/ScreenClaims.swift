@@ -2,7 +2,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Checks the text of one screen against the requests of the run, and against other runs.
+/// Checks that what one dashboard screen says is true. It compares the screen's text with the run's
+/// actual requests and with the results of other runs.
 struct ScreenClaims {
   let headline: String
   /// The screen rows of the cost panel, which shows each action's cost, the causes of failures and
@@ -86,14 +87,15 @@ struct ScreenClaims {
     isFailing || isStale ? Diagnosis(simulation).blamedFaults : []
   }
 
-  /// Checks that the headline blames the right faults. Either a run with only those faults must
-  /// harm at least half as large a share of requests, or a run without them must harm at most half
-  /// as large a share.
+  /// Checks that the headline blames the right faults. The check passes if a rerun with only the
+  /// blamed faults harms at least half the original share of requests, or if a rerun without those
+  /// faults harms at most half that share.
   private var blamesTheRightFault: String? {
     let named = namedFaults
     guard !named.isEmpty else { return nil }
     let diagnosis = Diagnosis(simulation)
-    // Shares are compared, because a burst multiplies the requests that another fault can hit.
+    // Compare shares of requests rather than counts, because a traffic burst multiplies the number
+    // of requests that another fault can harm.
     func loss(_ outcomes: Outcomes) -> Double {
       let lost =
         (diagnosis.isFailing ? outcomes.failed : 0) + (diagnosis.isStale ? outcomes.stale : 0)
@@ -113,7 +115,8 @@ struct ScreenClaims {
       "\(shares[0]) lost, \(shares[1]) with only \(named.map(\.action.text)), \(shares[2]) without"
   }
 
-  /// The outcomes of the same seconds in a run in which these faults never happen.
+  /// Reruns the scenario without the given faults, and returns the request outcomes for the same
+  /// period of time.
   private func rerun(without faults: [FaultTimeline]) -> Outcomes {
     var configuration = simulation.configuration
     configuration.actions = []
@@ -121,7 +124,8 @@ struct ScreenClaims {
     for past in simulation.pastActions where !faults.contains(where: { begins($0, past) }) {
       other.run(until: past.at)
       var action = past.action
-      // Faults are numbered differently in this run.
+      // Translate the fault's number, because the rerun omits some faults and therefore numbers the
+      // others differently.
       if case .heal(let number?) = action {
         let healed = simulation.faults.first { $0.number == number }
         guard let same = other.activeFaultTimelines.first(where: { $0.action == healed?.action })

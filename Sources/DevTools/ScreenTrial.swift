@@ -41,7 +41,7 @@ struct ScreenTrial {
     var changes =
       random.below(3) == 0
       ? ["storage.engine=\(random.pick(Settings.Engine.allCases).rawValue)"] : []
-    // Not every scenario works with every engine.
+    // Opening the dashboard may fail, because not every scenario works with every engine.
     if (try? HeadlessDashboard(name, changes, size: size)) == nil { changes = [] }
     dashboard = try HeadlessDashboard(name, changes, size: size)
     story = [

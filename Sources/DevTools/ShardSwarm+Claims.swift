@@ -68,7 +68,7 @@ extension ShardSwarm {
   private var keepsDisks: Bool { harm != .unsynced && harm != .wiped }
   private var keepsWrites: Bool { keepsDisks && harm != .datagrams }
 
-  /// Why a write may be lost with several primaries.
+  /// The ways in which a write may legitimately be lost in multi-primary replication.
   private var causes: [LostWrite.Cause] {
     switch harm {
     case .datagrams: [.conflict, .repeated]

@@ -20,8 +20,8 @@ public struct ShardSwarm {
     var readsPrimary = true
     var keepsSiblings = false
   }
-  /// An extra kind of fault. A run has at most one, because each kind invalidates different
-  /// guarantees.
+  /// A kind of fault that a run may have in addition to the ordinary faults. A run has at most one
+  /// such kind, because each kind invalidates different guarantees.
   public enum ExtraFault: UInt8, CaseIterable, Sendable {
     /// Datagrams instead of streams: messages are lost, delayed or duplicated.
     case datagrams
@@ -41,9 +41,11 @@ public struct ShardSwarm {
     public internal(set) var shardsMoved = 0
     public internal(set) var movesUndone = 0
     public internal(set) var promotions = 0
-    /// Acknowledged writes that were lost. If that was not allowed, `violations` says so.
+    /// The number of acknowledged writes that were lost. If the run's settings promise that none
+    /// are lost, `violations` also has an entry for this.
     public internal(set) var lostWrites = 0
-    /// An operator chose the replica to promote, which may lack writes.
+    /// Whether an operator promoted a replica manually. Such a replica may lack acknowledged
+    /// writes.
     var isPromotedByHand = false
     /// True if the run was required to be linearizable and the check confirmed that it was.
     public internal(set) var isLinearizable = false
@@ -180,8 +182,9 @@ public struct ShardSwarm {
     return simulation
   }
 
-  /// Each replication mode gets a third of the seeds, and two thirds of the seeds are fenced. With
-  /// several primaries, every other seed keeps siblings.
+  /// Returns the engine settings for this seed. Each replication mode is used by a third of the
+  /// seeds, and two thirds of the seeds turn fencing on. In multi-primary replication, every other
+  /// seed keeps concurrent versions (siblings).
   private mutating func engineChoices() -> [(String, String)] {
     if promise.engine == .raft { return [] }
     guard promise.engine == .primaryReplica else {
@@ -214,8 +217,9 @@ public struct ShardSwarm {
 
   // MARK: Actions
 
-  /// Returns a fault of this run's `ExtraFault` kind, which replaces a third of the ordinary
-  /// faults. Returns nil if the ordinary fault should be used.
+  /// Decides whether to replace the next ordinary fault with one of this run's extra kind
+  /// (`ExtraFault`), which happens a third of the time. Returns the replacement, or nil to keep the
+  /// ordinary fault.
   private mutating func harmful(_ sim: Simulation) -> Action? {
     guard let harm, harmStream.chance(1, 3) else { return nil }
     let node = sim.host(harmStream.pick(sim.storageNodes)).name
@@ -266,7 +270,8 @@ public struct ShardSwarm {
     case 14: return .partition(.bridge(node: node))
     case 15: return .lossy(host: node, share: 0.3)
     case 16: return .delay(host: node, by: .milliseconds(Int64(20 + stream.below(400))))
-    // Without fencing, a node that is removed while unreachable does not know it and keeps serving.
+    // Remove a node only if fencing is on. Without fencing, a node that is removed while
+    // unreachable never learns of its removal and keeps serving.
     case 17 where promise.isFenced:
       return .join(node: "m\(sim.storageNodes.count)", location: "east", weight: 1)
     case 18 where promise.isFenced: return .decommission(node: node)

@@ -27,8 +27,9 @@ public struct Swarm {
   private var wiped = false
   private var skewed = false
   private var ringChanged = false
-  /// Whether this run tests a linearizable register, as a quarter of all runs do. Such a run uses
-  /// settings that guarantee linearizability, and only faults that the guarantee must survive.
+  /// Whether this run checks linearizability, as a quarter of all runs do. Such a run uses settings
+  /// that guarantee linearizability, and injects only faults under which that guarantee must still
+  /// hold.
   private let isRegister: Bool
 
   public init(seed: UInt64) {
@@ -47,7 +48,8 @@ public struct Swarm {
     public var events = 0
     public var operations = 0
     public var stateHash = ""
-    /// Acknowledged writes that were lost. If that was not allowed, `violations` says so.
+    /// The number of acknowledged writes that were lost. If the run's settings promise that none
+    /// are lost, `violations` also has an entry for this.
     public var lostWrites = 0
     /// Whether the run was required to keep every acknowledged write, and whether its history was
     /// required to be linearizable.
@@ -220,7 +222,8 @@ public struct Swarm {
   private mutating func heal(_ sim: inout Simulation) {
     set("workload.rate", "0", &sim)
     set("network.loss", "0", &sim)
-    // Replicas converge only once writes stop, and a client's merge of siblings is a write.
+    // Stop clients from writing back merged siblings. Such a merge is a write, and replicas
+    // converge only once all writes stop.
     set("storage.merge", "union", &sim)
     for fault in sim.activeFaultTimelines { try? sim.inject(.heal(fault: fault.number)) }
   }
@@ -248,12 +251,13 @@ public struct Swarm {
       set("storage.write_targets", "all", &sim)
       set("storage.read_write_back", "false", &sim)
       let live = sim.storageNodes.filter { sim.host($0).ringRole == .member }
-      // Read every replica that exists, because nodes may have left.
+      // Set the read quorum to every replica that exists. That may be fewer than N, because nodes
+      // may have left.
       set("storage.r", "\(min(sim.settings.storage.n, live.count))", &sim)
       readEveryKey(&sim, live)
     }
-    // Restart the time limit. The wait above may have used it up, and a fault counts as recovered
-    // only once the replicas agree.
+    // Restart the time limit for convergence, because the wait above may have used it up. More time
+    // is needed, since a fault counts as recovered only once the replicas agree.
     waited = 0
     while waited < Self.livenessTimeout, !(isQuiet(sim) && sim.divergentKeys() == 0) {
       sim.run(until: sim.now + .seconds(1))
@@ -300,7 +304,8 @@ public struct Swarm {
     claim(sim.faults.allSatisfy { $0.recovered != nil }, "not recovered")
     for leftover in sim.leakedRequests { claim(false, "\(leftover) left over") }
     outcome.lostWrites = sim.lostAcknowledgedWrites()
-    // A retry of an older write may overwrite a newer write.
+    // Don't require that no writes are lost if a write was retried, because a retry of an older
+    // write may overwrite a newer write.
     outcome.claimsNoLoss = claimsNoLoss(sim) && !sim.hasRepeatedWrites
     if outcome.claimsNoLoss {
       claim(outcome.lostWrites == 0, "\(outcome.lostWrites) acknowledged writes lost")
@@ -312,8 +317,9 @@ public struct Swarm {
 }
 
 extension Swarm {
-  /// A quarter of all runs have a web tier, small enough to be overloaded. Its choices have their
-  /// own random stream, so that they do not change the other runs.
+  /// Returns the web tier settings for this run. A quarter of all runs have a web tier, which is
+  /// small enough to be overloaded. These choices use their own random stream, so that they don't
+  /// affect the other runs.
   static func pathChoices(_ stream: inout RandomStream) -> [(String, String)] {
     guard stream.below(4) == 0 else { return [] }
     let interval = SimDuration.milliseconds(100 + Int64(stream.below(900)))
@@ -329,7 +335,8 @@ extension Swarm {
     ]
   }
 
-  /// Half the faults on a host hit a balancer or a web server, if there are any.
+  /// If the cluster has a web tier, directs half of the host faults at a load balancer or a web
+  /// server.
   static func pathHost(_ stream: inout RandomStream, _ sim: Simulation) -> String? {
     guard sim.hasWebTier, stream.below(2) == 0 else { return nil }
     return sim.host(stream.pick(sim.balancerHosts + sim.webServers)).name

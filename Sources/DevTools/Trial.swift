@@ -117,8 +117,9 @@ struct Trial: Sendable {
     ) { seed in
       var swarm = ShardSwarm(seed: seed, engine: engine)
       let harms = ShardSwarm.ExtraFault.allCases
-      // Every other seed keeps concurrent versions (siblings). Give two consecutive seeds the same
-      // extra fault, so that it is tested with and without siblings.
+      // Runs alternate by seed between keeping concurrent versions (siblings) and not keeping them.
+      // Give each pair of consecutive seeds the same extra fault, so that the fault is tested both
+      // ways.
       if isHarmed { swarm.harm = harms[Int(seed / 2) % harms.count] }
       let run = swarm.play()
       return Outcome(

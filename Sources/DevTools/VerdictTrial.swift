@@ -3,8 +3,9 @@ import Consistency
 import FileFormats
 import Scenarios
 
-/// Checks the clients of a cluster under random faults in three ways: live for the dashboard, in
-/// the report of `run --format json`, and from the exported history like `check`. All must agree.
+/// A randomized test that the three ways of checking consistency agree. It runs a cluster under
+/// random faults and compares the dashboard's live verdict, the verdict in the report of `run
+/// --format json`, and the verdict that `check` gives for the exported history.
 public struct VerdictTrial {
   public let seed: UInt64
   public private(set) var operations = 0
@@ -133,8 +134,8 @@ public struct VerdictTrial {
     settings.workload.keys = 5 + stream.below(40)
     settings.workload.rate = Double(50 + stream.below(400))
     settings.workload.readShare = 0.3 + 0.6 * stream.unit()
-    // Every fifth seed keeps concurrent versions. It needs few writes per key, or there would be
-    // too many siblings.
+    // Every fifth seed keeps concurrent versions (siblings). Such a run needs few writes per key,
+    // or there would be too many siblings.
     if seed % 5 == 0 {
       settings.storage.versions = .vector
       settings.storage.merge = .client

@@ -8,9 +8,10 @@ public enum WARSComparison {
   /// one benchmark run in a thousand fails by chance.
   private static let errors = 4.5
 
-  /// Describes the first difference that is too large, or returns nil if there is none.
-  /// P(consistent at t) may differ by `share`, the p50 latency by the fraction `median`, and the
-  /// p99.9 latency by the fraction `tail`. Each tolerance is widened to allow for random variation.
+  /// Compares the simulation with the prediction, and describes the first difference that is too
+  /// large. Returns nil if there is none. The probability of a consistent read may differ by
+  /// `share`. The p50 latency may differ by the fraction `median`, and the p99.9 latency by the
+  /// fraction `tail`. Each tolerance is widened to allow for random variation.
   public static func difference(
     _ run: WARSRun, _ fit: PublishedFit, r: Int, w: Int, _ times: [Double], share: Double = 0.003,
     median: Double = 0.01, tail: Double = 0.03
@@ -29,7 +30,8 @@ public enum WARSComparison {
     let write = QuorumLatency(writeOf: fit.model, n: 3, w: w)
     let count = Double(run.reads.reduce(0, +))
     for (probability, most) in [(0.5, median), (0.999, tail)] {
-      // The true quantile lies between the quantiles measured at these two probabilities.
+      // Allow for sampling error. The true quantile lies between the measured quantiles at
+      // `probability` minus and plus this margin.
       let chance = errors * (probability * (1 - probability) / count).squareRoot()
       for (name, found, right) in [
         ("read", run.readQuantile, read.quantile(probability)),

@@ -1,14 +1,17 @@
 @testable import ClusterSim
 
-/// Runs the WARS model of Bailis et al. (VLDB 2012, sections 4.1 and 5.1) in the whole simulation:
-/// real coordinator, messages, replicas and measurements, with the model's assumptions as settings.
+/// Reproduces the WARS staleness model of Bailis et al. (VLDB 2012, sections 4.1 and 5.1) in the
+/// full simulation. It uses the real coordinator, messages, replicas and metrics, with settings
+/// that match the model's assumptions.
 ///
-/// The coordinator is not a replica of the key and asks all N. The delays between them follow a
-/// published fit, and everything else takes no time. There is no read repair, no hints, no cache.
-/// Writes run one at a time, and a read begins `t` after the client has its acknowledgement.
+/// The coordinator is not a replica of the key, and contacts all N replicas. The delays between
+/// coordinator and replicas follow published measurements, and everything else takes no time. There
+/// is no read repair, hinted handoff or cache. Writes run one at a time. Each read begins `t` after
+/// the client receives the write's acknowledgment.
 public struct WARSRun {
   public let delays: ReplicaDelays
-  /// Successful reads, and how many of them were stale, by time after the commit.
+  /// The number of successful reads for each tested delay after the write's commit. `stale` counts
+  /// how many of those reads were stale.
   public private(set) var reads: [Int]
   public private(set) var stale: [Int]
   /// The latency of each operation, in nanoseconds.
@@ -16,7 +19,8 @@ public struct WARSRun {
   private var writeLatencies: [Int64] = []
   public private(set) var stateHash = ""
 
-  /// Runs `trials` writes for every time in `after`, each followed by one read.
+  /// Runs the experiment. For each delay in `after`, it performs `trials` writes, and follows each
+  /// write with one read after that delay.
   public init(
     _ delays: ReplicaDelays, n: Int, r: Int, w: Int, after: [SimDuration], trials: Int, seed: UInt64
   ) {

@@ -46,7 +46,8 @@ struct ZoneTrial {
     return checker.verdict()
   }
 
-  /// The history of a correct register, with some reads changed to an older or a later value.
+  /// Generates the history of a correct register, and then changes some reads to return an older or
+  /// a later value.
   private static func records(_ stream: inout RandomStream) -> [OperationRecord] {
     var records: [OperationRecord] = []
     var register: Int64 = 0

@@ -106,8 +106,8 @@ public struct ByteSource: ~Copyable {
 
   /// Appends the file's next bytes to the input. Returns false at its end.
   private mutating func fill() throws(ReadError) -> Bool {
-    // Check for a signal here. Padding and skippable frames produce no output, so the caller would
-    // get no chance to check.
+    // Check for a signal here. Padding and skippable frames in a compressed file produce no output,
+    // so while they are being read, the caller gets no chance to check.
     if StopSignal.pending != nil { throw ReadError(.interrupted) }
     state.input.removeFirst(state.used)
     state.used = 0

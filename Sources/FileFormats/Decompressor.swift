@@ -25,7 +25,8 @@ final class Decompressor {
       let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
       stream.initialize(to: z_stream())
       self.stream = .gzip(stream)
-      // 15 selects the largest window, and adding 16 selects the gzip header.
+      // For zlib's `windowBits`, 15 selects the largest window, and adding 16 selects the gzip
+      // header.
       let size = Int32(MemoryLayout<z_stream>.size)
       if inflateInit2_(stream, 15 + 16, ZLIB_VERSION, size) != Z_OK { return nil }
     case .xz:

@@ -188,8 +188,8 @@ extension KeyLayout {
     return (numbers[0]..<numbers[0] + numbers[1], numbers[3])
   }
 
-  /// Returns whether the lines form a disk block trace: each is a range of blocks, and the requests
-  /// are either numbered in order or not numbered.
+  /// Returns whether the lines look like a disk block trace. Every line must be a range of blocks,
+  /// and the lines' request numbers must be in order or absent.
   static func isBlockTrace(_ lines: [ArraySlice<UInt8>]) -> Bool {
     let requests = lines.compactMap { blockRun($0)?.request }
     guard requests.count == lines.count, lines.count > 1 else { return false }

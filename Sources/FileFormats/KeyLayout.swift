@@ -39,7 +39,7 @@ public struct KeyLayout: Sendable {
   public init(_ start: [[UInt8]], column: String? = nil) throws(ColumnError) {
     let lines = start.map { Self.trimmed($0[...]) }
     let filled = lines.indices.filter { !lines[$0].isEmpty }
-    // MySQL draws a box around the table, and psql draws a rule below the header.
+    // MySQL draws a box around its tables, and psql draws a horizontal line below the header.
     let isBoxed = filled.count > 2 && Self.isRule(lines[filled[0]]) && Self.isRule(lines[filled[2]])
     let isRuled = isBoxed || filled.count > 1 && Self.isRule(lines[filled[1]])
     let fieldNames = Self.fieldNames(lines)
@@ -160,8 +160,8 @@ extension KeyLayout {
       }
     }
     if let best { return best.separator }
-    // Keys may contain spaces, so a space separator needs more evidence: two columns that vary, one
-    // of them numeric.
+    // Keys may contain spaces, so treat a space as the column separator only with extra evidence.
+    // There must be two columns whose values vary, and one of them must be numeric.
     let blank = UInt8(ascii: " ")
     let rows = lines.map { fields($0, blank) }
     guard rows[0].count > 1, rows.allSatisfy({ $0.count == rows[0].count }) else { return nil }
@@ -201,7 +201,8 @@ extension KeyLayout {
     !text.isEmpty && text.allSatisfy { ($0 >= 0x30 && $0 <= 0x39) || $0 == 0x2e || $0 == 0x2d }
   }
 
-  /// Returns whether the line is a rule, as below psql's header or around a MySQL table.
+  /// Returns whether the line is a horizontal border, like the one below psql's table header or
+  /// those around a MySQL table.
   static func isRule(_ line: ArraySlice<UInt8>) -> Bool {
     line.count > 1 && line.allSatisfy { $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: "+") }
   }

@@ -90,7 +90,8 @@ public struct KeyReader: ~Copyable {
     pass.lines.removeAll(keepingCapacity: true)
     var end = pass.rest.count
     memmove(buffer.baseAddress!, buffer.baseAddress! + pass.rest.lowerBound, end)
-    // The layout is detected from the first batch, so that batch must not be a short read.
+    // Keep reading until the batch of lines is large enough. The file's layout is detected from the
+    // first batch, so a short read must not cut that batch short.
     repeat {
       let count = try source.read(into: .init(rebasing: buffer[end...]))
       pass.isAtEnd = count == 0

@@ -3,7 +3,8 @@ extension YAMLText {
   /// Words that YAML 1.1 reads as null or as a boolean, in lower case.
   private static let reservedWords = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"]
 
-  /// A name as a scalar that every YAML parser reads back as the same string.
+  /// Returns a name as a YAML scalar, quoted if necessary so that every YAML parser reads it back
+  /// as the same string.
   public static func scalar(_ name: String) -> String {
     let isWord = name.first?.isLetter == true && !reservedWords.contains(name.lowercased())
     return isWord ? value(name) : quoted(name)
@@ -20,7 +21,7 @@ extension YAMLText {
 
   /// The text in double quotes, with escapes.
   public static func quoted(_ text: String) -> String {
-    // Every JSON string is a YAML string.
+    // Reuse the JSON encoder, because every JSON string is also a valid YAML string.
     JSONValue.string(text).text
   }
 }

@@ -52,8 +52,9 @@ public enum NumberFormat {
 
   public static func compact(_ value: Int) -> String { compact(Double(value)) }
 
-  /// A share from 0 to 1 as a percentage: `49%`, `0.7%`, `99.9%`. Without `decimals`, there is one
-  /// decimal only below 1% and above 99%. Only exactly 0 and 1 give `0%` and `100%`.
+  /// Formats a share from 0 to 1 as a percentage, such as `49%`, `0.7%` or `99.9%`. By default,
+  /// only values below 1% or above 99% get a decimal place. The result is `0%` or `100%` only if
+  /// the share is exactly 0 or 1.
   public static func percent(_ share: Double?, decimals: Int? = nil) -> String {
     guard let share, share.isFinite else { return "-" }
     let isNearEnd = (share > 0 && share < 0.0095) || (share > 0.9905 && share < 1)
@@ -63,7 +64,8 @@ public enum NumberFormat {
   /// The digits of `percent`, for a column whose heading has the unit: `100`, `99.9`, `0.0`.
   public static func percentDigits(_ share: Double?, decimals: Int = 1) -> String {
     guard let share, share.isFinite else { return "-" }
-    // A sum of many shares can end up slightly below 1.
+    // Treat a value very close to 1 as 100%, because a sum of many shares can fall slightly short
+    // through rounding.
     if abs(share - 1) < 1e-9 { return "100" }
     let value = share * 100
     guard value > 0, value < 100 else { return fixed(value, decimals) }

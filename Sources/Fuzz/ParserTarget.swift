@@ -26,7 +26,7 @@ private func readAnything(_ data: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
   return 0
 }
 
-/// A scenario must stay the same when it is written as a recording and read again.
+/// Checks that a scenario is unchanged after it is written as a recording and read back.
 private func readScenario(_ bytes: [UInt8]) {
   guard let scenario = try? Scenario.read(bytes, file: "fuzz.yaml") else { return }
   let recording = scenario.recording ?? Recording()
@@ -52,7 +52,7 @@ private func readHistory(_ bytes: [UInt8]) {
   } catch { return }
 }
 
-/// An action's text must parse as the same action.
+/// Checks that an action's canonical text parses back to the same action.
 private func readAction(_ bytes: [UInt8]) {
   let text = String(decoding: bytes, as: UTF8.self)
   let names = ActionNames(nodes: ["n1", "n2"], hosts: ["n1", "n2", "c-east"], locations: ["east"])
@@ -96,7 +96,8 @@ private func runDriver(
   _ target: Target
 ) -> CInt
 
-/// The name that the package manager expects for this target's `main`.
+/// The fuzzer's entry point, under the name that the package manager expects for this target's
+/// `main`.
 @_cdecl("Fuzz_main")
 public func fuzzMain(
   _ count: CInt, _ words: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>?

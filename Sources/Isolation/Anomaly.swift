@@ -18,7 +18,8 @@ public struct Anomaly: Sendable {
   public let name: String
   public let title: String
   let trial: Trial
-  /// A variant of the anomaly's schedule in which the affected transaction also writes.
+  /// A variant of the anomaly's test schedule in which the transaction that suffers the anomaly
+  /// also writes.
   var writing: Trial?
 
   public func protection(at level: Level) -> Protection {

@@ -1,5 +1,5 @@
-/// A database's concurrency control. A statement may block, so the caller begins it once and then
-/// advances it until it is done.
+/// A model of a database's concurrency control. A SQL statement may block, so the caller begins the
+/// statement once and then calls `advance` until it is done.
 protocol Engine {
   init(_ rows: [Schedule.Row], transactions: Int, level: Level)
   mutating func begin(_ action: Schedule.Action, by transaction: Int)

@@ -19,7 +19,7 @@ struct InnoDB: Engine {
     var action: Schedule.Action
     /// Keys to look up, or nil to scan all rows.
     var keys: [Int]?
-    /// The last key that the statement has processed.
+    /// The last row key that the SQL statement has processed.
     var after = Int.min
     var read: [Schedule.Row] = []
   }
@@ -27,7 +27,8 @@ struct InnoDB: Engine {
   let level: Level
   private var records: [Record]
   var locks = RowLocks()
-  /// When each transaction committed. The last entry is for the initial rows.
+  /// The commit time of each transaction. The last entry is for the transaction that created the
+  /// initial rows.
   private var commitTimes: [Int?]
   private var commits = 0
   private var readViews: [Int?]
@@ -50,8 +51,8 @@ struct InnoDB: Engine {
 
   var committedRows: [Schedule.Row] { rows(.all, at: commits, by: nil) }
 
-  /// Aborts the transaction with the fewest changes and locks. In a tie, it aborts the last one in
-  /// the cycle.
+  /// Chooses the transaction to abort in a deadlock, which is the one with the fewest changes and
+  /// locks. Ties go to the last transaction in the cycle.
   func victim(of cycle: [Int]) -> Int {
     cycle.reversed().min { weight($0) < weight($1) }!
   }
@@ -128,7 +129,8 @@ extension InnoDB {
         record.versions.last!.value.map { Schedule.Row(id: record.id, value: $0) }
       }.filter(condition.matches)
     }
-    // Only plain reads open a read view. Writes always use the latest version of a row.
+    // Only non-locking reads use a snapshot (InnoDB's read view). Writes always use the latest
+    // version of a row.
     if level == .mysqlReadCommitted { return rows(condition, at: commits, by: current) }
     if readViews[current] == nil { readViews[current] = commits }
     return rows(condition, at: readViews[current]!, by: current)
@@ -228,7 +230,8 @@ extension InnoDB {
     return locks.lock(record.id, scope, isExclusive: isExclusive, by: current)
   }
 
-  /// A running transaction implicitly locks every row it wrote. This makes the lock explicit.
+  /// Turns the implicit lock on a row into an explicit one. In InnoDB, a running transaction
+  /// implicitly locks every row that it has written.
   private mutating func makeImplicitLockExplicit(_ record: Record) {
     let writer = record.versions.last!.writer
     if commitTimes[writer] == nil { locks.makeExplicit(record.id, writtenBy: writer) }

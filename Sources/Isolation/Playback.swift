@@ -93,7 +93,8 @@ private struct Player<Database: Engine> {
   private mutating func settle() {
     while true {
       if waiting.indices.contains(where: { resume($0) }) { continue }
-      // Every wait-for edge is now up to date, so deadlocks can be detected.
+      // Look for deadlocks only now, when it is known which transaction each blocked statement
+      // waits for.
       if waiting.reversed().contains(where: { breakDeadlock($0.transaction) }) { continue }
       if let index = postponed.firstIndex(where: { !isWaiting(transaction($0)) }) {
         start(postponed.remove(at: index))
@@ -117,8 +118,7 @@ private struct Player<Database: Engine> {
       waiting.append(entry)
       return true
     }
-    // A step that was unblocked immediately by another transaction's abort does not count as
-    // waiting.
+    // Don't report a step as having waited if another transaction's abort unblocked it immediately.
     finish(step, progress, waited: step != latest)
     return true
   }

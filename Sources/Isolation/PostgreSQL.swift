@@ -171,7 +171,8 @@ extension PostgreSQL {
         }
         if remover != current, let next = versions[target].next {
           statements[current]!.targets[0] = next
-          // The newest version is locked first and only then compared with the condition.
+          // Lock the row's newest version first, and only then test it against the statement's
+          // condition.
           if versions[next].remover.map({ states[$0] == .aborted }) ?? true,
             holder(of: versions[next], besides: current) == nil
           {

@@ -1,6 +1,7 @@
-/// InnoDB's locks on rows and on the gaps before them. A transaction does not queue behind
-/// transactions that are waiting for it (MySQL 8.0.29). A released lock goes to the waiter that
-/// blocks the most other transactions, and in a tie to the one that has waited longest (8.0.20).
+/// InnoDB's locks on rows and on the gaps before them. A transaction does not queue behind other
+/// transactions that are themselves waiting for it (since MySQL 8.0.29). A released lock goes to
+/// the waiting transaction that blocks the most others, and ties go to the one that has waited
+/// longest (since MySQL 8.0.20).
 struct RowLocks {
   enum Scope {
     case row
@@ -48,7 +49,8 @@ struct RowLocks {
     if let index = locks.firstIndex(where: { $0.owner == owner && $0.isWaiting }) {
       return blocking(locks[index], before: index)
     }
-    // An insert checks again, because others may have locked the gap in the meantime.
+    // An insert that was waiting must check the gap again, because other transactions may have
+    // locked the gap in the meantime.
     locks.removeAll { $0.owner == owner && $0.scope == .insertIntention }
     var wanted = Lock(owner: owner, id: id, scope: scope, isExclusive: isExclusive)
     if holds(wanted) { return [] }
@@ -119,7 +121,8 @@ struct RowLocks {
   /// Removes the matching locks, and grants any locks that were waiting only for them.
   private mutating func remove(_ isFree: (Lock) -> Bool) {
     let freed = locks.filter(isFree).map(\.id)
-    // The grant order depends on the wait-for graph as it was before the release.
+    // Compute the waiters' weights first, because the order in which locks are granted depends on
+    // the wait-for graph before the release.
     var weights: [Int: Int] = [:]
     for lock in locks where lock.isWaiting {
       weights[lock.owner] = schedulingWeight(of: lock.owner)
@@ -158,7 +161,8 @@ struct RowLocks {
     remove { $0 == last }
   }
 
-  /// Splits a gap at a new row. The owner of a lock on the original gap gets both parts.
+  /// Splits the gap between two rows when a new row is inserted into it. A transaction that had
+  /// locked the original gap gets locks on both parts.
   mutating func split(at id: Int, next: Int) {
     for lock in locks where lock.id == next && (lock.scope == .gap || lock.scope == .nextKey) {
       locks.append(Lock(owner: lock.owner, id: id, scope: .gap, isExclusive: lock.isExclusive))

@@ -1,7 +1,8 @@
-/// Tracks which transactions read data that others then changed. Two such dependencies in a row may
-/// be part of a cycle, so one of the three transactions must fail (Cahill, Roehm and Fekete,
-/// "Serializable Isolation for Snapshot Databases", SIGMOD 2008). PostgreSQL's rules decide which
-/// one (Ports and Grittner, "Serializable Snapshot Isolation in PostgreSQL", VLDB 2012).
+/// Tracks read-write dependencies, in which one transaction reads data that another then changes.
+/// Two consecutive dependencies may be part of a cycle, so one of the three transactions involved
+/// must fail (Cahill, Roehm and Fekete, "Serializable Isolation for Snapshot Databases", SIGMOD
+/// 2008). PostgreSQL's rules decide which one (Ports and Grittner, "Serializable Snapshot Isolation
+/// in PostgreSQL", VLDB 2012).
 struct SerializableConflicts {
   private struct Transaction {
     var isActive = false
@@ -13,15 +14,15 @@ struct SerializableConflicts {
     var commit: Int?
     /// The number of commits before the transaction's snapshot.
     var snapshot = 0
-    /// The earliest commit sequence number among the transactions that changed data this
-    /// transaction read (`out`). It is set when this transaction commits.
+    /// The earliest commit sequence number among the transactions in `out`, which are those that
+    /// changed data that this transaction had read. It is set when this transaction commits.
     var earliestOut: Int?
     /// The read-write conflicts. `out` lists the transactions that changed data that this
     /// transaction read. `in` lists the transactions that read data that this transaction changed.
     var out: [Int] = []
     var `in`: [Int] = []
-    /// The predicate (SIREAD) locks: on the whole table, or on the index page and individual row
-    /// versions.
+    /// The transaction's predicate locks (SIREAD locks in PostgreSQL). They cover either the whole
+    /// table, or the index page and individual row versions.
     var readTable = false
     var readIndex = false
     var readVersions: [Int] = []
@@ -95,8 +96,9 @@ extension SerializableConflicts {
 
 // MARK: Dependencies
 extension SerializableConflicts {
-  /// Records that `reader` did not see what `writer` wrote. One of the two is `current`. Returns
-  /// the reason why `current` must fail, or nil if it may continue.
+  /// Records a read-write dependency: the transaction `reader` did not see a write by the
+  /// transaction `writer`. `current` is whichever of the two is running now. Returns the reason why
+  /// `current` must fail, or nil if it may continue.
   mutating func add(reader: Int, writer: Int, current: Int) -> String? {
     if transactions[writer].isDoomed || transactions[reader].isDoomed { return nil }
     if transactions[reader].out.contains(writer) { return nil }
@@ -200,8 +202,8 @@ extension PostgreSQL {
     return nil
   }
 
-  /// The transaction that made a change to this version that the reader cannot see, if there is
-  /// one.
+  /// Returns the transaction, if any, that changed this row version in a way that the reader's
+  /// snapshot cannot see.
   private func writer(of index: Int, isSeen: Bool) -> [Int] {
     let version = versions[index]
     guard states[version.creator] != .aborted else { return [] }

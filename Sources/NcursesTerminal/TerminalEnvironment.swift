@@ -6,7 +6,7 @@ import Platform
 public struct TerminalEnvironment: Equatable, Sendable {
   /// The terminfo entry to use.
   public var entry: String
-  /// The value of TERM, whatever entry is used.
+  /// The value of TERM. It may differ from the name of the terminfo entry that is used.
   public var term: String
   public var isUTF8: Bool
   public var depth: ColorDepth
@@ -54,10 +54,12 @@ public struct TerminalEnvironment: Equatable, Sendable {
       entry = CT_DIRECT
       depth = .direct
     } else if !mono {
-      // The color depth is reduced to what the terminfo entry supports once the screen is open.
+      // This color depth is provisional. When the screen opens, the depth is reduced to what the
+      // terminfo entry supports.
       depth = options.color == .sixteen ? .sixteen : .indexed
     }
-    // Consoles have fonts of 256 or 512 characters, without braille.
+    // Basic consoles, such as Linux's, have fonts of only 256 or 512 characters, which lack
+    // braille.
     let simple = ["linux", "vt", "dumb", "ansi", "cons", "sun"].contains { name.hasPrefix($0) }
     switch options.glyphs {
     case .ascii: glyphs = .ascii
@@ -81,13 +83,14 @@ public struct TerminalEnvironment: Equatable, Sendable {
     return number == 7 || number > 8 ? .light : .dark
   }
 
-  /// GNU screen inherits COLORTERM, but supports 24-bit color only since version 5.
+  /// Whether COLORTERM reliably announces 24-bit color. GNU screen inherits that variable, but
+  /// supports 24-bit color only since version 5.
   public static var announcesTrueColor: Bool {
     ["truecolor", "24bit"].contains(Environment.variable("COLORTERM") ?? "") && !isGNUScreen
   }
 
-  /// Checks TERM as well as STY, because screen and tmux inherit each other's variables when
-  /// nested.
+  /// Whether the program is running directly inside GNU screen. This checks TERM as well as STY,
+  /// because screen and tmux inherit each other's variables when one runs inside the other.
   private static var isGNUScreen: Bool {
     Environment.variable("STY") != nil && Environment.variable("TERM")?.hasPrefix("screen") == true
   }

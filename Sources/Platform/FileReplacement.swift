@@ -23,8 +23,9 @@ public final class FileReplacement {
 
   deinit { unlink(temporary) }
 
-  /// Opens an unnamed file, so that even a killed run leaves nothing behind. Returns nil if the
-  /// file system doesn't support that, or if the file could not be linked later.
+  /// Opens a temporary file that has no name, so that nothing is left behind even if the program is
+  /// killed. Returns nil if the file system doesn't support unnamed files, or if the file could not
+  /// be given a name later.
   private static func openUnnamed(beside path: String) -> FileDescriptor? {
     guard access("/proc/self/fd", X_OK) == 0 else { return nil }
     // The octal flag is O_TMPFILE, which Swift does not import.
@@ -33,7 +34,8 @@ public final class FileReplacement {
 
   /// Syncs the file to disk and moves it into place.
   public func commit() throws(SystemError) {
-    // This fails harmlessly if the file was created with its temporary name.
+    // Give the unnamed file its temporary name. If the file was created with that name in the first
+    // place, this call fails harmlessly.
     linkat(AT_FDCWD, "/proc/self/fd/\(file.number)", AT_FDCWD, temporary, AT_SYMLINK_FOLLOW)
     try checked(fsync(file.number))
     try checked(rename(temporary, path))

@@ -1,6 +1,7 @@
 import Synchronization
 
-/// Records INT, TERM and HUP during headless work, so that nothing is left half-written.
+/// Records SIGINT, SIGTERM and SIGHUP while a command runs without the dashboard, so that the
+/// command can stop without leaving files half-written.
 public enum StopSignal {
   private static let number = Atomic<Int32>(0)
 
@@ -12,16 +13,19 @@ public enum StopSignal {
 
   /// Sets the signal dispositions for the whole program. Call this first.
   public static func configure() {
-    // Swift's crash reporter treats SIGQUIT as a crash, reports it and lets the program continue.
+    // Restore the default action for SIGQUIT. Otherwise Swift's crash reporter would report the
+    // signal as a crash and then let the program continue.
     if !isIgnored(SIGQUIT) { signal(SIGQUIT, SIG_DFL) }
-    // With XFSZ ignored, a write beyond the file size limit fails, and we report that.
+    // Ignore SIGXFSZ, so that a write beyond the file size limit fails with an error that we can
+    // report.
     signal(SIGXFSZ, SIG_IGN)
-    // With PIPE ignored, a write to a closed pipe fails, and files are cleaned up on the way out.
+    // Ignore SIGPIPE, so that a write to a closed pipe fails with an error and the program can
+    // clean up its files before it exits.
     signal(SIGPIPE, SIG_IGN)
   }
 
-  /// From now on INT, TERM and HUP are recorded instead of ending the process; a second INT or TERM
-  /// ends it.
+  /// Starts recording SIGINT, SIGTERM and SIGHUP instead of letting them end the process. A second
+  /// SIGINT or SIGTERM does end the process.
   public static func watch() {
     _ = pending
     for signal in [SIGINT, SIGTERM, SIGHUP] {
@@ -30,9 +34,9 @@ public enum StopSignal {
       if isIgnored(signal) { continue }
       var action = sigaction()
       action.__sigaction_handler.sa_handler = { StopSignal.number.store($0, ordering: .relaxed) }
-      // Don't set SA_RESTART, because a blocked write must return when a signal arrives. A closed
-      // terminal sends HUP twice, once from the shell and once from the system, so a second HUP
-      // must not end the process.
+      // Don't set SA_RESTART, because a blocked write must return when a signal arrives. Also,
+      // unlike a second SIGINT, a second SIGHUP must not end the process. A closed terminal sends
+      // SIGHUP twice, once from the shell and once from the system.
       action.sa_flags = signal == SIGHUP ? 0 : Int32(bitPattern: UInt32(SA_RESETHAND))
       sigaction(signal, &action, nil)
     }

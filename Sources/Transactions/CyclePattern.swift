@@ -8,8 +8,9 @@ struct CyclePattern {
   /// The state after the first edge, and the state in which the cycle must end.
   let start: Int
   let accept: Int
-  /// The transition table: for each state, the next state for each kind of edge (ww, wr, rw, time,
-  /// on, seen). -1 means that the edge is not allowed.
+  /// The state machine's transition table. For each state, it gives the next state for each kind of
+  /// dependency edge, in the order ww, wr, rw, time, on, seen (see `DependencyGraph`). The value -1
+  /// means that the edge is not allowed.
   let next: [[Int]]
 
   /// A cycle of transactions that overwrote each other's writes.
@@ -25,8 +26,8 @@ struct CyclePattern {
   /// (Fekete et al., "Making Snapshot Isolation Serializable", TODS 2005).
   static let apart = CyclePattern(
     first: .rw, start: 1, accept: 0, next: [[0, 0, 1, -1, 0, 0], [0, 0, -1, -1, 1, 0]])
-  /// Like `apart`, this matches cycles without two consecutive stale reads. Here some read must
-  /// have been stale, but it is not known which one.
+  /// Matches cycles that have no two consecutive stale reads, like `apart`. The difference is that
+  /// the history shows only that some read in the cycle was stale, not which one.
   static let torn = CyclePattern(first: .seen, start: 0, accept: 0, next: apart.next)
   /// A cycle with two stale reads in a row.
   static let adjacent = CyclePattern(
@@ -38,8 +39,8 @@ struct CyclePattern {
   static let time = CyclePattern(first: .time, start: 0, accept: 0, next: [[0, 0, 0, 0, 0, 0]])
 }
 
-/// The strongly connected components of the graph, for one pattern (Tarjan, SIAM J. Comput. 1972).
-/// A component of one vertex is not a cycle.
+/// The strongly connected components of the dependency graph for one pattern of cycle (Tarjan, SIAM
+/// J. Comput. 1972). A component with a single vertex does not count as a cycle.
 struct CyclicGroups {
   private let states: Int
   private var group: [Int32]

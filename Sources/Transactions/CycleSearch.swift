@@ -1,8 +1,9 @@
 /// Finds short dependency cycles, to show why a history violates an isolation level.
 struct CycleSearch {
   private let graph: DependencyGraph
-  /// For each pair of vertex and state, these arrays hold the last search that reached it, the cost
-  /// of reaching it, and the preceding edge and state.
+  /// For each pair of graph vertex and pattern state, the number of the last search that reached
+  /// that pair. The following arrays hold the cost of reaching the pair, and the edge and state
+  /// from which it was reached.
   private var met: [Int32]
   private var cost: [Int32]
   private var through: [Int32]

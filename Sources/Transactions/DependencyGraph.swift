@@ -5,20 +5,23 @@
 /// instead of m × n.
 struct DependencyGraph {
   enum Kind: UInt8 {
-    /// `to` overwrote a value of `from`, or appended after it.
+    /// A write-write dependency: the transaction `to` overwrote a value that `from` wrote, or
+    /// appended after that value.
     case ww
-    /// `to` read a value of `from`.
+    /// A write-read dependency: the transaction `to` read a value that `from` wrote.
     case wr
-    /// `from` read a value that `to` then replaced.
+    /// A read-write dependency: the transaction `from` read a value that `to` then replaced.
     case rw
-    /// `from` ended before `to` began. Alternatively, `from` ended before `witness` began, and
-    /// `witness` read the value that `to` wrote.
+    /// A real-time dependency. Either the transaction `from` ended before `to` began, or `from`
+    /// ended before the start of a third transaction, `witness`, that read the value written by
+    /// `to`.
     case time
     /// An edge that leaves a helper vertex (junction). It counts as the same kind as the edge that
     /// entered that vertex.
     case on
-    /// A third transaction saw one of `from`'s writes, but read `to`'s value for a key that both
-    /// wrote. Under snapshot isolation, this proves that `to` came later.
+    /// A dependency inferred from a third transaction's reads. That transaction saw one of the
+    /// writes of `from`, but for a key that both `from` and `to` wrote, it read the value of `to`.
+    /// Under snapshot isolation, this proves that `to` came later.
     case seen
   }
 
@@ -37,7 +40,7 @@ struct DependencyGraph {
   let transactions: Int
   private(set) var vertices: Int
   private(set) var edges: [Edge] = []
-  /// Where each vertex's edges begin; set by `seal`.
+  /// For each vertex, the index of its first outgoing edge. `seal` fills this array.
   private(set) var starts: [Int32] = []
 
   init(transactions: Int) {

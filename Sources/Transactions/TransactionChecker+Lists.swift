@@ -37,8 +37,8 @@ extension TransactionChecker {
     }
   }
 
-  /// Adds a version for each element of the read. Returns the number of elements before the first
-  /// one that an aborted transaction appended.
+  /// Adds a version of the key for each element of a list that was read. Returns how many elements
+  /// come before the first one that was appended by an aborted transaction.
   private mutating func addOrder(_ read: Read) -> Int {
     var sound = Int.max
     var aborted: Int32?
@@ -82,7 +82,8 @@ extension TransactionChecker {
     }
   }
 
-  /// Orders the appends that were never read after all the appends that were read.
+  /// Orders the appends to each list. An append that no read saw must come after all the appends
+  /// that were seen.
   mutating func linkLists() {
     var followers = writersByKey { self.write($0.key, $0.value)!.version < 0 }
     successors = Array(repeating: [], count: versions.count)

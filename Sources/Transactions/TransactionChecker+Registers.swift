@@ -25,8 +25,9 @@ extension TransactionChecker {
     linkWhatReadersSaw()
   }
 
-  /// Orders two writers of a key by what a reader saw. If the reader saw writer A, or began after A
-  /// had ended, but read writer B's value for the key, then B came after A.
+  /// Orders two transactions that wrote the same key, based on what a third transaction read.
+  /// Suppose that the reader saw a write by A, or began after A had ended. If it nevertheless read
+  /// B's value for the key, then B came after A.
   private mutating func linkWhatReadersSaw() {
     // For each key, the committed writers, sorted by when they ended.
     var ended = [[(end: Int, writer: Int32)]](repeating: [], count: history.keys.count)
@@ -65,8 +66,8 @@ extension TransactionChecker {
     history.steps(of: Int(writer)).prefix(32).contains { $0.isWrite && $0.key == key }
   }
 
-  /// Only the last few writers that ended before the reader began need an edge, because all the
-  /// other writers ended before those.
+  /// Adds the real-time dependencies for a reader. Only the last few writers that ended before the
+  /// reader began need an edge, because every other writer ended before those did.
   private mutating func linkTime(
     _ version: Version, _ reader: Int32, _ ended: [(end: Int, writer: Int32)]
   ) {

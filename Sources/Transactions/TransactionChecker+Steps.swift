@@ -47,7 +47,8 @@ extension TransactionChecker {
         "T1 \($0.read(step)), which contradicts its own earlier steps"
       }
     }
-    // Most later reads of a register only repeat what the transaction has read or written.
+    // Skip a repeated read of a register if it returns what the transaction has already read or
+    // written, as most such reads do.
     if history.model == .register, !isFirst, agrees { return }
     if isFirst, let write = write(step.key, last(step)), write.transaction == transaction {
       find(.futureRead, [transaction]) { "T1 \($0.read(step)) before it wrote that" }
@@ -75,8 +76,8 @@ extension TransactionChecker {
     return before < 0 || rest == history.list(history.steps[before])
   }
 
-  /// Checks the newest write that the read saw. That write must exist, its transaction must not
-  /// have aborted, and that transaction must not have overwritten it.
+  /// Checks the newest write that a read saw. The write must exist in the history. The transaction
+  /// that made it must not have aborted, and must not have overwritten the value itself.
   private mutating func checkSource(_ step: TransactionHistory.Step, of transaction: Int) {
     let value = last(step)
     guard value != NameTable.none else { return }

@@ -111,7 +111,7 @@ public struct TransactionChecker {
 
   private mutating func indexWrites() throws(HistoryProblem) {
     writes.reserveCapacity(history.steps.count / 2)
-    // The last write of each key, and its transaction.
+    // For each key, its most recent write and the transaction that made that write.
     var last = [UInt64](repeating: 0, count: history.keys.count)
     var writer = [Int](repeating: -1, count: history.keys.count)
     for (number, transaction) in history.transactions.enumerated() {
@@ -133,9 +133,9 @@ public struct TransactionChecker {
     }
   }
 
-  /// Orders each transaction before those that began after it ended. The edges pass through helper
-  /// vertices, each of which represents a moment after some transactions ended and before others
-  /// began.
+  /// Adds edges that order each transaction before all those that began after it ended. The edges
+  /// pass through helper vertices. Each helper vertex stands for a moment between the end of some
+  /// transactions and the start of others.
   private mutating func linkTime() {
     var events: [(position: Int, transaction: Int32, isEnd: Bool)] = []
     for (number, transaction) in history.transactions.enumerated() {

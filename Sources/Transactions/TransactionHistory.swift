@@ -1,9 +1,10 @@
 import Consistency
 
-/// What clients of a database saw: transactions of reads and writes, and how each ended.
+/// A history of transactions as a database's clients saw them: each transaction's reads and writes,
+/// and how it ended.
 ///
-/// Objects are either lists, which transactions append to, or registers, which they overwrite.
-/// Every value is written to a key only once, so a read shows whose write it saw.
+/// Each key holds either a list, which transactions append to, or a register, which they overwrite.
+/// No value is written to the same key twice, so a read reveals which transaction's write it saw.
 public struct TransactionHistory: Sendable {
   public enum Model: String, Sendable {
     case listAppend = "list-append"
@@ -55,8 +56,8 @@ public struct TransactionHistory: Sendable {
   }
 }
 
-/// A key or value encoded as a number. 0 stands for nil, n + 1 stands for the small whole number n,
-/// and negative numbers stand for everything else.
+/// A key or value encoded as an integer. The code 0 means nil, and the code n + 1 means the small
+/// whole number n. Every other key or value has a negative code.
 typealias Name = Int32
 
 /// Assigns numbers to texts and unusual numbers. Most values of a history are small whole numbers

@@ -32,7 +32,8 @@ public struct TransactionVerdict: Sendable {
     public var level: Level {
       switch self {
       case .garbageRead, .duplicateElements, .g0: .readUncommitted
-      // If reads disagree on the order, one of them saw uncommitted data.
+      // If two reads disagree on the order of a list's elements, one of the reads saw uncommitted
+      // data.
       case .incompatibleOrder, .g1a, .g1b, .g1c, .dirtyUpdate, .futureRead: .readCommitted
       case .internal, .lostUpdate, .gSingle, .gNonadjacent: .snapshotIsolation
       case .g2Item: .serializable

@@ -67,7 +67,8 @@ struct Arguments: Sendable {
     guard let value = attached ?? rest.popFirst() else {
       throw Failure("--\(option.name) needs a value: \(option.usage) (\(option.meaning))")
     }
-    // An empty path would otherwise fail only after all the work, with "no such file".
+    // Reject an empty path now. Otherwise the command would do all of its work and only then fail
+    // with "no such file".
     if shown == "FILE", value.isEmpty {
       throw Failure("--\(option.name): expected the name of a file")
     }

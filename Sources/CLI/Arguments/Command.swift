@@ -1,6 +1,6 @@
 /// A command of the program, with its options and help.
 struct Command: Sendable {
-  /// The name is empty for the dashboard, which is the default command.
+  /// The command's name. It is empty for the default command, which opens the dashboard.
   let name: String
   /// The positional arguments, as the help shows them.
   let operands: String

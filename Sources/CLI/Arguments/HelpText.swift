@@ -1,6 +1,6 @@
 import Scenarios
 
-/// The text of `--help`, generated from the command records.
+/// The text of `--help`, generated from the command definitions.
 enum HelpText {
   static func text(_ command: Command, among all: [Command]) -> String {
     var text = "Usage: \(command.synopsis) [OPTION]...\n\(command.summary).\n"

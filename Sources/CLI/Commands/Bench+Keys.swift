@@ -5,18 +5,18 @@ import Platform
 
 extension Bench {
   /// Measures how long the user may have to wait after a key press. The benchmark presses every key
-  /// on the opening cluster and on `thousand-nodes`, presses Enter if the key opens a dialog, and
+  /// in the default scenario and in `thousand-nodes`, presses Enter if the key opens a dialog, and
   /// types into the lesson search. Each press counts as one operation.
   ///
-  /// A key's wait is the larger of two CPU times: the time to handle the key and draw the screen,
-  /// and the longest background slice that follows, since the next key may have to wait for that
-  /// slice.
+  /// A key's wait is the larger of two CPU times. One is the time to handle the key and draw the
+  /// screen. The other is the longest slice of background work that follows, since the next key may
+  /// have to wait for that slice.
   static let keys = Bench(
     name: "keys", sizes: [4800], range: 1600...1_000_000, operations: nil
   ) { cells, _, _ throws(Failure) in
     let height = Int((Double(cells) / 3).squareRoot())
     let size = Size(width: 3 * height, height: height)
-    // These keys write files or leave the dashboard.
+    // Skip these keyboard shortcuts, because they write files or leave the dashboard.
     let skipped: [Intent] = [.quit, .suspend, .nextTheme, .copyScreen, .saveRecording]
     let everyKey = Keymap.records.filter { !skipped.contains($0.intent) }.map {
       [$0.keys[0], .enter]
@@ -44,7 +44,7 @@ extension Bench {
     return outcome
   }
 
-  /// The number of background slices measured after each key.
+  /// The number of slices of background work to time after each key press.
   private static let slicesPerKey = 40
 
   /// Plays each sequence of keys from the same starting state. For each key press, returns the

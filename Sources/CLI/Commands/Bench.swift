@@ -8,7 +8,8 @@ package struct Bench: Sendable {
   package struct Outcome {
     var operations: Int
     var stateHash: String
-    /// The CPU time of the measured part of the benchmark, or nil if the whole run is measured.
+    /// The CPU time of the part of the benchmark that is measured. Nil means that the whole
+    /// benchmark is measured.
     var nanoseconds: Int64?
     /// Extra counters for the output, by JSON key.
     var counts: [(String, Int)] = []
@@ -201,8 +202,8 @@ extension Bench {
   static let memory = Bench(
     name: "memory", sizes: [1000], range: 100...19_000, operations: nil
   ) { size, _, seed throws(Failure) in
-    // The first cluster absorbs the one-time memory allocations, which don't depend on the
-    // cluster's size.
+    // Build a small cluster first, so that one-time memory allocations are not counted toward the
+    // measured clusters. Those allocations don't depend on cluster size.
     var held = [try idle(10, .swim, seed)]
     held[0].run(until: idleEnd)
     var metrics: [(String, Double)] = []

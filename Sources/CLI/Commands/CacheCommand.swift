@@ -150,7 +150,8 @@ private struct CacheCommand {
   }
 }
 
-/// Updates the progress bar and checks for signals, but only every 65,536 requests.
+/// Shows progress while a cache trace is replayed. It updates the progress bar and checks for
+/// signals once every 65,536 requests.
 private struct ReplayProgress {
   private let requests: Int
   private var done = 0

@@ -67,8 +67,8 @@ extension Command {
       }
       let name = arguments.operands.first ?? "default"
       let scenario = try ScenarioLoader.loadOrCommand(name, arguments)
-      // An on-call scenario has no incident until a night (one on-call exercise) starts, so start a
-      // night.
+      // An on-call scenario has no incident of its own, so start an on-call exercise (a "night") to
+      // give it one.
       return try open(
         scenario, lesson: Catalog.nights.contains(name) ? name : nil, menu: false, arguments)
     })
@@ -83,7 +83,7 @@ extension Command {
         return try open(
           try ScenarioLoader.load("default", arguments), lesson: nil, menu: true, arguments)
       }
-      // Report errors before the screen opens.
+      // Look up the lesson now, so that any error is reported before the dashboard opens.
       _ = try LessonStore.find(id)
       return try open(
         try ScenarioLoader.load("default", arguments), lesson: id, menu: false, arguments)
@@ -104,7 +104,8 @@ extension Command {
   ) throws(Failure) -> Int32 {
     let preferences = try preferences(arguments)
     let speed = try arguments.number(.speed, in: 0.1...100) ?? preferences.speed ?? 1
-    // A recording keeps its own seed instead of the configured one.
+    // When a recording is replayed, use the recording's seed instead of the seed in the
+    // configuration.
     let seed = try arguments.seed() ?? (scenario.recording == nil ? preferences.seed : nil)
     if let name = arguments.text(.theme) { _ = try ThemeStore.source(of: name) }
     var configuration = scenario.configuration
@@ -114,7 +115,7 @@ extension Command {
       throw Failure("\(scenario.name): \(error.message)")
     }
     let options = terminalOptions(arguments, preferences)
-    // If a file cannot be written, fail before the session begins.
+    // Check the output files now, so that an unwritable file is reported before the session begins.
     if arguments.has(.record), configuration.trace != nil {
       throw Failure(
         "--record: a session with a trace file can't be recorded: the trace would be missing")

@@ -65,8 +65,8 @@ enum Explanation {
     return nil
   }
 
-  /// Prints the definition, lessons, review statements and interview questions found for a term.
-  /// Each review statement is first checked by simulation.
+  /// Prints the search results for a term: its definition, lessons, interview questions and claims
+  /// from the course review. Each claim is checked by simulation before it is printed.
   static func print(_ found: Course.SearchResults) throws(Failure) {
     var sections = found.definitions.map(text(of:))
     if !found.lessons.isEmpty {

@@ -58,8 +58,9 @@ enum LessonStore {
     return try load(id, as: id)
   }
 
-  /// Resolves the ID of a night, which is one on-call exercise. `night` starts a random night,
-  /// `night-4711` is night number 4711, and `night-shop` starts a new night in the `shop` scenario.
+  /// Finds an on-call exercise, called a night, by its ID. The ID `night` picks a random exercise,
+  /// `night-4711` picks exercise number 4711, and `night-shop` picks a new exercise in the `shop`
+  /// scenario.
   private static func night(_ id: String) throws(Failure) -> Entry? {
     let number: UInt64?
     let random = UInt64(Clock.wall / 1000 % 9000) + 1000

@@ -9,7 +9,7 @@ extension Command {
     })
 }
 
-/// The man page in roff, made from the same records as `--help`.
+/// The man page in roff format, generated from the same command definitions as `--help`.
 enum ManPage {
   static var text: String {
     let commands = Program.commands

@@ -43,7 +43,8 @@ extension Command {
       var cluster = UserCluster()
       if let name = arguments.operands.first { cluster.name = try checked(name) }
       let options = answers.filter { arguments.has($0.option) }
-      // With `--nodes`, no pasted output is needed, so standard input is not read.
+      // If `--nodes` is given, don't read standard input, because no pasted description of the
+      // cluster is needed.
       if !arguments.has(.nodeCounts), !FileDescriptor.standardInput.isTerminal,
         try !paste(to: &cluster),
         options.isEmpty
@@ -74,8 +75,9 @@ extension Command {
 
   typealias Answer = @Sendable (inout UserCluster, String) throws(AnswerError) -> Void
 
-  /// The options, in the order in which their questions are asked. The order matters because later
-  /// answers depend on earlier ones. The user is never prompted for an option that has no question.
+  /// The options that describe the user's cluster, in the order in which the user is asked about
+  /// them. The order matters because later answers depend on earlier ones. An option without a
+  /// question is never asked about.
   fileprivate static let answers:
     [(option: Option, question: UserCluster.Question?, apply: Answer)] = [
       (.kind, .product, { cluster, text throws(AnswerError) in try cluster.apply(product: text) }),

@@ -60,7 +60,7 @@ extension Command {
     if let file = arguments.text(.metrics) {
       try OutputFile.replace(file, with: OpenMetrics.text(run.simulation))
       if isReportReplaced, outcome(run) == ExitCode.checkFailed {
-        // No report is printed, so this message is the only explanation of the exit code.
+        // This code path prints no report, so the error message must explain the exit code.
         throw .checkFailed(
           "the replay differs from the recording: state hash \(run.simulation.stateHash)")
       }

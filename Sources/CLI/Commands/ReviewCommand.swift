@@ -36,19 +36,19 @@ extension Command {
   }
 }
 
-/// A statement from the course review, with the values measured by simulating the statement's
-/// clusters with the first seed.
+/// A claim from the course review, with the values that were measured to check it. The values come
+/// from simulating the claim's clusters with the first seed.
 struct MeasuredStatement: Sendable {
   let statement: Statement
   let values: [Double?]
-  /// The values of the metric that shows the trade-off.
+  /// The measured values of the metric that shows the downside of the claim's trade-off.
   let tradeoffs: [Double?]
-  /// Whether the measured values support the review statement. Nil if the statement has nothing to
+  /// Whether the measured values support the course review's claim. Nil if the claim has nothing to
   /// measure.
   let holds: Bool?
 
-  /// Checks the review statements by simulation on all cores, and passes each result to `body` in
-  /// order.
+  /// Checks the course review's claims by simulation, using all cores, and passes each result to
+  /// `body` in order.
   static func each(
     _ statements: [Statement], _ body: (MeasuredStatement) throws(Failure) -> Void
   ) throws(Failure) {

@@ -200,13 +200,15 @@ struct RingCommand {
     try output.flush()
   }
 
-  /// Builds the report for when no keys are given. The report shows each node's share of the key
-  /// space. Moves are counted with sample keys spread evenly over all eight-byte strings.
+  /// Builds the report that is printed when the user gives no keys. The report shows each node's
+  /// share of the key space. Key movement between nodes is counted with sample keys, which are
+  /// spread evenly over all eight-byte strings.
   private func shares() throws(Failure) -> RingReport {
     var tally = try self.tally(keys: nil, count: 0)
     if nodesAfter != nil {
       for index in 0..<UInt64(Self.sampleSize) {
-        // Multiples of the golden ratio are evenly spread, however many there are.
+        // Derive the sample keys from multiples of the golden ratio, which are evenly spread for
+        // any number of keys.
         var key = (index &* 0x9e37_79b9_7f4a_7c15).bigEndian
         withUnsafeBytes(of: &key) { tally.assign($0) }
       }

@@ -96,8 +96,9 @@ private struct RisksCommand {
     return RiskStudy(simulation, simultaneous: actions, for: span, objectives: scenario.objectives)
   }
 
-  /// Returns the scenario's actions that are scheduled before the injected failure if `before` is
-  /// true, and the remaining actions otherwise. Only the earlier actions are applied.
+  /// Returns the scenario's own actions that come before the injected failure or, if `before` is
+  /// false, the rest of its actions. Only the actions before the failure are applied in the
+  /// simulation.
   private func plannedActions(before: Bool) -> [TimedAction] {
     scenario.configuration.actions.filter { ($0.at < .zero + at) == before }
   }
@@ -143,8 +144,8 @@ private struct RisksCommand {
     ])
     for risk in risks {
       let cost = risk.cost!
-      // A loss is the difference between two runs, so chance can make it negative. Don't show
-      // negative losses.
+      // Each loss is the difference between two runs, so random variation can make a loss negative.
+      // Don't show negative losses.
       let counts = [cost.loss.failed, cost.loss.stale, cost.loss.writes].map { max(0, $0) }
       let detection = cost.detectionTime.map { NumberFormat.duration(seconds: $0.seconds) }
       table.append(

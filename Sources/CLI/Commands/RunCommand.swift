@@ -54,7 +54,8 @@ private struct RunCommand {
     var files = try RunFiles(arguments, &run.simulation, limit: Self.recordLimit)
     StopSignal.watch()
     var bar = ProgressBar(scenario.name)
-    // A progress bar would be interleaved with output that streams to the same terminal.
+    // Hide the progress bar if output streams to the same terminal, because the two would be
+    // interleaved.
     let isQuiet = streamed != nil && FileDescriptor.standardOutput.isTerminal
     while !run.isFinished {
       run.advance()
@@ -67,14 +68,16 @@ private struct RunCommand {
     if let overload = run.simulation.overload { throw Failure("\(scenario.name): \(overload)") }
     try files.finish(&run)
     if streamed == nil { try Descriptor.print(report(run)) }
-    // Don't repeat the warning on a terminal, where the text report has just shown it.
+    // Warn about actions scheduled after the run's end, unless the text report has just shown that
+    // warning on the terminal.
     if streamed != nil || arguments.text(.textOrJSON) == "json"
       || !FileDescriptor.standardOutput.isTerminal
     {
       ScenarioLoader.warnOfLateActions(scenario, for: length)
     }
     guard run.holds == false else { return ExitCode.success }
-    // No report is printed, so this message is the only explanation of the exit code.
+    // No report is printed when output is streamed, so the error message must explain the exit
+    // code.
     if streamed != nil { throw .checkFailed(missed(run)) }
     return ExitCode.checkFailed
   }

@@ -65,8 +65,8 @@ enum ScenarioLoader {
     Descriptor.printError("clustertop: warning: \(warning)\n")
   }
 
-  /// Loads a scenario for the dashboard. Unlike `load`, it considers that an unknown name may be a
-  /// misspelled command.
+  /// Loads a scenario for the dashboard. Unlike `load`, this function checks whether an unknown
+  /// scenario name is a misspelled command.
   static func loadOrCommand(_ name: String, _ arguments: Arguments) throws(Failure) -> Scenario {
     do throws(Failure) {
       return try load(name, arguments)

@@ -2,7 +2,8 @@ import ClusterSim
 import Platform
 import Scenarios
 
-/// Commands that other modules add for developers of the simulation. The help doesn't list them.
+/// Extra commands for developers of the simulator, which other modules supply. `--help` doesn't
+/// list these commands.
 package struct DeveloperTools: Sendable {
   let swarm: @Sendable (_ seed: UInt64) -> SwarmRun
   let benches: [Bench]

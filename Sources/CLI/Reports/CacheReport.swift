@@ -10,7 +10,7 @@ struct CacheReport {
     let policy: String
     let size: Int
     let hits: Int
-    /// The hits of the optimal policy at this size.
+    /// The number of hits that the optimal eviction policy gets at this cache size.
     let best: Int
   }
 

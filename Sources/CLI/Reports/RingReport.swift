@@ -8,7 +8,7 @@ import Scenarios
 struct RingReport {
   private let tally: RingTally
   private let virtualNodes: Int
-  /// True if no keys were given, in which case the shares are of the whole key space.
+  /// True if the user gave no keys. The report then shows each node's share of the whole key space.
   private let isSample: Bool
 
   init(_ tally: RingTally, virtualNodes: Int, isSample: Bool = false) {
@@ -31,8 +31,8 @@ struct RingReport {
     hasAny ? ShareSpread(amounts, weights: before.nodes.map(\.weight)) : nil
   }
 
-  /// The expected deviation of the nodes' load. Nil for consistent hashing with bounded loads,
-  /// which has no formula for it.
+  /// The deviation in load between nodes that theory predicts. Nil for consistent hashing with
+  /// bounded loads, for which there is no formula.
   private var expectedDeviation: Double? {
     guard hasAny, tally.bounded == nil else { return nil }
     return before.expectedDeviation(virtualNodes: virtualNodes, keys: isSample ? nil : tally.count)
@@ -54,8 +54,8 @@ struct RingReport {
     return text + hashText + movesText
   }
 
-  /// A warning for a hash function with few possible values, explaining why nearly all keys go to
-  /// one server.
+  /// A warning that explains why nearly all keys go to one server when the hash function has few
+  /// possible values.
   private var hashText: String {
     guard before.scheme == .ketama, let hash = before.hash, hash.valueCount < 1 << 32 else {
       return ""

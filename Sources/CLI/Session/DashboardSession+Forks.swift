@@ -52,9 +52,10 @@ extension DashboardSession {
       .done, "The other fork, at the same time. v switches back, V compares.")
   }
 
-  /// Compares what clients have seen since the latest fault with a fork (a copy of the run) that
-  /// makes the opposite choice between consistency and availability. If the design has no settings
-  /// for that choice, the fork omits the fault instead. The forks must have caught up first.
+  /// Shows the CAP trade-off by comparing two runs since the latest fault: the real run, and a copy
+  /// that makes the opposite choice between consistency and availability. If the cluster has no
+  /// settings for that choice, the copy runs without the fault instead. The copies must have caught
+  /// up with the real run before this is called.
   mutating func compareCAPSettings() {
     let (simulation, counterfactuals) = (timeline.simulation, timeline.counterfactuals)
     guard let fault = counterfactuals.latestFaultBaseline?.cost,

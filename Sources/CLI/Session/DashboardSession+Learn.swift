@@ -4,9 +4,9 @@ import FileFormats
 import Platform
 import Scenarios
 
-// Runs the simulations that check the review statements shown on the learning pages.
+// Runs the simulations that check the claims on the course review pages.
 extension DashboardSession {
-  /// Schedules simulations that check the review statements on screen. Call this after every key
+  /// Schedules simulations that check the course review claims on screen. Call this after every key
   /// press, because the key may have changed the page.
   mutating func scheduleStatementTrials() {
     guard state.top != nil else { return }
@@ -18,7 +18,7 @@ extension DashboardSession {
     statementTrials = statementTrials ?? OnHeap(wrappedValue: StatementTrials())
   }
 
-  /// Does a small part of the simulations that check the review statements on screen.
+  /// Briefly advances the simulations that check the course review claims on screen.
   mutating func advanceStatementTrials() -> Bool {
     guard var trials = statementTrials.take()?.wrappedValue else { return false }
     let (menu, progress) = (menu, progress)
@@ -30,8 +30,8 @@ extension DashboardSession {
     return true
   }
 
-  /// Opens the cluster that was simulated to check a review statement. The cluster is paused at the
-  /// end of that simulation and shows the latest failed or stale request.
+  /// Opens the cluster that was simulated to check a claim in the course review. The cluster is
+  /// paused at the end of that simulation and shows the latest failed or stale request.
   mutating func openIncident(
     _ cluster: ClusterConfiguration, _ name: String, after span: SimDuration
   ) {
@@ -44,7 +44,7 @@ extension DashboardSession {
     if let incident { state.overlays = [.details(.why(incident.number))] }
   }
 
-  /// Saves the measured values of the review statement on screen.
+  /// Saves the measured values of the course review claim on screen.
   private mutating func saveSeenStatement() {
     guard let (sentence, metrics) = state.shownValues, state.learn.seen[sentence] != metrics else {
       return
@@ -57,8 +57,8 @@ extension DashboardSession {
   }
 }
 
-/// Uses the state folder to store the measured values of the review statements that the learner has
-/// seen.
+/// Stores the measured values for each course review claim that the learner has seen. The values
+/// are kept in the state folder.
 enum SeenStatements {
   private static let file = "statements"
 

@@ -8,8 +8,8 @@ struct ActiveLesson {
   var runner: LessonRunner
   /// The cluster as it was when the step began.
   @OnHeap var start: Timeline
-  /// The time at which the solution of the lesson's current step started playing. `pendingActions`
-  /// holds the solution's remaining actions.
+  /// The time at which the current lesson step's solution began to play. `pendingActions` holds the
+  /// actions that the solution has yet to take.
   private var solutionStart = Instant.zero
   private var pendingActions: ArraySlice<TimedAction> = []
   /// The search for the weakest point of the system that the learner has grown. It begins when the
@@ -80,7 +80,8 @@ struct ActiveLesson {
       }
       update(&timeline)
       if pendingActions.isEmpty, runner.isBlocked(timeline.simulation) { break }
-      // Advance by whole frames, so that the result does not depend on the playback speed.
+      // Advance the simulation by whole frames, so that the result does not depend on the playback
+      // speed.
       if runner.isRunning {
         timeline.advance(to: timeline.simulation.now + LessonProof.frame)
       }

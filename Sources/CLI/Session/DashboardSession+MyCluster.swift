@@ -22,8 +22,8 @@ extension DashboardSession {
     } catch { state.message = Message(.error, error.message) }
   }
 
-  /// Does a small part of the failure trials on the user's own cluster. Closing the page that shows
-  /// the trials cancels them.
+  /// Briefly advances the simulations that test the user's own cluster against failures. Closing
+  /// the page that shows the results cancels these simulations.
   mutating func advanceMyClusterTrial() -> Bool {
     guard myClusterTrial != nil else { return false }
     let hasMore =
@@ -50,7 +50,8 @@ extension DashboardSession {
     } catch { state.message = Message(.error, "not saved: \(error.message)") }
   }
 
-  /// Opens the user's cluster live. `failure` is injected at the same time as in the measured runs.
+  /// Opens the user's own cluster on the dashboard. `failure` is injected at the same simulated
+  /// time as in the trial runs that measured its impact.
   mutating func openMyCluster(_ failure: Action?) {
     do throws(ScenarioError) {
       var configuration = try state.own.cluster.scenario().configuration

@@ -20,8 +20,8 @@ struct DashboardSession {
   var faultStudy: OnHeap<RiskStudy>?
   /// Measures each possible change while the list of improvements is open.
   var improvementStudy: OnHeap<ImprovementStudy>?
-  /// The simulations that check the review statements on the learning pages, or nil if there is
-  /// nothing to check.
+  /// The background simulations that check the claims on the course review pages, or nil if there
+  /// is nothing to check.
   var statementTrials: OnHeap<StatementTrials>?
   /// Whether the saved review data has been loaded into `state.learn`.
   var hasLoadedCourse = false
@@ -121,11 +121,12 @@ struct DashboardSession {
       if let key = terminal.readKey(milliseconds: 0) { return key }
       if terminal.pendingSignal != nil || Clock.wall - start > FrameClock.interval { break }
     }
-    // Return after background work even while paused, so that the screen is redrawn with the
-    // progress of the background simulations.
+    // If background simulations made progress, return even while paused, so that the screen is
+    // redrawn to show that progress.
     if hasWorked, isTimeStopped || isMeasuringPage { return nil }
     if isTimeStopped {
-      // A timeout is needed only during a lesson, which offers a hint when the user is idle.
+      // Wait for a key with a timeout only during a lesson, because a lesson offers a hint when the
+      // user is idle.
       let limit = activeLesson == nil || state.isWaiting ? nil : Self.hintDelay
       let key = terminal.readKey(milliseconds: limit)
       state.isWaiting = key == nil && limit != nil && terminal.pendingSignal == nil
@@ -153,7 +154,7 @@ struct DashboardSession {
       key = count < 64 ? terminal.readKey(milliseconds: 0) : nil
     }
     if wasTimeStopped != isTimeStopped {
-      // Don't catch up on the wall time that passed while paused.
+      // Reset the pacer, so that the simulation doesn't try to make up for the time spent paused.
       _ = pacer.target(wall: Clock.wall, now: timeline.simulation.now, speed: 0)
       frames.restart(at: Clock.wall)
       state.speedReached = nil
@@ -171,8 +172,8 @@ struct DashboardSession {
     let before = state
     var commands = AppReducer.reduce(&state, key, timeline.simulation, reducerContext)
     if isBusy, commands.contains(where: \.dependsOnCurrentTime) {
-      // A key pressed during a seek applies at the seek's target time, so finish the seek before
-      // handling the key.
+      // A key that is pressed during a seek takes effect at the time that the seek is heading for.
+      // So finish the seek first, and then handle the key.
       state = before
       let start = Clock.wall
       finishPendingWork { Clock.wall - start < 1_000_000_000 }
@@ -215,7 +216,7 @@ struct DashboardSession {
     refresh()
   }
 
-  /// Works on a seek or a long task for about one frame.
+  /// Continues a pending seek (a jump in simulated time) or long task for about one frame.
   private mutating func continueSeek() {
     work(since: Clock.wall) { $0.resume(while: $1) }
     pacer.reset()
@@ -230,8 +231,8 @@ struct DashboardSession {
     let terminal = terminal
     var early: Key?
     body(&self) {
-      // Don't read another key if one is already pending. A long task may poll again after a key
-      // stopped it, and that key must not be lost.
+      // If a key has been read but not yet handled, don't read another, which would overwrite it.
+      // This can happen when a long task polls the keyboard again after a key interrupted it.
       if early == nil { early = terminal.readKey(milliseconds: 0) }
       return early == nil && terminal.pendingSignal == nil
         && pacer.mayContinue(spentNanoseconds: Clock.wall - start)
@@ -260,7 +261,8 @@ struct DashboardSession {
 
   /// Advances simulated time by `span` without pacing, unless `mayContinue` returns false first.
   mutating func advance(_ span: SimDuration, while mayContinue: () -> Bool = { true }) {
-    // Let the lesson check the cluster as often as it would in a live session.
+    // Advance in short steps, so that the lesson checks its goals as often as it would in a live
+    // session.
     let end = timeline.simulation.now + span
     while !isTimeStopped, timeline.simulation.now < end {
       let next = min(end, timeline.simulation.now + .milliseconds(100))

@@ -21,8 +21,8 @@ struct FrameClock {
 
   func isDue(at wall: Int64) -> Bool { wall >= next }
 
-  /// Schedules the next frame for one interval after the current frame was due, unless that time
-  /// has already passed. Call this at the start of a frame.
+  /// Schedules the next frame. It is due one interval after the current frame was due, unless that
+  /// moment is already in the past. Call this at the start of a frame.
   mutating func tick(at wall: Int64) {
     next = max(next + interval, wall + interval / 4)
     if next - wall > interval { next = wall + interval }

@@ -1,7 +1,8 @@
 import ClusterSim
 import Dashboard
 
-/// Work that takes longer than a frame. It is done in slices, so that keys don't have to wait.
+/// Work that takes longer than one frame. It is done in short pieces, so that key presses are
+/// handled promptly.
 enum LongTask {
   /// Runs the saved branch of the run up to the current time, then switches to that branch.
   case switchFork
@@ -12,7 +13,8 @@ enum LongTask {
   case compareCAP
   /// Runs one fork without a change and one with it, up to the time at which they are compared.
   case preview([Fork], until: Instant)
-  /// Plays the solution of the current step, or of every step until `until` steps are done.
+  /// Plays the solution of the current lesson step. If `until` is set, keeps playing solutions
+  /// until that many steps are done.
   case show(until: Int?)
 }
 

@@ -3,7 +3,7 @@ import Scenarios
 /// A session serialized as a scenario file for `clustertop replay`.
 struct SessionRecording {
   let text: String
-  /// Explains why the recording is truncated, or is nil if it is complete.
+  /// The reason why the recording is truncated, or nil if the recording is complete.
   let note: String?
 
   /// Throws `Failure` if the session can't be recorded.

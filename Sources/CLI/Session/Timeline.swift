@@ -2,11 +2,13 @@ import ClusterSim
 import Dashboard
 import Scenarios
 
-/// A run that the user can modify and rewind. Each action is logged with the exact number of events
-/// before it, so that a checkpoint plus the log reproduces any moment exactly.
+/// A simulation run that the user can change and rewind. Each action is logged with the number of
+/// simulation events that preceded it. Any moment can therefore be reproduced exactly from a
+/// checkpoint and the log.
 struct Timeline {
   private(set) var simulation: Simulation
-  /// Forks of the cluster that run without the user's actions, for comparison.
+  /// Copies of the run that omit the user's actions. Comparing with them shows what each action
+  /// cost.
   private(set) var counterfactuals = Counterfactuals()
 
   /// The scenario's objectives, against which `I` measures the capacity of each change.
@@ -34,7 +36,8 @@ struct Timeline {
   /// The minimum number of events between two checkpoints. Replaying this many events takes about
   /// 20ms.
   static let minEvents = 50_000
-  /// The maximum number of checkpoints. `maxBytes` is their approximate memory budget.
+  /// The maximum number of checkpoints. Together, the checkpoints may use about `maxBytes` of
+  /// memory.
   static let maxCheckpoints = 24
   static let maxBytes = 4 << 20
 
@@ -126,8 +129,8 @@ struct Timeline {
     }
   }
 
-  /// Runs one visible event and returns it. If a logged action comes first, applies that action and
-  /// returns nil.
+  /// Runs the simulation to the next event that single-stepping shows, and returns that event. If a
+  /// logged action comes first, applies the action and returns nil.
   mutating func step() -> StepView? {
     var trial = simulation
     var trialCounterfactuals = counterfactuals
@@ -231,7 +234,8 @@ struct Timeline {
   private mutating func run(to entry: Recording.Entry, while mayContinue: () -> Bool) -> Bool {
     guard run(to: entry.moment, while: mayContinue) else { return false }
     do { try counterfactuals.inject(entry.done.action, &simulation) } catch {
-      // A recording may come from another build, or may have been edited.
+      // A replayed action can be rejected, because the recording may come from another build or may
+      // have been edited.
       guard replay != nil else {
         preconditionFailure("a logged action was rejected on replay: \(error.message)")
       }
@@ -365,7 +369,7 @@ extension Timeline {
     undo = other.undo
   }
 
-  /// The minimum time after a run forks before its two branches are compared. Any earlier, they
+  /// How long the two branches of a forked run must run before they are compared. Before that, they
   /// hardly differ.
   private static let minComparisonDelay = SimDuration.seconds(20)
 

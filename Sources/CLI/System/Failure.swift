@@ -15,7 +15,8 @@ package struct Failure: Error {
   /// Creates the failure for a system call on the file `name`.
   init(_ name: String, _ error: SystemError) {
     if error == .brokenPipe {
-      // The reader closed the pipe, as `head` does. Exit without an error message.
+      // The process that reads our output has closed the pipe, as `head` does. Exit without an
+      // error message.
       self = .signal(SIGPIPE)
     } else if error == .interrupted, let number = StopSignal.pending {
       self = .signal(number)

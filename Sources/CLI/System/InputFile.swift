@@ -32,7 +32,8 @@ struct InputFile: ~Copyable {
     try StopSignal.check()
     var bytes: [UInt8] = []
     do throws(ReadError) {
-      // The first chunk must be longer than a byte order mark, which is removed from it.
+      // Keep reading until the first chunk is longer than a byte order mark, so that the chunk is
+      // not empty once the mark is removed.
       while try source.append(to: &bytes), !hasBegun, bytes.count <= 3 {}
       defer { hasBegun = true }
       return bytes[(hasBegun ? 0 : try FileKind.textStart(bytes))...]

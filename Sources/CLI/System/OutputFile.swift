@@ -78,7 +78,8 @@ extension OutputFile {
   /// Throws `Failure` if `path` is not writable. The check leaves no file behind.
   static func check(_ path: String) throws(Failure) {
     let target = try OutputTarget(path)
-    // Opening and closing a pipe would tell its reader that the data has ended.
+    // Don't test a pipe by opening and closing it, because the process reading from the pipe would
+    // take that as the end of the data.
     if case .special = target.kind {
       do { try FileSystem.checkWritable(target.path) } catch { throw Failure(path, error) }
       return

@@ -1,15 +1,16 @@
 import Platform
 
-/// The destination of an output path: its location after resolving symbolic links, and what kind of
-/// file it is.
+/// The file that an output path refers to: where it is after symbolic links are resolved, and what
+/// kind of file it is.
 struct OutputTarget {
   enum Kind: Equatable {
     /// A regular file and its permissions. The permissions are nil if the file doesn't exist yet.
     case regular(UInt32?)
     /// A pipe, a terminal or a device.
     case special
-    /// A descriptor that is already open: `-`, `/dev/stdout`, `/dev/fd/3`. Opening it again by name
-    /// would give it a second file position, and the two outputs would overwrite each other.
+    /// A file descriptor that is already open, such as `-`, `/dev/stdout` or `/dev/fd/3`. Reopening
+    /// the file by name would create a second file position, and writes through the two descriptors
+    /// would overwrite each other.
     case open(FileDescriptor)
   }
   let path: String

@@ -29,8 +29,8 @@ enum StateFolder {
     guard let path else {
       throw Failure("can't save: neither XDG_STATE_HOME nor HOME is set")
     }
-    // Don't create a missing home directory. Service accounts often have none, and running as root
-    // would create one by accident.
+    // If the home directory is missing, don't create it. Service accounts often have none, and a
+    // run as root would create one by accident.
     if Environment.variable("XDG_STATE_HOME") == nil, let home = Environment.variable("HOME"),
       !FileSystem.exists(home)
     {
@@ -38,7 +38,8 @@ enum StateFolder {
     }
     do { try FileSystem.makeFolder(path) } catch { throw Failure("can't save in \(path)", error) }
     let file = "\(path)/\(name)"
-    // Writing to a pipe would wait for a reader.
+    // Write only to a regular file. Writing to a pipe would block until another process opened the
+    // pipe for reading.
     guard case .regular = try OutputTarget(file).kind else {
       throw Failure("can't save: \(file) is not a file")
     }

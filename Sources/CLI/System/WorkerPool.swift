@@ -45,8 +45,8 @@ enum WorkerPool {
     }
     private let state = Mutex(State())
     private let count: Int
-    /// How far jobs may run ahead of the first unconsumed result. This bounds the number of
-    /// buffered results.
+    /// How many jobs the workers may get ahead of the oldest result that the caller has not yet
+    /// consumed. This limits the number of buffered results.
     private let ahead: Int
     private let job: @Sendable (Int) -> Result
 

@@ -1,7 +1,7 @@
 /// A horizontal meter one row high.
 public struct Bar {
   public enum Look: Sendable {
-    /// The bar is drawn with one mark per cell.
+    /// The bar is drawn as a row of separate symbols, one per cell.
     case meter
     /// The bar is drawn in a single style, with a resolution of one eighth of a cell.
     case solid

@@ -33,7 +33,8 @@ public struct Table {
   /// What a cell shows.
   public enum Content {
     case text(String, Style)
-    /// A glyph, a space and a word, which show a state without relying on color.
+    /// A symbol and a word, separated by a space. Together they show a state without relying on
+    /// color.
     case mark(Unicode.Scalar, String, Style)
     case bar(Bar)
     case empty

@@ -1,6 +1,7 @@
-/// The pending timeouts of one kind. Nearly all timeouts have the same length, so their deadlines
-/// are added in order and a FIFO can replace a heap. The event queue holds a single wake-up event
-/// for all of them, at or before the earliest deadline that still applies.
+/// A queue of pending timeouts of one kind. Nearly all timeouts have the same length, so their
+/// deadlines arrive in order and a FIFO queue can replace a heap. The simulation's event queue
+/// holds one wake-up event for all these timeouts. That event fires no later than the earliest
+/// deadline that still applies.
 struct DeadlineQueue {
   /// The kind of request that timed out. The wake-up event carries this value.
   enum Kind: UInt32 { case operations, coordinations, fetches, forwards, calls }

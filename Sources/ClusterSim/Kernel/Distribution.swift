@@ -61,8 +61,8 @@ public struct Distribution: Hashable, Sendable {
     return draw(&stream)
   }
 
-  /// The same as `sample`. It is `mutating` only so that `self` is passed by address; otherwise the
-  /// settings would be copied for every message.
+  /// Draws one duration, exactly as `sample` does. This method is `mutating` only so that `self` is
+  /// passed by address. Otherwise the settings would be copied for every message.
   @inline(__always)
   mutating func sampleInPlace(_ stream: inout RandomStream) -> Int64 {
     if share == 1, case .constant(let span) = first { return span.nanoseconds }
@@ -138,7 +138,8 @@ extension Distribution.Shape {
     }
   }
 
-  /// The mean of max(0, X) for a normal X: m Phi(m/s) + s phi(m/s).
+  /// The mean of max(0, X) for a normal X with mean m and standard deviation s. It is m Phi(m/s) +
+  /// s phi(m/s), where Phi is the standard normal CDF and phi is its density.
   private static func clampedNormalMean(_ mean: Double, _ deviation: Double) -> Double {
     guard deviation > 0 else { return max(mean, 0) }
     let z = mean / deviation

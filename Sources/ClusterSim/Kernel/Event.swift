@@ -1,8 +1,10 @@
 /// The type of an event, which determines the meaning of `node`, `a` and `b`.
 enum EventKind: UInt8, CaseIterable {
-  /// A message arrives: `node` is the receiver, `b` the handle in the message slab.
+  /// A message arrives. `node` is the receiver, and `b` is the message's handle in the table of
+  /// messages in flight.
   case deliver
-  /// A host's worker has finished a job: `a` is the host's epoch, `b` the message worked on.
+  /// A host's worker has finished a job. `a` is the host's epoch, which changes on restart, and `b`
+  /// is the message that the worker handled.
   case jobDone
   /// The clients of location `a` begin their next operation.
   case arrival
@@ -13,22 +15,24 @@ enum EventKind: UInt8, CaseIterable {
   /// A coordinator's timeout fires after being postponed while the coordinator was frozen. `b` is
   /// the handle of the coordinated request.
   case coordinationDue
-  /// The planned action number `a` is due.
+  /// The scenario's scheduled action with index `a` is due.
   case actionDue
-  /// The temporary fault number `a` ends.
+  /// A temporary fault ends. `a` is the fault's number.
   case faultEnds
   /// The metrics of one interval are sampled.
   case sample
   /// Checks whether the cluster has recovered from a fault.
   case recoveryCheck
-  /// A node's gossip round: `a` is its epoch.
+  /// A node's gossip round is due. `a` is the node's epoch, which changes on restart.
   case gossip
-  /// A node replays hints: `a` is its epoch.
+  /// A node sends its stored hints (hinted handoff). `a` is the node's epoch, which changes on
+  /// restart.
   case hintDrain
-  /// A node's anti-entropy timer fires: `a` is the node's epoch, and `b` is 0 for a new round or an
-  /// exchange's handle + 1.
+  /// A node's anti-entropy timer fires. `a` is the node's epoch, which changes on restart. `b` is 0
+  /// to start a new round, or an exchange's handle plus 1 to continue that exchange.
   case antiEntropy
-  /// The timer of a group's server: `a` is the host's epoch, `b` the server.
+  /// The timer of a server in a replica group fires. `a` is the host's epoch, which changes on
+  /// restart, and `b` is the server's index.
   case serverTimer
   /// A coordinator retries a request to a replica group. `a` is the coordinator's epoch, and `b` is
   /// the handle of the coordinated request.
@@ -41,34 +45,40 @@ enum EventKind: UInt8, CaseIterable {
   case hold
   /// A node's heartbeat is due in the `bench gossip` benchmark.
   case benchHeartbeat
-  /// A timer of SWIM: `a` is the node's epoch, `b` holds the detector's generation and the timer.
+  /// A timer of the SWIM failure detector fires. `a` is the node's epoch, which changes on restart.
+  /// `b` holds the detector's generation and identifies the timer.
   case swim
-  /// A cache server flushes its dirty keys: `a` is its epoch.
+  /// A cache server flushes its dirty keys. `a` is the server's epoch, which changes on restart.
   case cacheFlush
-  /// A replica has replayed an entry: `a` is the host's epoch, `b` the server.
+  /// A replica has replayed a log entry. `a` is the host's epoch, which changes on restart, and `b`
+  /// is the server's index.
   case replay
-  /// A primary announces itself to all nodes: `a` is its epoch, and `b` holds the server and the
-  /// timeline.
+  /// A primary announces itself to all nodes. `a` is its host's epoch, which changes on restart.
+  /// `b` holds the server's index and its timeline number.
   case logAnnounce
-  /// A node switches to a new primary: `a` is the node's epoch, and `b` holds the server and the
-  /// timeline.
+  /// A node starts routing requests to a new primary. `a` is the node's epoch, which changes on
+  /// restart. `b` holds the primary's server index and timeline number.
   case addressMoves
   /// A client retries an operation or abandons an attempt: `a` selects between the two, and `b` is
   /// the operation.
   case clientRetry
-  /// The next chunk of a snapshot is due: `a` is the sender's epoch, `b` the transfer.
+  /// The next chunk of a snapshot is due. `a` is the sender's epoch, which changes on restart, and
+  /// `b` identifies the transfer.
   case snapshotStep
-  /// The node that holds the shard directory continues a shard move: `a` is its epoch.
+  /// The node that owns the shard directory continues a shard move. `a` is the node's epoch, which
+  /// changes on restart.
   case shardMove
-  /// A load balancer probes its web servers: `a` is its epoch.
+  /// A load balancer probes its web servers. `a` is the load balancer's epoch, which changes on
+  /// restart.
   case healthRound
-  /// The probe round `b` has timed out: `a` is the load balancer's epoch.
+  /// A load balancer's round of health checks has timed out. `a` is the load balancer's epoch,
+  /// which changes on restart, and `b` is the round's number.
   case healthDue
   /// A web server's timeout for a cache or database call fires after being postponed while the
   /// server was frozen. `b` is the call's handle.
   case webDue
-  /// A `Tier` timer fires: `a` packs the tier, the timer and the host's epoch, and `b` is a value
-  /// for the tier's own use.
+  /// A timer of a `Tier` fires. `a` packs together the tier, the timer and the host's epoch. The
+  /// tier may use `b` for any purpose.
   case tier
 
   /// Whether the event is postponed while its host is frozen.
@@ -87,10 +97,10 @@ enum EventKind: UInt8, CaseIterable {
   }
 }
 
-/// A scheduled event: a trivial value of 32 bytes.
+/// A scheduled simulation event. It is a trivial value of 32 bytes.
 ///
-/// Larger payloads live in a slab, and `a` or `b` holds their handle. An array inside the event
-/// would make it nine times slower.
+/// Larger payloads are stored in a separate table, and `a` or `b` holds a handle into that table.
+/// Storing an array in the event would make events nine times slower.
 struct Event: Equatable {
   /// The event's virtual time in nanoseconds.
   var time: Int64

@@ -1,12 +1,12 @@
-/// The pending events, popped in order of (time, sequence).
+/// The pending events, which are popped in order of time and then sequence number.
 ///
-/// This is a 4-ary heap of 16-byte keys. Payloads stay put in a second table, so sifting moves half
-/// as many bytes and the four children of a key share one cache line. A pop leaves a hole at the
-/// root for the next push to fill, because most events schedule a successor. Events that are pushed
-/// in time order can bypass the heap and wait in a ring buffer called the lane.
+/// This is a 4-ary heap of 16-byte keys. The payloads are in a second table and never move, so
+/// sifting moves half as many bytes and a key's four children share one cache line. A pop leaves
+/// the root empty for the next push to fill, because most events schedule another event. Events
+/// that are pushed in time order can skip the heap and wait in a ring buffer called the lane.
 ///
 /// The queue is a value type, so a copy serves as a checkpoint. However, pushes skip the
-/// copy-on-write check. Call `makeUnique()` once before changing a copy; debug builds check this.
+/// copy-on-write check. Call `makeUnique()` once before changing a copy; debug builds verify this.
 struct EventQueue {
   /// A sort key that packs an event's time, sequence number and payload index, from the high bits
   /// down. One comparison is enough to order two events.
@@ -33,8 +33,8 @@ struct EventQueue {
   private var payloads: UnsafeMutablePointer<Payload>
   /// The number of heap positions in use, including the root if a pop has left it empty.
   private var used = 0
-  /// The payload index of the last popped event while the heap's root is still empty, and `noSlot`
-  /// otherwise.
+  /// If the last pop left the heap's root empty, this is the index of the popped event's payload.
+  /// Otherwise it is `noSlot`.
   private var holeSlot = EventQueue.noSlot
   /// The head of the free list of payload slots, or `noSlot` if the list is empty. The list is
   /// linked through `Payload.b`.
@@ -275,8 +275,8 @@ extension EventQueue {
   @inline(never)
   private mutating func move(to newCapacity: Int) {
     precondition(newCapacity <= Int(Self.slotMask) + 1, "more than 16.7 million pending events")
-    // The last pop left the root empty. The root's key is invalid, but its payload slot is reserved
-    // for the next push.
+    // If the last pop left the heap's root empty, the root's key is invalid. Its payload slot must
+    // still be kept, because the next push reuses it.
     if holeSlot >= 0 { holeSlot = 0 }
     let target = EventTables(capacity: newCapacity)
     for position in 0..<used {
@@ -298,12 +298,13 @@ extension EventQueue {
   }
 }
 
-/// Copies share read-only tables until `makeUnique()`, which checks for uniqueness atomically.
+/// Sharing a queue between threads is safe. Copies only read their shared tables until
+/// `makeUnique()` is called, and that method checks for uniqueness atomically.
 extension EventQueue: @unchecked Sendable {}
 
-// The lane is a fast path for events that have a fixed delay and are therefore pushed in time
-// order, such as a message from a host to itself. A ring buffer keeps them sorted at the cost of
-// one extra comparison per pop, whereas the heap would move a dozen keys.
+// A fast path, called the lane, for events that are pushed in time order because they have a fixed
+// delay. An example is a message from a host to itself. These events wait in a ring buffer, which
+// costs one extra comparison per pop. The heap would move a dozen keys for each of them.
 extension EventQueue {
   struct LaneEntry {
     var key: Key
@@ -314,8 +315,8 @@ extension EventQueue {
   /// not fit or are out of order go to the heap.
   static var laneSize: Int { 64 }
 
-  /// Adds an event that is probably no earlier than the events previously added with this method.
-  /// Such an event can go into a ring buffer instead of the heap.
+  /// Adds an event whose time is probably no earlier than that of the last event added with this
+  /// method. If so, the event can go into a ring buffer instead of the heap.
   @inline(__always)
   mutating func pushInOrder(time: Int64, kind: EventKind, node: UInt16, b: UInt64) {
     assertUnique()
@@ -337,8 +338,9 @@ extension EventQueue {
   @inline(__always)
   var laneKey: Key { laneCount == 0 ? Self.never : lane[laneHead].key }
 
-  /// Whether the next event is in the ring buffer rather than the heap. The heap's root must have
-  /// been refilled since the last pop. An empty heap's root is `never`.
+  /// Whether the next event is in the ring buffer of in-order events rather than in the heap.
+  /// Before reading this, refill the heap's root if a pop left it empty. The root of an empty heap
+  /// is the sentinel `never`.
   @inline(__always)
   var laneComesFirst: Bool { laneCount > 0 && lane[laneHead].key < keys[0] }
 

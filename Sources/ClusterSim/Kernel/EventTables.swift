@@ -10,8 +10,9 @@ final class EventTables {
   let lane: UnsafeMutablePointer<EventQueue.LaneEntry>
   private let memory: UnsafeMutableRawPointer
 
-  /// The number of padding keys before the heap's root, which align each group of four children.
-  /// More padding after the last key completes the last group.
+  /// The number of padding keys before the heap's root. The padding aligns each group of four
+  /// children in memory. There is also padding after the last key, to complete the last group of
+  /// four.
   private static var before: Int { 3 }
   private static var after: Int { 4 }
 
@@ -34,7 +35,7 @@ final class EventTables {
   }
 
   deinit {
-    // Keys and payloads are trivial: there is nothing to deinitialize.
+    // Keys and payloads are trivial values, so the memory can be freed without deinitializing them.
     memory.deallocate()
   }
 

@@ -1,6 +1,7 @@
-/// The workloads of `clustertop bench` that measure the kernel without the model: the real event
-/// queue, time type, sequence numbers and state hash. The caller does the timing. They live in this
-/// module because the compiler can't inline the queue into another module's loops.
+/// The benchmarks of `clustertop bench` that measure only the simulation kernel, without a cluster:
+/// the event queue, the time type, sequence numbers and the state hash. The caller measures the
+/// time. The benchmarks are in this module because the compiler can't inline the queue into another
+/// module's loops.
 public enum KernelBench {
   /// The number of operations, and a hash that is the same for all runs with the same seed.
   public typealias Outcome = (operations: Int, stateHash: StateHash)
@@ -67,8 +68,9 @@ public enum KernelBench {
     return (merged, hash)
   }
 
-  /// The event queue's peak memory use, in bytes per pending event, between 1,000 and `maxEvents` +
-  /// 1 events. The peak occurs just after the tables grow.
+  /// Returns the highest memory use of the event queue, in bytes per pending event, over all queue
+  /// sizes from 1,000 to `maxEvents` + 1 events. Memory use per event is highest just after the
+  /// queue's tables grow.
   public static func bytesPerPendingEvent(maxEvents: Int) -> Double {
     var queue = EventQueue()
     var worst = 0.0

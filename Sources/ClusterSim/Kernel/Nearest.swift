@@ -4,8 +4,8 @@
 /// meaning. So suggestions are made only for typos: `kind` does not suggest `ring`, and `n9` does
 /// not suggest `n1`.
 public enum Nearest {
-  /// Returns the name in `names` of which `word` is a typo. Returns nil unless exactly one name
-  /// matches.
+  /// Returns the name in `names` that the misspelled `word` was meant to be. Returns nil unless
+  /// exactly one name is close enough.
   public static func name(to word: String, among names: [String]) -> String? {
     let typos = names.compactMap { name in edits(from: word, to: name).map { (name, $0) } }
     let fewest = typos.map(\.1).min()

@@ -3,7 +3,7 @@
 public struct ParseError: Error, Equatable, Sendable, CustomStringConvertible {
   /// What is wrong, without a final period.
   public var problem: String
-  /// A description of valid input, worded to follow "expected".
+  /// A description of valid input. The error message prints it after the word "expected".
   public var expected: String
 
   public init(_ problem: String, expected: String) {

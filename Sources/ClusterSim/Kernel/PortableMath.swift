@@ -11,7 +11,7 @@ enum PortableMath {
   /// The natural logarithm of a positive, normal, finite number.
   @inline(__always)
   static func log(_ x: Double) -> Double {
-    // x = 2^k (1 + f) with sqrt(1/2) < 1 + f < sqrt(2).
+    // Split x into 2^k (1 + f), with sqrt(1/2) < 1 + f < sqrt(2).
     let offset: UInt64 = 0x3fe6_a09e_667f_3bcd
     let bits = x.bitPattern &- offset
     let k = Double(Int64(bitPattern: bits) >> 52)

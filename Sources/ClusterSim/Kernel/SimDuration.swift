@@ -110,7 +110,7 @@ extension SimDuration {
     guard parts.count <= 2, parts.allSatisfy({ !$0.isEmpty }) else {
       return .failure(ParseError("`\(text)` is not a duration", expected: grammar))
     }
-    // There are only digits, so this fails only if the number is too large.
+    // The text contains only digits, so the conversion fails only if the number is too large.
     guard let whole = Int64(parts[0]) else { return .failure(tooLong(text)) }
     let (base, overflow) = whole.multipliedReportingOverflow(by: scale)
     var total = base
@@ -118,8 +118,9 @@ extension SimDuration {
       var rest = scale
       for digit in parts[1].utf8 {
         let value = Int64(digit - UInt8(ascii: "0"))
-        // Reject a decimal place that is not a whole number of nanoseconds, unless its digit is 0.
-        // For example, a minute is 6 x 10^10 ns, so it allows ten decimal places.
+        // Reject a nonzero digit in a decimal place whose value is not a whole number of
+        // nanoseconds. For example, a minute is 6 x 10^10 ns, so a number of minutes may have up to
+        // ten decimal places.
         guard rest % 10 == 0 || value == 0 else { return .failure(tooFine) }
         rest /= 10
         let (sum, full) = total.addingReportingOverflow(value * rest)

@@ -4,9 +4,9 @@ enum StreamPurpose: UInt64 {
   case workload, arrivals, host
   /// Chooses which replicas to contact when a request goes to only some of them.
   case targets = 301
-  /// Which replica of a split key is read.
+  /// Chooses which subkey to read when a hot key has been split into several.
   case split = 601
-  /// When queries arrive and which keys they read.
+  /// Chooses when multi-key queries arrive and which keys they read.
   case queries = 602
   /// Draws the election timeouts of Raft servers. The next two cases are for randomized tests of
   /// Raft outside a cluster.
@@ -20,12 +20,13 @@ enum StreamPurpose: UInt64 {
   case retries = 701
   /// When jobs arrive at the message queue.
   case jobs = 901
-  /// When updates for browsers appear, and when the browsers first poll.
+  /// Chooses when updates for browsers are created, and when each browser first polls for them.
   case deferred = 902
   case replicaDelays = 41
   /// Chooses the web server for a request, including the two candidates that a load balancer
   /// compares.
   case balancing = 801
-  /// Sampling for predictions; the cluster's behavior does not depend on it.
+  /// Draws the samples for forecasts. The simulated cluster's behavior does not depend on this
+  /// stream.
   case forecast = 42
 }

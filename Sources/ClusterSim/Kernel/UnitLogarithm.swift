@@ -6,15 +6,17 @@
 /// The method is Tang's (ACM TOMS 16, 1990). It uses only additions and multiplications, so the
 /// result is the same on every CPU.
 enum UnitLogarithm {
-  /// There are 2^7 intervals per factor of two.
+  /// The lookup table divides each power of two into 2^7 intervals.
   static var intervalBits: UInt64 { 7 }
   static var width: UInt64 { 1 << (52 - intervalBits) }
-  /// The bit pattern at which the lookup table's first interval starts. It is half an interval
-  /// above 0.6875, so that one interval is centered on 1. In that interval the midpoint c is 1 and
-  /// r = m / c - 1 is exact, so no result is negative.
+  /// The bit pattern of the number at which the logarithm table's first interval starts. That
+  /// number is half an interval above 0.6875, so that one of the intervals is centered on 1. In
+  /// that interval the midpoint c is 1 and r = m / c - 1 is exact, so rounding never makes a result
+  /// negative.
   static var first: UInt64 { 0.6875.bitPattern + width / 2 }
 
-  /// -ln(n / 2^53) for n in 1...2^53, within 2 x 10^-15 and one unit in the last place.
+  /// Returns -ln(n / 2^53) for n in 1...2^53. The result is accurate to 2 x 10^-15 and one unit in
+  /// the last place.
   @inline(__always)
   static func negative(_ n: Int64) -> Double {
     let bits = Double(n).bitPattern

@@ -12,7 +12,7 @@ public enum FaultTarget: Sendable {
   case newNode
   case noTarget
 
-  /// The placeholder that the help shows for this argument.
+  /// The placeholder for this argument in help text.
   var syntax: String {
     switch self {
     case .node, .newNode: "NODE"
@@ -28,7 +28,8 @@ public enum FaultTarget: Sendable {
   }
 }
 
-/// What a fault does to its host. Amounts are passed as bare numbers, with times in nanoseconds.
+/// What a fault does to its host. The fault's parameters are passed as numbers without units, with
+/// times in nanoseconds.
 enum HostEffect: Sendable {
   /// Changes the host until the fault ends. `refusal` returns the reason if the fault can't be
   /// applied now.
@@ -55,7 +56,8 @@ public struct FaultDefinition: Sendable {
   /// A one-line description of the effect.
   public let summary: String
   public var target = FaultTarget.noTarget
-  /// Numbers that may follow the target of a fault, with their defaults.
+  /// The numeric parameters that may follow the fault's target in a command, such as `x10` in `slow
+  /// n3 x10`. Each holds its default value.
   public var amounts: [Amount] = []
   /// The syntax of any further arguments, as shown in the help.
   var extraSyntax = ""
@@ -63,7 +65,7 @@ public struct FaultDefinition: Sendable {
   /// them.
   public var choices: [String] = []
   public var defaultChoice = 0
-  /// The verb that ends the fault, if any.
+  /// The first word of the command that ends this fault, or nil if there is none.
   public var undo: String?
   /// Whether the action has any effect in a cluster with these settings.
   public var isApplicable: @Sendable (Settings) -> Bool = { _ in true }
@@ -73,10 +75,11 @@ public struct FaultDefinition: Sendable {
   /// and the first amount. If nil, the dashboard shows the action's text.
   public var label: (@Sendable (String, Double) -> String)?
   public var state: (@Sendable (String, Double) -> String)?
-  /// Describes a host that has this fault, in words that can follow "is". Returns nil for other
-  /// hosts.
+  /// Returns a description of a host that has this fault, phrased to complete the sentence "The
+  /// host is …". Returns nil if the host doesn't have the fault.
   public var hostFault: (@Sendable (HostView) -> String?)?
-  /// What a fault with a `host` effect does to the requests that reach the host.
+  /// The cause to report for requests that this fault harms. It applies only to faults with a
+  /// `host` effect.
   var cause: Cause.Kind?
 
   public enum Group: String, Sendable {

@@ -1,15 +1,16 @@
 import Formatting
 
-/// Which links a partition blocks. The shapes are named after Jepsen's nemeses, and only this file
-/// defines them. A location's clients and cache servers stay on the side with most of that
-/// location's nodes.
+/// The shape of a network partition, which determines the links that it blocks. The shapes are
+/// named after Jepsen's fault injectors (nemeses), and are defined only in this file. A location's
+/// clients and cache servers stay on the side of the partition that has most of that location's
+/// nodes.
 public enum PartitionShape: Hashable, Sendable {
   case halves
   case majorityMinority
   case isolate(node: String)
   case bridge(node: String)
-  /// Every node reaches a majority centered on itself, and no two nodes reach the same majority.
-  /// Clients reach every node.
+  /// Each node can reach only its nearest neighbors on a ring, which together with it form a
+  /// majority. No two nodes reach the same majority. Clients can reach every node.
   case majoritiesRing
   case oneWay
   case dataCenter(location: String)
@@ -21,7 +22,7 @@ public enum PartitionShape: Hashable, Sendable {
   public struct Form: Sendable {
     public let shape: PartitionShape
     public let word: String
-    /// The argument that follows `word`.
+    /// The kind of argument that follows the partition's keyword (`word`) in a command.
     public var target = FaultTarget.noTarget
     public var takesSeveral = false
     public let summary: String
@@ -30,8 +31,9 @@ public enum PartitionShape: Hashable, Sendable {
     }
   }
 
-  /// Returns every kind of network partition in the order of the help, applied to `node` or
-  /// `location` if it takes an argument. `node` may name several nodes, separated by spaces.
+  /// Returns every kind of network partition, in the order in which the help lists them. Kinds that
+  /// take an argument are given `node` or `location`. `node` may name several nodes, separated by
+  /// spaces.
   public static func forms(node: String = "", location: String = "") -> [Form] {
     [
       Form(
@@ -164,8 +166,8 @@ extension Simulation {
     }
   }
 
-  /// Splits `nodes` from the other nodes. Every other host joins the side with most of its
-  /// location's nodes.
+  /// Returns the two sides of a partition that separates `nodes` from the other storage nodes. Each
+  /// remaining host joins the side that has most of its location's nodes.
   private func sides(first nodes: ArraySlice<NodeID>) -> (NodeSet, NodeSet) {
     var first = NodeSet(nodes)
     for location in world.clients.indices {
@@ -182,8 +184,8 @@ extension Simulation {
     return (first, world.everyServerAndClient.subtracting(first))
   }
 
-  /// Builds a partition in which each node reaches only its nearest neighbors by ID, just enough on
-  /// each side to form a majority.
+  /// Builds a partition in which each node can reach only its nearest neighbors by ID. A node
+  /// reaches just enough neighbors in each direction to form a majority.
   private func majoritiesRing(
     _ present: [NodeID]
   ) throws(ActionError) -> [(NodeSet, NodeSet)] {

@@ -63,7 +63,8 @@ extension Simulation {
     beginFault(action, .down(id))
   }
 
-  /// Starts any other host fault or link fault, as specified by its `FaultDefinition`.
+  /// Starts a host fault or link fault that has no dedicated code. The fault's `FaultDefinition`
+  /// specifies its effect.
   mutating func begin(
     _ host: String, _ amounts: [Amount], _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {
@@ -209,7 +210,7 @@ extension Simulation {
     }
   }
 
-  /// Drops an event that was waiting for a frozen host, which is now killed.
+  /// Drops an event that was queued for a frozen host. Called when that host is killed.
   private mutating func discard(_ event: Event) {
     switch event.kind {
     case .deliver: world.lose(event.b)
@@ -226,7 +227,8 @@ extension Simulation {
     case .frozen: thaw(id)
     case .up, .left: return
     }
-    // Keys may have moved to other replicas while the node was down.
+    // Schedule a cleanup of the node's keys, because some may have moved to other replicas while
+    // the node was down.
     if world.keysMoved > 0, world.hosts[id.index].kind == .storage { ring.scheduleCleanup(&world) }
   }
 
@@ -247,7 +249,7 @@ extension Simulation {
     groups.engine?.boot(id, &groups.servers, &world)
   }
 
-  /// Continues after a freeze. The events that waited are handled in order.
+  /// Resumes a frozen host. The events that arrived while it was frozen are handled in order.
   mutating func thaw(_ id: NodeID) {
     world.hosts[id.index].state = .up
     if let member = world.members[id.index] {

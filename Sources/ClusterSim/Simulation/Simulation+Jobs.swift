@@ -56,7 +56,8 @@ extension Simulation {
       service = world.settings.host.readService.sampleInPlace(&world.hosts[host.index].stream)
     case .raftRequest where world.messages[handle].isReadRequest:
       service = world.settings.host.readService.sampleInPlace(&world.hosts[host.index].stream)
-    // Received entries are replayed sequentially later, and the replay accounts for their time.
+    // Receiving log entries takes no service time. The entries are replayed one by one later, and
+    // their time is charged then.
     case .logShip, .snapshotChunk: service = 0
     default:
       service = world.settings.host.writeService.sampleInPlace(&world.hosts[host.index].stream)

@@ -1,7 +1,8 @@
 // Resolves the word `leader` in an action to the node that is the leader when the action is
 // applied.
 extension Action {
-  /// The words that stand for the cluster's only leader, unless a host has that name.
+  /// The words that users can type instead of a host name to mean the cluster's only leader. A host
+  /// that really has such a name takes precedence.
   public static let leaderWords = ["leader", "primary"]
 
   fileprivate func renamingHosts(
@@ -56,7 +57,8 @@ extension Simulation {
         else { throw ActionError("no \(name) or former \(name) has a fault") }
         return leader
       }
-      // A deposed leader may not know it yet, so the newest term decides.
+      // Choose the leader with the newest term, because a deposed leader may still believe that it
+      // leads.
       guard let newest = leaderships.max(by: { ($0.term, $0.from) < ($1.term, $1.from) }),
         newest.until == nil
       else { throw ActionError("there is no \(name) at the moment") }

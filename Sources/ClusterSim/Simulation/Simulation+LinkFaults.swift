@@ -9,7 +9,8 @@ extension Simulation {
     applyLinkFault(links, .blocked, action)
   }
 
-  /// Applies an effect to all messages sent from `from` to `to` in each pair.
+  /// Applies a link fault to each given pair of host sets. The fault affects all messages sent from
+  /// the pair's `from` hosts to its `to` hosts.
   mutating func applyLinkFault(
     _ links: [(from: NodeSet, to: NodeSet)], _ effect: LinkRule.Effect, _ action: Action
   ) {
@@ -145,7 +146,7 @@ extension Simulation {
     }
   }
 
-  /// Ends one fault and leaves the others.
+  /// Ends the fault with this number. Other faults stay active.
   mutating func endFault(number: Int, refillsCaches: Bool = true) {
     guard let index = injected.activeFaults.firstIndex(where: { $0.timeline.number == number })
     else {

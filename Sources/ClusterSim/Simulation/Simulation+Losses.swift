@@ -7,7 +7,8 @@ extension Simulation {
   /// write in favor of a concurrent write. It is summed over all heals.
   public var overwrittenWrites: Int { world.divergentWrites.overwritten }
 
-  /// The `overwrittenWrites` of the partitions that healed at this time.
+  /// Returns the number of keys that had a write overwritten when partitions healed at the given
+  /// time.
   public func overwrittenWrites(healedAt time: Instant) -> Int {
     injected.endedFaults.reduce(0) {
       $0 + ($1.timeline.endedAt == time ? $1.timeline.overwrittenWrites : 0)
@@ -31,7 +32,8 @@ extension Simulation {
   /// if neither it nor a newer version remains anywhere. Writes that exist only in messages are
   /// rechecked later.
   mutating func noteLosses(of affected: ContiguousArray<UInt32>, _ cause: LostWrite.Cause) {
-    // The log-based engines track their own lost writes.
+    // Skip the check if the storage engine detects lost writes itself, as the log-based engines
+    // can.
     guard !affected.isEmpty,
       groups.engine?.detectsLostWrites(world.settings.storage.versions) != true
     else { return }
@@ -142,7 +144,8 @@ extension Simulation {
   private func latestInFlight() -> ContiguousArray<Version> {
     var latest = ContiguousArray(repeating: Version.none, count: world.keys.count)
     world.messages.visit { _, message in
-      // A client's write has no version yet, but the flush of a dirty key does.
+      // A client's write in flight has no version yet. A write that a cache is flushing to the
+      // database does have one.
       guard message.kind.changesDisk || message.kind == .clientWrite else { return }
       latest[Int(message.key)] = max(
         latest[Int(message.key)], world.effectiveVersion(message.entry, message.key))
@@ -154,9 +157,10 @@ extension Simulation {
     return latest
   }
 
-  /// Returns the number of lost acknowledged writes. Besides permanent losses, this counts the
-  /// writes whose version, or a newer one, is currently on no disk, in no hint and in no dirty
-  /// cache entry. Those writes are counted only as far as `AcknowledgedWrites` tracks them.
+  /// Returns the number of lost acknowledged writes. This includes permanent losses. It also
+  /// includes each write that is currently missing, meaning that no disk, hint or dirty cache entry
+  /// has its version or a newer one. Missing writes are counted only if `AcknowledgedWrites` still
+  /// tracks them.
   public func lostAcknowledgedWrites() -> Int {
     if groups.engine?.detectsLostWrites(world.settings.storage.versions) == true {
       return world.lostWrites.count + unservedWrites

@@ -1,5 +1,6 @@
-// Limits the work in flight. The event queue and the slabs hold 16.7 million entries each, but an
-// extreme overload would exhaust the machine's memory before filling them.
+// Limits the number of requests and messages in flight. The event queue and the message tables can
+// hold 16.7 million entries each, but an extreme overload would exhaust the machine's memory before
+// filling them.
 extension Simulation {
   /// An error message with advice if too much work is in flight, and nil otherwise. Once the run is
   /// overloaded, time advances without processing events.
@@ -26,10 +27,10 @@ extension Simulation {
     }
   }
 
-  /// The approximate size in bytes of a checkpoint, once the run has moved on and no longer shares
-  /// memory with it. This counts every disk, each key's acknowledged writes, every group's
-  /// histograms and series, and every node's membership table. For the checker and the traces, it
-  /// counts only what changes in one simulated second.
+  /// The approximate size of a checkpoint in bytes, once the run has advanced and no longer shares
+  /// memory with the checkpoint. The size includes every disk, each key's acknowledged writes,
+  /// every group's histograms and time series, and every node's membership table. For the
+  /// consistency checker and the traces, it includes only what changes in one simulated second.
   public var approximateBytes: Int {
     let hosts = storageNodes.count + 2
     return settings.workload.keys * (hosts * 24 + 288 + 120) + hosts * (8 << 10)

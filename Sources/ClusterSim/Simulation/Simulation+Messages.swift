@@ -42,7 +42,8 @@ extension Simulation {
   }
 
   private mutating func retainPayload(of message: Message) {
-    // The database receives the write twice, as if its client had retried.
+    // When a write request is duplicated, the database receives it twice, so record it as if the
+    // client had retried.
     if message.kind.isWriteRequest { world.retriedWrites.insert(message.entry.value) }
     if message.kind.carriesGossip {
       members.gossips.retain(message.payload)

@@ -106,8 +106,9 @@ extension Simulation {
     }
   }
 
-  /// Removes a drained node once it has no work in progress, no undelivered hints and no keys. A
-  /// late write may have stored a key after the cleanup.
+  /// Removes a drained node from the cluster once it has no work in progress, no undelivered hints
+  /// and no keys. The keys must be checked because a late write may have stored one after the
+  /// node's cleanup.
   mutating func retire(_ node: NodeID) {
     let host = world.hosts[node.index]
     // A dead node that `remove` took out of its groups has nothing left to hand over.
@@ -144,8 +145,8 @@ extension Simulation {
     world.topologyChanged()
   }
 
-  /// Whether the node is still coordinating a request. This includes requests that already have a
-  /// response, because they may still produce a hint.
+  /// Whether the node is still coordinating any request. A request counts even after its response
+  /// was sent, because the coordinator may still store a hint for it.
   private func coordinates(_ node: NodeID) -> Bool {
     var found = false
     world.coordinations.visit { if $1.coordinator == node.rawValue { found = true } }

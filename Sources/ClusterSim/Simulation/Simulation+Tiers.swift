@@ -1,4 +1,5 @@
-// Passes messages and events to the tiers, without knowing any of them by name.
+// Dispatches messages and events to the tiers generically, without referring to any particular
+// tier.
 extension Simulation {
   /// Adds the tiers last, so that enabling a tier doesn't change the IDs of other hosts.
   mutating func addTiers() {

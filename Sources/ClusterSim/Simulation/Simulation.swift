@@ -1,10 +1,11 @@
 import Consistency
 
-/// A whole simulated cluster as one value. A copy is a checkpoint, and a copy that keeps running is
-/// a fork. The same build, configuration and actions give the same run, event for event.
+/// A whole simulated cluster as one value. A copy of it is a checkpoint, and a copy that keeps
+/// running is a fork. The same build, configuration and actions always give the same run, event for
+/// event.
 ///
-/// This file has the state and the only event loop. What happens at an event is in the
-/// `Simulation+….swift` file for its subject.
+/// This file has the state and the only event loop. The event handlers are in the
+/// `Simulation+….swift` files, grouped by topic.
 public struct Simulation {
   /// The state that all components share: hosts, network, keys and requests.
   var world: World
@@ -60,15 +61,17 @@ public struct Simulation {
     return true
   }
 
-  /// Checks for overload only every 65,536 events, to keep the cost negligible. This is `mutating`
-  /// because calling a getter may copy the whole simulation.
+  /// Whether the simulation must stop because too much work is in flight. To keep the cost
+  /// negligible, this checks only once every 65,536 events. The method is `mutating` because
+  /// calling a getter may copy the whole simulation.
   @inline(__always)
   private mutating func mustStop() -> Bool {
     guard world.eventsProcessed & 0xFFFF == 0 else { return false }
     return isOverloaded
   }
 
-  /// Call this before mutating a copy, because these containers skip the usual copy-on-write check.
+  /// Gives this simulation its own copy of the tables that it shares with other copies. Call this
+  /// before mutating a copied simulation, because those tables skip the usual copy-on-write check.
   mutating func makeTablesUnique() {
     if !world.deferred.isEmpty { runDeferred() }
     world.queue.makeUnique()

@@ -5,8 +5,9 @@ struct Autoscaler {
   static let period = SimDuration.seconds(15)
   /// The size doesn't change while the load is within this fraction of the target.
   private static let tolerance = 0.1
-  /// The service never shrinks below the largest size recommended in this many periods (five
-  /// minutes), so that a short lull doesn't remove pods.
+  /// The number of autoscaler periods (five minutes in total) over which recommended sizes are
+  /// remembered. The service never shrinks below the largest of them, so that a short lull doesn't
+  /// remove pods.
   private static let stabilizationWindow = 20
 
   private var recent: [Int] = []
@@ -17,7 +18,8 @@ struct Autoscaler {
   static func size(running: Int, starting: Int = 0, load: Double, target: Double) -> Int {
     let all = running + starting
     var ratio = load / target
-    // Pods that are still starting count as idle. Otherwise every round would request them again.
+    // Count pods that are still starting as idle. Otherwise the autoscaler would request the same
+    // extra pods again in every period.
     if ratio > 1 { ratio *= Double(running) / Double(all) }
     if abs(ratio - 1) <= tolerance || ratio < 1 && load > target { return all }
     // A ratio such as 1.2 has no exact binary form. Subtract a tiny amount so that 50 pods become

@@ -66,7 +66,8 @@ struct BankDatabase: Tier {
   private var bank: Bank
   private var queue = Fifo<(transfer: Bank.Transfer, since: Int64)>()
   private var current: Transaction?
-  /// The disk size at which "disk full" was last logged, so that it is logged only once.
+  /// The disk size at which "disk full" was last logged. This keeps the message from being logged
+  /// again for the same size.
   private var fullAt: Int?
   var flow = Flow()
   private(set) var acknowledged = 0
@@ -135,7 +136,8 @@ struct BankDatabase: Tier {
     if current == nil { beginNext(&world) }
   }
 
-  /// There is one writer at a time; other transfers wait in the queue.
+  /// Starts the next queued transfer. The database has one writer at a time, so the other transfers
+  /// wait.
   private mutating func beginNext(_ world: inout World) {
     let options = world.settings.tiers.bank
     if bank.synchronous != options.synchronous { bank.synchronous = options.synchronous }

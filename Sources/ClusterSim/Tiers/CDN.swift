@@ -1,6 +1,6 @@
-/// A CDN that caches responses close to the clients. A hit at an edge never reaches the origin. A
-/// miss costs one origin request, however many clients are waiting for it. Clients bypass a dead
-/// edge by using another one, or the origin if there is none.
+/// A CDN that caches responses on edge servers close to the clients. A cache hit never reaches the
+/// origin. A miss costs one request to the origin, however many clients are waiting for it. If an
+/// edge server is dead, clients use another one, or go to the origin if there is none.
 ///
 /// With `path.cdn.static`, edges cache only static files, which never change. Every other request
 /// passes through to the origin.
@@ -51,7 +51,8 @@ struct CDN: ScalableTier {
     let host: NodeID
     /// The cached responses and their expiry times, by object.
     var cached: [UInt32: (reply: Message, expires: Int64)] = [:]
-    /// The requests waiting for each forwarded operation. `waiting` is their total.
+    /// The client requests that are waiting for the origin's response, grouped by the operation
+    /// that was forwarded to the origin. `waiting` is the total number of such requests.
     var open: [UInt64: [Message]] = [:]
     var waiting = 0
     /// For each object, the operation that is fetching it.
@@ -131,13 +132,14 @@ struct CDN: ScalableTier {
       edges[index].fetching[object] = request.tag
     }
     if request.kind == .pathRead { fetches += 1 }
-    // The same operation may arrive twice.
+    // Keep a list of requests for each operation, because the same operation may arrive twice.
     edges[index].open[request.tag, default: []].append(request)
     edges[index].waiting += 1
     var onward = request
     onward.from = host.rawValue
     world.forward(onward, from: host)
-    // Drop the request after the client's timeout, because the client has given up by then.
+    // Set a timer to drop the request once the client's timeout has passed, because the client will
+    // have given up by then.
     world.setTimer(
       host, Timer.timeout, request.tag, after: world.settings.client.timeout.nanoseconds)
   }

@@ -1,8 +1,9 @@
-/// Stops calls to a failing service, which frees both the caller and the service for other work.
+/// A circuit breaker, which stops calls to a failing service. This frees both the caller and the
+/// service for other work.
 ///
-/// The numbers are the defaults of Hystrix: it opens when at least half of at least 20
-/// calls in the last ten seconds failed, lets one call through after five seconds, and
-/// closes if that one succeeds.
+/// The thresholds are Hystrix's defaults. The breaker opens if there were at least 20 calls in the
+/// last ten seconds and at least half of them failed. After five seconds it lets one trial call
+/// through, and it closes if that call succeeds.
 struct CircuitBreaker {
   enum State: Equatable { case closed, open, probing }
 

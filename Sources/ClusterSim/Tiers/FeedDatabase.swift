@@ -141,7 +141,8 @@ struct FeedDatabase: Tier {
     beginNext(&world)
   }
 
-  /// A crash loses only the open requests. `BankDatabase` models what a power failure does to data.
+  /// In this tier, a crash loses only the requests in progress. The effect of a power failure on
+  /// stored data is modeled in `BankDatabase` instead.
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World) {
     switch change {
     case .killed:

@@ -104,7 +104,8 @@ struct MessageQueue: ScalableTier {
     var open: Int
     var effects: Int
   }
-  /// The jobs in delivery order. Entries that are in flight or were removed are skipped.
+  /// The queued jobs, in delivery order. The list may still contain jobs that are in flight or were
+  /// removed, and delivery skips those.
   private var backlog = Fifo<UInt64>()
   /// Writes that were passed over and can now be delivered. They go ahead of the backlog.
   private var unblocked = Fifo<UInt64>()
@@ -291,7 +292,8 @@ struct MessageQueue: ScalableTier {
     let job = jobs.remove(handle)
     if let successor = job.successor { unblocked.append(successor) }
     if let key = job.write?.key, latestWrites[key] == handle { latestWrites[key] = nil }
-    // A job with a single delivery can't take effect twice, so it needs no tracking.
+    // Track the removed job only if it has had more than one delivery, because a job that was
+    // delivered once can't take effect twice.
     if job.deliveries > 1 {
       removed[handle] = RemovedJob(open: job.deliveries - effects, effects: effects)
     }

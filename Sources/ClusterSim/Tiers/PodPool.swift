@@ -33,7 +33,8 @@ struct PodPool {
 
   mutating func end() { busy -= 1 }
 
-  /// Applies the autoscaler's formula. Returns the change in pods, and the new size.
+  /// Runs the autoscaler for the target load. Returns how many pods to add or remove, and the new
+  /// number of pods.
   mutating func scale(to target: Double) -> (more: Int, size: Int) {
     let period = Double(Autoscaler.period.nanoseconds)
     let load = min(1, Double(worked) / Double(pods) / period)

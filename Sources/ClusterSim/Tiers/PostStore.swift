@@ -48,7 +48,7 @@ struct PostStore: Tier {
   enum Timer: UInt8 { case arrival, done }
 
   private static let userCount = 5000
-  /// The same data in each model. Built once, never changed.
+  /// The same sample data, stored once in each data model. It is built once and never changed.
   private static let shapes: [any DataModel] = {
     let facts = SocialDataset(users: userCount)
     return DataModels.all.map { $0.init(facts) }

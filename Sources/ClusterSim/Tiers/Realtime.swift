@@ -120,7 +120,7 @@ struct Realtime: Tier {
     switch kind {
     case .poll:
       flow.enter()
-      // The initial page load already includes all updates so far.
+      // A browser that has just loaded the page already has every update published so far.
       if seen[browser] < 0 { seen[browser] = latest }
       if mode == .polling || seen[browser] < latest { respond(browser, &world) }
       if mode == .websocket || mode == .longPolling && seen[browser] == latest {

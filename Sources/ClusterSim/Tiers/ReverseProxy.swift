@@ -65,8 +65,8 @@ struct ReverseProxy: Tier {
     var cached: [UInt32: (reply: Message, expires: Int64)] = [:]
     /// When each connection was last used.
     var connections: [UInt32: Int64] = [:]
-    /// The theoretical arrival time of each client's next request (the generic cell rate
-    /// algorithm).
+    /// For rate limiting, the theoretical arrival time of each client's next request, as defined by
+    /// the generic cell rate algorithm (GCRA).
     var nextAllowedAt: [UInt16: Int64] = [:]
     /// The handles of forwarded requests, by operation.
     var open: [UInt64: UInt64] = [:]
@@ -116,7 +116,8 @@ struct ReverseProxy: Tier {
     let handle = pending.insert(
       PendingRequest(
         request: request, roundTrips: handshakeRoundTrips(for: request, at: index, world)))
-    // Drop the request after the client's timeout, because the client has given up by then.
+    // Set a timer to drop the request once the client's timeout has passed, because the client will
+    // have given up by then.
     world.setTimer(host, Timer.timeout, handle, after: world.settings.client.timeout.nanoseconds)
     advance(handle, at: index, &world)
   }
@@ -212,8 +213,8 @@ struct ReverseProxy: Tier {
       let index = index(of: host)
       proxies[index].heardAt = world.now.nanoseconds
       guard proxies[index].hasAddress else { return }
-      // After a partition, both proxies may hold the virtual address. The first proxy of the pair
-      // keeps it.
+      // After a partition heals, both proxies may claim the shared virtual address. The first proxy
+      // of the pair keeps the address.
       if index.isMultiple(of: 2) {
         takeOverAddress(index, &world)
       } else {

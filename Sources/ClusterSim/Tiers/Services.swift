@@ -10,8 +10,8 @@ struct Services: ScalableTier {
   enum TierMessage: UInt8 { case call, done, failed }
   enum Timer: UInt8 { case worked, timeout, scale, podsStarted }
 
-  /// A caller waiting for service calls. The caller is a web server or, in a chain, another
-  /// service.
+  /// A caller that is waiting for its calls to services to finish. The caller is a web server or,
+  /// if services call each other in a chain, another service.
   private struct Wait {
     let caller: NodeID
     let request: Message
@@ -433,8 +433,9 @@ extension Services {
     var target = 0.0
     var startUp = SimDuration.seconds(20)
 
-    /// How long a pod with several CPUs takes for a job that needs `work` on one CPU. The result is
-    /// the serial part, plus the parallel part divided among the CPUs, plus the coherence cost.
+    /// Returns how long a pod with several CPUs takes for a job that would take `work` on one CPU.
+    /// The result is the sum of the job's serial part, its parallel part divided by the number of
+    /// CPUs, and the cost of keeping the CPUs coherent.
     func time(for work: Int64) -> Int64 {
       if cpus == 1 { return work }
       let count = Double(cpus)

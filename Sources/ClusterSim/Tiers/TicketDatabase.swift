@@ -89,7 +89,8 @@ struct TicketDatabase: Tier {
   private mutating func readCount(_ world: inout World) {
     let options = world.settings.tiers.tickets
     if row.level != options.isolation.level {
-      // Wait for the transactions at the previous isolation level to finish.
+      // The isolation level has changed. Wait for the transactions that began at the old level to
+      // finish.
       if row.isInUse {
         return world.setTimer(
           server, Timer.readCount, after: SimDuration.milliseconds(10).nanoseconds)

@@ -1,8 +1,9 @@
-/// A system on or next to the request path. Each tier declares its own settings, metrics and
-/// actions, and is registered with one line in `TierOptions`.
+/// An optional system on or next to the request path, such as a CDN or a message queue. Each tier
+/// declares its own settings, metrics and actions, and is registered with one line in
+/// `TierOptions`.
 ///
-/// A tier uses only its own state and the world, never another component. Its hosts are ordinary
-/// hosts, so they can be killed, frozen, slowed and partitioned.
+/// A tier uses only its own state and the shared `World`, never another component. Its hosts are
+/// ordinary hosts, so they can be killed, frozen, slowed and partitioned.
 protocol Tier: SendableMetatype {
   associatedtype Options: TierOptionSet where Options.Owner == Self
   /// The kinds of messages that the tier's hosts send each other. The kind is sent as one byte.
@@ -20,7 +21,7 @@ protocol Tier: SendableMetatype {
   /// The names of the tier's hosts, in the order in which `init` adds them.
   static func hostNames(_ configuration: ClusterConfiguration) -> [String]
 
-  /// Whether the tier can serve a request itself, rather than only route it.
+  /// Whether the tier can answer a request itself, rather than only forward it.
   static var serves: Bool { get }
   /// Whether another company runs the tier's hosts, so that they survive a data center outage.
   static var isExternal: Bool { get }
@@ -29,7 +30,8 @@ protocol Tier: SendableMetatype {
 
   /// Counts the requests that reached this tier, by outcome.
   var flow: Flow { get set }
-  /// Work that the tier acknowledged and then lost, or nil if it makes no durability promise.
+  /// The work that this tier acknowledged and then lost. Nil if the tier doesn't promise
+  /// durability.
   var lostWork: LostWork? { get }
 
   init(_ world: inout World)
@@ -38,7 +40,7 @@ protocol Tier: SendableMetatype {
   /// Handles a client's request at a host that the tier registered in `world.entryPoints`, or a web
   /// server's write at the host in `world.writeQueue`.
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World)
-  /// Handles the response to a request that the tier forwarded with itself as the sender.
+  /// Handles the response to a request that this tier forwarded in its own name.
   mutating func reply(_ reply: Message, at host: NodeID, _ world: inout World)
   /// Handles a web server's request, which waits until the tier calls `world.resume`.
   mutating func handleCall(_ request: Message, at web: NodeID, _ world: inout World)
@@ -132,8 +134,8 @@ public struct Flow: Sendable, Equatable {
   private var waited: Int64 = 0
   private(set) var countedTo: Int64 = 0
 
-  /// Adds the time that requests have waited since the last call to `waited`. Call this before
-  /// changing or reading the tier, so that times are exact.
+  /// Adds the waiting time that requests have accumulated since the previous call to the total in
+  /// `waited`. Call this before changing or reading the tier, so that the total is exact.
   mutating func count(to now: Instant) {
     waited &+= Int64(waiting) &* (now.nanoseconds - countedTo)
     countedTo = now.nanoseconds

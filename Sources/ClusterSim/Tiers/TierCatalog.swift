@@ -17,8 +17,8 @@ struct TierOptions: Equatable, Sendable {
 public enum TierCatalog {
   public struct Record: Sendable {
     public let name: String
-    /// The tier's metrics, excluding the request counts in `flow`. They have no value if the tier
-    /// is off.
+    /// The tier's metrics, other than the request counts in `flow`. These metrics have no value
+    /// while the tier is off.
     public let definitions: [MetricDefinition<Simulation>]
     /// Returns the tier's request counts by outcome, or nil if the tier is off.
     public let flow: @Sendable (Simulation) -> Flow?
@@ -64,7 +64,7 @@ public enum TierCatalog {
       }, flow: { $0.tiers[index]?.flow })
   }
 
-  /// The actions on the tiers that are on.
+  /// Returns the user actions that the enabled tiers offer.
   public static func faults(_ simulation: Simulation) -> [FaultDefinition] {
     verbs.filter { verb in
       zip(types, simulation.tiers).contains { $0.name == verb.tier && $1 != nil }

@@ -1,9 +1,11 @@
 /// Work that one component leaves for the others, to be run right after the current event.
 struct Deferred {
   var isEmpty = true
-  /// Duplicated or lost messages whose payload belongs to another component.
+  /// The messages that the network duplicated or lost and whose payload is owned by another
+  /// component. That component must be told.
   var fates: [MessageFate] = []
-  /// Jobs and requests that leave their queue now, because a worker or a coordinator is free.
+  /// The queued jobs and requests that can start now, because their host has a free worker or can
+  /// coordinate another request.
   var jobs: [(message: UInt64, host: NodeID)] = []
   var requests: [(message: UInt64, host: NodeID)] = []
   /// Keys that just lost a replica.
@@ -25,7 +27,8 @@ struct Deferred {
 
 /// A problem that a client observed in an operation.
 enum Symptom {
-  /// `retry` is the handle of the next attempt, or nil if the operation has failed for good.
+  /// An attempt failed. `retry` is the handle of the next attempt, or nil if the operation will not
+  /// be retried.
   case failed(FailureReason, FailureSite?, retry: UInt64?)
   case stale(StaleRead)
   /// A read missed a write that had been in the message queue since this time, in nanoseconds.
@@ -102,7 +105,8 @@ extension World {
   }
 }
 
-/// What the network did to a message whose payload belongs to another component.
+/// A record that the network duplicated or lost a message whose payload is owned by another
+/// component.
 struct MessageFate {
   var message: Message
   var isDuplicated: Bool

@@ -50,8 +50,9 @@ extension World {
 
   // MARK: Bounded loads
 
-  /// Whether `cache.bound` applies. It doesn't with write-back, because a dirty key must be read
-  /// from the server that has it, however busy that server is.
+  /// Whether the per-server load limit `cache.bound` applies. It doesn't apply to write-back
+  /// caches, because a dirty key must be read from the server that has it, however busy that server
+  /// is.
   var boundsCacheLoads: Bool {
     settings.cache.bound > 0 && settings.cache.mode != .writeBack
       && settings.cache.servers > 1

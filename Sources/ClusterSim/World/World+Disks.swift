@@ -51,8 +51,9 @@ extension World {
     }
   }
 
-  /// The version to use when comparing a stored or returned value. A retried write has one version
-  /// per attempt, and this returns the version that was acknowledged.
+  /// Returns the version to use when comparing a stored or returned value with others. A write that
+  /// was retried has one version per attempt, and this returns the version of the attempt that was
+  /// acknowledged.
   @inline(__always)
   func effectiveVersion(_ found: Versioned, _ key: UInt32) -> Version {
     !retriedWrites.isEmpty ? acknowledged.acknowledgedVersion(found, key: key) : found.version
@@ -63,8 +64,8 @@ extension World {
   @inline(__always)
   func has(_ bug: PlantedBug) -> Bool { plantedBug == bug }
 
-  /// Stores a version as the plain `storeVersion` does. If a test has injected `bug`, the version
-  /// instead overwrites whatever is stored.
+  /// Stores a version on a node's disk, like the other `storeVersion` method. If a test has planted
+  /// the bug `bug`, the version overwrites whatever is stored, even something newer.
   @inline(__always)
   mutating func storeVersion(
     _ entry: Versioned, key: UInt32, at node: NodeID, overwritingIf bug: PlantedBug

@@ -1,4 +1,5 @@
-// Hinted handoff (Dynamo section 4.6; the window and the throttle as in Cassandra).
+// Hinted handoff (Dynamo section 4.6). The time limit on keeping hints and the rate limit on
+// sending them follow Cassandra.
 extension World {
   /// The interval in nanoseconds at which a node tries to replay its hints.
   static var drainPeriod: Int64 { 50_000_000 }
@@ -16,8 +17,8 @@ extension World {
       return false
     }
     if replica == holder {
-      // The hint would be for the node itself, which missed the write only because its queue was
-      // full. Apply the write now instead.
+      // Don't store a hint that is addressed to this same node. The node missed the write only
+      // because its queue was full, so apply the write now.
       storeVersion(entry, key: key, at: holder)
       return true
     }
@@ -46,7 +47,8 @@ extension World {
     armHintDrain(holder)
   }
 
-  /// Marks a node that has handed off all its data. Hints for it now go to other nodes.
+  /// Marks a leaving node as having handed off all its data. From now on, hints that were meant for
+  /// that node go to other nodes.
   mutating func markDrained(_ node: NodeID) {
     hosts[node.index].isDrained = true
     hasDrained = true

@@ -72,7 +72,8 @@ struct EntryPoint {
   /// The tier's index in the catalog.
   let tier: UInt16
   var hosts: [NodeID]
-  /// The host that currently holds the shared virtual address, if there is one.
+  /// The host that currently holds the tier's shared virtual IP address, or nil if the tier has no
+  /// such address.
   var holder: NodeID?
   /// Whether clients ping these hosts and bypass the ones that don't respond.
   var isPinged = false
@@ -103,7 +104,8 @@ extension World {
   {
     for entryPoint in entryPoints[location]
     where entryPoint.tier > tier && entryPoint.holder == nil && !entryPoint.hosts.isEmpty {
-      // Round robin would be too even: requests must reach each host at random times.
+      // Pick the host by hashing. Round robin would space the requests too evenly, and they must
+      // reach each host at random times.
       var hash = StateHash()
       hash.mix(UInt64(request))
       let host = entryPoint.hosts[Int(hash.value % UInt64(entryPoint.hosts.count))]

@@ -20,8 +20,8 @@ extension Settings.Storage {
   }
 }
 
-// These methods run for every request. They are `mutating` only to avoid copying the whole `World`
-// struct, as explained for `QuorumStore`'s consistency levels.
+// These methods run for every request. They are `mutating` only because Swift would copy the whole
+// `World` struct to call a non-mutating method.
 extension World {
   /// How many responses a request coordinated in this location waits for. Returns 0 if the
   /// consistency level needs a local replica and there is none.

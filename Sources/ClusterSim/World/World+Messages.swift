@@ -3,19 +3,20 @@ extension World {
   private static var loopback: Int64 { 5_000 }
 
   /// Sends a message. A datagram may be lost at random when it is sent, or dropped by a partition
-  /// when it arrives. A stream retransmits until the message gets through or the connection breaks.
+  /// when it arrives. A message on a connection is retransmitted until it gets through or the
+  /// connection breaks.
   ///
-  /// The message is written directly to its slab cell. Building it elsewhere would store it twice,
-  /// and the CPU would stall because the copy's wide loads must wait for the narrow stores before
-  /// them.
+  /// The message is built directly in its final storage. Building it elsewhere and copying it would
+  /// store it twice. The CPU would also stall, because the copy's wide loads must wait for the
+  /// narrow stores before them.
   @inline(__always)
   mutating func send(_ message: Message) {
     let handle = messages.insert(message)
     dispatch(handle, message.kind, from: NodeID(message.from), to: NodeID(message.to))
   }
 
-  /// This is not inlined, so that all senders share one copy of the code. It runs for every message
-  /// and should stay in the instruction cache.
+  /// This function is not inlined, so that all senders share one copy of its code. It runs for
+  /// every message and should stay in the instruction cache.
   @inline(never)
   private mutating func dispatch(
     _ handle: UInt64, _ kind: MessageKind, from: NodeID, to: NodeID
@@ -24,8 +25,9 @@ extension World {
     messageCount.inFlight += 1
     hosts[from.index].messagesOut += 1
     if from == to {
-      // Measured delays follow the WARS latency model (write, ack, read, response), which has no
-      // local replica. The coordinator's own replica is therefore as slow as the others.
+      // The published delay measurements follow the WARS model (write, ack, read, response), in
+      // which no replica is on the coordinator's own host. A replica on that host therefore gets
+      // the same delays as the others.
       if let measured = settings.network.replicaDelays.sample(kind, &replicaDelayStream) {
         depart(handle, to: to, latency: measured)
       } else {
@@ -119,9 +121,9 @@ extension World {
     return arrival - now.nanoseconds
   }
 
-  /// Retransmits a stream segment that a partition blocked. Unlike in TCP, the backoff doesn't keep
-  /// growing, because a database reconnects as soon as it hears from the peer again. Returns false
-  /// for a datagram or once the connection has timed out.
+  /// Retransmits a message that a partition blocked. Returns false if the message is a datagram or
+  /// its connection has timed out. Unlike in TCP, the backoff doesn't keep growing, because a
+  /// database reconnects as soon as it hears from the peer again.
   mutating func retransmit(_ handle: UInt64) -> Bool {
     let message = messages[handle]
     if isDatagram(message.kind) { return false }

@@ -18,9 +18,9 @@ extension World {
     return storageNodes.first { hosts[$0.index].ringRole != .left }
   }
 
-  /// The next batch of keys in a shard to copy from a host, and the key at which the following
-  /// batch starts. A batch has at most `order.limit` keys that pass `isWanted`, sorted by key
-  /// number.
+  /// Returns the next batch of a moving shard's keys to copy from a host, and the key at which the
+  /// following batch starts. The batch has at most `order.limit` keys, all of which satisfy
+  /// `isWanted`. They are sorted by key number.
   func nextKeysToCopy(
     _ order: ShardCopyRequest, from host: NodeID, where isWanted: (UInt32, Versioned) -> Bool
   ) -> (keys: [(key: UInt32, entry: Versioned)], next: UInt32?) {

@@ -25,8 +25,9 @@ extension World {
     hosts[node.index].coordinated += 1
     hosts[node.index].coordinationTimes.record(
       now.nanoseconds - coordinations[handle].began)
-    // `waited` is the time since the first replica responded, plus 1 so that 0 can mean unknown. It
-    // is unknown after a failure and with engines that don't wait for several replicas.
+    // The reply reports how long the request waited after the first replica responded. That time is
+    // stored plus 1, so that 0 can mean unknown. The time is unknown after a failure, and with
+    // engines that don't wait for several replicas.
     let firstAnswer = coordinations[handle].firstReplyAt
     let waited =
       failure == nil && firstAnswer > 0
@@ -105,8 +106,8 @@ extension World {
     operations[operation].route.extend(from: sender, to: receiver)
   }
 
-  /// True for one in four messages. It uses the state hash so that sampling consumes no random
-  /// numbers.
+  /// Whether to sample the current message's delay, which is true for one message in four. The
+  /// choice is derived from the state hash, so that sampling consumes no random numbers.
   @inline(__always)
   private var isSampled: Bool { hash.value & 3 == 0 }
 

@@ -46,8 +46,9 @@ extension World {
     let isOrdered =
       storage.engine == .raft
       || storage.engine == .leaderless && storage.quorum == .strict && quorums > storage.n
-    // A write-back cache acknowledges before any replica has the write, and several primaries don't
-    // forward each other's writes.
+    // Check whether other nodes could learn of the write through the replicas. They can't if a
+    // write-back cache acknowledged the write before any replica had it. Nor can they in
+    // multi-primary replication, where primaries don't forward each other's writes.
     let isInDatabase = hosts[Int(version.node)].kind != .cache
     divergentWrites.acknowledge(
       DivergentWrites.Write(

@@ -18,8 +18,8 @@ struct World {
   var hosts = ExclusiveArray<Host>()
   var members: ContiguousArray<Member?> = []
   var census = BeliefCensus()
-  /// For each location, the working storage nodes that are reachable from the best coordinator
-  /// available to that location's clients.
+  /// For each location, the working storage nodes that its clients can use. These are the nodes
+  /// reachable from the best coordinator that those clients can reach.
   var reach: [NodeSet] = []
   /// For each location, the location of the best coordinator available to its clients.
   var coordinatorLocations: [Int] = []
@@ -93,7 +93,8 @@ struct World {
   var delays = DelaySamples()
   var keysMoved = 0
   var bytesMoved = 0
-  /// Whether any host has ever been `isDrained`.
+  /// Whether any node has ever been drained, meaning that it handed over its keys and left the
+  /// ring.
   var hasDrained = false
   var hintsStored = 0
   var hintsDelivered = 0

@@ -1,8 +1,8 @@
 /// Checks a whole history for causal consistency by feeding its events to a `CausalOrder`.
 ///
-/// A file may list a read before the write that it returned. The read's session is then parked
-/// until that write has been fed. Sessions that are still waiting for each other at the end form a
-/// cycle.
+/// A file may list a read before the write whose value it returned. The reader's session is then
+/// put on hold until that write has been processed. If sessions are still waiting for each other at
+/// the end, the causal order has a cycle.
 struct CausalCheck {
   enum Result: Equatable {
     case holds
@@ -30,8 +30,8 @@ struct CausalCheck {
   private var order: CausalOrder
   /// Values written by operations that did not fail.
   private var written: Set<Written> = []
-  /// For each written value, the number that `order` assigned to its write. The entry is added when
-  /// the write is fed to `order`.
+  /// For each written value, the number that the causal order checker (`order`) assigned to its
+  /// write. An entry is added when the write is passed to that checker.
   private var fedWrites: [Written: Int32] = [:]
   /// Maps each session's number in the history to its number in `order`.
   private var sessions: [Int32: Int32] = [:]
@@ -99,8 +99,8 @@ struct CausalCheck {
     if !cycle.isEmpty { order.foundCycle(cycle) }
   }
 
-  /// Feeds a session's events to `order` until one has to wait, then feeds the events of any
-  /// sessions that this unblocked.
+  /// Passes a session's events to the causal order checker until an event has to wait for an
+  /// unprocessed write. Then does the same for every session that these events unblocked.
   private mutating func feed(_ events: [Event], of session: Int32) {
     var ready = [(session, events)]
     while let (session, events) = ready.popLast() {
@@ -162,8 +162,8 @@ struct CausalCheck {
     let operation = operations[Int(number)]
     let write = order.beginWrite(session(operation), key: operation.key, name: number)
     let value = Written(key: operation.key, value: operation.value)
-    // If this write failed but another write of the same value did not, attribute the reads to that
-    // other write.
+    // If this write failed but another write of the same value did not, attribute reads of that
+    // value to the other write.
     if operation.outcome == .fail, written.contains(value) { return }
     fedWrites[value] = write
   }

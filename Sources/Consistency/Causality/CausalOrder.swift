@@ -1,17 +1,17 @@
 import Containers
 
 /// Checks causal consistency incrementally, for histories in which each value is written to a key
-/// only once. It looks for four bad patterns (Bouajjani, Enea, Guerraoui, Hamza, POPL 2017,
-/// definition of CC and table 2).
+/// only once. It looks for the four bad patterns of Bouajjani, Enea, Guerraoui and Hamza (POPL
+/// 2017, definition of CC and table 2).
 ///
 /// The causal order is the order within each session, plus an edge from every write to the reads
-/// that returned it. A write must be fed in before its reads, so that its vector clock is known
-/// immediately. The clock counts, for each session, how many of that session's writes came earlier.
-/// The live checker and `check` both feed events in the history's order, so both give the same
-/// answer and reach the memory limit at the same event.
+/// that returned its value. A write must be passed in before those reads, so that its vector clock
+/// is known immediately. The clock counts, for each session, how many of that session's writes came
+/// earlier. The live checker and the `check` command both pass events in the history's order, so
+/// they give the same answer and reach the memory limit at the same event.
 ///
-/// A session gets a slot in the clocks only when one of its writes is acknowledged or read. Most
-/// sessions that end with a write of unknown outcome never need a slot.
+/// A session gets an entry in the vector clocks only once one of its writes is acknowledged or
+/// read. Most sessions that end with a write of unknown outcome never need an entry.
 struct CausalOrder: Sendable {
   enum Pattern: String, Sendable {
     /// A read of a value that nobody wrote.
@@ -20,7 +20,8 @@ struct CausalOrder: Sendable {
     case cyclicOrder = "cyclic causal order"
     /// A read of the initial value, though a write to the key causally precedes it.
     case writeBeforeInitialRead = "read of the initial value after a write"
-    /// A read returned a value that a causally earlier write had already overwritten.
+    /// A read returned a value that another write had overwritten, and that write causally precedes
+    /// the read.
     case overwrittenRead = "read of an overwritten value"
   }
 
@@ -65,8 +66,8 @@ struct CausalOrder: Sendable {
     var slots: ContiguousArray<(slot: Int32, writes: ContiguousArray<Int32>)> = []
   }
 
-  /// The memory, in words, that each write or session needs in addition to its vector clock. This
-  /// includes the caller's bookkeeping.
+  /// The memory, in machine words, that each write or session needs in addition to its vector
+  /// clock. This includes the caller's bookkeeping.
   private static let overhead = 40
 
   private(set) var finding = Finding.holds
@@ -99,7 +100,8 @@ struct CausalOrder: Sendable {
     return Int32(sessions.count - 1)
   }
 
-  /// Ends a session whose last write has an unknown outcome. Its number is reused.
+  /// Ends a session whose last write has an unknown outcome. The session's number may then be
+  /// reused.
   mutating func endSession(_ session: Int32) {
     if isFinished { return }
     let pending = sessions[Int(session)].pending
@@ -134,8 +136,8 @@ struct CausalOrder: Sendable {
     know(session, writes[Int(write)].slot, writes[Int(write)].index)
   }
 
-  /// Records that the session's current write definitely failed. Any read that returned its value
-  /// becomes a thin air read.
+  /// Records that the session's current write definitely failed. Any read that returned the write's
+  /// value is then a violation (a thin-air read), because nobody wrote that value.
   mutating func abortWrite(_ session: Int32) {
     guard !isFinished, case let write = sessions[Int(session)].pending, write >= 0 else { return }
     sessions[Int(session)].pending = -1
@@ -167,9 +169,9 @@ struct CausalOrder: Sendable {
       know(session, source.slot, source.index)
       return
     }
-    // The session already knew this write, so the read is stale if the session also knows a
-    // causally later write. Later writes are always published later, so reading the newest write is
-    // never stale.
+    // The session had already seen this write. The read is then stale if the session has also seen
+    // a causally later write of the key. A causally later write always becomes visible later, so a
+    // read of the key's newest visible write is never stale.
     if keys[Int(key)].newest == write { return }
     let other = newestKnown(session, key) { other in
       other != write && clocks.entry(writes[Int(other)].clock, source.slot) >= source.index
@@ -177,14 +179,15 @@ struct CausalOrder: Sendable {
     if let other { stop(.overwrittenRead, [source.name, writes[Int(other)].name, name]) }
   }
 
-  /// A read of a value that nobody writes.
+  /// Records a violation in which a read returned a value that nobody wrote.
   mutating func readThinAir(name: Int32) { if !isFinished { stop(.thinAirRead, [name]) } }
 
   mutating func foundCycle(_ names: [Int32]) { if !isFinished { stop(.cyclicOrder, names) } }
 
   // MARK: Clocks
 
-  /// Called when a write is first read or acknowledged: other sessions may know it from now on.
+  /// Makes a write visible, meaning that other sessions may have seen it from now on. Called when
+  /// the write is first read or acknowledged.
   private mutating func publish(_ number: Int32) {
     if writes[Int(number)].isPublished { return }
     writes[Int(number)].isPublished = true
@@ -223,9 +226,9 @@ struct CausalOrder: Sendable {
     words += more
   }
 
-  /// Returns a write to the key that the session has seen and that satisfies `fits`. Only the last
-  /// known write of each session is checked, because it causally follows that session's earlier
-  /// writes.
+  /// Returns a write to the key that this session has seen and that satisfies `fits`. For each
+  /// writing session, only the last write seen is checked, because it causally follows that
+  /// writer's earlier writes.
   private func newestKnown(
     _ session: Int32, _ key: Int32, where fits: (Int32) -> Bool
   ) -> Int32? {

@@ -1,4 +1,4 @@
-/// Why causality is `unknown`.
+/// The reason why the checker could not decide whether the history is causally consistent.
 public enum CausalUnknownReason: String, Sendable {
   /// Causality was not checked.
   case notChecked = "not judged"

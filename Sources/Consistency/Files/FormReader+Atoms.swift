@@ -50,20 +50,21 @@ extension FormReader {
     return atom
   }
 
-  /// Reads the next form like `atom()`, but skips a collection and returns `other` for it.
+  /// Reads the next JSON or EDN value, like `atom()`. If the value is a collection, skips it and
+  /// returns `other`.
   mutating func scalar() throws(SyntaxError) -> Atom {
     if let atom = try atom() { return atom }
     try skip()
     return .other
   }
 
-  /// Reads a keyword or a string, treating `:read` and `"read"` as the same. Returns nil for any
-  /// other form.
+  /// Reads an EDN keyword or a string, treating `:read` and `"read"` as the same. Returns nil for
+  /// any other kind of value.
   public mutating func word() throws(SyntaxError) -> String? {
     switch try scalar() {
     case .keyword(let word): word
     case .text(let text):
-      // Comparing bytes is ten times as fast as comparing characters.
+      // Compare bytes rather than characters, which is ten times as fast.
       ": ".utf8.contains(text.utf8.first ?? 0) || text.utf8.last == UInt8(ascii: " ")
         ? String(text.drop { $0 == ":" || $0 == " " }.prefix { $0 != " " }) : text
     default: nil
@@ -133,7 +134,7 @@ extension FormReader {
   /// The text from `start` up to `end`. Throws if it is not UTF-8.
   func string(_ start: Int, _ end: Int) throws(SyntaxError) -> String {
     let part = UnsafeBufferPointer(rebasing: bytes[start..<end])
-    // Checking for ASCII is much faster than validating UTF-8.
+    // Try ASCII first, because checking for ASCII is much faster than validating UTF-8.
     if part.reduce(0, { $0 | $1 }) < 0x80 { return String(decoding: part, as: UTF8.self) }
     guard let text = String(validating: part, as: UTF8.self) else {
       throw SyntaxError(start, "these bytes are not UTF-8", expected: "text in UTF-8")

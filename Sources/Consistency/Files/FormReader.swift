@@ -78,7 +78,7 @@ public struct FormReader {
 
 // These methods read collections.
 extension FormReader {
-  /// Enters the next form if it is a vector, list, set or map. Otherwise returns nil.
+  /// Steps into the next value if it is a vector, list, set or map. Otherwise returns nil.
   public mutating func open() throws(SyntaxError) -> Items? {
     try skipSpace()
     return enter()
@@ -125,8 +125,8 @@ extension FormReader {
     return true
   }
 
-  /// Reads the key of a map, without its colon or quotes, and moves to its value. Empty if the key
-  /// is not a word.
+  /// Reads a map key and advances to the key's value. Returns the key without its colon or quotes,
+  /// or an empty string if the key is neither a keyword nor a string.
   public mutating func key() throws(SyntaxError) -> String {
     var quoted = self
     let range = try keyRange()

@@ -1,5 +1,6 @@
-/// One event of a history. Only the position of its value is stored, because the value's meaning
-/// depends on other fields, which may come later in the text.
+/// One event of a history file. The event's value is not parsed yet, and only its position is
+/// stored. This is because the value's meaning depends on other fields, which may come later in the
+/// text.
 public struct HistoryEvent {
   /// The line and column at which the event begins, counted from 1.
   public var line = 1

@@ -14,8 +14,9 @@ public struct HistoryIntake: Sendable {
 
   /// Takes the next bytes of the file. Throws if they are malformed.
   public mutating func feed(_ bytes: some Sequence<UInt8>) throws(HistoryProblem) {
-    // The builder is moved to a local so that the reader's callback can change it. Events go
-    // straight to it, because records are large and a history has millions.
+    // Move the builder to a local variable so that the reader's callback can mutate it. The
+    // callback passes each event directly to the builder instead of buffering it, because records
+    // are large and a history has millions of them.
     var builder = self.builder
     self.builder = nil
     var problem: HistoryProblem?
@@ -60,7 +61,8 @@ public struct HistoryIntake: Sendable {
     } else {
       try append(records)
     }
-    // The builder exists here, because `finish` throws if the format is unknown.
+    // The builder is missing only if the file's format is unknown, and in that case `finish` has
+    // already thrown.
     let whole = builder!
     // Release the builder, so that only one copy of the events is in memory.
     builder = nil

@@ -1,4 +1,4 @@
-/// A note that tells the user what a reader skipped or treated as equal.
+/// A note that tells the user which parts of a history file the parser skipped or treated as equal.
 public struct HistoryNote: Equatable, Sendable, CustomStringConvertible {
   public let line: Int
   public let column: Int

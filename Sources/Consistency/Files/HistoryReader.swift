@@ -1,7 +1,7 @@
-/// Reads the events of a history in chunks and detects its format.
+/// Reads the events of a history file and detects the file's format.
 ///
-/// Chunks may have any size. Memory stays below one chunk plus the text of one operation. Events
-/// come in file order, each with its position.
+/// The caller feeds the file in chunks of any size. Memory use stays below one chunk plus the text
+/// of one operation. Events are delivered in file order, each with its position in the file.
 public struct HistoryReader: Sendable {
   public enum Format: String, Sendable {
     case jsonLines = "JSON Lines"
@@ -135,8 +135,8 @@ extension HistoryReader {
     }
   }
 
-  /// If the file wraps all its operations in one outer bracket, moves past the opening bracket. A
-  /// bracket whose first item is a process is a single operation, not such a wrapper.
+  /// Skips the opening bracket if the file wraps all its operations in one outer list. A list whose
+  /// first item is a process is not such a wrapper, but a single operation.
   private mutating func enter(
     _ forms: inout FormReader, _ isEnd: Bool
   ) throws(SyntaxError) -> Bool {
@@ -164,8 +164,9 @@ extension HistoryReader {
     forms.at = end
   }
 
-  /// Records that the file ends inside the operation that begins at `start`. Throws if it is the
-  /// first operation, or if more operations follow it, which means that a bracket is missing.
+  /// Records that the file ends inside the operation that begins at `start`. Throws instead if that
+  /// is the file's first operation. Also throws if more operations follow it, because then the real
+  /// problem is a missing bracket.
   private mutating func endEarly(_ forms: FormReader, _ start: Int) throws(HistoryProblem) {
     let here = position.moved(to: min(start, forms.bytes.count), in: forms.bytes)
     guard events > 0, !hasLineLike(start, forms.bytes) else {
@@ -224,7 +225,8 @@ extension HistoryReader {
     var forms = FormReader(
       UnsafeBufferPointer(rebasing: bytes[..<line.upperBound]), isJSON: false, at: start,
       maximumDepth: limits.depth)
-    // A complete log ends with a newline.
+    // A complete log ends with a newline, so a line that runs to the very end of the file may be
+    // truncated.
     let isLast = line.upperBound == bytes.count
     do throws(SyntaxError) {
       var event = try HistoryEvent(logged: &forms)
@@ -260,7 +262,7 @@ extension HistoryReader {
     let index = pending.firstIndex(of: first)! + 1
     let isComment = first == UInt8(ascii: "#") && index < pending.count && pending[index] <= 0x20
     if "{[(;#".utf8.contains(first), !isComment {
-      // Tell JSON from EDN by the first key or string, which JSON puts in quotes.
+      // Distinguish JSON from EDN by the first key or string, which JSON puts in quotes.
       let inside = start.first { !"{[(,-".utf8.contains($0) && !FormReader.isDigit($0) }
       guard isEnd || inside != nil || start.count == 64 else { return }
       let isJSON =

@@ -33,8 +33,8 @@ public enum HistoryWriter {
     return line + "}"
   }
 
-  /// Writes each retry or leader lookup of an operation as a map. `names` holds the four field
-  /// names as the output format spells them, including their separators.
+  /// Writes an operation's retries and leader lookups, each as a map with four fields. `names`
+  /// holds the field names in the syntax of the output format, including separators.
   private static func steps(
     _ steps: [OperationRecord.Step], _ names: [String], _ start: String, _ between: String,
     _ line: inout String

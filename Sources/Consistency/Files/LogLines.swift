@@ -35,8 +35,8 @@ struct LogLines {
       expected: "one such as `0 :invoke :read nil`")
   }
 
-  /// If this line looks like a spreadsheet export, returns the error to report when the file has no
-  /// operations.
+  /// Checks whether this line looks like part of a spreadsheet export. If so, returns an error that
+  /// is reported in case the file turns out to have no operations.
   static func columnFault(in line: Slice<UnsafeBufferPointer<UInt8>>) -> SyntaxError? {
     guard line.contains(where: { "\";".utf8.contains($0) }),
       kinds.contains(where: { has($0, line) })
@@ -46,8 +46,8 @@ struct LogLines {
       expected: "tabs or commas, as in `0,:invoke,:read,nil`")
   }
 
-  /// The word before the first `:invoke`, `:ok`, `:fail` or `:info`, if it is a number or
-  /// `:nemesis`.
+  /// Finds the process field of a log line. This is the word before the first `:invoke`, `:ok`,
+  /// `:fail` or `:info`, provided that it is a number or `:nemesis`.
   private static func process(in line: Slice<UnsafeBufferPointer<UInt8>>) -> Int? {
     var at = line.startIndex
     while let colon = line[at...].firstIndex(of: UInt8(ascii: ":")) {

@@ -147,8 +147,8 @@ extension OperationRecord {
     }
   }
 
-  /// Completions need not repeat the value. Failed and hung operations often give the reason
-  /// instead.
+  /// Whether this event may omit the operation's value. A completion need not repeat the value, and
+  /// failed or hung operations often give an error reason in its place.
   private func mayLackValue(_ item: Item) -> Bool {
     if case .null = item.form { return kind != .invoke }
     return kind == .fail || kind == .info

@@ -15,7 +15,7 @@ public enum UncheckedHistory: String, Sendable {
     "dequeue": .queue, "transfer": .bank,
   ]
 
-  /// Recognizes the kind by the first bytes of a file that could not be read as a history.
+  /// Recognizes an unsupported kind of history from the first bytes of a file that failed to parse.
   public init?(_ start: [UInt8]) {
     var kind: UncheckedHistory?
     var reader = HistoryReader()
@@ -32,7 +32,8 @@ public enum UncheckedHistory: String, Sendable {
     of event: HistoryEvent, _ forms: inout FormReader
   ) throws(SyntaxError) -> UncheckedHistory? {
     guard let function = event.function else {
-      // etcd writes Porcupine's operations to operations.json, and watches to watch.json.
+      // etcd's tests write two files: operations.json has the operations for the Porcupine checker,
+      // and watch.json has the watch events.
       forms.at = event.start
       guard forms.next == UInt8(ascii: "{"), var fields = try forms.open() else { return nil }
       var names: Set<String> = []
@@ -45,8 +46,8 @@ public enum UncheckedHistory: String, Sendable {
       }
       return isReport ? .etcdReport : nil
     }
-    // A transaction's operation may have any name, so recognize a transaction by the first step
-    // listed in its value.
+    // The operation of a transaction may have any name, so detect transactions by looking at the
+    // first step in the event's value instead.
     if let value = event.value {
       forms.at = value
       if var steps = try forms.open(), try forms.advance(&steps), var step = try forms.open(),

@@ -54,7 +54,8 @@ public struct WrittenTypes: Sendable {
     }
   }
 
-  /// A note for each pair of types that occur and are treated as equal.
+  /// Returns a note for the user about each pair of types that both occur in the history and that
+  /// the checker treats as equal.
   public func notes(ofTransactions: Bool) -> [HistoryNote] {
     var notes: [HistoryNote] = []
     for role in Role.allCases {

@@ -1,8 +1,9 @@
-/// Checks the session guarantees of one key against the order in which the store ranks the key's
-/// versions.
+/// Checks the session guarantees, such as read your writes, for one key. The check relies on the
+/// order of the key's versions.
 ///
-/// That order comes from the records' `version`. If the records have no versions and every value is
-/// written only once, a guarantee holds if some order of the values satisfies it.
+/// That order comes from the `version` field of the records. If the records have no versions and
+/// every value is written only once, a guarantee holds as long as some order of the values
+/// satisfies it.
 struct SessionCheck {
   /// Operations of one process and key that break a guarantee, in their order.
   struct Breach: Equatable {
@@ -34,7 +35,8 @@ struct SessionCheck {
     self.initial = initial
     answers = Dictionary(uniqueKeysWithValues: SessionGuarantee.allCases.map { ($0, .yes) })
     if self.numbers.contains(where: { operations[Int($0)].isUnordered }) {
-      // Operations that carry a vector clock can still prove a violation.
+      // Even without an order of versions, operations that have vector clocks can still prove a
+      // violation.
       checkByClock()
       markUnknown(SessionGuarantee.allCases)
       return
@@ -85,8 +87,8 @@ extension SessionCheck {
         let isRead = operation.function == .read
         let value = isRead ? operation.value : operation.from
         let version = (isRead ? operation.version : nil) ?? versions[value]
-        // A compare-and-set records only the version that it wrote. The version that it found is
-        // inferred from the value. If that is not possible, the operation counts only as a write.
+        // A compare-and-set records only the version that it wrote, so the version that it read
+        // must be inferred from the value. If that fails, the operation counts only as a write.
         if isRead || version != nil { read(number, version, &session) }
       }
       if operation.function != .read { write(number, operation.version, &session) }

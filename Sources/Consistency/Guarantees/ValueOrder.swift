@@ -8,7 +8,8 @@ struct ValueOrder {
   /// The operations of each session, in order.
   private let sessions: [[Int32]]
 
-  /// Nil if a value is written twice, the initial value is written, or texts are appended.
+  /// Returns nil if the order can't be inferred from the values. That is the case if a value is
+  /// written twice, if the initial value is written, or if the history has appends.
   init?(
     _ operations: ContiguousArray<HistoryOperation>, _ numbers: [Int32], initial: ValueTable.ID
   ) {
@@ -34,8 +35,9 @@ struct ValueOrder {
     self.sessions = sessions
   }
 
-  /// The operations that require contradictory orders of the key's values under this guarantee, in
-  /// order. Returns nil if there is no contradiction.
+  /// Returns the operations that violate this session guarantee by requiring contradictory orders
+  /// of the key's values. The operations are returned in order. Returns nil if there is no
+  /// contradiction.
   func contradiction(_ guarantee: SessionGuarantee) -> [Int32]? {
     var constraints = Constraints(initial: initial)
     for session in sessions {
@@ -83,8 +85,9 @@ struct ValueOrder {
     }
   }
 
-  /// Requires every value that the session read earlier to be older than the value it writes. One
-  /// shared graph node stands for all those reads, so that each doesn't need its own edge.
+  /// Adds the constraints for writes-follow-reads: every value that the session has read must be
+  /// older than the value that it writes next. To save edges, one shared graph node stands for all
+  /// of the session's earlier reads.
   private func writesFollowReads(_ session: [Int32], _ constraints: inout Constraints) {
     var all: Int?
     var reads: [ValueTable.ID: Int32] = [:]
@@ -96,9 +99,9 @@ struct ValueOrder {
       if reads[value] == nil {
         constraints.add(node: all, value, number)
       } else {
-        // The session read this value before writing it. An edge from the graph node that stands
-        // for all earlier reads would make the value older than itself, so add a separate edge from
-        // each other value instead.
+        // The session is writing a value that it read earlier. The shared graph node for all
+        // earlier reads includes that value, so an edge from it would make the value older than
+        // itself. Add a separate edge from each of the other values instead.
         for (old, read) in reads.sorted(by: { $0.value < $1.value }) {
           constraints.add(old, value, [read, number])
         }

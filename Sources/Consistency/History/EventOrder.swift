@@ -8,9 +8,10 @@ public protocol OrderedEvent {
   var index: Int64 { get }
 }
 
-/// The order in which the events of a file happened. The lines may be out of order if the file was
-/// sorted, concatenated or written by several threads, and the timestamps may be coarse or wrong.
-/// So there may be two candidate orders, and a violation is certain only if it occurs in both.
+/// How to determine the order in which a file's events happened. The lines may be out of order if
+/// the file was sorted, concatenated or written by several threads. The timestamps may be coarse or
+/// wrong. There may therefore be two plausible orders, and a violation is certain only if it occurs
+/// in both.
 public enum EventOrder: Equatable, Sendable {
   /// The order of the file's lines.
   case lines
@@ -80,7 +81,8 @@ public enum EventOrder: Equatable, Sendable {
     return ContiguousArray(order.map { events[$0] })
   }
 
-  /// Among events with the same time, moves invocations ahead of other processes' completions.
+  /// Reorders events that have the same timestamp, so that invocations come before other processes'
+  /// completions.
   private static func openTies<Event: OrderedEvent>(_ events: inout ContiguousArray<Event>) {
     var start = 0
     while start < events.count {
@@ -100,8 +102,8 @@ public enum EventOrder: Equatable, Sendable {
     }
   }
 
-  /// Fixes operations whose completion is listed before their invocation. Such an operation is
-  /// taken to last from the first of its two lines to the second.
+  /// Repairs operations whose completion is listed before their invocation, by treating the earlier
+  /// line as the operation's start and the later line as its end.
   public static func untangled<Event: OrderedEvent>(
     _ events: ContiguousArray<Event>
   ) -> ContiguousArray<Event> {

@@ -29,7 +29,7 @@ public struct History: Sendable {
 
   public var operationCount: Int { operations.count }
 
-  /// The numbers of one key's operations, in the order of their invocations.
+  /// Returns the indices of one key's operations, in order of invocation.
   func numbers(ofKey key: Int) -> [Int32] {
     Array(byKey[Int(bounds[key])..<Int(bounds[key + 1])])
   }

@@ -1,6 +1,7 @@
-/// Collects records, checks them against the rules of a history, and pairs them into operations.
+/// Collects a history's records, validates them, and pairs invocations with completions to form
+/// operations.
 ///
-/// `EventOrder` says in which order they happened.
+/// `EventOrder` determines the order in which the records happened.
 public struct HistoryBuilder: Sendable {
   /// A record with its key and values replaced by numbers.
   private struct Event: OrderedEvent, Sendable {
@@ -39,8 +40,8 @@ public struct HistoryBuilder: Sendable {
   private var keyBytes = 0
   private var values = ValueTable()
 
-  /// Pass `keepsOrder` if the records were written one by one as they happened. The `register`
-  /// model rejects compare-and-set operations.
+  /// Creates an empty builder. Set `keepsOrder` if the records were written one by one as they
+  /// happened. With the `register` model, the builder rejects compare-and-set operations.
   public init(
     keepsOrder: Bool = false, model: CheckOptions.Model = .casRegister,
     limits: HistoryLimits = HistoryLimits()
@@ -159,7 +160,8 @@ public struct HistoryBuilder: Sendable {
       try complete(&operations[Int(open)], event, Int32(position))
       if event.kind == .info { sessionOf[event.process] = nil }
     }
-    // A key that appears only in completions will have no operations.
+    // A key that appears only in completion events stays in the list of keys, but has no
+    // operations.
     return History(keys: keys, values: values, operations: operations)
   }
 

@@ -11,13 +11,14 @@ struct HistoryOperation: Sendable {
   }
 
   var process: Int64
-  /// The number of the operation's session. A session consists of a process's operations up to its
-  /// first `info`, because the order of later operations is unknown.
+  /// The number of the operation's session. A session is a process's operations up to the first one
+  /// with an unknown outcome (`info`). It ends there because the order of that operation relative
+  /// to later ones is unknown.
   var session: Int32
   var function: OperationRecord.Function
   var outcome: Outcome
-  /// Whether this is a read that found several values. Such a read counts as failed, and its key's
-  /// answer is `unknown` at best.
+  /// Whether this is a read that found several concurrent values. Such a read counts as failed. The
+  /// check of its key can then report a violation or `unknown`, but can't pass.
   var hasSiblings = false
   /// True if the version that was read or written cannot be ordered relative to the key's other
   /// versions.
@@ -25,7 +26,7 @@ struct HistoryOperation: Sendable {
   var key: Int32
   /// The value written or read, or the new value of a cas.
   var value: ValueTable.ID
-  /// What a cas expects to find.
+  /// The value that a compare-and-set expects to find.
   var from: ValueTable.ID
   /// The positions of the invocation and the completion in the history. The latter is `never` if
   /// the operation did not complete.
@@ -33,8 +34,9 @@ struct HistoryOperation: Sendable {
   var complete: Int32
   /// The line number of the operation's invocation, counted from 1.
   var line: Int32
-  // Histories have millions of operations, so the layout matters: an optional would double a
-  // number's size, and another field order would add padding.
+  // The operation's start and end times. A sentinel marks an unknown time, because an optional
+  // would double the size and histories have millions of operations. For the same reason, the
+  // fields are ordered to avoid padding.
   private var times = (Self.unknown, Self.unknown)
   private var knownVersion = Self.unknown
   /// For stores with vector clocks: the clock of the version written, or of all versions found.

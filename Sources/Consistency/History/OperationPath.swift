@@ -1,5 +1,5 @@
-/// What the store did with an operation's request, as seen from outside. Exported with completions
-/// as information; the checks do not use it.
+/// How the store handled an operation's request, as an outside observer saw it. This is exported
+/// with each completion for information only. The consistency checks don't use it.
 public struct OperationPath: Equatable, Sendable {
   /// A server to which the coordinator sent the request.
   public struct Asked: Equatable, Sendable {
@@ -12,14 +12,14 @@ public struct OperationPath: Equatable, Sendable {
     public var node: String
     /// The replica that this server substituted for in a sloppy quorum.
     public var fallbackFor: String?
-    /// False if the server is a new owner of data that is being moved. Such a server counts toward
-    /// neither R nor W.
+    /// Whether the server's response counts toward the read or write quorum. It doesn't if the
+    /// server is a new owner that is still receiving the data.
     public var counts: Bool
     /// The server's response and its time in nanoseconds; nil if there was none.
     public var answer: Answer?
     public var answeredAt: Int64?
-    /// The version that the server found, as its coordinator's timestamp in nanoseconds or as its
-    /// log index.
+    /// The version that the server found. It is given as a log index, or as a timestamp in
+    /// nanoseconds from the node that coordinated the write.
     public var stamp: Int64?
     /// The server had an older version and was sent the newer one.
     public var isRepaired: Bool

@@ -1,7 +1,7 @@
-/// One line of an operation history: an invocation or a completion.
+/// One line of an operation history, which is either an invocation or a completion.
 ///
-/// The rules are Jepsen's: a `fail` definitely did not happen, an `info` may have happened or may
-/// still happen later, and a process is never used again after an `info`.
+/// The rules are Jepsen's. An operation that ends in `fail` definitely did not happen. One that
+/// ends in `info` may have happened or may still happen later, and its process is never used again.
 public struct OperationRecord: Equatable, Sendable {
   public enum Kind: String, Sendable { case invoke, ok, fail, info }
   public enum Function: String, Sendable { case read, write, cas, append }
@@ -14,7 +14,7 @@ public struct OperationRecord: Equatable, Sendable {
   /// The value written or read, or the new value of a compare-and-set. It is nil in three cases: on
   /// a read's invocation, if the read found nothing, and if a completion does not repeat the value.
   public var value: HistoryValue?
-  /// What a cas expects to find; nil for every other function.
+  /// The value that a compare-and-set expects to find, or nil for any other operation.
   public var from: HistoryValue?
   /// Whether the line has a value. Without this flag, a compare-and-set from nil to nil would look
   /// like a completion that omits its values.
@@ -24,13 +24,13 @@ public struct OperationRecord: Equatable, Sendable {
   /// For a successful operation, the position of its version in the store's order of the key's
   /// versions.
   public var version: Int64?
-  /// Set on a read's `ok` if the read found several concurrent values; `value` is one of them. A
-  /// register never returns several values, so the read is ignored and the key's answer is
-  /// `unknown` at best.
+  /// Whether this is a successful read that found several concurrent values, of which `value` is
+  /// one. A register never returns several values, so the checker ignores the read. The check of
+  /// the key can then report a violation or `unknown`, but can't pass.
   public var hasSiblings = false
-  /// Set on `ok` if the version that was found or written has no known position among the key's
-  /// versions, for example because a retried write created two concurrent versions. Session
-  /// guarantees are then `unknown` unless they are violated.
+  /// Whether this successful operation read or wrote a version that has no known position among the
+  /// key's versions. This happens, for example, when a retried write creates two concurrent
+  /// versions. The session guarantees are then reported as `unknown`, unless a violation is found.
   public var isUnordered = false
 
   /// On `ok`, for stores with vector clocks: the clock of the version written, or of all versions
@@ -50,7 +50,8 @@ public struct OperationRecord: Equatable, Sendable {
     public var time: Int64
     public var by: String
     public var to: String?
-    /// The kind of step: `again`, `asked`, or the outcome of the attempt at the server `to`.
+    /// The kind of step. It is `again` for a client's retry, `asked` for a request to the server
+    /// `to`, or the outcome of the attempt at that server.
     public var what: String
 
     public init(time: Int64, by: String, to: String?, what: String) {

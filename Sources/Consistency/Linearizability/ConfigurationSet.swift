@@ -1,7 +1,10 @@
-/// The distinct configurations of a linearizability search. A configuration is the register's state
-/// plus two bit sets, which have one bit (slot) per operation in progress.
+/// A set of distinct configurations in a linearizability search. A configuration consists of the
+/// register's state and two bit sets, each with one bit per operation in progress. The done set
+/// holds the operations that have taken effect. The silent set holds the writes that may have taken
+/// effect without being observed.
 ///
-/// Configurations are stored in one flat array, `stride` words each: state, done set, silent set.
+/// All configurations are stored in one flat array. Each takes `stride` words: first the state,
+/// then the done set, then the silent set.
 struct ConfigurationSet: Sendable {
   /// The number of 64-bit words in each bit set of operations in progress.
   private(set) var width: Int
@@ -67,7 +70,8 @@ struct ConfigurationSet: Sendable {
 
   mutating func removeAll() {
     words.removeAll(keepingCapacity: true)
-    // A large table costs more to clear than to build again.
+    // Keep the hash table's memory only if the table is small, because a large table costs more to
+    // clear than to rebuild.
     table.removeAll(keepingCapacity: table.count <= 1024)
     count = 0
   }

@@ -1,7 +1,8 @@
-/// The states of a register that supports appending text.
+/// The possible states of a register that supports appending text.
 ///
-/// A text gets its own state only if it is a prefix of a text that some operation found. All other
-/// texts share the state `lost`, because no read can match them before the next write.
+/// A text gets its own state only if it is a prefix of some text that an operation observed. All
+/// other texts share the single state `lost`, because no read can match any of them before the next
+/// write.
 struct JoinedTexts: Sendable {
   static let lost: ValueTable.ID = -1
 

@@ -3,7 +3,8 @@
 struct LinearizabilityCheck: Sendable {
   enum Answer: Equatable, Sendable {
     case yes
-    /// No order explains the history up to the completion of the operation at this index.
+    /// The history is not linearizable. No order of operations can explain it up to the completion
+    /// of the operation at this index.
     case no(at: Int)
     /// The search reached its limit on the number of states before it found an answer.
     case unknown
@@ -14,9 +15,11 @@ struct LinearizabilityCheck: Sendable {
   private let options: CheckOptions
   /// The maximum number of states to try in one check.
   var limit: Int
-  /// Polled during the search. Once it returns false, answers are meaningless.
+  /// A callback that the search polls to learn whether to continue. Once it returns false, the
+  /// search's results are meaningless.
   let mayContinue: @Sendable () -> Bool
-  /// For each value, the number of the last check in which some operation could observe that value.
+  /// For each value, the sequence number of the most recent check in which some operation could
+  /// have observed that value.
   private var observed: ContiguousArray<Int32>
   private var checks: Int32 = 0
   /// The number of states that the last check tried, or 0 if the fast `ZoneCheck` gave the answer
@@ -98,7 +101,8 @@ struct LinearizabilityCheck: Sendable {
       let index = Int(event & 0x7fff_ffff)
       if slots[index] < 0 {
         let part = parts[index]!
-        // Skip operations that may never have happened and whose value nothing could observe.
+        // Skip an operation if it may never have happened and no other operation could have
+        // observed its value.
         if !part.isRequired, observed[Int(part.value)] != checks { continue }
         slots[index] = Int32(search.invoke(part))
       } else {
@@ -115,8 +119,9 @@ struct LinearizabilityCheck: Sendable {
   private func complete(_ slot: Int, _ search: inout RegisterSearch) -> Bool? {
     search.begin(completing: slot)
     while mayContinue() {
-      // The cost of trying a state grows with the square of the search's bit-set width. Poll for
-      // cancellation rarely enough that polling costs almost nothing.
+      // Choose how many states to try between polls for cancellation, so that polling costs almost
+      // nothing. The cost of trying one state grows with the square of the width of the search's
+      // bit sets.
       var credit = max(1, 1024 / (search.width * search.width))
       if let isExplained = search.proceed(&credit) { return isExplained }
     }

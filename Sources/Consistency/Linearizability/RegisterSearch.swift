@@ -38,13 +38,14 @@ struct SearchOperation: Equatable, Sendable {
 /// - A configuration is dropped if another with the same state can explain every continuation that
 ///   it can. For example, a write that nothing can observe is never ordered between two others.
 struct RegisterSearch: Sendable {
-  /// States tried so far, and the limit.
+  /// The number of states that the search has tried so far. The next field is the limit on that
+  /// number.
   private(set) var tried = 0
   let limit: Int
   /// The index in `slots` of the operation whose completion the search is trying to explain, or nil
   /// between searches. One search may take several calls of `proceed`.
   private(set) var goal: Int?
-  /// The next configuration of `seen` to expand.
+  /// The index in `seen` of the next search configuration to expand.
   private var turn = 0
   /// Whether the search has reached its limit on states. If so, later answers are meaningless.
   private(set) var isExhausted = false
@@ -62,8 +63,8 @@ struct RegisterSearch: Sendable {
   /// after the operation completes.
   private var slots: ContiguousArray<SearchOperation> = []
   private var free: ContiguousArray<Int32> = []
-  /// For each operation that may never happen, an identical operation that was invoked earlier and
-  /// must be linearized first. The entry is -1 if there is none.
+  /// For each operation that might never take effect, the index of an identical operation that was
+  /// invoked earlier, or -1 if there is none. The search must linearize the earlier one first.
   private var twins: ContiguousArray<Int32> = []
   // Bit sets of the operations in progress, with one set for each kind of operation.
   var observations: ContiguousArray<UInt64> = [0]
@@ -82,7 +83,8 @@ struct RegisterSearch: Sendable {
     frontier.insert(scratch)
   }
 
-  /// Begins an operation. Returns the slot that identifies it until it completes.
+  /// Begins an operation and returns its index among the operations in progress. That index, called
+  /// its slot, identifies the operation until it completes.
   mutating func invoke(_ operation: SearchOperation) -> Int {
     let slot = allocateSlot(operation)
     let word = slot >> 6
@@ -109,9 +111,9 @@ struct RegisterSearch: Sendable {
     return slot
   }
 
-  /// Starts searching for an order that explains the completion of the required operation in this
-  /// slot. Call `proceed` until it returns an answer. If the answer is false, the whole search is
-  /// over.
+  /// Starts searching for an order that explains the completion of the operation at index `slot`,
+  /// which must be an operation that certainly happened. Then call `proceed` until it returns an
+  /// answer. If the answer is false, the whole search is over.
   mutating func begin(completing slot: Int) {
     goal = slot
     turn = 0
@@ -141,9 +143,9 @@ struct RegisterSearch: Sendable {
       }
       expand(turn, towards: slot, operation)
       turn += 1
-      // Every queued search configuration will be tried for this completion. If that would exceed
-      // the limit on states, give up now, before the configurations fill the memory. `next` needs
-      // as much memory, so it has the same limit.
+      // The search will have to try every queued configuration. If that would exceed the limit on
+      // states, give up now, before the configurations fill the memory. The set `next` uses memory
+      // in the same way, so it has the same limit.
       if tried + seen.count - turn > limit || next.count > limit {
         isExhausted = true
         goal = nil
@@ -152,7 +154,8 @@ struct RegisterSearch: Sendable {
     }
     goal = nil
     release(slot)
-    // Comparing two configurations costs about a hundredth of trying one.
+    // Charge the comparisons to the search's work budget. Comparing two configurations costs about
+    // a hundredth as much as trying one.
     if next.count <= Self.compared { credit -= next.count * next.count / 100 }
     if next.count > 1 { dropDominated() }
     swap(&frontier, &next)
@@ -282,9 +285,11 @@ extension RegisterSearch {
   }
 }
 
-// Drops configurations that another configuration dominates.
+// Drops redundant search configurations. A configuration is redundant if another one can explain
+// every future event that it can.
 extension RegisterSearch {
-  /// Beyond this many configurations comparing all pairs costs more than it saves.
+  /// The maximum number of search configurations to compare pairwise in order to drop redundant
+  /// ones. With more, the comparisons cost more than they save.
   static var compared: Int { 1024 }
 
   mutating func dropDominated() {
@@ -302,15 +307,17 @@ extension RegisterSearch {
     if keep.contains(false) { next = next.filtered(keep) }
   }
 
-  /// Whether `winner` can explain every continuation that `loser` can.
+  /// Whether the search configuration `winner` can explain every future sequence of events that
+  /// `loser` can, which makes `loser` redundant.
   private func dominates(_ winner: Int, _ loser: Int) -> Bool {
     for word in 0..<width {
       let won = next.done(winner, word)
       let lost = next.done(loser, word)
       let silent = next.silent(winner, word)
       let must = (writes[word] | swaps[word]) & ~optional[word]
-      // `winner` must be at least as good as `loser` in three respects: the observations it has
-      // made, the optional operations it has left, and its silent writes.
+      // The configuration `winner` must be at least as good as `loser` in three respects: the reads
+      // that it has explained, the optional operations that it has not used yet, and the writes
+      // that may have taken effect unobserved (silent writes).
       if lost & ~won & observations[word] != 0 { return false }
       if won & ~lost & optional[word] != 0 { return false }
       if next.silent(loser, word) & ~silent != 0 { return false }

@@ -1,20 +1,22 @@
-/// Shrinks a violation to a minimal part of the history that still has no valid order.
-///
-/// An operation is removed only if removing it could never make a valid history invalid. A
-/// violation in the smaller history is therefore also a violation in the whole. Observations can
-/// always be removed. A write or compare-and-set can be removed if no remaining observation could
-/// have found its value, either because it began after the observation ended or because a completed
-/// write lies entirely between the two. However, one write of every observed value is kept.
-/// Otherwise every stale read would shrink to a read of a value that nobody wrote. No single
+/// Shrinks a violation to a minimal part of the history that still has no valid order. No single
 /// operation can be removed from the result.
+///
+/// An operation is removed only if its removal could never make a valid history invalid. A
+/// violation in the smaller history is therefore also a violation in the whole history.
+/// Observations, such as reads, can always be removed. A write or compare-and-set can be removed if
+/// no remaining observation could have found its value. That is so if the write began after the
+/// observation ended, or if another completed write lies entirely between the two. However, one
+/// write of every observed value is kept. Otherwise every stale read would shrink to a read of a
+/// value that nobody wrote.
 struct Shrinker {
   private var check: LinearizabilityCheck
   private let options: CheckOptions
 
-  /// The check of a subset of the history may try this many states, plus twice the number that the
-  /// whole history needed. Slower checks are not worth the time.
+  /// While a violation is being shrunk, each check of a subset of the history may try this many
+  /// states, plus twice as many as the whole history needed. Slower checks are not worth the time.
   private static let statesPerPart = 100_000
-  /// What is left of `CheckOptions.shrinkSteps`.
+  /// The remaining work budget for shrinking the violation. It starts at
+  /// `CheckOptions.shrinkSteps`.
   private var steps: Int
   /// Whether shrinking finished within its work limit. If not, the result is still a violation, but
   /// a smaller one may exist.
@@ -58,9 +60,10 @@ struct Shrinker {
     return part
   }
 
-  /// The operations that began before an event. Later operations are left out, because they cannot
-  /// undo a violation. An operation that is still running at that event has no result yet, so such
-  /// a read is dropped and such a compare-and-set counts as open.
+  /// Returns the operations that began before the given event. Later operations are left out,
+  /// because they cannot undo a violation. Operations that are still running at that event have no
+  /// result yet. Among those, reads are dropped, and compare-and-sets are treated as having an
+  /// unknown outcome.
   private func begun(_ operations: [HistoryOperation], before end: Int32) -> [HistoryOperation] {
     operations.compactMap { operation in
       guard operation.invoke < end, LinearizabilityCheck.search(operation, options) != nil else {
@@ -104,8 +107,8 @@ struct Shrinker {
   {
     let candidates = LastWriters(operations, initial: check.initial)
     var isKept = operations.indices.map { !range.contains($0) }
-    // Keeping an operation also keeps the writes that it could have observed, and those may keep
-    // further writes.
+    // If an operation is kept, the writes that it could have observed must be kept too. Those
+    // writes may in turn require further writes.
     var demanding = operations.indices.filter { isKept[$0] }
     while let index = demanding.popLast() {
       steps -= 1 + candidates.count(index, in: operations)
@@ -125,14 +128,14 @@ struct Shrinker {
 
 /// Finds the operations that may have set the value an observation found.
 private struct LastWriters {
-  /// The completions of the writes that definitely happened, sorted. For each one, `latest` holds
-  /// the latest invocation among the writes up to that point.
+  /// The completion events of the writes that definitely happened, in sorted order. For each of
+  /// them, `latest` holds the latest invocation among the writes that had completed by then.
   private var completions: [Int32] = []
   private var latest: [Int32] = []
   private var setters: [ValueTable.ID: [Int]] = [:]
   private var allSetters: [Int] = []
-  /// Whether the history has appends, so that a value may consist of everything set since the last
-  /// write.
+  /// Whether the history has appends. If so, a value may be the concatenation of everything
+  /// appended since the last write.
   private let hasAppends: Bool
   private let initial: ValueTable.ID
 
@@ -173,8 +176,8 @@ private struct LastWriters {
     if hasAppends, observer.function != .write {
       possible = allSetters
     } else if observer.function == .cas, observer.outcome == .fail {
-      // A failed cas may have found any value but `from`, so every write of another value is
-      // possible.
+      // A failed compare-and-set may have found any value except the one that it expected, so any
+      // write of another value could be its source.
       possible = allSetters.filter { operations[$0].value != observer.from }
     } else if let value = found(observer) {
       possible = setters[value] ?? []

@@ -1,5 +1,5 @@
-/// The time span of a block of operations. A block is a write plus the reads that returned its
-/// value, which must be adjacent in every valid order.
+/// The time span of a block of operations. A block consists of a write and the reads that returned
+/// its value. These operations must be adjacent in every valid order.
 struct Zone: Sendable {
   /// The event at which the block's first operation ended.
   var firstEnd: Int
@@ -11,8 +11,8 @@ struct Zone: Sendable {
     lastStart = max(lastStart, other.lastStart)
   }
 
-  /// Whether each block must come before the other, because part of it ended before part of the
-  /// other began.
+  /// Whether two blocks of operations contradict each other. They do if each has an operation that
+  /// ended before an operation of the other began, so that each block would have to come first.
   @inline(__always)
   func contradicts(_ other: Zone) -> Bool {
     firstEnd < other.lastStart && other.firstEnd < lastStart
@@ -26,8 +26,8 @@ extension [Zone] {
     // Element `i` is the latest start among the time spans (zones) at indices 0 through `i`.
     var latest: [Int] = []
     for zone in zones {
-      // Another block of operations can contradict this block only if its first end precedes both
-      // this block's first end and this block's last start.
+      // Find the blocks that could contradict this block of operations. A candidate's `firstEnd`
+      // must be earlier than both this block's `firstEnd` and its `lastStart`.
       let limit = Swift.min(zone.firstEnd, zone.lastStart)
       var (low, high) = (0, latest.count)
       while low < high {

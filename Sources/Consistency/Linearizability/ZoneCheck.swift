@@ -1,8 +1,9 @@
-/// Checks a register in O(n log n), provided that no value is written twice.
+/// Checks a register for linearizability in O(n log n), provided that no value is written twice.
 ///
-/// Every value then has one writer, and a valid order exists unless two blocks must each come
-/// before the other (Gibbons and Korach, Testing Shared Memories, SIAM J. Comput. 1997). A
-/// compare-and-set joins two blocks: that of the value it found and that of the value it set.
+/// Each value then has one writer. That write and the reads of its value form a block. A valid
+/// order exists unless there are two blocks that must each come before the other (Gibbons and
+/// Korach, Testing Shared Memories, SIAM J. Comput. 1997). A compare-and-set joins the block of the
+/// value that it found to the block of the value that it set.
 struct ZoneCheck {
   private let operations: [HistoryOperation]
   private let parts: [SearchOperation?]
@@ -10,7 +11,8 @@ struct ZoneCheck {
   /// For each value, the index of the operation that set it; -1 for the initial value.
   private var writers: [ValueTable.ID: Int]
 
-  /// Nil if a value is written twice, a text is appended, or a failed cas counts as an observation.
+  /// Returns nil if this fast check doesn't apply. That is the case if a value is written twice, if
+  /// the history has appends, or if failed compare-and-sets count as observations.
   init?(
     _ operations: [HistoryOperation], _ parts: [SearchOperation?], initial: ValueTable.ID
   ) {
@@ -33,8 +35,8 @@ struct ZoneCheck {
     var reads: [ValueTable.ID: Zone] = [:]
     var swaps: [ValueTable.ID: Int] = [:]
     var writes: [Int] = []
-    // Completed operations first, then writes that must have happened because their value was
-    // found.
+    // Collect the operations that certainly happened. Start with the completed operations, and then
+    // add the writes whose value some operation observed.
     var happened = parts.indices.filter {
       parts[$0]?.isRequired == true && operations[$0].complete <= event
     }

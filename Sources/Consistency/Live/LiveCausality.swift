@@ -30,7 +30,8 @@ struct LiveCausality: Sendable {
 
   private var order: CausalOrder
   private var observations = GrowingLog<Observation>()
-  /// For each value, its write's number in `order` and index in `told`; -1 for none.
+  /// For each value, the number of its write in `order` and the index of that write in
+  /// `observations`. Either is -1 if there is none.
   private var writes = GrowingLog<Value>()
   /// The session of each process; -1 for none.
   private var sessions = GrowingLog<Int32>()

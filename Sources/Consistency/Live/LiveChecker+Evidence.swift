@@ -41,8 +41,9 @@ extension LiveChecker {
         $0.begin < oldest && $0.value <= largestWritten && !values.contains($0.value)
       }
     }
-    // If the write of a value is no longer kept, assume that it came before all kept operations. A
-    // value larger than all written so far was never written.
+    // If the write of a value has been discarded, assume that it came before all the retained
+    // operations. The exception is a value larger than any written so far, which was never written
+    // at all.
     let isWhole = !recents[Int(key)].hasForgotten
     let isInvented = isWhole || kept.contains { !$0.isWrite && $0.value > largestWritten }
     for withForgotten in isInvented ? [true, false] : [true] {
@@ -87,7 +88,8 @@ extension LiveChecker {
     // Number the operations through their `line` field, to identify which ones remain after
     // shrinking.
     for index in operations.indices { operations[index].line = Int32(index) }
-    // The check indexes a table by value ID, so the IDs must be small.
+    // Renumber the values, because the check indexes a table by value ID and therefore needs small
+    // IDs.
     var values = ValueTable()
     for index in operations.indices where operations[index].value != ValueTable.none {
       operations[index].value = values.id(.integer(Int64(operations[index].value)))
@@ -108,7 +110,8 @@ extension LiveChecker {
     return (part, shown.map { tags[Int($0.line)] })
   }
 
-  /// `line` is the line of the invocation in the exported history, which has one line per event.
+  /// Converts a retained operation for display in a violation. Its `line` is the line of the
+  /// invocation in the exported history, which has one line per event.
   private static func operation(
     _ kept: RecentOperations.Kept, _ key: UInt32, shift: Int
   ) -> HistoryOperation {

@@ -1,10 +1,12 @@
-/// Checks registers with bounded memory while their history is being recorded.
+/// Checks registers for linearizability while their history is being recorded, using bounded
+/// memory.
 ///
-/// It gives the same answers as `HistoryChecker` on the finished history under three conditions.
-/// There are only reads and writes. Every write has a unique value of at least 1 (0 is the initial
-/// value of every key). A write begins before any read returns its value.
+/// It gives the same answers as `HistoryChecker` would on the finished history, provided that three
+/// conditions hold. First, there are only reads and writes. Second, every write has a unique value
+/// of at least 1 (0 is the initial value of every key). Third, a write begins before any read
+/// returns its value.
 ///
-/// A key is checked as soon as all earlier operations on it have ended.
+/// An operation is checked as soon as all earlier operations on its key have ended.
 public struct LiveChecker: Sendable {
   public enum Outcome: Sendable {
     case ok, fail, info
@@ -26,11 +28,12 @@ public struct LiveChecker: Sendable {
   /// A key whose operations are not linearizable.
   public struct Violation: Equatable, Sendable {
     public var key: UInt32
-    /// When the unexplainable operation ended, in nanoseconds.
+    /// The time in nanoseconds at which the operation that violates linearizability ended.
     public var at: Int64
     /// The smallest subset of the key's retained operations that is not linearizable.
     public var operations: [Consistency.Violation.Operation]
-    /// The caller's tag of each operation; 0 for a write known only by its value.
+    /// The caller's tag for each operation in the violation. The tag is 0 for a write of which only
+    /// the value is still known.
     public var tags: [UInt64]
     /// How many operations the key had in all.
     public var outOf: Int
@@ -286,8 +289,8 @@ extension LiveChecker {
     open[Int(register.lone)].entry = windows[index].invoke(value: alone.value, at: alone.invoke)
   }
 
-  /// `violation` is the time in nanoseconds at which an unexplainable operation ended, or nil if
-  /// there is no such operation.
+  /// Records the result of checking a key. `violation` is the time in nanoseconds at which an
+  /// operation that violates linearizability ended, or nil if there was none.
   mutating func conclude(_ key: UInt32, _ violation: Int64?) {
     if let violation { return violated(key, at: violation) }
     let window = registers[Int(key)].window
@@ -298,8 +301,8 @@ extension LiveChecker {
   }
 
   mutating func violated(_ key: UInt32, at time: Int64) {
-    // The checker has discarded a write of unknown outcome that might explain the violation, so the
-    // answer is `unknown`.
+    // The checker has discarded a write with an unknown outcome, and that write might explain this
+    // apparent violation. The answer is therefore `unknown`.
     if unseen.hasForgotten { return settle(key, .unknown, at: time) }
     // Collect the operations that prove the violation now, because `settle` discards them.
     if violations.count < limits.violations { violations.append(evidence(key, at: time)) }

@@ -1,4 +1,5 @@
-/// Memory limits of the live verdict. When one is reached, an answer becomes `unknown`.
+/// The memory limits of the checker that runs during a simulation. When a limit is reached, the
+/// affected answer becomes `unknown`.
 public struct LiveLimits: Equatable, Sendable {
   /// The maximum number of events per key that may wait for the outcome of an earlier operation.
   public var waiting = 200_000
@@ -10,7 +11,8 @@ public struct LiveLimits: Equatable, Sendable {
   /// How many operations of each kind are kept per key to explain a violation: see
   /// `RecentOperations`.
   public var recent = 6
-  /// The same limit as `recent`, for a key whose operations overlap.
+  /// How many operations of each kind are kept to explain a violation, for a key whose operations
+  /// overlap in time. `recent` is the limit for other keys.
   public var recentOverlapping = 200
   /// The memory limit of the causality check, in 4-byte words. It is lower than
   /// `CheckOptions.causalWords`, because a dashboard stays open all day.

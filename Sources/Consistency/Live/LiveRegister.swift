@@ -1,7 +1,8 @@
-/// What is known about one key while its history is being recorded.
+/// What the checker knows about one key while the key's history is being recorded.
 ///
-/// Between operations a register has one possible value, its resting value. An operation that
-/// overlaps no other is compared with it; only overlapping operations need a `LiveWindow`.
+/// When no operation is in progress, the register has a single possible value. An operation that
+/// overlaps no other is simply compared with that value. Only overlapping operations need a
+/// `LiveWindow`.
 struct LiveRegister: Sendable {
   enum Standing: UInt8, Sendable {
     case explained
@@ -25,8 +26,8 @@ struct LiveRegister: Sendable {
   var operations: Int32 = 0
   /// A read found several concurrent values.
   var hasSiblings = false
-  /// No violation is known, but the answer cannot be `yes`.
+  /// Whether the key can't be confirmed as linearizable even though no violation has been found.
   var isLeftOpen: Bool { hasSiblings && standing == .explained }
-  /// When `standing` last changed, in nanoseconds.
+  /// The time in nanoseconds at which the key's check result (`standing`) last changed.
   var since: Int64 = 0
 }

@@ -5,8 +5,9 @@ struct LiveSessions: Sendable {
     var process: Int64
     var written: Int64
     var read: Int64
-    /// The values of the newest versions written and read. A retried write has several versions, so
-    /// a read that returns the same value is never stale.
+    /// The values of the newest versions that the session has written and read. Values are tracked
+    /// because a retried write has several versions, and a read that returns the same value under
+    /// any of them is not stale.
     var writtenValue: ValueTable.ID = -1
     var readValue: ValueTable.ID = -1
   }
@@ -37,7 +38,8 @@ struct LiveSessions: Sendable {
       && retired[Int(process >> 6)] >> UInt64(process & 63) & 1 == 1
   }
 
-  /// Call if an operation cannot be checked: guarantees without a violation become `unknown`.
+  /// Notes that an operation could not be checked. Every session guarantee that has no known
+  /// violation is then reported as `unknown`.
   mutating func leaveOpen() { isIncomplete = true }
 
   mutating func broke(_ guarantee: SessionGuarantee) { breaches[Self.slot(guarantee)] += 1 }

@@ -26,10 +26,11 @@ struct LiveWindow: Sendable {
   private var next = 0
   /// The number of events processed since the register last had a single possible value.
   private var clock = 0
-  /// For each value that a read may still return, the time span (zone) of the operations on that
-  /// value. `firstEnd` is `never` until the value's write, or a read of the value, has ended.
+  /// For each value that a read may still return, the time span covered by the operations on that
+  /// value. The span's `firstEnd` is `never` until the value's write, or a read of the value, has
+  /// ended.
   private var zones: ContiguousArray<(value: ValueTable.ID, zone: Zone)> = []
-  /// When `zones` has more entries than this, `dropOutdated` removes those for values that can no
+  /// The size of `zones` above which `dropOutdated` removes the entries for values that can no
   /// longer be read.
   private var zonesAllowed = 16
   private let limits: LiveLimits
@@ -119,8 +120,8 @@ struct LiveWindow: Sendable {
     case .open:
       free(slot)
       guard entry.isWrite else { return }
-      // A write with unknown outcome can be ordered right before the first read of its value.
-      // Ignore it until that read begins.
+      // A write with an unknown outcome can be ordered right before the first read of its value.
+      // Ignore the write until that read begins.
       if isBeingRead(entry.value) { expect(entry.value) } else { unseen.insert(entry.value, key) }
     case .ok:
       entries[slot].start = clock
@@ -169,8 +170,8 @@ struct LiveWindow: Sendable {
     let oldest = entries.reduce(Self.never) {
       $1.isUsed && $1.start >= 0 ? min($0, $1.start) : $0
     }
-    // Find the two latest start times among the zones (one time span per value). Each zone is
-    // compared with the latest start of any other zone, so the zone that starts last needs the
+    // Each value has a time span, which must be compared with the latest start time among all the
+    // other spans. Find the two latest start times, because the span that starts last needs the
     // second latest.
     var (latest, second, holder) = (-1, -1, -1)
     for (slot, item) in zones.enumerated() where item.zone.firstEnd < oldest {

@@ -1,5 +1,6 @@
-/// The last completed operations of one key. Writes, writes with unknown outcome and reads are kept
-/// separately, so that many reads cannot evict the write that explains a stale one.
+/// The most recently completed operations on one key. Reads, writes and writes with an unknown
+/// outcome are kept in separate lists. Otherwise a flood of reads could evict the write that
+/// explains a stale read.
 struct RecentOperations: Sendable {
   /// A completed operation. Keep it small: one is stored for every operation, scattered in memory.
   struct Kept: Sendable {

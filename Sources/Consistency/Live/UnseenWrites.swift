@@ -1,5 +1,6 @@
-/// Writes with an unknown outcome that no read has returned yet. The oldest are evicted when the
-/// limit is reached. After that, a read of an unknown value no longer proves a violation.
+/// The writes that have an unknown outcome and whose value no read has returned yet. When the size
+/// limit is reached, the oldest are evicted. After an eviction, a read of an unrecognized value no
+/// longer proves a violation.
 struct UnseenWrites: Sendable {
   private var held: Set<UInt64> = []
   /// The writes in insertion order. A write that has been read stays in this queue until it reaches

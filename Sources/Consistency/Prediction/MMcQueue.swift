@@ -17,9 +17,11 @@ public enum MMcQueue {
   /// The queue length that is exceeded with a probability of one in a million. A longer queue means
   /// that work arrived in bursts.
   public static func longest(load: Double, servers: Int) -> Int {
-    // Close to full load this would loop for minutes.
+    // Return early when the load is close to 100%, because the loop below would run for minutes.
     guard load < 0.999 * Double(servers) else { return .max }
-    // The probability that more than k requests are queued is C (a/c)^(k+1).
+    // In an M/M/c queue, the probability that more than k requests are queued is C (a/c)^(k+1).
+    // Here C is the probability of waiting (Erlang C), a is the load and c is the number of
+    // servers.
     var chance = waits(load: load, servers: servers) * load / Double(servers)
     var length = 0
     while chance > 1e-6 {

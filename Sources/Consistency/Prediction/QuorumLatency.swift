@@ -1,17 +1,21 @@
 import Platform
 
-/// How long a quorum takes: the q-th smallest of N independent round trips of two delays each.
+/// The latency of a quorum that needs q of N replicas. It is the q-th fastest of N independent
+/// round trips, each made of two one-way delays.
 ///
-/// Computed, not simulated: the 99.9th percentile of heavy-tailed delays would need many millions
-/// of trials for two digits. The distribution of a round trip is an integral over the second delay,
-/// sampled more densely towards its tail. The quorum then follows from the binomial distribution.
+/// The latency is computed rather than simulated. With heavy-tailed delays, two digits of the
+/// 99.9th percentile would take many millions of trials. The distribution of a round trip is an
+/// integral over the second delay, sampled more densely toward its tail. The quorum's distribution
+/// then follows from the binomial distribution.
 public struct QuorumLatency: Sendable {
   private let n: Int
   private let quorum: Int
-  /// One entry for each pair of component distributions, one from each of the two one-way delays.
-  /// In each pair, one distribution is kept exact and the other is approximated by weighted points.
+  /// Each of a round trip's two one-way delays is a mixture of distributions. This array has one
+  /// entry for each way to pair a distribution from the first mixture with one from the second. In
+  /// each pair, one distribution is kept exact and the other is approximated by weighted points.
   private let pairs: [(shape: DelayModel.Shape, points: [(value: Double, weight: Double)])]
-  /// Extra milliseconds of a round trip to another data center; 0 if there is only one.
+  /// The extra time in milliseconds for a round trip to another data center, or 0 if there is only
+  /// one data center.
   private let far: Double
 
   /// The latency of a read: the R-th response.
@@ -32,8 +36,8 @@ public struct QuorumLatency: Sendable {
     self.quorum = quorum
     pairs = first.weighted.flatMap { one in
       second.weighted.map { other in
-        // If one of the two distributions is a constant, approximate that one by points, because a
-        // single point represents it exactly.
+        // One of the pair's two distributions must be approximated by points. If either is a
+        // constant, choose that one, because a single point represents it exactly.
         let (shape, points) =
           one.shape.isConstant ? (other.shape, one.shape) : (one.shape, other.shape)
         return (shape, points.points(weight: one.weight * other.weight))

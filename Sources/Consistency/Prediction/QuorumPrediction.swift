@@ -1,13 +1,13 @@
-/// Staleness of a quorum by Monte Carlo over the WARS model (Bailis et al., VLDB 2012,
-/// sections 4.1 and 5.1).
+/// Predicts the staleness of quorum reads by Monte Carlo simulation of the WARS model (Bailis et
+/// al., VLDB 2012, sections 4.1 and 5.1).
 ///
-/// The coordinator is not a replica and sends every write and every read to all N. A write commits
-/// with the W-th acknowledgement. A read begins `t` later and takes the first R responses. It is
-/// consistent if one of them comes from a replica that the write had reached before the read did.
-/// There is one write and one read, no repair and no hints.
+/// The coordinator is not a replica, and sends every request to all N replicas. A write commits
+/// with the W-th acknowledgment. A read begins `t` later and uses the first R responses. The read
+/// is consistent if one of those responses comes from a replica that received the write before it
+/// received the read. Each trial has one write and one read, with no read repair and no hints.
 ///
-/// Each trial yields the least `t` from which its read is consistent, so all probabilities come
-/// from the same trials. Latencies need no trials: see `QuorumLatency`.
+/// Each trial yields the smallest `t` at which its read is consistent, so the same trials give the
+/// probability for every `t`. Latencies are computed without trials, by `QuorumLatency`.
 public struct QuorumPrediction: Sendable {
   /// The number of replicas (N), and the numbers of responses that a read (R) and a write (W) wait
   /// for.
@@ -66,7 +66,7 @@ public struct QuorumPrediction: Sendable {
     }
   }
 
-  /// Insertion sort: the arrays are short.
+  /// Sorts the values with insertion sort, which is fast because the arrays are short.
   @inline(__always)
   private static func sort(_ values: inout ContiguousArray<Double>) {
     for end in 1..<max(1, values.count) {
@@ -109,8 +109,8 @@ extension QuorumPrediction {
     Self.quantile(&consistentFrom, probability)
   }
 
-  /// The quantile: the smallest value that is greater than or equal to at least this share of the
-  /// values.
+  /// Returns a quantile of `values`. This is the smallest value such that at least the given share
+  /// of all values is at or below it.
   static func quantile(_ values: inout ContiguousArray<Double>, _ share: Double) -> Double {
     precondition(!values.isEmpty)
     let rank = max(0, min(values.count - 1, Int((share * Double(values.count)).rounded(.up)) - 1))

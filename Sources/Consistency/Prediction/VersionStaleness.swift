@@ -1,5 +1,6 @@
-/// How many versions behind a read may be when every quorum is a fresh random choice and writes do
-/// not spread further (Bailis et al., VLDB 2012, section 3.1, equation 2).
+/// Predicts how many versions behind a read may be. The model assumes that each request picks its
+/// quorum at random, and that a write never spreads beyond its quorum (Bailis et al., VLDB 2012,
+/// section 3.1, equation 2).
 public enum VersionStaleness {
   /// The probability that a read sees none of the last `k` versions: `(C(N-W,R) / C(N,R))^k`.
   public static func stale(n: Int, r: Int, w: Int, k: Int) -> Double {

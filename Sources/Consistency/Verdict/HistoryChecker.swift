@@ -4,7 +4,7 @@ public struct HistoryChecker: Sendable {
   private let history: History
   /// The value of each key before its first write.
   private var initial: [ValueTable.ID]
-  /// The initial values that would explain violations.
+  /// The alternative initial values under which the violations found would disappear.
   private var explaining: [ValueTable.ID] = []
   private let values: ValueTable
   private var check: LinearizabilityCheck
@@ -90,7 +90,8 @@ public struct HistoryChecker: Sendable {
   ) -> Violation {
     var shrinker = Shrinker(check, options: options)
     let smallest = shrinker.smallest(operations, failure: failure)
-    // If shrinking failed, show up to 20 operations that overlap the failure.
+    // If the violation could not be reduced to a minimal example, show up to 20 operations that
+    // overlap the failing one.
     let shown =
       smallest
       ?? operations.filter {

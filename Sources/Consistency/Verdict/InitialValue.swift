@@ -20,7 +20,8 @@ struct InitialSearch {
   private(set) var best: (value: ValueTable.ID, answer: LinearizabilityCheck.Answer)
   private(set) var tried = 0
 
-  /// `answer` is the result of `check` with its configured initial value.
+  /// Searches for the initial value that explains the longest part of the history. `answer` is the
+  /// result that `check` gave with the configured initial value.
   init(
     _ operations: [HistoryOperation], _ answer: LinearizabilityCheck.Answer,
     _ check: LinearizabilityCheck

@@ -5,8 +5,8 @@ public struct Verdict: Equatable, Sendable {
   public var linearizable: Answer = .yes
   /// The number of keys with a definite answer, whether yes or no.
   public var keysChecked = 0
-  /// Keys whose search reached the limit, or whose only problem is a read that found several
-  /// values.
+  /// The keys that could not be decided. Either the search reached its limit, or the key's only
+  /// problem is a read that found several values.
   public var keysUnknown: [String] = []
   /// Keys for which a read found several concurrent values.
   public var keysWithSiblings = 0
@@ -19,8 +19,8 @@ public struct Verdict: Equatable, Sendable {
   public var monotonicReads: Answer = .yes
   public var monotonicWrites: Answer = .yes
   public var writesFollowReads: Answer = .yes
-  /// Causal consistency. Unless the history is linearizable, checking it requires every value of a
-  /// key to be written only once.
+  /// Whether the history is causally consistent. If the history is not linearizable, this can be
+  /// checked only if no value is written to the same key twice.
   public var causal: Answer = .yes
   /// Why `causal` is `unknown`; nil if it is not.
   public var causalDoubt: CausalUnknownReason?

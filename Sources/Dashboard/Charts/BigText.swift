@@ -4,7 +4,7 @@ import CellUI
 enum BigText {
   static let height = 3
 
-  /// Six rows of half-height cells per character.
+  /// The large form of each character, as six rows of pixels. Each pixel is half a cell high.
   private static let shapes: [Character: [String]] = [
     "0": [".###.", "##.##", "##.##", "##.##", "##.##", ".###."],
     "1": [".##.", "###.", ".##.", ".##.", ".##.", "####"],

@@ -4,7 +4,8 @@ import ClusterSim
 struct GossipSnapshot {
   enum Awareness { case unaware, justLearned, aware }
 
-  /// The cluster size at which a grid of squares replaces the location boxes.
+  /// The smallest number of nodes for which the gossip panel draws a grid of squares instead of one
+  /// box per location.
   static let minNodes = 50
 
   /// The fault being gossiped about, and its node. Both are nil if no node is dead.

@@ -7,7 +7,8 @@ import ClusterSim
 /// nodes suspect each other.
 public struct GossipSpread {
   private(set) var counts: [(at: Instant, heard: [Int])] = []
-  /// The numbers of the faults that this record is valid for. The first is the node failure.
+  /// The numbers of the faults for which this gossip record is valid. The first is the node failure
+  /// being tracked.
   private var faults: [Int] = []
   /// When to start the fork of the simulation that predicts the spread of gossip, or nil if no fork
   /// is pending.
@@ -59,7 +60,7 @@ public struct GossipSpread {
     guard simulation.storageNodes.count >= GossipSnapshot.minNodes else { return false }
     refresh(simulation)
     if let due {
-      // The fork starts from a checkpoint, which is in memory anyway.
+      // Start the prediction from a checkpoint, which is already in memory.
       fork = simulation.hasRoom(forForks: 1) ? earlier(due) : nil
       (self.due, sampledAt) = (nil, fork?.start.now ?? due)
     }

@@ -2,7 +2,8 @@ import CellUI
 
 /// Lays out a large cluster as a grid with one square per node.
 struct NodeGrid {
-  /// The width of a node in columns, or 0 if two nodes are stacked in one cell.
+  /// The width of one node's square in terminal columns. The value 0 means that two nodes share one
+  /// cell, one above the other.
   private let cell: Int
   private let columns: Int
   /// The frame of each location's grid.

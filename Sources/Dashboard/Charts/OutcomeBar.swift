@@ -23,7 +23,8 @@ enum OutcomeBar {
       let share = "\(NumberFormat.wholePercent(Double(count) / all))%"
       let texts = words ? [" \(share) \(kind.word) ", " \(share) "] : []
       if let text = texts.first(where: { $0.columns <= end - from }) {
-        // On a terminal without color, any space that is not bold is drawn with the bar's texture.
+        // On a terminal without color, spaces are drawn with the bar's fill pattern unless they are
+        // bold.
         canvas.text(from, y, text, style)
       }
       from = max(from, end)

@@ -14,8 +14,8 @@ struct OutcomeChart {
   /// How many time slices of the `OutcomeRecord` one chart column covers. This is usually not a
   /// whole number.
   private let perColumn: Double
-  /// The index of the first incomplete column. Columns are counted from the start of the run, so
-  /// that each one keeps its shape as the chart scrolls left.
+  /// The index of the first chart column whose time interval is not over yet. Columns are counted
+  /// from the start of the run, so that each column keeps its shape as the chart scrolls left.
   private let end: Int
 
   /// - Parameter seconds: The time range from the left edge to the right edge.
@@ -31,8 +31,8 @@ struct OutcomeChart {
     return seconds < Self.span - 0.5 ? "start" : "30s ago"
   }
 
-  /// A cache key for the rendering of these columns. It includes the outcome totals, so that two
-  /// forks at the same time get different keys.
+  /// Returns a key for caching the drawn chart. The key includes the totals of request outcomes, so
+  /// that two branches of a run get different keys even at the same simulated time.
   func cacheKey(_ record: OutcomeRecord) -> [Int] {
     let all = record.total
     let latest = record.outcomes(in: Int(Double(end) * perColumn)..<record.current + 1)
@@ -80,7 +80,8 @@ struct OutcomeChart {
     let seconds = perColumn * OutcomeRecord.slice.seconds
     let shares = Blur(0.8 / seconds)
     let heights = Blur(2 / seconds)
-    // Include columns beyond the left edge, so that smoothing doesn't change as they scroll out.
+    // Also compute the columns just beyond the chart's left edge, so that the smoothed heights
+    // don't change as columns scroll out of view.
     let first = end - width - heights.reach
     let counts = counts(record, past, from: first)
     // The chart has no data before the start of the run, unless earlier outcomes were passed in
@@ -88,8 +89,8 @@ struct OutcomeChart {
     let begin = past == nil ? max(0, -first) : 0
     let marks = actionTimes.map { number($0) - first }.filter { $0 > begin && $0 < counts.count }
     let edges = [begin] + marks.sorted() + [counts.count]
-    // Don't color the few stale reads that a healthy cache serves. The threshold for coloring them
-    // is a fraction of all reads.
+    // Don't color the few stale reads that a healthy cache serves. Stale reads are colored only if
+    // they exceed a certain share of all reads.
     let total = record.total + (past?.total ?? Outcomes())
     let visibleStale =
       Diagnosis.staleThreshold * Double(total.reads) / Double(max(1, total.fresh + total.stale))
@@ -106,8 +107,9 @@ struct OutcomeChart {
     return result
   }
 
-  /// The requests that completed in each column from `first` on. A slice that straddles two columns
-  /// is split between them.
+  /// Returns the number of requests that completed in each chart column, starting with column
+  /// `first`. If a recorded time interval straddles two columns, its requests are split between
+  /// them.
   private func counts(
     _ record: OutcomeRecord, _ past: OutcomeRecord?, from first: Int
   ) -> [SIMD3<Double>] {
@@ -129,7 +131,7 @@ struct OutcomeChart {
     return (first..<end).map { before($0 + 1) - before($0) }
   }
 
-  /// The requests per second at the top edge, which is 4% above the configured rate.
+  /// The request rate, per second, at the chart's top edge. It is 4% above the configured rate.
   static func top(_ simulation: Simulation) -> Double {
     max(1, simulation.settings.workload.rate) * 1.04
   }

@@ -1,19 +1,21 @@
 import CellUI
 import Formatting
 
-/// Draws client outcomes as stacked columns.
+/// Draws request outcomes as stacked columns.
 ///
-/// The green is brightest at the top of the fresh area and darkens evenly below, so that the
-/// gradient shows no false edges. The brightest level follows real changes in the rate but ignores
-/// noise, so most cells keep their color as the chart scrolls.
+/// The green area for fresh responses is brightest at its top and darkens evenly downward, so that
+/// the gradient shows no false edges. The height of the brightest green follows real changes in the
+/// request rate but ignores noise, so most cells keep their color as the chart scrolls.
 struct StackedOutcomes {
   private static let kinds: [Role] = [.freshArea, .staleArea, .failedArea]
   /// Parts of a cell thinner than this fraction are not drawn.
   private static let minFill = 0.06
 
-  /// The heights of fresh, stale and failed in each column, in rows.
+  /// For each chart column, the heights of its fresh, stale and failed parts, measured in terminal
+  /// rows.
   private let columns: [SIMD3<Double>]
-  /// For each column, the height at which green is brightest, in rows.
+  /// For each chart column, the height at which the green gradient is brightest, measured in
+  /// terminal rows.
   private let surface: [Double]
   private let height: Double
 
@@ -25,7 +27,8 @@ struct StackedOutcomes {
   }
 
   private static func surface(_ fresh: [Double], _ height: Double) -> [Double] {
-    // The brightest green starts at the height that corresponds to the configured request rate.
+    // The height at which the chart's green gradient is brightest. It starts at the height of the
+    // configured request rate.
     var level = height / 1.04
     var follows = false
     return fresh.indices.map { column in
@@ -70,7 +73,8 @@ struct StackedOutcomes {
     guard shown.max() > 0 else { return }
     var empty = max(0, 1 - parts.sum())
     if empty >= 0.12, shown[2] > 0, shown.max() > shown[2] {
-      // Extend a thin layer of failures to the top of the cell instead of dropping it.
+      // If the cell has only a thin layer of failed requests, extend that layer to the top of the
+      // cell instead of dropping it.
       if shown[0] > 0 { shown[1] = 0 }
       empty = 0
     } else if empty >= 0.12 {

@@ -18,7 +18,7 @@ enum DetailText {
     case .clients(let index): "Clients in \(scene.simulation.locationNames[index])"
     case .prediction(let name): PredictionText.title(name, scene)
     case .why(let number): WhyText.title(number, scene.simulation)
-    // A violation is shown by `ViolationDialog`.
+    // Return no text for a consistency violation, because `ViolationDialog` shows it instead.
     case .violation: ""
     }
   }
@@ -307,8 +307,8 @@ extension DetailText {
         + "goes to the database.", .soft)
   }
 
-  /// Adds a cache server's write mode, the writes that would be lost if the server died, and the
-  /// best possible hit ratio to the dialog's text.
+  /// Adds three facts about a cache server to the dialog's text: its write mode, the writes that
+  /// would be lost if it died, and its best possible hit ratio.
   private static func cacheWrites(
     _ cache: CacheView, _ scene: Scene, _ writer: inout LineWriter
   ) {

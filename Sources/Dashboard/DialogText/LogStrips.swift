@@ -1,7 +1,8 @@
 import CellUI
 
-/// Draws the logs of a group's servers as bars on one scale. The scale covers only the range in
-/// which the logs differ, so that a lag of a few entries is visible in a long log.
+/// Draws the log of each server in a replica group as a bar, with one scale for all bars. The scale
+/// covers only the range in which the logs differ, so that a lag of a few entries is visible even
+/// in a long log.
 struct LogStrips {
   let strips: [[LineWriter.Strip]]
   private let entries: ClosedRange<UInt64>

@@ -57,8 +57,8 @@ enum ConsistencyMenu {
     }
   }
 
-  /// Returns one row for the database and one for the caches. Each row says whether every read saw
-  /// the last acknowledged write.
+  /// Returns two entries for the menu, one for the database and one for the caches. Each says
+  /// whether every read saw the last acknowledged write.
   private static func stalenessRows(_ simulation: Simulation) -> [ListRow] {
     let total = simulation.metrics.total
     func row(_ name: String, stale: Int, of reads: Int) -> ListRow {

@@ -1,8 +1,8 @@
 import CellUI
 import Formatting
 
-/// The contents of a box in front of the panels. A new value is created for each key press and each
-/// frame.
+/// The contents of a dialog box that is shown in front of the dashboard's panels. A new `Dialog`
+/// value is created for each key press and each frame.
 protocol Dialog {
   var title: String { get }
   /// Text shown at the right end of the title row.
@@ -33,7 +33,8 @@ protocol Dialog {
   func inside(_ area: Rect) -> Rect
   /// Draws the dialog on top of the panels that are already on the canvas.
   func show(_ canvas: inout Canvas)
-  /// Handles Enter. The dialog is already closed; to stay open, it must add itself again.
+  /// Handles the Enter key. The dialog has already been closed when this is called, so a dialog
+  /// that wants to stay open must reopen itself.
   func enter(_ reducer: inout AppReducer)
   /// Handles any key other than Enter. Returns false if the dialog ignores the key.
   func handle(_ key: Key, _ reducer: inout AppReducer) -> Bool
@@ -122,7 +123,7 @@ extension Style {
 }
 
 extension LineWriter.Strip {
-  /// Draws the bar half a row high, so that the bars of neighboring lines don't touch.
+  /// Draws the bar at half the height of a text row, so that bars in adjacent rows don't touch.
   fileprivate func draw(_ canvas: inout Canvas, _ y: Int) {
     let filled = Int((from * Double(width)).rounded())..<Int((to * Double(width)).rounded(.up))
     for column in 0..<width where filled.contains(column) || from == 0 {

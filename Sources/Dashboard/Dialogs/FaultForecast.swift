@@ -3,15 +3,16 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Forecasts a fault: the outcomes of requests in the next 20s, and the same fault's impact on each
-/// target.
+/// Shows what a fault would do: the predicted request outcomes for the next 20s, and the fault's
+/// impact on each host that it could target.
 struct FaultForecast {
   let scene: Scene
   let record: FaultDefinition
   /// The measured impact of the fault on the target that is selected in the fault menu.
   let risk: Risk?
 
-  /// The forecast needs one row for just the sentence, or ten rows to include both charts.
+  /// The forecast's height in rows. Its summary sentence alone needs one row, and showing both
+  /// charts as well needs ten.
   static let rows = 1...10
 
   func draw(_ canvas: inout Canvas) {

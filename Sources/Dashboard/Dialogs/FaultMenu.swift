@@ -10,10 +10,11 @@ public struct FaultCosts: Equatable, Sendable {
   /// The command names of the faults, in the order of the menu's rows. The order is fixed when the
   /// user first presses an arrow key; until then this is nil.
   var order: [String]?
-  /// The host that the user chose with Tab. If nil, each fault targets the node on which it hurts
-  /// most.
+  /// The target host that the user chose with Tab. If this is nil, each fault targets the node
+  /// where it would do the most harm.
   var host: String?
-  /// The names of the nodes. Caches and web servers are proposed only where a fault needs them.
+  /// The names of the storage nodes. Caches and web servers are offered as targets only for faults
+  /// that apply to them.
   var nodes: [String] = []
 
   public init() {}
@@ -30,7 +31,7 @@ public struct FaultCosts: Equatable, Sendable {
 
 /// Lists every fault and change that can be applied, worst first, each with a choice of amounts.
 enum FaultMenu {
-  /// Whether a fault or change has any effect in this design.
+  /// Whether a fault or change would have any effect on the cluster as it is configured.
   static func isOffered(_ verb: String, _ simulation: Simulation) -> Bool {
     FaultCatalog.find(verb)?.isApplicable(simulation.settings) ?? true
   }
@@ -90,7 +91,8 @@ enum FaultMenu {
     func host(_ entry: FaultDefinition) -> String? {
       guard entry.target == .host || entry.target == .node else { return nil }
       if let host = state.faultCosts.host { return host }
-      // The user's selection takes priority over the worst target.
+      // A host that the user selected takes priority over the host where the fault would do the
+      // most harm.
       let isChosen = state.selectedNode != nil || state.focus == .cache || state.focus == .path
       return isChosen
         ? selected?.name : state.faultCosts.risk(entry.verb, on: nil)?.target ?? selected?.name
@@ -230,7 +232,7 @@ extension AppState {
 }
 
 extension KeyBinding {
-  /// Whether this keyboard key has any effect in the current cluster's design.
+  /// Whether this keyboard shortcut would have any effect on the cluster as it is configured.
   func isOffered(_ simulation: Simulation) -> Bool {
     switch intent {
     case .fault(let verb): FaultMenu.isOffered(verb, simulation)

@@ -2,15 +2,15 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Compares two forks of one run side by side: the actions taken in each, and the outcomes for
-/// clients.
+/// Compares two branches of one run side by side. It shows the actions taken in each branch and the
+/// outcomes for clients.
 struct ForksDialog: Dialog {
   private let this: ForkSummary?
   private let other: ForkSummary?
   /// The current time of the main run. The two forks being compared may have been simulated beyond
   /// it.
   private let now: Instant
-  /// The outcomes of requests before the run began.
+  /// The simulated request outcomes that fill the chart for the time before the run began.
   private let past: OutcomeRecord?
   /// The key that switches to the other fork, with its label. It is nil if no key does.
   private let switchKey: (key: String, does: String)?

@@ -86,7 +86,8 @@ struct ListDialog: Dialog {
       $0.text = max($0.text, $1.text.columns)
     }
     self.widest = widest
-    // The first column's title may extend over the bars.
+    // The title of the list's first value column may extend over the bars that are drawn next to
+    // it.
     let hasBars = rows.contains { $0.bar != nil }
     valueWidths = (0..<(rows.map(\.values.count).max() ?? 0)).map { index in
       let isTitled = columns.indices.contains(index) && (index > 0 || !hasBars)
@@ -131,8 +132,8 @@ struct ListDialog: Dialog {
     case row(Int)
   }
 
-  /// The height of the footer, which shows the selected row's text in full if the row truncates it.
-  /// The height is 0 if no text is truncated.
+  /// Returns the height of the footer, which shows the selected entry's text in full when the list
+  /// has to truncate it. The height is 0 if no text is truncated.
   private func footerHeight(_ width: Int, _ height: Int = .max) -> Int {
     if let rows = detail?.rows {
       return 1 + (height - lines.count - 2 >= rows.upperBound ? rows.upperBound : rows.lowerBound)
@@ -183,14 +184,15 @@ struct ListDialog: Dialog {
 
   private static func nameColumn(_ key: Int) -> Int { key > 0 ? 3 + min(9, key) : 2 }
   private var nameColumn: Int { Self.nameColumn(widest.key) }
-  /// The maximum width of the name column. A longer name pushes the text in its own row to the
-  /// right.
+  /// The maximum width of the list's name column. If a name is longer, the description next to it
+  /// is pushed to the right.
   private static let nameLimit = 44
   private func textStart(_ row: ListRow, _ width: Int) -> Int {
     let column = min(widest.name, width < 90 ? 22 : Self.nameLimit)
     return nameColumn + max(column, row.name.columns) + 2
   }
-  /// The column at which the row's text must end to stay clear of its first value.
+  /// Returns the screen column at which a list entry's text must end so as not to overlap the
+  /// values on its right.
   private func textEnd(_ row: ListRow, _ width: Int) -> Int {
     guard let first = row.values.firstIndex(where: { !$0.isEmpty }) else { return width - 2 }
     let others = valueWidths[(first + 1)...].reduce(0, +)

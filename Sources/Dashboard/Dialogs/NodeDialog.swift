@@ -37,8 +37,8 @@ struct NodeDialog: Dialog {
     canvas.inside(canvas.bounds.inset(top: upper)) { drawRing(&$0) }
   }
 
-  /// Draws the hash ring as a horizontal line. The denser a cell, the more of its keys have a
-  /// replica on this node.
+  /// Draws the hash ring unrolled as a horizontal strip. The more of a cell's keys have a replica
+  /// on this node, the more densely the cell is shaded.
   private func drawRing(_ canvas: inout Canvas) {
     let width = canvas.width - 2
     guard width > 0 else { return }

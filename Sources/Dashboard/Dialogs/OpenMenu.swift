@@ -34,7 +34,8 @@ extension Settings.Engine {
 /// Offers clusters to open: the current one with another engine, the user's own files,
 /// and the built-in clusters.
 enum OpenMenu {
-  /// The built-in clusters that are listed without a search, each named for what it shows.
+  /// The built-in clusters that the menu shows before the user searches. Each has a display name
+  /// that says what it demonstrates.
   private static let featured: [(file: String, name: String)] = [
     ("default", "Eight nodes, three replicas"), ("thousand-nodes", "A thousand nodes"),
     ("global-write", "Three data centers"), ("web-shop", "A shop, from DNS to database"),

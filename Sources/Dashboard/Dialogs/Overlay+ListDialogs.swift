@@ -67,7 +67,7 @@ extension Overlay {
     return ListDialog(
       "Settings", width: 116, self, rows: rows, enterLabel: "change"
     ) { index, reducer in
-      // The list stays open behind the input line.
+      // Keep the list dialog open behind the text input.
       reducer.state.overlays.append(self)
       reducer.edit(all[index].setting)
     }

@@ -7,7 +7,8 @@ struct PartitionDiagram {
   private var left: [HostView] = []
   private var right: [HostView] = []
   private var bridge: HostView?
-  /// The number of blocked node sets: one per direction, or one per node.
+  /// The number of one-way blocking rules in the partition. There is one per direction or one per
+  /// node, depending on the kind of partition.
   private var blockCount = 0
 
   init(_ shape: PartitionShape, _ simulation: Simulation) {

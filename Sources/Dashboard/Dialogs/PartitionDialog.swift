@@ -100,7 +100,8 @@ struct PartitionDialog: Dialog {
 
   func height(width: Int) -> Int {
     guard Self.isGrid(width) else { return max(13, choices.count + 5) }
-    // The "custom" cell follows the choices.
+    // The dialog has one cell for each kind of partition, followed by a cell for a custom
+    // partition.
     let cells = choices.count + (overlay.filter.text.isEmpty ? 1 : 0)
     return max(1, (cells + Self.perRow - 1) / Self.perRow) * Self.cell.height + 3
   }

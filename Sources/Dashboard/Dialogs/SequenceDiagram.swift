@@ -101,7 +101,8 @@ struct SequenceDiagram {
         && ($0.endedAt ?? simulation.now).nanoseconds >= trace.invoked
     }
     if partition != nil { wall = "partition" }
-    // Nodes that responded are drawn on the coordinator's side of the partition wall.
+    // The diagram draws a partition as a wall. Put the nodes that responded on the coordinator's
+    // side of that wall.
     let others = trace.targets.filter { $0.node != coordinator }
     let near = others.filter { $0.reply != .none }
     let far = others.filter { $0.reply == .none }
@@ -186,7 +187,7 @@ struct SequenceDiagram {
       canvas.text(x - column.name.columns / 2, 0, column.name, column.style)
     }
     if let wallAt, let wall {
-      // Use the label only where it fits between the names of the hosts on either side.
+      // Draw the label only if it fits between the names of the two neighboring hosts.
       let (left, right) = (order[near - 1], order[near])
       let gap =
         positions[right] - positions[left]

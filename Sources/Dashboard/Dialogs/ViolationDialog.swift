@@ -84,7 +84,7 @@ struct ViolationDialog: Dialog {
     }
   }
 
-  /// The label of an operation's row, such as `east  writes 7`.
+  /// Returns the label for one operation in the timeline, such as `east  writes 7`.
   private func name(_ row: Int) -> Phrase {
     guard let violation else { return "" }
     let operation = violation.operations[row]

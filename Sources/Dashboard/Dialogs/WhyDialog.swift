@@ -10,8 +10,8 @@ struct WhyDialog: Dialog {
   private let simulation: Simulation
   private let diagnosis: Diagnosis
   private let findings: [Diagnosis.Finding]
-  /// The fault that starts the period shown. It is nil if there was no fault or the fault began too
-  /// long ago.
+  /// The latest fault, which marks the start of the period that this dialog covers. Nil if there
+  /// was no fault or if it began too long ago.
   private let fault: FaultTimeline?
   private let hidesCause: Bool
 

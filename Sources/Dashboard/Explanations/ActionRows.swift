@@ -2,19 +2,22 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The changes made to the cluster, each with its cost to clients.
+/// The rows of the dashboard's list of actions. Each row shows a change made to the cluster and its
+/// cost to clients.
 struct ActionRows {
   struct Row {
     var at: Instant
-    /// The key that was pressed, or `plannedMark` if the scenario planned the action.
+    /// The keyboard key that triggered the action, or the symbol `plannedMark` if the scenario
+    /// scheduled the action.
     var key: String
     var label: Phrase
     /// A word or two that replaces the label in narrow panels.
     var short: String
-    /// What the action cost clients, in the color of that outcome.
+    /// What the action cost clients, such as failed requests or stale reads. The text has the color
+    /// of that request outcome.
     var cost: Phrase?
-    /// The totals of the run with the action and of the run without it. They are shown only if the
-    /// run without the action also had large losses.
+    /// The total harm to clients with the action and without it. These totals are shown only if
+    /// clients were also harmed a lot without the action.
     var comparison: Phrase?
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
@@ -31,7 +34,8 @@ struct ActionRows {
 
   static let tooLarge = "not compared: the cluster is too large"
 
-  /// Returns the rows, latest first. Changes made by one key press share a row.
+  /// Returns the rows for the list of actions, latest first. All changes made by one key press
+  /// share a row.
   static func rows(_ scene: Scene, limit: Int) -> [Row] {
     let pastActions = scene.simulation.pastActions
     var rows: [Row] = []
@@ -160,13 +164,13 @@ struct ActionRows {
     if let time = simulation.detectionTime(of: fault) {
       return Phrase("detected in \(NumberFormat.duration(seconds: time.seconds))")
     }
-    // Only storage nodes send heartbeats.
+    // Only storage nodes send heartbeats, so a fault on any other host is not detected by gossip.
     if let id = fault.action.host.flatMap(simulation.hostID), !simulation.storageNodes.contains(id)
     {
       return nil
     }
     guard fault.isActive else { return nil }
-    // A burst, a hot key or a cold cache gives the failure detector nothing to detect.
+    // The failure detector has nothing to detect after a traffic burst, a hot key or a cold cache.
     switch fault.action {
     case .burst, .hotKey, .coldCache: return nil
     case .fault: return "heartbeats continue"
@@ -313,14 +317,15 @@ extension Action {
     }
   }
 
-  /// The action's label in panel 6.
+  /// The action's label in the dashboard's list of actions (panel 6).
   public func label(_ simulation: Simulation) -> String { ActionRows.label(self, simulation).text }
 }
 
 extension Scene {
   /// The number of keys whose replicas differ, or nil if they are not being counted.
   var divergentKeys: Int? {
-    // Once the cluster has recovered, replicas differ only by writes that are in flight.
+    // Once the cluster has recovered, replicas differ only because of writes in flight, which don't
+    // count as divergence.
     let hasRecovered =
       simulation.activeFaultTimelines.isEmpty && simulation.lastEndedFault?.recovered != nil
     return hasRecovered ? 0 : counterfactuals.recovery.counts.last

@@ -15,7 +15,7 @@ struct CauseText {
     self.scene = scene
   }
 
-  /// Alternative clauses that can follow the title of a diagnosed cause, from the longest to the
+  /// Alternative wordings of the detail that follows a cause's title, ordered from longest to
   /// shortest.
   var details: [String] {
     // If settings changed after the requests ended, the current settings can't explain those

@@ -2,20 +2,22 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// Two bars that compare the same two seconds of a fault: with the current settings, and in a fork
-/// with the alternative.
+/// Two bars that compare request outcomes during the same two seconds of a fault. One bar shows the
+/// current settings. The other shows a copy of the run with the opposite choice between consistency
+/// and availability.
 struct ChoiceBars {
   let now: Diagnosis
   let currentLabel: String
-  /// The diagnosis of the fork that runs with the alternative settings. It is nil until that fork
-  /// has been measured.
+  /// The diagnosis of the copy of the run that makes the opposite choice between consistency and
+  /// availability. It is nil until that copy has been measured.
   let alternative: Diagnosis?
   let alternativeLabel: String
   /// Whether the alternative settings can be measured, which requires a cluster small enough to
   /// fork.
   let isMeasured: Bool
-  /// The key that switches to the alternative settings. It is nil if the design has no alternative.
-  /// The bars then compare the run with a fork in which the latest fault never happened.
+  /// The keyboard key that switches to the opposite choice between consistency and availability. It
+  /// is nil if the cluster has no such setting. In that case the bars compare the run with a copy
+  /// in which the latest fault never happened.
   let key: Character?
   private let alternativeName: Phrase
   /// Whether the partition began so recently that a failover may still happen.
@@ -29,7 +31,7 @@ struct ChoiceBars {
     let partition = simulation.activeFaultTimelines.last(where: \.action.isPartition)
     isEarly = partition.map { simulation.now - $0.at < .seconds(8) } ?? false
     var changed = settings
-    // Fencing matters only while a partition isolates a primary.
+    // Switching fencing on or off makes a difference only while a partition isolates a primary.
     if settings.storage.usesNumericQuorum || scene.situation.isPartitioned {
       for case .set(let path, let value) in settings.oppositeCAPSettings {
         try? changed.set(path, to: value)
@@ -52,7 +54,8 @@ struct ChoiceBars {
     }
     let window = now.window
     alternative = fork.flatMap { record, faults in
-      // The fork may lag slightly behind the main run. Before the fault, the two are identical.
+      // The copy of the run may lag slightly behind the main run. Before the fault, the two runs
+      // are identical.
       let late = max(0, window.upperBound - record.current)
       let slices = (window.lowerBound - late)..<(window.upperBound - late)
       guard slices.upperBound > Diagnosis.slice(at: fault.at) + 1 else { return nil }
@@ -103,7 +106,8 @@ struct ChoiceBars {
     let noteWidth = now.isPartitioned ? (isWide ? 40 : 17) : 0
     let width = canvas.width - start - noteWidth - 1
     guard width > 10 else { return }
-    // The headline gives stale reads as a share of reads instead.
+    // Say that the bars show shares of all requests, because the headline gives stale reads as a
+    // share of reads only.
     if hasCaption, now.isStale {
       canvas.rightAlignedText(start + width, y - 1, "% of all requests", .soft)
     }

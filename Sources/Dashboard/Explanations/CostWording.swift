@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Puts the cost of an action into words. It names only the differences from the baseline that are
-/// too large to be chance.
+/// Describes the cost of an action in words, by comparing the run with a baseline run that omits
+/// the action. It mentions only differences that are too large to be random.
 struct CostWording {
   /// A metric in which the run clearly differs from the baseline.
   private struct Difference {
@@ -15,8 +15,9 @@ struct CostWording {
     /// What served the stale reads, such as `cache`.
     var source: String?
 
-    /// Whether the run without the action also had such large losses that the difference between
-    /// the runs could be mistaken for the total.
+    /// Whether to show both runs' totals. That is needed if clients were also harmed a lot without
+    /// the action, because the difference between the runs could then be mistaken for the total
+    /// harm.
     var needsTotals: Bool { with < without || without > max(ActionCost.noiseThreshold, with / 5) }
 
     var phrase: Phrase {
@@ -74,8 +75,8 @@ struct CostWording {
     guard cost.isCompared else { return .soft(ActionRows.tooLarge) }
     let age = cost.comparedUntil - cost.at
     let isUnclear = [cost.failed, cost.stale].contains(.withinNoise) && age < .seconds(10)
-    // A change of settings trades one kind of loss for another, so showing only one of them would
-    // mislead.
+    // A change of settings trades one kind of harm for another, such as failed requests for stale
+    // reads. Showing only one kind would be misleading.
     if isUnclear, cost.actions[0].isSetting || differences.isEmpty, cost.frozenAt == nil {
       return .soft("measuring")
     }
@@ -89,8 +90,8 @@ struct CostWording {
     return (list ?? .soft("no measurable cost")) + .soft(until)
   }
 
-  /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. They
-  /// are given for the first metric whose difference alone would be misleading.
+  /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. Totals
+  /// are given only for the first metric for which showing just the difference would mislead.
   var comparison: Phrase? {
     let (with, without) = (cost.actualLoss.failed, cost.baselineLoss.failed)
     // An action can seem free because as many requests would have failed without it.

@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Measures what a cluster's clients would get with each engine during a partition. It runs
-/// separate simulations, a few milliseconds at a time.
+/// Measures how each storage engine would serve the cluster's clients during a partition. It runs a
+/// separate simulation per engine, a few milliseconds at a time.
 public struct EngineComparison {
   public struct Result: Equatable, Sendable {
     /// The share of requests that succeeded.
@@ -11,7 +11,8 @@ public struct EngineComparison {
     let lostWrites: Int
   }
 
-  /// An engine has no result if it has not been measured yet or exceeded the event limit.
+  /// The result for each engine. An engine is missing if it has not been measured yet or if its
+  /// simulation exceeded the event limit.
   public private(set) var results: [Settings.Engine: Result] = [:]
   private var configuration: ClusterConfiguration
   private var waiting = Settings.Engine.allCases[...]
@@ -49,7 +50,8 @@ public struct EngineComparison {
     guard isDone || fork!.simulation.eventsProcessed >= Self.maxEvents else { return true }
     let simulation = fork.take()!.simulation
     waiting.removeFirst()
-    // A single-node cluster can't be partitioned.
+    // Record a result only if the partition was applied and healed. That doesn't happen in a
+    // single-node cluster, which can't be partitioned.
     if isDone, simulation.overload == nil, simulation.pastActions.count == 2 {
       let outcomes = simulation.outcomes(of: 0)
       results[engine] = Result(

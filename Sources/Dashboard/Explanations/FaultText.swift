@@ -1,8 +1,8 @@
 import ClusterSim
 import Formatting
 
-/// Describes faults by the state that they cause, such as "n1 is down". Labels, in contrast, name
-/// the action.
+/// Describes faults by the state that they cause, such as "n1 is down", rather than by the action
+/// that caused them.
 enum FaultText {
   /// A clause such as "n1 and n2 are down". `faults` must be in order of importance.
   static func state(of faults: [FaultTimeline], _ simulation: Simulation) -> String {

@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// The point at which two forks diverged.
+/// The point at which a run split into two branches.
 public struct BranchPoint: Equatable, Sendable {
   public let at: Instant
   /// The client outcomes up to this point.
@@ -12,7 +12,7 @@ public struct BranchPoint: Equatable, Sendable {
   }
 }
 
-/// What happened in one of two forks since they diverged.
+/// What has happened in one branch of a run since it split from the other branch.
 public struct ForkSummary: Equatable, Sendable {
   struct Change: Equatable, Sendable {
     let at: Instant
@@ -23,7 +23,7 @@ public struct ForkSummary: Equatable, Sendable {
   let branchPoint: BranchPoint
   let now: Instant
   let changes: [Change]
-  /// The client outcomes since the branch point.
+  /// The outcomes of client requests since the run split into two branches.
   let outcomes: Outcomes
   let record: OutcomeRecord
   /// The maximum of the vertical axis in this fork's chart, in requests per second.
@@ -43,7 +43,8 @@ public struct ForkSummary: Equatable, Sendable {
       let label = ActionRows.label(pastAction.action, simulation).text
       let key = pastAction.isPlanned ? ActionRows.plannedMark : ActionRows.key(pastAction.action)
       let change = Change(at: pastAction.at, key: key, label: label)
-      // One key press may change both R and W.
+      // Merge changes made at the same time, because one key press may change both quorum sizes, R
+      // and W.
       if let last = changes.last, last.at == change.at, last.key == key, pastAction.action.isSetting
       {
         changes[changes.count - 1] = Change(at: last.at, key: key, label: last.label + " " + label)

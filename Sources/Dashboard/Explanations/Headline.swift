@@ -123,8 +123,8 @@ struct Headline {
       ? "No requests are failing." : "\(percent(diagnosis.failedShare)) of requests fail."
   }
 
-  /// Whether responses are slow. While a fault is active, this is true only if they were faster
-  /// before the fault.
+  /// Whether to report responses as slow. While a fault is active, they count as slow only if they
+  /// were faster before the fault.
   private var isSlow: Bool {
     guard diagnosis.slowShare >= 0.01 else { return false }
     guard let fault = simulation.activeFaultTimelines.first else { return true }

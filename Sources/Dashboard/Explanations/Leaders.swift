@@ -1,11 +1,11 @@
 import CellUI
 import ClusterSim
 
-/// Which nodes are leaders or primaries, and the marks that show it.
+/// Tracks which nodes are leaders or primaries, and provides the symbols that mark them on screen.
 struct Leaders {
   struct Lead: Equatable {
-    /// `groups` counts the groups that the node leads, and `claims` those in which it is a stale
-    /// leader.
+    /// The number of replica groups that the node really leads. `claims` counts the groups in which
+    /// the node wrongly believes that it is still the leader.
     var groups = 0
     var claims = 0
   }
@@ -18,8 +18,8 @@ struct Leaders {
   /// The leader of each group.
   private(set) var groupLeaders: [NodeID?] = []
 
-  /// How long a stale leader keeps its mark after stepping down. Otherwise the overlap of two
-  /// leaders would be too brief to see.
+  /// How long a deposed leader is still shown as a leader after it steps down. Without this delay,
+  /// the period with two leaders would be too brief to see.
   static let lingerTime = SimDuration.seconds(2)
 
   init(_ simulation: Simulation) {
@@ -91,7 +91,8 @@ struct Leaders {
   /// Whether some node believes that it is the leader while a majority follows a different node.
   var isSplit: Bool { leads.contains { $0.value.claims > 0 } }
 
-  /// The stale leaders if `claims` is true, and otherwise the real leaders.
+  /// Returns the nodes that are real leaders. If `claims` is true, returns instead the nodes that
+  /// wrongly believe they are still leaders.
   func nodes(claims: Bool) -> [NodeID] {
     leads.filter { claims ? $0.value.claims > 0 : $0.value.groups > 0 }.keys.sorted {
       $0.rawValue < $1.rawValue

@@ -1,7 +1,8 @@
 import ClusterSim
 
-/// Measures what clients would get now if each combination of R and W had been set before the
-/// latest fault. The sweep runs in forks, once per fault, and only while its results are on screen.
+/// Measures how clients would fare now under each combination of the quorum sizes R and W, had it
+/// been set before the latest fault. Each combination runs in a copy of the simulation. This
+/// happens once per fault, and only while the results are on screen.
 public struct QuorumSweep {
   struct Setting: Hashable {
     var r: Int
@@ -10,17 +11,19 @@ public struct QuorumSweep {
 
   private struct Inputs: Equatable {
     var faults: [Int]
-    /// The cluster's settings with R and W set to fixed values, because every combination of R and
-    /// W is tried anyway.
+    /// The cluster's settings, with the quorum sizes R and W replaced by fixed values. Their real
+    /// values don't matter here, because every combination is tried.
     var settings: Settings
     var up: Int
   }
 
-  /// The client outcomes in the last two seconds of each fork.
+  /// For each combination of R and W, the request outcomes in the last two seconds of its
+  /// simulation.
   private(set) var results: [Setting: Outcomes] = [:]
   private var inputs: Inputs?
   private var waiting: [Setting] = []
-  /// The cluster just before the latest fault, where all forks start.
+  /// The cluster as it was just before the latest fault. The simulation of each combination of R
+  /// and W starts from this state.
   private var base: Fork?
   private var run: (setting: Setting, fork: Fork)?
   private var (start, end) = (Instant.zero, Instant.zero)
@@ -31,10 +34,11 @@ public struct QuorumSweep {
   /// Replaying more history than this would keep the user waiting too long.
   private static let maxDuration = SimDuration.seconds(30)
   private static let measured = SimDuration.seconds(2)
-  /// With more replicas, the combinations don't fit on the screen.
+  /// The largest replication factor for which all combinations of R and W fit on the screen.
   static let maxReplicas = 3
-  /// Comparing the combinations of R and W needs three copies of the cluster in memory: the one
-  /// from just before the fault, the earlier state that it was replayed from, and the running fork.
+  /// The number of copies of the cluster that must fit in memory to compare the combinations of R
+  /// and W. One is the state just before the fault, one is the earlier state from which that was
+  /// replayed, and one is the running simulation.
   static let forksNeeded = 3
 
   public init() {}

@@ -59,8 +59,8 @@ struct Situation {
     }
   }
 
-  /// Keep only each fault's test function, because copying whole definitions for a thousand nodes
-  /// ten times a second is slow.
+  /// Extract just the function that detects each fault. Copying whole fault definitions for a
+  /// thousand nodes, ten times a second, would be slow.
   private static let detectors = FaultCatalog.hostFaults.map { $0.hostFault! }
 
   /// The fault on a host, or nil if it is healthy.

@@ -2,11 +2,11 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// Chooses the keyboard keys to suggest to the user. A key is suggested only once pressing it would
-/// show something.
+/// Chooses the keyboard shortcuts to suggest to the user. A shortcut is suggested only when
+/// pressing it would have a visible result.
 enum SuggestedKeys {
   static func keys(_ scene: Scene, choice: ChoiceBars? = nil) -> [(key: Character, does: String)] {
-    // A lesson has its own instructions.
+    // Suggest no keys during a lesson, because a lesson gives its own instructions.
     guard scene.lesson == nil else { return [] }
     var keys: [(key: Character, does: String)] = []
     if let choice, let key = choice.key, scene.situation.isPartitioned || choice.isAlternativeBetter

@@ -3,8 +3,9 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Names the main causes of the failures and stale reads in the headline, each with its share. If
-/// clients are not affected, it explains lost writes or why a fault does no harm.
+/// Explains the dashboard's headline by naming the main causes of failed requests and stale reads,
+/// each with its share. If clients are not affected, it explains instead why writes were lost or
+/// why a fault does no harm.
 struct Why {
   private let scene: Scene
   private var diagnosis: Diagnosis { scene.diagnosis }
@@ -25,7 +26,7 @@ struct Why {
     return split.map { line($0, width: width) }
   }
 
-  /// Explains the first diagnosed cause, and only names the other causes.
+  /// Returns one line that explains the first cause in detail and only names the other causes.
   private func line(_ findings: [Diagnosis.Finding], width: Int) -> Phrase {
     func heading(_ finding: Diagnosis.Finding, unit: Bool) -> Phrase {
       let unit = !unit ? "" : finding.kind.isStale ? " of stale reads" : " of failures"
@@ -33,7 +34,7 @@ struct Why {
         + .soft(" (\(NumberFormat.percent(finding.share))\(unit))")
     }
     let first = findings[0]
-    // Omit the unit of a cause's share if the previous cause in the list has the same unit.
+    // When listing each cause's share, omit the unit if it is the same as for the previous cause.
     let others = zip(findings, findings.dropFirst()).reduce(Phrase()) {
       $0 + " " + heading($1.1, unit: $1.0.kind.isStale != $1.1.kind.isStale) + "."
     }

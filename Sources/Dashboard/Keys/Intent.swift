@@ -13,8 +13,7 @@ public enum Intent: Equatable, Sendable {
 
   // Pause, single-step, or return to the latest time.
   case pause, step, live
-  /// These intents switch to the run's other fork (its alternative timeline), or compare the two
-  /// forks.
+  /// `switchFork` switches to the run's other branch, and `compareForks` compares the two branches.
   case switchFork, compareForks
   /// Seek by whole seconds. A negative value goes back.
   case seek(Int)

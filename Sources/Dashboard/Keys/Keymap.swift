@@ -176,8 +176,9 @@ public enum Keymap {
   private static let lessons: [KeyBinding] = [
     KeyBinding(
       [character("t"), .function(9)], .lessons, word: "lessons", "Show the lessons."),
-    // The help dialog opens with its first row selected. That row must not be the one that submits
-    // a prediction, or Enter could submit it by accident.
+    // The help dialog opens with its first row selected. The binding that submits a lesson's
+    // prediction must therefore not come first, or pressing Enter could submit the prediction by
+    // accident.
     KeyBinding(
       [character("i")], .lessonHint, word: "hint", in: .lesson,
       "Show or hide the hint."),

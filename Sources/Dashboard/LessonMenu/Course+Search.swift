@@ -27,8 +27,9 @@ extension Course {
     public var isEmpty: Bool { groups.isEmpty }
   }
 
-  /// Searches for the whole query. If that finds nothing, searches for the longest run of its words
-  /// that is a term, so that "what is a bloom filter" works.
+  /// Searches for the whole query. If that finds nothing, searches for the longest sequence of the
+  /// query's words that is a glossary term. This lets a query such as "what is a bloom filter"
+  /// work.
   public func find(_ typed: String) -> SearchResults {
     let terms = topics.flatMap(\.terms) + Self.screenTerms
     let found = find(typed, terms)
@@ -59,13 +60,14 @@ extension Course {
     let exact = matches.filter { search.isExactName($0.fields) }
     let definitions =
       exact.isEmpty ? Array(matches.filter { search.isName($0.fields) }.prefix(3)) : exact
-    // If a term matches well, other results need a higher score to be listed.
+    // If the query matches a glossary term well, list other results only if they have a
+    // correspondingly high score.
     let reference = matches.first.map { search.score($0.fields) } ?? 0
     let topic = search.best(topics) { [$0.names] }.first { search.isName([$0.names]) }
 
-    // The title of an incident exercise gives away its answer, so unsolved incidents are listed
-    // last. If the query names the incident's topic, the incident can be listed with the other
-    // results without giving anything away.
+    // List unsolved incident exercises last, because an incident's title gives away its answer. The
+    // exception is a query that already names the incident's topic, since listing the incident with
+    // the other results then reveals nothing.
     let byText = search.best(lessons, reference: reference) { $0.fields }
     let listed = sections.first { $0.topic.name == topic?.name }?.lessons ?? []
     let defining = definitions.compactMap { lesson($0.lesson) }

@@ -1,7 +1,7 @@
 import Scenarios
 
-/// The whole course: all lessons, review statements and interview questions. The learning paths
-/// come first, then the topics.
+/// The whole course: all lessons, review claims (called statements) and interview questions. The
+/// learning paths are listed first, followed by the topics.
 public struct Course {
   /// A section of the course, which is a learning path or a topic. `first` is the index of its
   /// first row in the whole course.
@@ -26,8 +26,8 @@ public struct Course {
   }
 
   private(set) var sections: [Section] = []
-  /// The number of sections that stay visible while the topic list scrolls. These are the learning
-  /// paths and the section for the user's own cluster.
+  /// The number of sections at the top of the menu that stay in place while the list of topics
+  /// scrolls. These are the learning paths and the section for the user's own cluster.
   private(set) var pinnedCount = 0
   let lessons: [LessonEntry]
   /// All topics, including those that have only glossary terms and therefore no section in the
@@ -74,8 +74,9 @@ public struct Course {
 
   func lesson(_ id: String?) -> LessonEntry? { lessons.first { $0.id == id } }
 
-  /// The row of the lesson to play next. In order of preference, this is the first unfinished
-  /// lesson on `path`, a lesson in progress, or the first unfinished lesson overall.
+  /// Returns the menu index of the lesson to play next. The first choice is the first unfinished
+  /// lesson on the learning path `path`. The second is a lesson in progress, and the third is the
+  /// first unfinished lesson overall.
   func nextRow(on path: String? = nil) -> Int {
     func first(in sections: [Section], where isWanted: (LessonEntry) -> Bool) -> Int? {
       sections.compactMap { section in

@@ -4,13 +4,13 @@ import Scenarios
 
 // The list of the learning menu: the rows of a section, or the results of a search.
 extension LearnMenu {
-  /// One screen line of the learning menu's list. An entry (row) may span several lines, and a
-  /// heading line belongs to no entry.
+  /// One screen line in the learning menu's list. A menu entry may take up several lines. A heading
+  /// line belongs to no entry.
   struct Line {
     var text: Phrase = ""
     var row: Int?
     var isDone = false
-    /// Shown at the right edge if there is room.
+    /// A note that is shown at the right edge of the menu line if there is room.
     var note: Phrase = ""
   }
 
@@ -112,7 +112,8 @@ extension LearnMenu {
 }
 
 extension Course.Row {
-  /// The heading above rows of this kind in a section; empty if they need none.
+  /// The heading shown above menu entries of this kind within a section. It is empty if this kind
+  /// has no heading.
   fileprivate var heading: String {
     switch self {
     case .lesson, .results, .userCluster, .term: ""
@@ -121,7 +122,7 @@ extension Course.Row {
     }
   }
 
-  /// What Enter does on this row.
+  /// The label that says what Enter does when this menu entry is selected.
   var enterLabel: String {
     switch self {
     case .lesson: "play"

@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The learning menu: the paths and topics, each with its lessons, statements and interview
-/// questions. Typing starts a search.
+/// The learning menu. It lists the learning paths and topics, each with its lessons, review claims
+/// and interview questions. Typing starts a search.
 struct LearnMenu: PageDialog {
   let overlay: Overlay
   let state: LearnState
@@ -99,7 +99,8 @@ struct LearnMenu: PageDialog {
     return section.first + (section.lessons.firstIndex { !$0.isDone } ?? 0)
   }
 
-  /// Opens the page for a review statement. Pressing Esc there returns to this menu.
+  /// Opens the page that demonstrates one claim from the course review. Pressing Esc on that page
+  /// returns to this menu.
   private func open(
     _ statement: Statement, among all: [Statement], then lesson: String?,
     _ reducer: inout AppReducer
@@ -201,7 +202,8 @@ struct LearnMenu: PageDialog {
     page.hline(0, height + 1, page.width)
   }
 
-  /// How many topics have scrolled out of view below the pinned sections.
+  /// Returns how many topics have scrolled out of view under the sections that stay fixed at the
+  /// top of the menu.
   private func firstTopic(_ height: Int) -> Int {
     let pinned = course.pinnedCount
     let (chosen, rows) = (course.sectionIndex(of: row) - pinned, height - pinned - 1)

@@ -5,17 +5,18 @@ import Scenarios
 public struct LearnState: Equatable, Sendable {
   /// Topics in the user's own files.
   public var userTopics: [ReviewTopic] = []
-  /// The values measured for the review statements that the user has viewed in this or an earlier
-  /// session, keyed by the statement's text.
+  /// The measured values for each course review claim that the user has viewed, in this session or
+  /// an earlier one. The dictionary is keyed by the claim's text.
   public var seen: [String: StatementValues] = [:]
-  /// The results measured for review statements in this session, keyed by the statement's text and
-  /// then by the index of the compared cluster.
+  /// The simulation results from this session for the course review's claims. They are keyed by the
+  /// claim's text, and then by the index of the cluster among those that the claim compares.
   public var results: [String: [Int: StatementRun.Result]] = [:]
   /// For each lesson ID, the request outcomes in the lesson's cluster before the learner acts.
   var lessonPreviews: [String: LessonPreview] = [:]
-  /// The review statements that the user steps through with Enter, in order.
+  /// The course review's claims that the user steps through by pressing Enter, in order.
   public var playlist: [Statement] = []
-  /// The id of the lesson to start after the last statement in `playlist`.
+  /// The ID of the lesson to start once the user has stepped through all the review claims in
+  /// `playlist`.
   public var nextLesson: String?
 
   /// The failures that are tried on the system that the learner has grown.
@@ -27,7 +28,8 @@ public struct LearnState: Equatable, Sendable {
   public init() {}
 }
 
-/// The formatted measurements of the first and the last cluster that a review statement compares.
+/// A claim in the course review is checked by comparing clusters. This holds the formatted
+/// measurements of the first and the last of those clusters.
 public struct StatementValues: Equatable, Sendable {
   public var first: String
   public var last: String
@@ -43,8 +45,8 @@ extension LearnState {
     results[statement.sentence]?[side]
   }
 
-  /// The values measured for the first and the last cluster that the review statement compares, or
-  /// nil if they have not been measured.
+  /// Returns the measurements of the first and the last cluster that a course review claim
+  /// compares. Returns nil if they have not been measured.
   func values(_ statement: Statement) -> StatementValues? {
     guard let trial = statement.trial else { return nil }
     if let first = result(statement, 0), let last = result(statement, trial.sides.count - 1) {
@@ -56,7 +58,8 @@ extension LearnState {
 }
 
 extension AppState {
-  /// The review statement on the screen and its measured values, or nil until they are measured.
+  /// The text of the course review claim that is on screen, with its measured values. Nil until the
+  /// values have been measured.
   public var shownValues: (sentence: String, values: StatementValues)? {
     guard let statement = top?.kind.statement else { return nil }
     let placeholder = statement.trial == nil ? StatementValues(first: "-", last: "-") : nil

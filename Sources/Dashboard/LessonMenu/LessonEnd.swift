@@ -54,7 +54,7 @@ struct LessonEnd: PageDialog {
       reducer.commands.append(.lesson(.start(id: entry.id)))
     case .character("t"): reducer.state.openLessons(lessons)
     default:
-      // A key that breaks or heals something closes the page, so that the user sees the effect.
+      // Close the page if the key injects or heals a fault, so that the user can see the effect.
       switch Keymap.record(for: key, focus: reducer.state.focus)?.intent {
       case .fault, .toggleQuorum, .healAll, .recover, .undo, .show(.faults), .show(.queries()):
         reducer.state.overlays = []
@@ -118,7 +118,8 @@ struct LessonEnd: PageDialog {
       return
     }
     let rates = course.rates(part.width)
-    // Clip bursts, so that normal traffic stays visible.
+    // Limit the chart's vertical scale, so that a traffic burst doesn't make normal traffic too
+    // small to see.
     let usual = rates.map { $0.sum() }.sorted()[rates.count / 2]
     let maxRate = rates.map { $0.sum() }.max() ?? 0
     let top = max(1, min(maxRate, usual * 1.5))

@@ -11,7 +11,7 @@ public struct LessonEntry: Equatable, Sendable {
   public var steps: Int
   public var stepsDone: Int
 
-  /// The text shown in the menu and at the end of the lesson.
+  /// The lesson's summary card, which is shown in the menu and at the end of the lesson.
   public var card: LessonCard?
   /// Whether the learner must diagnose the fault unaided.
   public var isDrill = false
@@ -22,7 +22,7 @@ public struct LessonEntry: Equatable, Sendable {
   public var firstPrediction = ""
   /// The learner's latest predictions, in the order of the steps.
   public var predictions: [PredictionRecord] = []
-  /// The system design review headings that the lesson covers.
+  /// The headings of the system design review that this lesson covers.
   public var review: [String] = []
   /// The fields that a search matches against.
   public var fields: [ReviewSearch.Field] = []
@@ -97,7 +97,7 @@ extension LessonEntry {
     return (lessons + rest.map { LessonEntry($0, $1, topic: "Others") }).compactMap { $0 }
   }
 
-  /// The entry that starts a random night on call.
+  /// The menu entry that starts a random on-call exercise.
   public static let night: LessonEntry = {
     var night = LessonEntry(
       id: "night", title: "A night on call", topic: "On call",

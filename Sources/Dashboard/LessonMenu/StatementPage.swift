@@ -19,8 +19,8 @@ extension Overlay.Kind {
   }
 }
 
-/// Demonstrates a review statement (a claim about system design) by running two clusters and
-/// showing their metrics and charts side by side.
+/// A page that demonstrates a claim from the course review. It runs two clusters and shows their
+/// metrics and charts side by side.
 struct StatementPage: PageDialog {
   let statement: Statement
   let overlay: Overlay
@@ -56,8 +56,9 @@ struct StatementPage: PageDialog {
     let all = lessons.filter { $0.topic == topic?.name }
     return all.first { !$0.isDone } ?? all.first
   }
-  /// The label of the key that shows an example of the most common bad outcome in the right-hand
-  /// cluster. Nil if every request succeeded with fresh data.
+  /// The label for the keyboard shortcut that shows an example of a bad request. The example is of
+  /// the most common bad outcome in the right-hand cluster. Nil if every request succeeded with
+  /// fresh data.
   private var exampleLabel: String? {
     guard let outcomes = state.result(statement, side)?.outcomes else { return nil }
     let (stale, failed) = outcomes.reduce((0, 0)) { ($0.0 + $1.stale, $0.1 + $1.failed) }
@@ -151,8 +152,8 @@ struct StatementPage: PageDialog {
     drawNext(&page, x, y, isLarge)
   }
 
-  /// The text below the charts: the downside of the trade-off, and the caveats of the review
-  /// statement.
+  /// Returns the text below the charts, which gives the downside of the trade-off and the caveats
+  /// of the claim being demonstrated.
   private func notes(_ trial: Statement.Trial, width: Int) -> [Phrase] {
     var notes = statement.caveats
     if let tradeoff = trial.secondary {
@@ -197,10 +198,11 @@ struct StatementPage: PageDialog {
   }
 }
 
-// This extension charts the two clusters that a review statement compares, on one scale.
+// Charts the two clusters that are compared to demonstrate a claim from the course review. Both
+// charts use the same scale.
 extension StatementPage {
-  /// Whether the review statement's experiment measures request outcomes, which are charted in the
-  /// dashboard's colors.
+  /// Whether the experiment behind a course review claim measures request outcomes. If so, its
+  /// charts use the dashboard's colors for fresh, stale and failed.
   private func isOutcome(_ trial: Statement.Trial) -> Bool {
     guard case .measured(let name, _) = trial.metric else { return false }
     return [
@@ -283,8 +285,8 @@ extension StatementPage {
     }
   }
 
-  /// Draws each compared cluster with its value, and highlights the one that is charted on the
-  /// right. Returns the next free row.
+  /// Draws a selector that lists each of the compared clusters with its measured value. The cluster
+  /// shown in the right-hand chart is highlighted. Returns the next free screen row.
   func drawSideSelector(
     _ trial: Statement.Trial, _ page: inout Canvas, _ x: Int, _ y: Int, _ isLarge: Bool
   ) -> Int {

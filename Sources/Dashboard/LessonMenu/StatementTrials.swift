@@ -25,7 +25,8 @@ public struct StatementTrials {
 
   public init() {}
 
-  /// Continues measuring what the top dialog shows. Returns false when there is nothing to measure.
+  /// Continues the simulations whose results the frontmost dialog shows. Returns false when there
+  /// is nothing left to simulate.
   public mutating func advance(_ state: inout AppState, _ lessons: () -> [LessonEntry]) -> Bool {
     switch work {
     case .side(let sentence, let side, var run)?:
@@ -75,8 +76,8 @@ public struct StatementTrials {
     work = .lesson(id: id, LessonPreview(rate: rate), Fork(simulation, keepsPlan: true))
   }
 
-  /// Picks what to simulate next: the review statement on the screen, or the selected lesson's
-  /// cluster. Nothing is simulated during a search, so that typing is never delayed.
+  /// Picks what to simulate next: either the course review claim that is on screen, or the selected
+  /// lesson's cluster. Nothing is simulated during a search, so that typing is never delayed.
   private static func nextRequest(_ state: AppState, _ lessons: () -> [LessonEntry]) -> Request? {
     guard let top = state.top else { return nil }
     if let statement = top.kind.statement { return missing(statement, state) }

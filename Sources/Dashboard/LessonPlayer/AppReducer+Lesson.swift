@@ -18,7 +18,7 @@ extension AppReducer {
     case .asking: return handlePrediction(key, lesson)
     case .watching: return false
     case .acting where lesson.step?.growth != nil: return false
-    // The learner can't intervene while a design is being tested.
+    // In a design exercise, the learner can't intervene while their design is being tested.
     case .acting where lesson.step?.design != nil: return blockChanges(key)
     case .acting: return lesson.isUnguided && blockUndo(key) || adjustControl(key, lesson)
     case .concluding: return blockChanges(key)
@@ -87,7 +87,7 @@ extension AppReducer {
     }
   }
 
-  /// Selects the host that the step is about, so that `K` kills the right one.
+  /// Selects the host that the lesson step is about, so that pressing `K` kills that host.
   private mutating func selectTarget(of step: Lesson.Step?) {
     let words = step?.act.map { $0.action.text.split(separator: " ") } ?? []
     let target = simulation.everyServer.first { server in

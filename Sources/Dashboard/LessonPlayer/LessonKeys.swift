@@ -1,8 +1,9 @@
 import ClusterSim
 import Scenarios
 
-/// The keys that the footer offers during a step with a prediction. Only the step's own actions are
-/// offered, because others would lead to a result that the lesson does not explain.
+/// The keyboard shortcuts that the footer offers during a lesson step that asks for a prediction.
+/// Only the step's own actions are offered, because other actions would lead to a result that the
+/// lesson does not explain.
 enum LessonKeys {
   /// The keys with which the learner changes the system in a growth stage.
   static let growth = [

@@ -178,8 +178,8 @@ struct LessonLines {
     }
   }
 
-  /// Returns lines that name an action the learner took but the lesson didn't ask for, and say how
-  /// to undo it.
+  /// Returns text for when the learner has taken an action that the lesson didn't ask for. The text
+  /// names the action and says how to undo it.
   private func detourLines(for detour: LessonRunner.Detour) -> [Line] {
     let text =
       switch detour {
@@ -210,8 +210,9 @@ struct LessonLines {
     }
   }
 
-  /// Lists the keyboard keys for the lesson step's actions. A later step that asks for no
-  /// prediction lists none, so that the learner has to find them. The first step always lists them.
+  /// Lists the keyboard shortcuts for the lesson step's actions. They are always listed in the
+  /// first step. In later steps they are listed only if the step asks for a prediction. Otherwise
+  /// the learner has to find them.
   private func shortcuts(_ step: Lesson.Step) -> [Line] {
     guard step.predict != nil || lesson.stepIndex == 0, !step.isUnguided else { return [] }
     var shortcuts: [(String, String)] = []
@@ -241,8 +242,8 @@ struct LessonLines {
     return (ActionRows.key(action), name)
   }
 
-  /// Adds the on-call status. Before the incident it says that all is quiet; afterward it gives the
-  /// number of failed or stale requests.
+  /// Adds the status of an on-call exercise. Before the incident, the status says that all is
+  /// quiet. Afterward, it gives the number of failed or stale requests.
   private mutating func addAlarm(_ night: Night) {
     first = lines("On call", Self.emphasis) + story
     guard scene.now >= night.fault.at else {
@@ -267,7 +268,8 @@ struct LessonLines {
     return keys(("w", "which requests fail")) + keys((servers, "what each server does")).dropFirst()
   }
 
-  /// Shows the step's setting with its values in a row, and marks the current one.
+  /// Returns lines that show the setting that the learner controls in this lesson step. The
+  /// possible values are laid out horizontally, with the current one marked.
   private func controlLines(_ control: Lesson.Control) -> [Line] {
     let now = control.index(in: scene.settings)
     let words = control.values.map {

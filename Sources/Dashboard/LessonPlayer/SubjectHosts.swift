@@ -2,8 +2,9 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// Shows the servers and counters of a lesson that is not about the database. It replaces the ring,
-/// quorum and nodes panels, which would show a database that plays no part in the lesson.
+/// A panel that shows the relevant servers and counters during a lesson that is not about the
+/// database. It replaces the ring, quorum and nodes panels, because the database plays no part in
+/// such a lesson.
 enum SubjectHosts: Panel {
   static let id = PanelID.cache
 

@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Replaces panel 1 during a lesson that is not about the database. It lists up to three metrics,
-/// and charts the one that the lesson explains.
+/// A panel that replaces the clients panel during a lesson that is not about the database. It lists
+/// up to three metrics, and charts the one that the lesson explains.
 enum SubjectPanel: Panel {
   static let id = PanelID.clients
 

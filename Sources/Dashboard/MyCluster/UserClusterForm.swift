@@ -37,7 +37,8 @@ public struct UserClusterForm: Equatable, Sendable {
   /// Whether the next digit extends the current number instead of replacing it.
   private var isTyping = false
   private(set) var preview = Preview()
-  /// The message about the last paste. It is cleared by the next change.
+  /// A message about the command output that the user last pasted into the form. The next change to
+  /// the form clears it.
   private(set) var pasted: String?
   /// The test results. The main loop updates them while it measures.
   public var results: ResilienceResults?
@@ -62,8 +63,8 @@ public struct UserClusterForm: Equatable, Sendable {
   /// Kafka's `min.insync.replicas`; nil for other products.
   var minInSync: Int? { cluster.value(of: "replication.min_in_sync").flatMap { Int($0) } }
 
-  /// The usual placements of the hosts that vote on failovers: no separate voters, voters in the
-  /// same locations as the nodes, or voters that include a third site.
+  /// The common ways to place the hosts that vote on failovers. There can be no separate voters,
+  /// voters in the same locations as the nodes, or voters that also use a third site.
   private var voterLayouts: [[UserCluster.Location]] {
     let names = cluster.locations.map(\.name)
     let site = UserCluster.Location(names.contains("witness") ? "witness-2" : "witness", 1)

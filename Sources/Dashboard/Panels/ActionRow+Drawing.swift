@@ -2,7 +2,8 @@ import CellUI
 import Formatting
 
 extension ActionRows.Row {
-  /// Draws the row on one line. Details are left out from the right if they don't fit.
+  /// Draws one entry of the action list on a single line. If the details don't all fit, the
+  /// rightmost ones are dropped.
   func draw(_ canvas: inout Canvas, _ y: Int) {
     let details = [cost, effect, comparison, remark].compactMap { $0 }.filter { !$0.isEmpty }
     let start = .soft(NumberFormat.clock(wholeSeconds: at) + "  ") + mark + " "

@@ -26,7 +26,8 @@ enum CachePanel: Panel {
     return servers.contains(state.cacheServer) ? state.cacheServer : servers[0]
   }
 
-  /// Whether the panel has anything to show. Without a cache, it shows leaders or another server.
+  /// Whether the cache panel has anything to show. If the cluster has no cache, the panel can show
+  /// leaders or another kind of server instead.
   static func hasContent(_ simulation: Simulation) -> Bool {
     simulation.settings.cache.enabled || LeadershipView.isShown(simulation)
       || OtherServerPanel.tier(simulation) != nil
@@ -43,8 +44,8 @@ enum CachePanel: Panel {
       return LeadershipView.draw(scene, &canvas)
     }
     let isLarge = canvas.height >= 14 && canvas.width >= 50
-    // A small chart has no time axis, so its data can be stretched to fill the full width from the
-    // run's first second.
+    // A small chart has no time axis, so it can stretch its data across the full width even in the
+    // run's first seconds.
     let seconds =
       isLarge ? OutcomeChart.span : min(OutcomeChart.span, max(1, scene.now.seconds.rounded(.down)))
     drawTitle("Cache hit ratio", note: .soft("last \(Int(seconds))s"), scene, &canvas)
@@ -56,7 +57,7 @@ enum CachePanel: Panel {
     let names = scene.simulation.shortLocationNames
     let nameWidth = min(canvas.width >= 36 ? 8 : 5, names.map(\.columns).max() ?? 0)
     let rows = max(1, (canvas.height - 1) / max(1, names.count))
-    // Charts of more than two rows have a blank row between them.
+    // Leave a blank row between charts if each chart is more than two rows high.
     let height = rows > 2 ? rows - 1 : rows
     for (location, name) in names.enumerated() {
       let bottom = (location + 1) * rows

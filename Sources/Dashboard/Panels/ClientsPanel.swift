@@ -15,7 +15,8 @@ enum ClientsPanel: Panel {
     case .left, .right:
       let next = state.location + (move == .left ? -1 : 1)
       state.location = max(0, min(scene.simulation.locationNames.count - 1, next))
-    // The keyboard shortcuts shown with this panel act on nodes, so move the node selection.
+    // Move the selection in the nodes panel, because the keyboard shortcuts shown with this panel
+    // act on the selected node.
     default: NodesPanel.move(move, &state, scene)
     }
   }
@@ -53,8 +54,9 @@ enum ClientsPanel: Panel {
     return panel.inset(left: panel.width >= 100 ? 24 : 21, top: top, right: 1)
   }
 
-  /// The chart's time range in seconds. For a large cluster, simulating a history from before the
-  /// run would take too long, so the range grows with the run.
+  /// The chart's time range in seconds. Normally, the time before the run began is filled with
+  /// simulated traffic. That would take too long for a large cluster, so its time range grows with
+  /// the run instead.
   private static func seconds(_ scene: Scene) -> Double {
     NodeGridView.isShown(scene)
       ? min(OutcomeChart.span, max(5, scene.now.seconds.rounded(.up))) : OutcomeChart.span
@@ -182,7 +184,8 @@ enum ClientsPanel: Panel {
       end = x - 1
     }
     if end == canvas.width, end >= 60 { canvas.rightAlignedText(end, y, to, .soft) }
-    // No requests are served before the first election.
+    // Label the start of the chart, where no requests are served because the first leader has not
+    // been elected yet.
     let words = "first election"
     if scene.settings.storage.engine == .raft, let x = column(.zero), x > 12,
       x + words.columns + 6 < end

@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Lists the user's actions, their impact on clients, and how the alternative settings would
-/// perform now.
+/// Lists the user's actions and their impact on clients. It also shows how the cluster would
+/// perform now with the opposite choice between consistency and availability.
 enum CostPanel: Panel {
   static let id = PanelID.cost
 
@@ -164,7 +164,7 @@ enum CostPanel: Panel {
       case .note, .done: Phrase(message.text)
       case .error: .bold(message.text, .failed)
       }
-    // The message replaces whatever else is in this row.
+    // Clear the row, because the status message replaces whatever else is drawn there.
     canvas.fill(Rect(x: 0, y: y, width: canvas.width, height: 1))
     canvas.phrase(1, y, phrase, end: canvas.width - 1)
   }

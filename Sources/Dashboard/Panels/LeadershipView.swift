@@ -2,8 +2,9 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Shows the leaders of the last 30s, with one line per node, or one per group if there are several
-/// groups. Panel 5 shows this view in clusters without a cache.
+/// Shows which nodes were leaders during the last 30s. There is one line per node or, if there are
+/// several replica groups, one line per group. The cache panel (panel 5) shows this view if the
+/// cluster has no cache.
 enum LeadershipView {
   static func isShown(_ simulation: Simulation) -> Bool {
     let settings = simulation.settings
@@ -16,8 +17,8 @@ enum LeadershipView {
     let leaderships = scene.simulation.leaderships.filter {
       ($0.until ?? scene.now).nanoseconds > max(0, start)
     }
-    // If not all rows fit, keep the rows with the most recent leaders. Groups are then sorted by
-    // number.
+    // If there isn't room to list every node or group, keep those with the most recent leaders.
+    // Groups are then sorted by number.
     var rows: [Int] = []
     for leadership in leaderships {
       let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group

@@ -137,7 +137,7 @@ enum NodeGridView {
     scene.gossip.counts.reduce(0, +) >= scene.up
   }
 
-  /// The past and predicted milestones as news of a failure spreads by gossip.
+  /// Returns the milestones in the spread of gossip about a failure, both past and predicted.
   private static func timeline(
     _ fault: FaultTimeline, _ subject: HostView, _ scene: Scene
   ) -> [Phrase] {
@@ -194,7 +194,8 @@ enum NodeGridView {
       let above = tops.indices.last { $0 > location && tops[$0] > low + filled + 0.06 }
       let all = above.map { min(1, tops[$0] - low) } ?? filled
       let isShared = filled < 0.94 && all > 0.94
-      // A cell can show only two colors, so the top cell takes the color of its larger share.
+      // A character cell can show only two colors. If two locations share the top cell of a chart
+      // column, use the color of the location with the larger share.
       if let above, !isShared { (location, filled) = (all > 2 * filled ? above : location, all) }
       canvas.put(
         x, row, canvas.glyphs.column(max(1, Int((filled * 8).rounded()))),

@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The gossip panel. It shows each location's nodes with their heartbeats, as the observer node
-/// sees them, the links between locations, and the latest changes in membership.
+/// The gossip panel. It shows three things: each location's nodes and their heartbeats as seen by
+/// one observing node, the links between locations, and the latest changes in membership.
 enum NodesPanel: Panel {
   static let id = PanelID.nodes
 
@@ -42,8 +42,8 @@ enum NodesPanel: Panel {
 
   /// How the nodes are shown, from the most detailed form to the least.
   private enum Form {
-    /// Each node gets a row. A zoomed panel also shows the reachability matrix and the load below
-    /// the rows.
+    /// Each node gets its own line. When the panel is zoomed to full screen, it also shows the
+    /// reachability matrix and the load below the nodes.
     case rows(NodeColumns, NodesZoom?)
     /// A square for each node.
     case grid
@@ -115,7 +115,8 @@ enum NodesPanel: Panel {
     return .longest([note + "   " + extra, note, seen], within: width - 16)
   }
 
-  /// Draws the latest events. If there are two leaders, their terms are drawn first.
+  /// Draws the latest events. If two nodes both claim to be the leader, their election terms are
+  /// drawn first.
   private static func drawEvents(_ scene: Scene, _ canvas: inout Canvas) {
     var lines = scene.leaders.isSplit && scene.leaders.groups == 1 ? terms(scene) : []
     let top = canvas.height >= 4 ? 1 : 0
@@ -247,7 +248,8 @@ enum NodesPanel: Panel {
       x += 2
     }
     let loadEnd = canvas.width - (hints ? 8 : 1)
-    // The longest state, `✗ unreachable`, takes 13 columns. A narrow row shows only its symbol.
+    // The longest node status, `✗ unreachable`, takes 13 columns. If there isn't that much room,
+    // show only the status symbol.
     let words = canvas.width - name >= 28 && load ? 14 + 5 + (hints ? 7 : 0) : 14
     let hasWords = canvas.width - x - words >= 4
     let seconds = min(30, canvas.width - x - (hasWords ? words : 3))

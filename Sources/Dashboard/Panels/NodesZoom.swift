@@ -2,12 +2,12 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The lower part of the zoomed nodes panel. Each node gets a row that shows whose heartbeats it
-/// receives and the requests it served in the last 30s.
+/// The lower part of the full-screen nodes panel. It has one line per node, which shows whose
+/// heartbeats the node receives and how many requests it served in the last 30s.
 struct NodesZoom {
   /// Indices into the scene's nodes, one for each row.
   private let nodes: [Int]
-  /// The number of nodes, including those that have no row.
+  /// The total number of nodes, including those that don't fit in the table.
   private let total: Int
   private let rowHeight: Int
   private let area: Rect
@@ -15,7 +15,7 @@ struct NodesZoom {
   /// The width of each column of the reachability matrix, or 0 if the matrix doesn't fit.
   private let step: Int
 
-  /// The number of lines above the first row and below the last row.
+  /// The number of screen lines to leave free above and below the table of nodes.
   private static let margin = (above: 2, below: 1)
 
   /// - Parameter order: All nodes, as indices into `scene.nodes`.
@@ -35,7 +35,8 @@ struct NodesZoom {
     step = maxStep < 2 ? 0 : min(rowHeight == 1 ? 2 : rowHeight * 2, maxStep)
   }
 
-  /// Whether at least three rows fit, or all rows if the cluster has fewer than three nodes.
+  /// Whether there is room to list at least three nodes, or all nodes if the cluster has fewer than
+  /// three.
   var isUseful: Bool { !nodes.isEmpty && nodes.count >= min(3, total) && area.width >= 60 }
 
   func node(at point: Point) -> Int? {
@@ -99,7 +100,8 @@ struct NodesZoom {
     return Double(max(10, all.max() ?? 0))
   }
 
-  /// Draws a node's load chart. A column covers at most one second, and all rows share one scale.
+  /// Draws one node's load chart. Each chart column covers at most one second, and all nodes'
+  /// charts use the same scale.
   private func drawLoad(
     _ scene: Scene, _ node: HostView, _ maxRate: Double, _ canvas: inout Canvas
   ) {

@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The rows for N, R and W, each with a square per replica. Both drawing and hit testing use this
-/// layout.
+/// The layout of the controls for the quorum settings N, R and W. Each setting has a row of
+/// squares, one per replica. Both drawing and hit testing use this layout.
 struct QuorumControls {
   private let scene: Scene
   private let width: Int
@@ -24,13 +24,15 @@ struct QuorumControls {
 
   private var firstSquare: Int { (storage.n < 10 ? 5 : 6) + (width >= 36 ? 1 : 0) }
 
-  /// The number of squares in a row. The row for N has extra squares, so that a click can raise N.
+  /// Returns the number of squares in the control for N, R or W. The control for N has extra
+  /// squares, so that a click can raise N.
   private func squares(_ field: QuorumField) -> Int {
     let wanted = field == .n ? max(storage.n, min(max(5, storage.n + 1), scene.present)) : storage.n
     return max(0, min(wanted, (width - firstSquare + 1) / 2))
   }
 
-  /// The value that a click on a square asks for. Row 0 is N.
+  /// Returns the quorum setting and value that a click at `point` selects. The first row of squares
+  /// controls N.
   func change(at point: Point) -> (field: QuorumField, value: Int)? {
     guard let field = QuorumField(rawValue: point.y), point.x >= firstSquare else { return nil }
     let value = (point.x - firstSquare) / 2 + 1

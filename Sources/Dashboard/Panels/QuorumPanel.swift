@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Shows adjustable values of N, R and W, what they guarantee, and whether each location can reach
-/// a quorum of replicas for the database key that the user follows.
+/// Shows the adjustable quorum settings N, R and W and what they guarantee. It also shows whether
+/// each location can reach a quorum for the database key that the user is tracking.
 enum QuorumPanel: Panel {
   static let id = PanelID.quorum
 
@@ -54,9 +54,10 @@ enum QuorumPanel: Panel {
     canvas.inside(zoom?.controlsArea ?? body(canvas.bounds.size)) { drawBody(scene, &$0) }
   }
 
-  /// Names the keys that change N, R and W.
+  /// Returns a hint that names the keyboard shortcuts for changing N, R and W.
   private static func note(_ scene: Scene, width: Int) -> Phrase {
-    // While a lesson waits, digits choose an answer and the cluster can't be changed.
+    // While a lesson waits for an answer, the digit keys choose that answer and the cluster can't
+    // be changed.
     guard scene.settings.storage.usesNumericQuorum, scene.lesson?.isPaused != true else {
       return ""
     }
@@ -112,7 +113,8 @@ enum QuorumPanel: Panel {
       + [guarantee(scene, width: width)]
   }
 
-  /// For a single Raft group, how many members each self-declared leader can reach.
+  /// For each node that claims to be the leader, shows how many group members it can reach. This
+  /// applies only if there is a single Raft group.
   private static func votes(_ scene: Scene, width: Int) -> [Phrase] {
     guard scene.leaders.groups == 1, scene.settings.storage.engine == .raft else { return [] }
     let (simulation, members) = (scene.simulation, scene.replicas)
@@ -189,8 +191,8 @@ enum QuorumPanel: Panel {
       : line(.soft, "R+W > N: reads overlap the last write", "R+W > N: they overlap")
   }
 
-  /// Shows the worst-case overlap, in which a write and a read start from opposite ends of the
-  /// replica list.
+  /// Shows the smallest possible overlap between a write quorum and a read quorum. It occurs when
+  /// the two take their replicas from opposite ends of the replica list.
   private static func overlap(_ scene: Scene) -> [Phrase] {
     let n = scene.settings.storage.n
     guard let (reads, writes) = quorumSizes(scene.settings.storage), max(reads, writes) <= n, n <= 7
@@ -213,7 +215,8 @@ enum QuorumPanel: Panel {
     }
   }
 
-  /// How many replicas of the followed key each location reaches, and whether that is a quorum.
+  /// Shows how many replicas of the tracked database key each location can reach, and whether that
+  /// is enough for a quorum.
   private static func reachability(_ scene: Scene, width: Int) -> [Phrase] {
     let (key, storage) = (scene.state.followedKey, scene.settings.storage)
     let names = scene.simulation.shortLocationNames
@@ -227,7 +230,8 @@ enum QuorumPanel: Panel {
         scene.simulation.availability(key: key, location: location) ?? (reads: true, writes: true)
       let isSloppy =
         storage.quorum == .sloppy && quorumSizes(storage).map { reached < max($0, $1) } == true
-      // If enough replicas are reachable, the only thing missing is a leader.
+      // If enough replicas are reachable but requests still can't be served, the reason must be
+      // that there is no leader.
       let lacksLeader =
         storage.engine.record.map { reached >= $0.needed(of: storage.n) ?? 1 } ?? false
       let verdict: Phrase =
@@ -241,8 +245,8 @@ enum QuorumPanel: Panel {
         }
       let who = Phrase.bold(name.leftAligned(widest), .location(location))
       let count = Phrase("\(reached)/\(scene.replicas.count) ") + verdict
-      // Choose the wording by the longest of the locations' quorum results, so that all rows use
-      // the same wording.
+      // Use the same wording for all locations, choosing one that leaves room for the longest
+      // quorum result.
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
       let spare = width - widest - 17
       if spare >= label.columns + 8 { return prefix + who + .soft(" reaches ") + count }

@@ -105,8 +105,8 @@ struct QuorumZoom {
     )
   }
 
-  /// The warning to show if the setting with the most fresh responses serves reads but almost no
-  /// writes.
+  /// A warning about the combination of R and W that has the most fresh responses. It is shown if
+  /// that combination serves reads but almost no writes.
   private var readOnlyWarning: Phrase {
     guard
       let best = scene.quorumSweep.max(by: {

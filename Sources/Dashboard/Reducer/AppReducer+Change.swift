@@ -110,8 +110,8 @@ extension AppReducer {
   }
 
   private mutating func undo() {
-    // In a lesson, undoing a wrong key press must also remove its side effects, such as a backlog
-    // or a stale replica.
+    // In a lesson, undo a wrong key press exactly, so that its side effects, such as a backlog or a
+    // stale replica, disappear too.
     let isExact = context.lesson?.detour != nil
     // Changes made in earlier lesson steps can't be undone.
     let first = context.lesson.flatMap { $0.stage == .done ? nil : $0.start.now } ?? .zero
@@ -200,7 +200,8 @@ extension HostView {
 }
 
 extension ActionNames {
-  /// Like `init(of:)`, but includes nodes that have left: their names cannot be used again.
+  /// Like `init(of:)`, but also includes nodes that have left the cluster, because their names
+  /// cannot be reused.
   init(everyHostOf simulation: Simulation) {
     let nodes = simulation.storageViews.map(\.name)
     let others = simulation.otherServers.map { simulation.host($0).name }

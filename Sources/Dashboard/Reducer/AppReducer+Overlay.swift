@@ -48,7 +48,7 @@ extension AppReducer {
     case .pause?: perform(.pause)
     case .copyScreen?: perform(.copyScreen)
     case .nextTheme?: perform(.nextTheme)
-    // The key that opened a dialog also closes it.
+    // Pressing the same keyboard key that opened a dialog closes it.
     case .show(let kind)? where kind == state.top?.kind: state.overlays.removeLast()
     case .show(.help)?: perform(.show(.help))
     default: break
@@ -66,7 +66,8 @@ extension AppReducer {
 
   private mutating func select(row: Int, in dialog: any Dialog, _ size: Size) {
     let last = state.overlays.count - 1
-    // Keep the scroll position if possible, so that a second click hits the same row.
+    // Keep the list's scroll position if possible, so that the second click of a double click lands
+    // on the same entry.
     state.overlays[last].first = dialog.first(size)
     state.overlays[last].row = row
     state.overlays[last].amount = 0

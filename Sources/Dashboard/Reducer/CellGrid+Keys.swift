@@ -7,8 +7,8 @@ extension CellGrid {
   public func key(at point: Point) -> Key? {
     guard point.y >= 0, point.y < height, point.x >= 0, point.x < width else { return nil }
     var x = point.x
-    // Scan left from the label to its key. Up to two spaces may separate them, and those are
-    // clickable too.
+    // Scan left from the clicked label to find its keyboard shortcut. Up to two spaces may separate
+    // the two, and those spaces are clickable too.
     let isGap = self[x, point.y].code == 32
     var blanks = 0
     while !isKey(x, point.y) {
@@ -17,7 +17,7 @@ extension CellGrid {
       x -= 1
     }
     guard self[x, point.y].code != 32 else { return nil }
-    // If several keys share a label, use the one under the pointer.
+    // If several keyboard shortcuts share one label, use the shortcut under the mouse pointer.
     var (first, last) = (x, x)
     while first > 0, isKey(first - 1, point.y), self[first - 1, point.y].code != 32 { first -= 1 }
     while last + 1 < width, isKey(last + 1, point.y), self[last + 1, point.y].code != 32 {

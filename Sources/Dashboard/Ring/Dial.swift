@@ -40,7 +40,8 @@ struct Dial {
   /// The style in which a dot is drawn.
   struct Ink: Equatable {
     let style: Style
-    /// The character of a whole cell on a terminal without Unicode.
+    /// The character to draw for the whole cell on a terminal without Unicode, where braille dots
+    /// are unavailable.
     let ascii: Unicode.Scalar
     /// A character cell can have only one color. If its dots differ in style, it takes the color
     /// whose dots have the largest total weight.

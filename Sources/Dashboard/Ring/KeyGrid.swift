@@ -1,9 +1,10 @@
 import CellUI
 import ClusterSim
 
-/// Draws a key space that has no tokens as a grid. Each tile is a key, and shows the end of its
-/// owner's name on the owner's color. The color is bright if the key changes owner. If there are
-/// more keys than tiles, the tiles show an evenly spaced sample.
+/// Draws the keys as a grid, for placement schemes that have no hash ring. Each tile stands for one
+/// key, and shows the last characters of the owning node's name on that node's color. The color is
+/// bright if the key is moving to another node. If there are more keys than tiles, the tiles show
+/// an evenly spaced sample.
 struct KeyGrid {
   private let marks: RingMarks
   /// The number of characters needed to tell the owners' names apart, or 0 if more than two are
@@ -45,8 +46,8 @@ struct KeyGrid {
         case .moved: Style(marks.role(owner), [.bold, .reverse], shade: UInt8(owner.index * 2 % 5))
         case .down: Style(.failed, [.bold, .reverse])
         }
-      // Use a no-break space, because on a terminal without color an ordinary space on a colored
-      // background is drawn as a texture.
+      // Use a no-break space. On a terminal without color, an ordinary space on a colored
+      // background would be drawn as a fill pattern.
       let prefix = mark == .down ? "✗" : "\u{A0}"
       let name = String(marks.name(owner).suffix(letters))
       let padding = String(repeating: "\u{A0}", count: tileWidth - 1 - name.count)

@@ -15,8 +15,9 @@ final class RingCache {
 
   func model(_ scene: Scene) -> RingModel {
     let simulation = scene.simulation
-    // Don't cache the model for shards. Leaders and groups can change while the placement stays the
-    // same, and there are few shards anyway.
+    // Don't cache the diagram's model if the keys are sharded. Leaders and replica groups can
+    // change while the placement stays the same, and with so few shards the model is cheap to
+    // build.
     guard scene.settings.storage.engine == .leaderless else {
       return RingModel(simulation, leaders: scene.leaders.groupLeaders)
     }

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// What the picture of the ring shows right now, in words.
+/// The caption that describes what the diagram of the hash ring currently shows.
 struct RingCaption {
   /// Short lines for the middle of the ring, most important first.
   let lines: [Phrase]
@@ -15,7 +15,8 @@ struct RingCaption {
     (self.lines, self.sentences) = (lines, sentences)
   }
 
-  /// Whether the ring shows what each side of a partition can do.
+  /// Whether the ring diagram currently shows which keys the clients on each side of a network
+  /// partition can use.
   static func showsSides(_ scene: Scene) -> Bool {
     guard scene.situation.isPartitioned else { return false }
     return scene.state.previewTokens == nil
@@ -145,7 +146,8 @@ struct RingCaption {
       lines += [Phrase("\(moved) of keys"), .soft(isOver ? "changed owner" : "change owner")]
       sentences.append(.strong("\(moved) of the keys \(isOver ? "changed" : "change") owner."))
       let other: PlacementScheme = scheme == .modulo ? .ring : .modulo
-      // Hide the comparison in a lesson, because it may be the answer to the next question.
+      // During a lesson, don't say how many keys another placement scheme would move, because that
+      // may be the answer to the next question.
       if !scene.isInLesson, rebalance.joining ?? rebalance.leaving != nil,
         let share = rebalance.before.expectedMove(
           to: scene.simulation.targetPlacement, under: other)
@@ -162,7 +164,8 @@ struct RingCaption {
     return caption
   }
 
-  /// Describes a join or a departure in an engine with groups, where whole replicas of shards move.
+  /// Describes a node joining or leaving a cluster that uses replica groups. In such a cluster,
+  /// whole replicas of shards move between nodes.
   private static func reshuffle(_ movement: MovementView, _ scene: Scene) -> RingCaption {
     let node = scene.nodes.first { $0.ringRole == .joining || $0.ringRole == .leaving }
     let what =

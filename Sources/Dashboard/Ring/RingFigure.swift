@@ -2,9 +2,10 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Draws the key space as a circle. Each arc is labeled with its owner's name and has the color of
-/// the owner's location. The inside shows how the key that the user follows finds its replicas or,
-/// during a partition, a concentric band for each location.
+/// Draws the key space as a circle. Each arc is labeled with the name of the node that owns it, and
+/// has the color of that node's location. The inside of the circle shows how the tracked database
+/// key finds its replicas. During a partition, it shows a concentric ring for each location
+/// instead.
 struct RingFigure {
   private let scene: Scene
   private let marks: RingMarks
@@ -16,8 +17,8 @@ struct RingFigure {
   /// Whether the ring's arcs are too short to tell apart. If so, highlights are drawn on a rim
   /// outside the ring.
   private let isDense: Bool
-  /// The locations that are drawn as concentric bands inside the ring during a partition, outermost
-  /// first.
+  /// The locations that each get a concentric ring inside the main circle during a partition,
+  /// outermost first.
   let bands: [Int]
 
   /// Returns nil if the circle doesn't fit.
@@ -25,7 +26,7 @@ struct RingFigure {
     (self.scene, self.marks) = (scene, marks)
     dial = Dial(size: size)
     let name = scene.nodes.reduce(2) { max($0, $1.name.columns) }
-    // A large ring leaves room for labels such as `n2→n9`.
+    // If the panel is wide, leave a margin around the ring for labels such as `n2→n9`.
     let margin = size.width >= 60 ? 2 * name + 4 : name + 2
     outer = dial.radius(leaving: min(margin, max(4, size.width / 6)))
     guard outer >= 14 else { return nil }
@@ -35,11 +36,11 @@ struct RingFigure {
     bands = Array(0..<min(count, outer < 26 ? 2 : 3))
   }
 
-  /// Whether the ring is so small that the caption fills its inside. If so, the key that the user
-  /// follows is marked on the ring itself.
+  /// Whether the circle is so small that the caption fills its inside. If so, the database key that
+  /// the user is tracking is marked on the circle itself.
   private var isSmall: Bool { outer < 26 }
-  /// The radial distance between the concentric bands drawn inside the ring. A character cell has
-  /// only one color, so two bands must not share a cell.
+  /// The radial distance between the concentric rings that show the locations inside the main
+  /// circle. A character cell has only one color, so two rings must not share a cell.
   private var bandStep: Double { isSmall ? 3.3 : 4.4 }
   private var walkRadius: Double { inner - 4 }
   private func radius(ofBand band: Int) -> Double { inner - bandStep * Double(band + 1) + 0.7 }
@@ -96,9 +97,9 @@ struct RingFigure {
     let start = keyPosition ?? 0
     let walked = walk.last.map { Self.distance(from: start, to: $0.position) } ?? -1
     let arcMarks = model.arcs.map(marks.mark)
-    // Each tick on the ring's outer rim represents the arc at the tick's midpoint. If only a few
-    // arcs are highlighted, they might all miss the midpoints, so each highlighted arc also claims
-    // the tick in which it ends.
+    // The ring's outer rim is drawn as ticks, and each tick normally shows the arc at its midpoint.
+    // If only a few arcs are highlighted, they might all fall between midpoints and be invisible.
+    // So each highlighted arc also takes over the tick in which it ends.
     let tickCount = (outer * 3).rounded()
     var ticks = (0..<Int(tickCount)).map {
       arcMarks[model.index(at: (Double($0) + 0.5) / tickCount)]
@@ -138,7 +139,8 @@ struct RingFigure {
     _ index: Int, _ mark: RingMarks.Mark, _ turns: Double, _ radius: Double
   ) -> Dial.Ink? {
     let arc = model.arcs[index]
-    // The selected and moving arcs are thicker, so that they stand out without color.
+    // Draw an arc thicker if it is selected or its keys are moving, so that it stands out even
+    // without color.
     let isThick = mark == .moved || marks.isSelected(arc)
     guard isThick ? radius <= outer + 1 : (inner...outer).contains(radius) else { return nil }
     let isGap = arc.share > 2.5 * dot && Self.distance(from: turns, to: arc.end) < dot
@@ -169,7 +171,7 @@ struct RingFigure {
       case .stale: .staleArea
       case .unavailable: .failedArea
       }
-    // On a terminal without color, the area's texture replaces the character.
+    // On a terminal without color, this character is replaced by the fill pattern for its color.
     return Dial.Ink(style: Style(role, shade: 15), ascii: "█")
   }
 
@@ -210,7 +212,8 @@ struct RingFigure {
       distances.map { distance in
         let turns = arc.end - arc.share * part
         let (x, y) = dial.location(turns, outer + distance)
-        // The label extends away from the circle: to the left on its left side, and so on.
+        // Extend the label away from the circle. For example, a label on the circle's left side
+        // extends to the left.
         let side = (x - Double(dial.size.width) / 2) / (outer + distance) * 2
         let left = x - Double(width) * (1 - max(-1, min(1, side * 1.5))) / 2
         return Rect(x: Int(left.rounded()), y: Int(y.rounded(.down)), width: width, height: 1)

@@ -32,12 +32,13 @@ struct RingMarks {
     if isDown { return .down }
     if arc.previousOwner != nil { return .moved }
     if let shardMove { return range.shard?.index == shardMove.shard - 1 ? .moved : .plain }
-    // White highlights only one kind of arc at a time. Arcs whose keys are moving take priority
-    // over those of the selected node.
+    // Highlight only one kind of arc in white at a time. Arcs whose keys are moving take priority
+    // over the selected node's arcs.
     return model.movedShare == 0 && isSelected(arc) ? .selected : .plain
   }
 
-  /// Whether the selected node owns the arc or, without leaders, is one of its primaries.
+  /// Whether the selected node owns this arc of the ring. With multi-primary replication, it is
+  /// enough that the node is one of the arc's primaries.
   func isSelected(_ arc: RingModel.Arc) -> Bool {
     guard let selected else { return false }
     return hasLeaders

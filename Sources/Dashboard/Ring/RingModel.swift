@@ -19,7 +19,8 @@ struct RingModel {
   /// The assignment of keys to nodes once the rebalance has finished. It equals `current` if no
   /// data is being transferred.
   let target: KeySpace
-  /// The ranges of `target`, split wherever a range of the previous placement ended.
+  /// The arcs of the ring diagram. They are the key ranges after the rebalance (`target`), split
+  /// further at the range boundaries from before the rebalance.
   let arcs: [Arc]
   /// Each node's share of the key space after the rebalance.
   private(set) var shares: [NodeID: Double] = [:]
@@ -56,7 +57,7 @@ struct RingModel {
     self.init(current, target, Self.arcs(from: before, to: target))
   }
 
-  /// A key space in which nothing moves.
+  /// Creates the model for a key space with no rebalance in progress.
   init(_ space: KeySpace, leaders: [NodeID?] = []) {
     let arcs = space.ranges.enumerated().map { index, range in
       let owner = range.shard.map { $0.group < leaders.count ? leaders[$0.group] : nil }
@@ -100,7 +101,7 @@ struct RingModel {
     return low == arcs.count ? 0 : low
   }
 
-  /// A token that a key passes on its clockwise walk to find its replicas.
+  /// One ring token that is visited during the clockwise search for a key's replicas.
   struct Stop {
     let position: Double
     let node: NodeID

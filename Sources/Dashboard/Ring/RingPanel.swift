@@ -30,7 +30,8 @@ enum RingPanel: Panel {
     if let node { state.selectedNode = node }
   }
 
-  /// Whether the panel has room below the ring for a row about the key that the user follows.
+  /// Whether the panel has room below the ring for a line about the database key that the user is
+  /// tracking.
   private static func hasKeyRow(_ size: Size) -> Bool { size.height >= 17 }
 
   private static func pictureArea(_ size: Size, _ zoom: RingZoom?, _ marks: RingMarks) -> Rect {
@@ -112,11 +113,13 @@ enum RingPanel: Panel {
     }
   }
 
-  /// Draws the caption in the middle of the ring, and the followed key below it if that fits.
+  /// Draws the caption in the middle of the ring. If there is room, the database key that the user
+  /// is tracking is drawn below it.
   private static func drawMiddle(
     _ caption: RingCaption, _ key: [Phrase], width: Int, _ canvas: inout Canvas
   ) {
-    // Text is a rectangle inside a circle, so its first and last rows have the least room.
+    // The caption is a rectangle of text inside the circle, so its first and last rows have the
+    // least room.
     let rows = max(4, width / 3)
     var lines = Array(caption.lines.prefix(rows))
     if let progress = caption.progress {
@@ -152,7 +155,8 @@ enum RingPanel: Panel {
       + Phrase("\(Int(share * 100))%".rightAligned(5))
   }
 
-  /// The replicas of the key that the user follows, with a star before the leader.
+  /// Lists the replicas of the database key that the user is tracking, with a star before the
+  /// leader.
   private static func replicas(_ scene: Scene, _ marks: RingMarks) -> Phrase {
     let key = scene.state.followedKey
     let leader = scene.leaders.leader(ofKey: key, scene.simulation)
@@ -168,8 +172,9 @@ enum RingPanel: Panel {
     }
   }
 
-  /// The text row below the ring. If concentric bands for the locations are drawn inside the ring,
-  /// the row is their legend. Otherwise it lists the replicas of the key that the user follows.
+  /// Returns the line of text below the ring. If the locations are drawn as concentric rings inside
+  /// the circle, the line is their legend. Otherwise it lists the replicas of the database key that
+  /// the user is tracking.
   private static func keyRow(_ scene: Scene, _ marks: RingMarks, bands: [Int], width: Int) -> Phrase
   {
     let names = scene.simulation.shortLocationNames

@@ -137,7 +137,8 @@ struct RingZoom {
 
   // MARK: The walk
 
-  /// Draws the ring tokens near the key that the user follows, evenly spaced on a horizontal line.
+  /// Draws the ring tokens near the database key that the user is tracking. They are evenly spaced
+  /// on a horizontal line.
   private func drawCloseUp(_ canvas: inout Canvas) {
     let (key, space) = (scene.state.followedKey, marks.model.current)
     canvas.title(nil, "Close-up at \(key)", .soft("clockwise"))
@@ -163,11 +164,12 @@ struct RingZoom {
 
   // MARK: Other token counts
 
-  /// The token counts that can be previewed, including the cluster's own. Empty without a ring.
+  /// The numbers of tokens per node that the user can preview, including the cluster's actual
+  /// number. Empty if the placement scheme has no hash ring.
   static func tokenCounts(_ scene: Scene) -> [Int] {
     guard scene.settings.storage.engine == .leaderless, scene.simulation.placement.scheme == .ring
     else { return [] }
-    // Hashing more tokens than this would delay the frame.
+    // Preview only token counts that are cheap to hash, because larger ones would delay the frame.
     let affordable = [1, 3, 16, 64, 256].filter { $0 * scene.present <= 20_000 }
     return Set(affordable + [scene.settings.ring.vnodes]).sorted()
   }

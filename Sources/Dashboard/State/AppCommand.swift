@@ -15,10 +15,10 @@ public enum AppCommand: Equatable, Sendable {
   case seekLive
   /// Rewind to just before this action.
   case revert(UndoRecord)
-  /// Switch to the run's other timeline (fork), which was left behind when the user rewound and
-  /// then acted.
+  /// Switch to the run's other branch, which was left behind when the user rewound and then took an
+  /// action.
   case switchFork
-  /// Fill `AppState.forks`, then show them.
+  /// Store summaries of the run's two branches in `AppState.forks`, and then show the comparison.
   case compareForks
   /// Run the cluster for this long without and with the action, then show the two forks.
   case preview(Action, for: SimDuration)
@@ -50,12 +50,13 @@ public enum AppCommand: Equatable, Sendable {
   case openIncident(ClusterConfiguration, name: String, after: SimDuration)
   /// Show the five questions about the user's own cluster.
   case askOwn
-  /// Try every fault on the user's cluster, and fill `AppState.own.results`.
+  /// Try every fault on the user's own cluster, and store the results in `AppState.own.results`.
   case breakOwn
   /// Save the user's cluster as a scenario file, and report the file path through
   /// `AppState.message`.
   case saveOwn
-  /// Open the user's cluster ten seconds before this fault, or at the start if it is nil.
+  /// Open the user's own cluster at a point ten seconds before the given fault. If the fault is
+  /// nil, open the cluster at the start of the run.
   case openOwn(Action?)
   /// Return to the previous cluster, in the state in which it was left.
   case returnToCluster

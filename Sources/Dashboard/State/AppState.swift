@@ -14,9 +14,10 @@ public struct AppState: Equatable, Sendable {
   public var observer: NodeID?
   /// The key whose replicas are shown.
   public var followedKey = "user:1"
-  /// The selected location in panels 5, 7 and 8.
+  /// The index of the selected location in the panels that show one location at a time (panels 5, 7
+  /// and 8).
   public var location = 0
-  /// The index of the cache server selected in panel 5.
+  /// The index of the cache server that is selected in the cache panel.
   public var cacheServer = 0
   public var diagram = DiagramSelection()
   public var quorumField = QuorumField.r
@@ -34,15 +35,16 @@ public struct AppState: Equatable, Sendable {
   public var speed = 1.0
   /// The achieved speed, if it is clearly below the requested one. Set by the main loop.
   public var speedReached: Double?
-  /// The latest time that the run has reached. The main loop sets it while an earlier time is
-  /// shown.
+  /// The latest simulated time that the run has reached. The main loop sets this only while the
+  /// user has rewound to an earlier time.
   public var liveEdge: Instant?
   /// The target of a seek that is still running; set by the main loop.
   public var destination: Instant?
   /// Whether the run has another timeline (fork) that the user can switch to. The main loop sets
   /// this.
   public var hasOtherFork = false
-  /// Whether a fork with the alternative settings is running. Set by the main loop.
+  /// Whether a copy of the run is being simulated with the opposite choice between consistency and
+  /// availability. The main loop sets this.
   public var hasAlternativeFork = false
   /// Summaries of the run's two timelines (forks). The main loop sets them on `.compareForks`.
   public var forks: [ForkSummary] = []
@@ -74,11 +76,11 @@ public struct AppState: Equatable, Sendable {
   /// The previous cluster in a few words, if there is one; set by the main loop.
   public var previousCluster: String?
 
-  /// The keys that triggered the latest actions, at most `undoLimit`. Other actions were typed,
-  /// scheduled or chosen in a dialog.
+  /// The keyboard keys that triggered the latest actions, up to `undoLimit` of them. An action has
+  /// no entry if it was typed at the prompt, scheduled, or chosen in a dialog.
   var pressed: [PressedKey] = []
 
-  /// The state of the learning pages, including the values measured for their review statements.
+  /// The state of the learning pages, including the values measured for the course review's claims.
   public var learn = LearnState()
 
   /// The actions that `u` can undo, latest last, at most `undoLimit`.
@@ -140,13 +142,13 @@ public enum QuorumField: Int, CaseIterable, Sendable {
   }
 }
 
-/// A line for the user, shown in panel 6 until the next key.
+/// A status message for the user. The cost panel shows it until the next key press.
 public struct Message: Equatable, Sendable {
   public enum Kind: Sendable { case note, done, error }
   public var kind: Kind
   public var text: String
-  /// The trace number of the user's read or write that this message reports on. Enter shows its
-  /// hops.
+  /// The trace number of the user's read or write that this message reports on. Pressing Enter
+  /// shows that request hop by hop.
   public var operation: UInt64?
 
   public init(_ kind: Kind, _ text: String, operation: UInt64? = nil) {

@@ -33,10 +33,10 @@ public struct Overlay: Equatable, Sendable {
     private(set) var detail: Detail?
     /// The index or denormalization that was added to the tables in the queries dialog.
     private(set) var additions: QueryAdditions?
-    /// The review statement that this page shows, if it shows one.
+    /// The claim from the course review that this page demonstrates, if any.
     var statement: Statement?
-    /// Builds the dialog with its current content. Only the lesson menu calls the closure that
-    /// lists lessons.
+    /// Builds the dialog with its current content. The last argument is a closure that lists the
+    /// lessons, and only the lesson menu calls it.
     let dialog: @Sendable (Overlay, Scene, () -> [LessonEntry]) -> any Dialog
 
     init(
@@ -86,7 +86,7 @@ public enum Detail: Equatable, Sendable {
   case clients(Int)
   /// A violation, by its index in the checker's list.
   case violation(Int)
-  /// A prediction by its name.
+  /// The details of one formula's prediction, identified by its name.
   case prediction(String)
   /// An operation, identified by its trace number.
   case why(UInt64)
@@ -97,7 +97,7 @@ public struct LineEntry: Equatable, Sendable {
   public enum Purpose: Equatable, Sendable {
     /// An action, a setting or a command of the program.
     case command
-    /// A node's name or a key.
+    /// A search for a node's name or a database key.
     case search
     /// The name of a database key to follow on the screen.
     case key
@@ -113,7 +113,7 @@ public struct LineEntry: Equatable, Sendable {
   public var choice: Int?
   /// The error that explains why pressing Enter had no effect.
   public var error: String?
-  /// What pressing Enter a second time would do.
+  /// The text that tells the user what pressing Enter a second time would do.
   public var offer: String?
   /// The number of steps back in the history, where 0 is the line being typed.
   public var historyIndex = 0

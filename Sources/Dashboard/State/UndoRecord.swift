@@ -9,7 +9,8 @@ import Scenarios
 public struct UndoRecord: Equatable, Sendable {
   /// What was done.
   public let action: Action
-  /// When the action happened. After a seek to an earlier time, this is in the future.
+  /// The simulated time at which the action happened. If the user has rewound, this may be later
+  /// than the current time.
   public let at: Instant
   private let strategy: Strategy
 

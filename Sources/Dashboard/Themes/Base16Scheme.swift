@@ -22,7 +22,8 @@ struct Base16Scheme {
   init(_ bytes: [UInt8]) throws {
     let root: YAMLNode
     do { root = try YAMLParser.parse(bytes, file: "theme", isForeign: true) } catch {
-      // Terminal themes, such as those of kitty and Alacritty, are not YAML.
+      // The file may be a terminal theme, such as one for kitty or Alacritty. Those are not YAML,
+      // so give a more helpful error.
       if error.message.hasPrefix("broken"),
         !String(decoding: bytes, as: UTF8.self).contains("base0")
       {
@@ -60,7 +61,8 @@ struct Base16Scheme {
 
   private static func ignored(_ roles: [String]) -> String {
     let names = Role.allCases.map(\.name)
-    // Many unknown roles suggest a file from an earlier version rather than a typo.
+    // If many color roles are unknown, the theme file is probably from an earlier version, so don't
+    // treat them as typos.
     let typo = roles.prefix(roles.count < 4 ? 3 : 0).lazy.compactMap { role in
       Nearest.name(to: role, among: names).map { "\(role) (did you mean \($0)?)" }
     }.first

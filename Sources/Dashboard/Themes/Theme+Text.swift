@@ -33,7 +33,8 @@ extension Theme {
     return text
   }
 
-  /// For each palette entry from base00 to base0F, a UI role that takes its color from that entry.
+  /// For each base16 palette entry, from base00 to base0F, one part of the UI that takes its color
+  /// from that entry.
   private static let slotRoles: [Role] = [
     .page, .bar, .chip, .rule, .soft, .text, .text, .strong,
     .failed, .stale, .stale, .fresh, .location1, .location1, .location2, .location3,

@@ -108,7 +108,8 @@ struct DocumentModel: DataModel {
     return users.get(user, &cost).posts.map(\.id)
   }
 
-  /// The index points to documents, and each document is read in full.
+  /// Count the cost of reading every matching document in full, because the index points only to
+  /// whole documents.
   func posts(with tag: Int, _ cost: inout DataModels.Cost) -> [Int] {
     cost.roundTrips += 1
     let posts = users.get(byTag.get(tag, &cost), &cost).flatMap(\.posts)

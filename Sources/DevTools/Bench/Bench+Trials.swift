@@ -119,7 +119,8 @@ extension Bench {
     }
   }
 
-  /// Moves shards under random faults. With `--operations`, the shards don't move.
+  /// Creates a benchmark that moves shards under random faults. If `--operations` is given, the
+  /// shards don't move.
   static func shards(_ name: String, _ engine: Settings.Engine, isHarmed: Bool) -> Bench {
     Bench(name: name, sizes: [300], range: 1...1_000_000, operations: nil) {
       size, operations, seed throws(Failure) in
@@ -129,8 +130,9 @@ extension Bench {
       for seed in seed..<seed + UInt64(size) {
         var swarm = ShardSwarm(seed: seed, engine: engine)
         swarm.movesShards = operations == nil
-        // Every other seed keeps concurrent versions (siblings). Give two consecutive seeds the
-        // same extra fault, so that it is tested with and without siblings.
+        // Runs alternate by seed between keeping concurrent versions (siblings) and not keeping
+        // them. Give each pair of consecutive seeds the same extra fault, so that the fault is
+        // tested both ways.
         let harms = ShardSwarm.ExtraFault.allCases
         if isHarmed { swarm.harm = harms[Int(seed / 2) % harms.count] }
         let run = swarm.play()

@@ -1,7 +1,7 @@
 @testable import ClusterSim
 
-/// Times one election of a Raft group, with the real state machines, given latencies and exact
-/// timers (dissertation, chapter 9). Servers that are down take no part.
+/// Measures the duration of one Raft election (Ongaro's dissertation, chapter 9). It uses the real
+/// state machines, the configured latencies and exact timers. Servers that are down take no part.
 public struct RaftElection {
   public struct Conditions: Sendable {
     public var servers = 5
@@ -14,9 +14,9 @@ public struct RaftElection {
     /// The time to write the term and vote to disk. A candidate does this before requesting votes,
     /// and a voter does it before replying.
     public var disk = Distribution.constant(.zero)
-    /// Whether the election follows a leader's crash. The leader's last heartbeats arrive one
-    /// latency after they were sent, and it dies at a random moment before sending the next ones.
-    /// If false, there has been no leader yet and all timers start fresh.
+    /// Whether the election follows a leader's crash. If true, the leader sends a last round of
+    /// heartbeats, which arrive after the usual latency, and dies at a random moment before the
+    /// next round. If false, there has been no leader yet, and all election timers start at once.
     public var afterCrash = false
     /// Whether each server has a longer log than the previous one, so that some servers can't be
     /// elected.

@@ -34,9 +34,10 @@ public struct RaftElectionStudy {
 
   public func checks() -> [Check] { splits() + means() + wideArea() + afterCrash() }
 
-  /// The probability of a split vote, `Pr(D_{c,s} <= l)`. No candidate gets a majority if the c-th
-  /// of `s` timeouts fires within one latency of the first. The latency is a fraction of the
-  /// timeout range.
+  /// Returns the probability of a split vote, written `Pr(D_{c,s} <= l)`. The vote is split if,
+  /// among the `s` running servers, the c-th election timeout fires within one message latency of
+  /// the first. No candidate then gets a majority. The latency is given as a fraction of the range
+  /// of election timeouts.
   public static func splitShare(servers n: Int, alive s: Int, latency l: Double) -> Double {
     let c = s - n / 2 + 1
     var sum = 0.0
@@ -49,8 +50,8 @@ public struct RaftElectionStudy {
     return sum
   }
 
-  /// The mean time until a majority has voted, if all election timers start together. The time is
-  /// in units in which election timeouts range from 1 to 2.
+  /// Returns the mean time until a majority has voted, if all election timers start together. The
+  /// unit of time is the shortest election timeout, and timeouts range from 1 to 2 units.
   public static func meanTime(servers n: Int, alive s: Int, latency l: Double) -> Double {
     let first = 1 + 1 / Double(s + 1) + l
     return first / (1 - splitShare(servers: n, alive: s, latency: l)) + l
@@ -117,7 +118,7 @@ public struct RaftElectionStudy {
           name: "WAN mean ms, \(alive) of 5", measured: sample.mean, expected: mean,
           within: mean * 0.01 + 4 * sample.error)
       ]
-      // The 99.9th percentile needs more than a few elections.
+      // Check the 99.9th percentile only if enough elections were sampled to estimate it.
       if sample.values.count >= 20_000 {
         checks.append(
           Check(

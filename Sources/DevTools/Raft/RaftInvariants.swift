@@ -1,11 +1,12 @@
 @testable import ClusterSim
 
-/// Checks Raft's safety properties (dissertation, figure 3.2) from outside at every step: Election
-/// Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety. It also
-/// checks that a read sees everything that was committed when the read was requested.
+/// Checks Raft's safety properties from the outside after every step (Ongaro's dissertation, figure
+/// 3.2). They are Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State
+/// Machine Safety. It also checks that a read sees everything that was committed when the read was
+/// requested.
 ///
-/// Each log is mirrored as a chain of hashes, so that one comparison covers a whole prefix and the
-/// cost of a step depends only on the entries that it changed.
+/// The checker keeps a hash chain for each log. One comparison therefore covers a whole prefix of a
+/// log, and the cost of checking a step depends only on the entries that the step changed.
 struct RaftInvariants {
   struct Before {
     var role: RaftNode.Role
@@ -26,8 +27,9 @@ struct RaftInvariants {
   private var leaders: ContiguousArray<UInt8?> = []
   private var applied: ContiguousArray<UInt64> = []
   private var committed: [Committed] = []
-  /// Maps an entry's index and term to the hash chain that every log containing the entry must
-  /// have. The dictionary is only looked up, never iterated.
+  /// Maps a log entry's index and term to the hash of the log up to that entry. Every log that
+  /// contains the entry must have this hash. The dictionary is used only for lookups and is never
+  /// iterated.
   private var known: [UInt64: UInt64] = [:]
 
   init(servers: Int) { chains = Array(repeating: [], count: servers) }

@@ -116,7 +116,7 @@ public struct RaftTrial {
   }
 
   private mutating func deliver() {
-    // Deliver mostly in order, but sometimes any message in flight.
+    // Usually deliver the oldest message in flight, but sometimes deliver a random one.
     let server = stream.chance(3, 4) ? 0 : stream.below(inFlight.count)
     let message = inFlight[server]
     if !stream.chance(1, 20) { inFlight.remove(at: server) }
@@ -129,7 +129,7 @@ public struct RaftTrial {
     let from =
       message.kind == .append ? min(message.index, before.lastIndex) + 1 : before.lastIndex + 1
     finish(to, before, from)
-    // Crash at the worst moment: just after the server has responded.
+    // Sometimes crash the server at the worst moment, which is just after it has responded.
     if stream.chance(1, message.kind == .vote ? 6 : 300) { restart(to) }
   }
 

@@ -24,7 +24,8 @@ enum Child {
     ["HOME=\(home)", "TERM=xterm-256color", "LC_ALL=C.UTF-8", "PATH=/usr/bin:/bin"]
   }
 
-  /// An empty home directory, because some keys save files and themes.
+  /// An empty home directory for the child process, because some keyboard shortcuts save files and
+  /// themes.
   private static let home: String = {
     guard let folder = try? FileSystem.makeTemporaryFolder(prefix: "/tmp/clustertop-trials-") else {
       preconditionFailure("no temporary folder")

@@ -76,8 +76,8 @@ final class Console {
       send([0x0c])
       listen(milliseconds: 50)
       if wrote("\u{1b}[2J") || wrote("\u{1b}[J") { return true }
-      // Earlier input may have left the program in the middle of a paste, which ends after 200ms of
-      // silence.
+      // Wait first, because earlier input may have left the program in the middle of a bracketed
+      // paste. A paste ends after 200ms without input.
       listen(milliseconds: 250)
       if process.cpuSeconds - begin.1 > 2 || Clock.wallMilliseconds - begin.0 > 30_000 {
         return false

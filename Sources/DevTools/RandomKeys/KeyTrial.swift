@@ -14,7 +14,7 @@ enum KeyTrial {
   static func play(_ monkey: Monkey, only pressIndices: [Int]? = nil) -> String? {
     guard var session = open(monkey) else { return "\(monkey.scenario) does not begin" }
     for index in pressIndices ?? Array(monkey.presses.indices) {
-      // A click on Quit or ^C has closed the session.
+      // The random input has closed the session, by clicking Quit or pressing ^C, so open another.
       if !session.isOpen, let another = open(monkey) { session = another }
       let press = monkey.presses[index]
       let begin = cpuTime
@@ -39,7 +39,7 @@ enum KeyTrial {
 
   private static func open(_ monkey: Monkey) -> HeadlessDashboard? {
     let size = Size(width: 80, height: 24)
-    // Not every scenario works with every engine.
+    // Opening the session may fail, because not every scenario works with every engine.
     var session =
       (try? HeadlessDashboard(monkey.scenario, monkey.changes, size: size))
       ?? (try? HeadlessDashboard(monkey.scenario, [], size: size))

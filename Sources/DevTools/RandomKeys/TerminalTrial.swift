@@ -13,7 +13,7 @@ enum TerminalTrial {
     guard console.responds() else { return "does not open" }
     for (count, index) in (pressIndices ?? Array(monkey.presses.indices)).enumerated() {
       if !console.isRunning {
-        // A click on Quit, ^C or ^\ has ended the program.
+        // The random input has ended the program, by clicking Quit or pressing ^C or ^\.
         if let problem = console.end(by: SIGTERM) { return problem }
         guard let another = Console(program, arguments, size: Size(width: 80, height: 24)),
           another.responds()

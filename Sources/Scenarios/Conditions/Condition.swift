@@ -2,8 +2,9 @@ import ClusterSim
 
 /// A predicate over metrics, used for lesson goals and scenario objectives.
 ///
-/// Example: `availability(west) < 90% and stale_reads > 0 for 3s`. `and` binds tighter than `or`.
-/// `for` at the end requires the condition to hold that long without a break.
+/// An example is `availability(west) < 90% and stale_reads > 0 for 3s`. The operator `and` binds
+/// tighter than `or`. A final `for DURATION` requires the condition to hold continuously for that
+/// long.
 public struct Condition: Equatable, Sendable {
   /// The condition's source text.
   public let text: String

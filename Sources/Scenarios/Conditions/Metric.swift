@@ -1,13 +1,15 @@
 import ClusterSim
 import Formatting
 
-/// A reference to a metric or a setting in a condition, with the subject that it is measured for.
+/// A reference to a metric or a setting in a condition. It also says what the metric is measured
+/// for, such as a location or a host.
 public enum Metric: Equatable, Sendable {
   case measured(name: String, of: Subject)
   case setting(path: String)
 
   public enum Subject: Equatable, Sendable {
-    /// One location or server by name, or all of them if the name is nil.
+    /// The metric is measured for the named location or server, or for all of them if the name is
+    /// nil.
     case part(String?, MetricWindow)
     case pair(String, String)
   }
@@ -19,12 +21,13 @@ public enum Metric: Equatable, Sendable {
     }
   }
 
-  /// The current value. Shares are 0 to 1, times are in milliseconds (`time` is in seconds), and
-  /// yes is 1.
+  /// Returns the metric's current value. Shares range from 0 to 1, and "yes" is 1. Durations are in
+  /// milliseconds, except that the `time` metric is in seconds. `start` is the simulation's state
+  /// at the beginning of the current lesson step, for metrics that cover only that step.
   ///
   /// Returns nil if there is no value, for example because no operation has ended or the location
-  /// does not exist. Also returns nil for settings, which a clause compares by their own type.
-  /// `start` is the state at the beginning of the `step` window.
+  /// does not exist. Also returns nil for a setting, because settings are compared in their own
+  /// type rather than as numbers.
   public func value(in simulation: Simulation, since start: Simulation? = nil) -> Double? {
     guard case .measured(let name, let subject) = self,
       let definition = MetricCatalog.find(name)
@@ -47,7 +50,8 @@ public enum Metric: Equatable, Sendable {
       return Self.change(simulation, since: window == .step ? start : nil, measure)
     case (.since(let measure), .part(_, let window)):
       return measure(simulation, window == .step ? start : nil)
-    // The parser pairs a metric only with the kind of subject that it accepts.
+    // These combinations can't occur, because the parser gives a metric only the kind of argument
+    // that it accepts, such as a location or a pair of hosts.
     case (.clients, _), (.location, _), (.pair, _), (.servers, _), (.cluster, _), (.since, _):
       return nil
     }

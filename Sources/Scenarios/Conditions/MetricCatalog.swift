@@ -11,8 +11,8 @@ public enum MetricWindow: String, CaseIterable, Sendable {
   /// The mean of the half-second samples of the last three seconds.
   case recent
   /// The time since the current lesson step began or, outside lessons, since the start of the run.
-  /// Older files may still have a location named `step`, because this time window was added later
-  /// than the others.
+  /// The name `step` is not reserved, because this time window was added later and older files may
+  /// have a location with that name.
   case step
 
   /// Whether `name` is reserved for a time window, so that no location may use it.
@@ -40,7 +40,8 @@ public struct ConditionMetric: Sendable {
     /// Measured for all servers of a kind, or for one.
     case servers(@Sendable (Simulation, NodeID?) -> Double?)
     case cluster(@Sendable (Simulation) -> Double?)
-    /// Measured for the whole cluster, since the start or since an earlier state.
+    /// A metric of the whole cluster that is measured from the start of the run, or from an earlier
+    /// state of the simulation if one is given.
     case since(@Sendable (Simulation, Simulation?) -> Double?)
   }
   /// How a metric is measured over the last three seconds: as the mean of its samples, or from the
@@ -106,7 +107,7 @@ extension ConditionMetric {
 }
 
 extension ConditionMetric {
-  /// Maps nonstandard words in published metric names to the standard terms.
+  /// Maps each nonstandard word in the metric names that reports use to its standard term.
   private static let standardWords: [Substring: Substring] = [
     "answer_time": "query_time", "answerable_reads": "readable_keys",
     "answerable_writes": "writable_keys", "answered": "succeeded", "asked": "lookups",

@@ -18,7 +18,7 @@ extension Cause.Kind {
     }
   }
 
-  /// An explanation of the cause that is valid for every cluster and doesn't go out of date.
+  /// A general explanation of the cause, which holds for every cluster at any time.
   public var summary: String {
     switch self {
     case .noQuorum: "too few of the key's replicas were up and reachable"

@@ -1,8 +1,8 @@
 import ClusterSim
 
-/// The client outcomes during a period, and their causes. It is built from the causes that were
-/// counted during the run. Every explanation of failures or stale reads, on screen or in a report,
-/// is based on it.
+/// The request outcomes during a period, and the causes of the failed and stale ones. The causes
+/// were counted during the run. Every explanation of failures or stale reads, on screen or in a
+/// report, is based on a diagnosis.
 public struct Diagnosis: Sendable {
   /// All the failures, or all the stale reads, with one kind of cause.
   public struct Finding: Sendable {
@@ -12,8 +12,8 @@ public struct Diagnosis: Sendable {
     public let share: Double
     /// The hosts involved, most frequent first. Rarely involved hosts are omitted.
     public let hosts: [NodeID]
-    /// The faults responsible, most costly first. The list is empty if together they account for
-    /// less than half of `count`.
+    /// The faults responsible for these requests, most harmful first. The list is empty if all
+    /// faults together explain less than half of the requests.
     public let faults: [FaultTimeline]
     /// How many of these requests failed in a queue that was full of others with this cause.
     public let queued: Int
@@ -32,8 +32,8 @@ public struct Diagnosis: Sendable {
 
   /// Once this share of requests fails, the failures are colored and mentioned in the headline.
   public static let failingThreshold = 0.01
-  /// Once this share of reads is stale, the stale reads are colored and mentioned in the headline.
-  /// That lasts until the share falls below `freshThreshold`, so that the screen doesn't flicker.
+  /// The share of stale reads at which the dashboard starts to color them and mention them in the
+  /// headline. To avoid flicker, it stops only once the share falls below `freshThreshold`.
   public static let staleThreshold = 0.03
   public static let freshThreshold = 0.02
 
@@ -51,8 +51,9 @@ public struct Diagnosis: Sendable {
   /// Diagnoses the last two seconds.
   public init(_ simulation: Simulation) {
     self.init(simulation, slices: Self.window(simulation))
-    // If the share of stale reads is between the "fresh" and "stale" thresholds, use the result of
-    // the most recent time window in which it was outside that range.
+    // The share of stale reads may lie between the thresholds for "fresh" and "stale". In that
+    // case, use the verdict of the most recent time window in which the share was outside that
+    // range.
     var (slices, share) = (window, staleShare)
     while (Self.freshThreshold..<Self.staleThreshold).contains(share), slices.lowerBound > 0 {
       let end = slices.upperBound - Self.slicesPerSecond
@@ -116,7 +117,8 @@ public struct Diagnosis: Sendable {
 
   // MARK: Why
 
-  /// The causes worth naming: the largest, or the two largest if neither has a majority.
+  /// The causes of failure that are worth naming. This is the largest cause alone if it explains
+  /// most failures, and otherwise the two largest.
   public var mainFailures: [Finding] { isFailing ? Self.leading(failures) : [] }
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
 
@@ -151,8 +153,8 @@ public struct Diagnosis: Sendable {
     let stale = counts.filter(\.cause.kind.isStaleInDatabase).total
     let rejects = rejected * 100 >= max(1, outcomes.total) && rejected * 2 > outcomes.failed
     if stale * 100 < max(1, outcomes.reads) { return rejects ? .cp : nil }
-    // No choice of quorum can serve a key whose replicas are all on the other side of the
-    // partition.
+    // Count separately the failures for keys whose replicas are all on the other side of the
+    // partition. No quorum setting could serve those keys.
     let unreachable = byPartition.filter { $0.cause.kind == .noReplica }.total
     let isAvailable =
       (rejected - unreachable) * 100 < outcomes.total
@@ -166,9 +168,10 @@ public struct Diagnosis: Sendable {
 
   private static let slicesPerSecond = Int(1 / OutcomeRecord.slice.seconds)
 
-  /// The window to diagnose: the last two whole seconds, so that the numbers change once a second.
-  /// If the cluster was changed during those seconds, the window starts after the last such change.
-  /// It therefore describes a single state, and doesn't move when the user acts while paused.
+  /// Returns the time window to diagnose. Normally this is the last two whole seconds, so that the
+  /// numbers change once a second. If the cluster was changed during those seconds, the window
+  /// starts after the last change. The window thus covers a single state of the cluster, and
+  /// doesn't move when the user acts while paused.
   public static func window(_ simulation: Simulation) -> Range<Int> {
     let current = simulation.metrics.outcomes.current
     guard current >= slicesPerSecond else { return 0..<max(1, current) }

@@ -1,8 +1,9 @@
 import ClusterSim
 import FileFormats
 
-/// Reads lists of timed actions: `{at: 20s, kill: n3}` or `{at: 5s, do: "kill n3"}`. An entry with
-/// `after: 8123` was recorded in a session after that many events.
+/// Reads lists of timed actions, such as `{at: 20s, kill: n3}` or `{at: 5s, do: "kill n3"}`. An
+/// entry from a recorded session also has a field such as `after: 8123`, which is the number of
+/// simulation events that preceded the action.
 struct ActionListReader {
   let reader: FieldReader
   /// If true, times are relative to the start of a lesson's step, and an action without a time
@@ -52,8 +53,9 @@ struct ActionListReader {
 
   private static let settingFields = FieldTable("`set`", SettingFields.paths)
 
-  /// Returns the planned actions in order of time (in file order if equal), and the recorded ones,
-  /// which the file must list in the order in which they happened.
+  /// Returns two lists of actions. The scheduled actions are sorted by time, with ties in file
+  /// order. The actions recorded from a session are in file order, which must be the order in which
+  /// they happened.
   func actions(
     _ node: YAMLNode, _ start: ActionNames
   ) throws(ScenarioError) -> (planned: [TimedAction], recorded: [Recording.Entry]) {
@@ -70,13 +72,14 @@ struct ActionListReader {
           try reader.require(try fields(item), "after").position,
           "the actions of a session must be in the order they happened")
       }
-      // A recorded action's target is checked during the replay.
+      // Don't check the target of a recorded action here, because the replay checks it.
       recorded += try self.actions(in: item, nil).map {
         .init(after: after, done: TimedAction(at: at, action: $0))
       }
     }
     let order = items.indices.sorted { (items[$0].at, $0) < (items[$1].at, $1) }
-    // Check names in order of time, because a node can be killed only after it has joined.
+    // Check the actions' host names in time order, because an action may refer to a node only after
+    // that node has joined.
     var names = start
     var actions: [TimedAction] = []
     for index in order {
@@ -205,6 +208,7 @@ struct ActionListReader {
 }
 
 extension FaultDefinition {
-  /// Whether a list of targets means the same action for each of them.
+  /// Whether this action accepts a list of targets, meaning that the action is applied to each of
+  /// them.
   fileprivate var takesList: Bool { [.host, .node, .newNode, .location].contains(target) }
 }

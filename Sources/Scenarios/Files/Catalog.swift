@@ -58,10 +58,10 @@ public enum Catalog {
   /// The built-in scenarios that have on-call exercises.
   public static let nights = ["night-shop", "night-box-office"]
 
-  /// The on-call night with this number, which determines the cluster, the incident, the server and
-  /// the time.
+  /// Returns the on-call exercise with this number. The number determines the cluster, the
+  /// incident, the affected server and the time of the incident.
   ///
-  /// Throws `ScenarioError` if a built-in file is broken, which a test rules out.
+  /// Throws `ScenarioError` if a built-in file is broken, but a test ensures that none is.
   public static func night(_ number: UInt64) throws(ScenarioError) -> Scenario? {
     var candidates: [(scenario: Scenario, incident: Int)] = []
     for name in nights {
@@ -76,9 +76,9 @@ public enum Catalog {
     return chosen.scenario.night(number, incidentIndex: chosen.incident)
   }
 
-  /// Finds a scenario by the name that the user typed: first as a path, then in `folder` (with or
-  /// without `.yaml`), then among the built-in ones. Throws `ScenarioError` with the nearest
-  /// built-in name.
+  /// Finds a scenario by the name that the user typed. The name is tried first as a path, then as a
+  /// file in `folder` (with or without `.yaml`), and then as a built-in scenario. If nothing
+  /// matches, throws a `ScenarioError` that suggests the closest built-in name.
   public static func find(
     _ name: String, folder: String? = configurationFolder()
   ) throws(ScenarioError) -> Scenario {

@@ -2,8 +2,8 @@ import CEmbedded
 
 /// A text file that is compiled into the program. `CEmbedded/embedded.c` lists them.
 public struct EmbeddedFile: Sendable {
-  /// The file's name without its folder and extension. The file's contents repeat this name at the
-  /// start of a line.
+  /// The file's name, without its folder and extension. It is read from a line inside the file,
+  /// such as `name: …`.
   public let name: String
   public let bytes: [UInt8]
 

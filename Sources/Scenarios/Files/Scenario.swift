@@ -45,9 +45,10 @@ public struct Scenario: Equatable, Sendable {
       + "`\(length == nil ? "for:" : "--for") \(last.at + .seconds(20))` or more"
   }
 
-  /// Returns the scenario with the overrides applied in order, as by `--set PATH=VALUE`. The
-  /// default of `membership.suspect_after` is not recomputed, so that two runs differ only in the
-  /// named settings. Throws `ScenarioError` with the option and what was expected.
+  /// Returns the scenario with the overrides applied in order, as `--set PATH=VALUE` would apply
+  /// them. The default of `membership.suspect_after` is not recomputed, so that two runs differ
+  /// only in the settings that were named. If an override is invalid, throws a `ScenarioError` that
+  /// names the option and says what was expected.
   public func applying(
     overrides: [String], option name: String = "--set"
   ) throws(ScenarioError) -> Scenario {
@@ -67,8 +68,9 @@ public struct Scenario: Equatable, Sendable {
     return scenario
   }
 
-  /// A location's only cache server is `c-east`, but the first of several is `c-east-1`. Planned
-  /// faults are renamed to match.
+  /// Renames the cache servers in the scenario's scheduled faults after the number of cache servers
+  /// has changed. This is needed because a location's only cache server is named `c-east`, but the
+  /// first of several is `c-east-1`.
   private mutating func renameCaches(from previousCount: Int) {
     let serverCount = configuration.settings.cache.servers
     for location in configuration.locations.map(\.name) {

@@ -44,7 +44,8 @@ struct ScenarioReader {
   /// The top-level sections that hold settings, in the order of the catalog.
   static let settingSections = SettingFields.sections.map(\.name)
 
-  /// The fields that change the file's cluster for a single lesson step or review statement.
+  /// The YAML fields that override the file's cluster for a single lesson step or a single claim of
+  /// the course review.
   static let setupFields = FieldTable("`setup`", clusterFields, advice: advice)
 
   private static let clusterFields =
@@ -113,8 +114,8 @@ struct ScenarioReader {
       recording: try recording(fields, recorded), notes: traces.notes)
   }
 
-  /// The cluster and its settings, without actions. Each of `changes` is merged into the file's
-  /// sections, field by field.
+  /// Reads the cluster and its settings, but no actions. Each element of `changes` is first merged
+  /// into the file's sections, field by field.
   private func cluster(
     _ root: FieldReader.Fields, with changes: [YAMLNode] = []
   ) throws(ScenarioError) -> ClusterConfiguration {
@@ -151,8 +152,8 @@ struct ScenarioReader {
     return cluster
   }
 
-  /// Returns the `cluster` section, plus every value of the other sections keyed by its full path.
-  /// However a setting is written, it gets the same path.
+  /// Returns the `cluster` section, plus every value of the other sections keyed by its full dotted
+  /// path. A setting gets the same path no matter how it is written in the file.
   private func flattened(_ fields: FieldReader.Fields) throws(ScenarioError) -> [YAMLNode.Entry] {
     var entries: [YAMLNode.Entry] = []
     var written: [String: YAMLNode.Entry] = [:]

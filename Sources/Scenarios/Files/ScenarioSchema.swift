@@ -1,8 +1,9 @@
 import ClusterSim
 import FileFormats
 
-/// A JSON Schema (draft 7) for scenario and lesson files, generated from the tables that the
-/// readers use. It describes fields, types and ranges. Names and conditions are left to the readers.
+/// A JSON Schema (draft 7) for scenario and lesson files. It is generated from the same field
+/// tables that the file parsers use. It describes fields, types and ranges. Only the parsers
+/// validate host names and conditions.
 public struct ScenarioSchema {
   private typealias Keywords = [(String, JSONValue)]
 
@@ -51,7 +52,8 @@ public struct ScenarioSchema {
     case .map(let value): return Self.map(keywords(of: value))
     case .anyOf(let types): return Self.anyOf(types.map { keywords(of: $0) })
     case .record(let table):
-      // Draft 7 ignores a description beside `$ref`, so the reference is wrapped.
+      // Wrap the reference in another schema object, because JSON Schema draft 7 ignores a
+      // description next to `$ref`.
       let reference: Keywords = [("$ref", .string("#/definitions/\(define(table))"))]
       return [("allOf", .array([.object(reference)]))]
     }
@@ -93,7 +95,8 @@ public struct ScenarioSchema {
   private static let duration = pattern(
     "([0-9]+([.][0-9]+)? *(\(SimDuration.units.flatMap(\.names).joined(separator: "|"))) *)+")
 
-  /// An editor's YAML parser reads a choice such as `1.3` as a number, and may read `off` as false.
+  /// Returns the schema for a choice among words. It must allow for the editor's YAML parser, which
+  /// reads a choice such as `1.3` as a number and may read `off` as false.
   private static func choice(_ words: [String]) -> Keywords {
     let parsed = words.compactMap { word -> JSONValue? in
       if case .flag(let flag)? = try? SettingKind.flag.parse(word) { return .bool(flag) }

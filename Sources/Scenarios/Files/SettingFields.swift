@@ -9,7 +9,7 @@ enum SettingFields {
   /// A field for each setting by its whole path, such as `cache.ttl`.
   static let paths = settings(below: "")
 
-  /// Where to write a setting that was given in the wrong place or under a wrong name.
+  /// Returns advice on where to write a setting that the user put in the wrong section or misnamed.
   static func advice(for path: String) -> String? {
     let meant =
       SettingCatalog.find(path).map { [$0.standardPath] } ?? SettingCatalog.meant(by: path)

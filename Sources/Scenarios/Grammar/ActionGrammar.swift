@@ -53,7 +53,7 @@ extension ActionGrammar {
     var words: ActionWords
     let names: ActionNames?
     let verb: String
-    /// The separator that follows a verb in the suggestions in error messages.
+    /// The separator to print after an action's verb when an error message suggests a correction.
     let colon: String
 
     mutating func action(_ record: FaultDefinition) throws(LineError) -> Action {
@@ -142,8 +142,9 @@ extension ActionGrammar {
       return word.text
     }
 
-    /// The error message for a name that exists but is of the wrong kind. It doesn't suggest a
-    /// similar name, because a user who typed the location `west` did not mean the cache `c-west`.
+    /// Returns the error message for a name that exists but refers to the wrong kind of thing, such
+    /// as a location instead of a host. The message doesn't suggest a similar name, because a user
+    /// who typed the location `west` did not mean the cache `c-west`.
     private func wrongKind(_ name: String, _ what: String, _ known: [String]) -> String? {
       guard let names else { return nil }
       if verb == "outage", names.hosts.contains(name) {

@@ -5,20 +5,21 @@ import Formatting
 /// A design exercise: the learner sizes a cluster within a budget, and the cluster must then meet
 /// the step's goals.
 public struct Design: Equatable, Sendable {
-  /// One decision in a design exercise. The value that the learner chooses is applied to every
-  /// target of the decision.
+  /// One decision in a design exercise, such as a number of servers. A decision may control several
+  /// settings, and the learner's chosen value is applied to all of them.
   public struct Part: Equatable, Sendable {
     public enum Target: Equatable, Sendable {
       /// The number of servers in each location.
       case servers
       case setting(String)
-      /// The inputs of the load estimate, which determine the request rate.
+      /// The inputs of the back-of-the-envelope load estimate: the number of users, the requests
+      /// per user and the peak factor. Together they determine the request rate.
       case users, requestsPerUser, peak
     }
     public let what: String
     public let targets: [Target]
     public let values: [String]
-    /// The price of one unit. Servers are charged for in each location.
+    /// The price of one unit. A server's price is charged once per location.
     public let price: Double
   }
 

@@ -13,12 +13,12 @@ public struct Lesson: Equatable, Sendable {
   public var instrument: Instrument?
   /// Why each kind of change helps, for the lesson's growth stages.
   public var explanations: [ChangeExplanation] = []
-  /// The automated test for the whole lesson. It is set only in the legacy lesson format, in which
-  /// one test covers all steps.
+  /// The automated test for the whole lesson. It is set only for lessons in the legacy format,
+  /// where a single test covers all steps.
   var proof: Proof?
 
   public struct Step: Equatable, Sendable {
-    /// What to do, in two or three short sentences.
+    /// The instructions for the learner, in two or three short sentences.
     public let say: LessonText
     /// The cluster that the step begins with; nil keeps the current one.
     public let cluster: ClusterConfiguration?
@@ -35,12 +35,14 @@ public struct Lesson: Equatable, Sendable {
     /// The actions that the learner is meant to take, timed from the start of the step. The
     /// lesson's automated test performs them, and so does skipping the step.
     public let act: [TimedAction]
-    /// Wrong approaches, which must not reach the goal.
+    /// Wrong approaches that a learner might try. The lesson's automated test checks that none of
+    /// them reaches the step's goals.
     public let bypasses: [Bypass]
     /// The cluster that the learner designs before the step runs. The goals are checked at the end
     /// of the run.
     public var design: Design?
-    /// The learner must find out what is wrong without any help; undo and heal are locked.
+    /// Whether the learner must find out what is wrong without any help. If so, undo and heal are
+    /// disabled.
     public var isUnguided = false
     /// The on-call exercise that this step plays, if it is one.
     public var night: Night?
@@ -75,8 +77,8 @@ public struct Lesson: Equatable, Sendable {
     public static let sliderSteps = 20
 
     public enum Kind: Equatable, Sendable {
-      /// A multiple-choice question. Exactly one choice must be true when the goal is reached,
-      /// which `LessonProof` checks.
+      /// A multiple-choice question. Exactly one choice must be true at the moment when the step's
+      /// goal is reached. The lesson's automated test (`LessonProof`) checks this.
       case choices([Choice])
       /// A prediction within `tolerance` of the measured value is correct. The slider goes from 0
       /// to `maximum`.
@@ -120,8 +122,9 @@ extension Lesson {
     return simulation
   }
 
-  /// The estimated duration: reading at 150 words per minute, half a minute per step to predict,
-  /// act and watch, and the time that the goals must hold.
+  /// The lesson's estimated duration in minutes. It adds up the reading time at 150 words per
+  /// minute, half a minute per step to predict, act and watch, and the time for which each step's
+  /// goals must hold.
   public var minutes: Int {
     let words = steps.reduce(0) {
       $0 + $1.say.wordCount + ($1.predict?.ask.wordCount ?? 0) + $1.conclude.wordCount

@@ -23,7 +23,7 @@ struct LessonChanges {
     begun = active.filter { fault in !before.contains { $0.number == fault.number } }.map(\.action)
     ended = before.filter { fault in !active.contains { $0.number == fault.number } }.map(\.action)
       .filter { !$0.endsByItself }
-    // Restarting a server and killing it again cancel out.
+    // If the learner restarted a server and then killed it again, the two actions cancel out.
     for fault in ended {
       guard let index = begun.firstIndex(of: fault) else { continue }
       begun.remove(at: index)
@@ -56,8 +56,9 @@ extension Lesson.Step {
   /// Whether only the step's own actions lead to the result that its conclusion explains.
   private var isScripted: Bool { predict != nil && design == nil && growth == nil && !isUnguided }
 
-  /// The first burst, hot key or cache flush that the step doesn't ask for. These faults end by
-  /// themselves, but may leave servers permanently overloaded.
+  /// Returns the first traffic burst, hot key or cache flush that the learner caused although the
+  /// lesson step doesn't ask for it. These faults end by themselves, but may leave servers
+  /// permanently overloaded.
   func disturbance(from start: Instant, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     return simulation.faults.first { fault in
@@ -66,11 +67,11 @@ extension Lesson.Step {
     }.map { .did($0.action) }
   }
 
-  /// Whether the learner has performed at least one of the intended actions.
+  /// Whether the learner has performed at least one of the actions that the lesson step asks for.
   func isBegun(_ changes: LessonChanges, in simulation: Simulation) -> Bool {
     let asked = act.map(\.action)
-    // Ignore the values that a setting passes through on the way. Only the value that the step asks
-    // for counts.
+    // The learner may step a setting through intermediate values. Ignore those, and count only the
+    // value that the lesson step asks for.
     return changes.settings.contains { change in
       asked.contains {
         guard case .set(let path, let value) = $0, case .set(path, _) = change,
@@ -85,17 +86,18 @@ extension Lesson.Step {
       || !changes.ended.isEmpty && asked.contains(where: \.endsFaults)
   }
 
-  /// The servers that the goals name. An action on a named server cannot be replaced by one on
-  /// another server.
+  /// The servers that the lesson step's goals mention by name. If the step asks for an action on
+  /// one of these, the same action on another server doesn't count.
   private var namedHosts: [String] {
     goals.flatMap { $0.condition.alternatives.joined() }.compactMap { clause in
       if case .measured(_, .part(let part?, _)) = clause.metric { part } else { nil }
     }
   }
 
-  /// The first change that the step doesn't ask for, or the first fault that the learner ended too
-  /// early. In both cases, the step's conclusion would no longer match what the learner sees. A
-  /// step without a prediction accepts any approach, so the result is then always nil.
+  /// Returns the learner's first deviation from the lesson step. This is either a change that the
+  /// step doesn't ask for, or a fault that the learner ended too early. After a deviation, the
+  /// step's conclusion would no longer match what the learner sees. A step without a prediction
+  /// accepts any approach, so for such a step the result is always nil.
   func detour(_ changes: LessonChanges, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     var asked = act.map(\.action)

@@ -1,10 +1,11 @@
 import ClusterSim
 
-/// Tests a lesson without a learner. The intended actions of each step must reach its goals on
-/// every seed, however long the learner waits first. The goals must not be reachable by doing
-/// nothing or by a listed wrong approach (a bypass), because such goals teach nothing. A wrong
-/// action may reach the goals only if it yields the same metrics as the intended action, because
-/// the conclusion explains those metrics.
+/// An automated test that plays a lesson without a learner. Each step's intended actions must reach
+/// its goals on every seed, however long the learner waits before acting. Doing nothing must not
+/// reach the goals, and neither may a wrong approach that the lesson lists (a bypass). Goals that
+/// can be reached in those ways teach nothing. Any other wrong action may reach the goals only if
+/// it produces the same metrics as the intended action, because the step's conclusion explains
+/// those metrics.
 public struct LessonProof: Equatable, Sendable {
   /// A metric that a step's texts refer to, measured at the end of the step, with one value per
   /// seed.
@@ -22,8 +23,9 @@ public struct LessonProof: Equatable, Sendable {
 
     fileprivate mutating func add(_ value: Double) { values.append(value) }
 
-    /// Whether `value` is consistent with the measured values. A few seeds understate the variance,
-    /// so the value may lie outside their range by as much as the range is wide.
+    /// Whether `value` is consistent with the values measured across seeds. A few seeds understate
+    /// the true variation, so `value` may lie outside the measured range by up to that range's
+    /// width.
     func contains(_ value: Double, tolerance: Double) -> Bool {
       guard let first = values.min(), let last = values.max() else { return true }
       let minSlack = metric.unit == .share ? 0.03 : last == 0 ? 2 : last * 0.15
@@ -39,7 +41,7 @@ public struct LessonProof: Equatable, Sendable {
   public internal(set) var trials = 0
   /// One line per problem found.
   public internal(set) var problems: [String] = []
-  /// One line per prediction that teaches little.
+  /// One warning for each of the lesson's prediction questions that teaches little.
   public internal(set) var warnings: [String] = []
   public var holds: Bool { problems.isEmpty }
 
@@ -111,7 +113,8 @@ public struct LessonProof: Equatable, Sendable {
               correctChoices: runner.correctChoices(in: simulation)))
         }
         if seedIndex < Self.bypassSeedCount || step.growth != nil {
-          // On the first seed, `tryThinkTimes` already covers doing nothing.
+          // Skip the test of doing nothing on the first seed, because `tryThinkTimes` already
+          // covers it.
           let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "nothing done", actions: [])]
           for bypass in nothing + step.bypasses {
             var (runner, simulation) = before
@@ -165,8 +168,9 @@ public struct LessonProof: Equatable, Sendable {
     if let problem { problems.append(problem) }
   }
 
-  /// Runs the designs that must pass and the designs that must fail. The lesson then continues with
-  /// the first design that passed. Returns false if none passed.
+  /// Tests a design exercise by running its sample designs, both those that must meet the goals and
+  /// those that must not. The lesson then continues with the first design that met the goals.
+  /// Returns false if none did.
   private mutating func play(
     _ design: Design, _ runner: inout LessonRunner, _ simulation: inout Simulation,
     _ seedIndex: Int,
@@ -293,8 +297,9 @@ extension LessonProof {
     }
   }
 
-  /// Applies the intended setting changes too late, first during the faults and then after them.
-  /// The step may then remain unfinished, but it must not finish with a different result.
+  /// Tests a learner who makes the step's setting changes too late, once during the faults and once
+  /// after them. The step may then remain unfinished, but it must not finish with a different
+  /// result.
   mutating func tryLateSettings(_ stepStart: StepStart) {
     guard let act = stepStart.runner.step?.act else { return }
     let settings = act.filter(\.action.isSetting)
@@ -329,8 +334,8 @@ extension LessonProof {
       guard press.actions.allSatisfy({ (try? simulation.inject($0)) != nil }) else { continue }
       runner.update(simulation)
       trials += 1
-      // If the lesson flags this action as unrequested, the step is blocked until the action is
-      // undone, so there is nothing more to try.
+      // If the lesson notices that this action was not asked for, it blocks the step until the
+      // action is undone. There is then nothing more to test.
       if runner.detour != nil { continue }
       for (what, act) in [(press.name, []), ("\(press.name), then the act", step.act)] {
         var (runner, simulation) = (runner, simulation)
@@ -348,8 +353,8 @@ extension LessonProof {
     }
   }
 
-  /// Reports a problem if this trial reached the goal but its metrics or its correct choice differ
-  /// from those of the intended actions.
+  /// Reports a problem if this test run reached the goal, but with different metrics or a different
+  /// correct answer than the intended actions produce.
   private mutating func compare(
     _ runner: LessonRunner, _ simulation: Simulation, _ stepStart: StepStart, _ what: String
   ) {

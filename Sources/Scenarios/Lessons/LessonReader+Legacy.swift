@@ -67,7 +67,8 @@ extension LessonReader {
     guard !items.isEmpty else {
       throw reader.fail(node.position, "a lesson needs at least one step")
     }
-    // If there is one distinct action time per step, the actions at each time belong to that step.
+    // If the lesson has exactly as many distinct action times as steps, assign the actions at each
+    // time to the corresponding step.
     var times: [Instant] = []
     for action in proof.actions where times.last != action.at { times.append(action.at) }
     var steps: [Lesson.Step] = []

@@ -4,7 +4,7 @@ import FileFormats
 /// Reads the `lesson` section of a scenario file.
 struct LessonReader {
   let reader: FieldReader
-  /// The names in the cluster that the lesson begins with.
+  /// The host and location names of the cluster that the lesson begins with.
   let names: ActionNames
   /// Builds the scenario's cluster with some sections changed, for a step that has its own cluster.
   let cluster: (YAMLNode) throws(ScenarioError) -> ClusterConfiguration

@@ -30,7 +30,7 @@ public struct LessonRunner {
     case asking
     /// The load of a growth stage rises, and the learner may not change anything yet.
     case watching
-    /// The learner acts until the goals are reached.
+    /// The learner may act on the cluster until the step's goals are reached.
     case acting
     /// The goals are reached. The conclusion stays until the learner continues.
     case concluding
@@ -42,7 +42,8 @@ public struct LessonRunner {
     public let holds: Bool
   }
 
-  /// A change that the step doesn't ask for. The step can't be finished until the change is undone.
+  /// A change that the learner made although the lesson step doesn't ask for it. The step can't be
+  /// finished until the change is undone.
   public enum Detour: Equatable, Sendable {
     case did(Action)
     /// The learner ended a fault that should have lasted.
@@ -73,7 +74,8 @@ public struct LessonRunner {
   /// Metrics with the `step` time window are measured from here.
   @OnHeap private var since: Simulation
   public private(set) var detour: Detour?
-  /// The time series that the first panel charts when the lesson step is not about the database.
+  /// The time series to chart in the dashboard's first panel if the lesson step is not about the
+  /// database.
   public private(set) var trace = LessonTrace()
   public private(set) var timeline: LessonTimeline
   private var heldSince: Instant?
@@ -123,8 +125,8 @@ public struct LessonRunner {
     text.text(in: simulation, since: since)
   }
 
-  /// Call this before each of the learner's actions, so that metrics count from the first intended
-  /// action.
+  /// Call this before each of the learner's actions. It lets the step's metrics be measured from
+  /// the moment when the learner first does what the step asks.
   public mutating func willAct(in simulation: Simulation) {
     guard stage == .acting, let step, step.design == nil, step.growth == nil,
       !step.isBegun(LessonChanges(from: start, to: simulation), in: simulation)
@@ -210,7 +212,7 @@ public struct LessonRunner {
   /// also says when it was first missed.
   private mutating func checkDesign(_ design: Design, _ simulation: Simulation) {
     let missed = goals.filter { !$0.holds }
-    // The first few seconds have too little data to check.
+    // Skip the run's first five seconds, which have too little data to check the goals.
     let first = Instant.zero + .seconds(5)
     if !missed.isEmpty, firstMissAt == nil, simulation.now > first { firstMissAt = simulation.now }
     guard simulation.now >= Instant.zero + design.length, let step else { return }
@@ -242,7 +244,8 @@ public struct LessonRunner {
     guard stage == .acting, let step else { return }
     if step.growth != nil { return checkGrowth(step, simulation) }
     forks?.run(until: simulation.now)
-    // The learner rewound to before their first action.
+    // If the learner has rewound to before their first action, measure from the start of the step
+    // again.
     if since.now > simulation.now { since = start }
     // Legacy lessons don't say what each step asks for, so no action counts as unrequested in them.
     var isOnTrack = true
@@ -305,8 +308,8 @@ public struct LessonRunner {
       heldSince = nil
       return false
     }
-    // Restart the timer for how long the goals have held if it has not started, or if a rewind has
-    // left `heldSince` in the future.
+    // Start timing how long the goals have held. Do this if the timer isn't running yet, or if a
+    // rewind has left its start time (`heldSince`) in the future.
     let began = min(heldSince ?? now, now)
     heldSince = began
     return now - began >= duration
@@ -412,7 +415,8 @@ extension Lesson.Prediction {
       return .init(
         question: question, answer: answer, guessed: metric.unit.words(guess), measured: truth,
         value: value,
-        // The tolerance is at least half a slider step, because the learner can't get any closer.
+        // Allow an error of at least half a slider step, because the slider doesn't let the learner
+        // be more precise.
         isCorrect: value.map {
           abs($0 - guess) <= max(tolerance, maximum / Double(Self.sliderSteps) / 2)
         })

@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// The subject of a step that is not about the database, such as a queue, a bank or a feed. The
-/// screen shows the subject's metrics in place of the client outcomes.
+/// The system that a lesson step is about when it is not about the database, such as a queue, a
+/// bank or a feed. The screen shows that system's metrics in place of the request outcomes.
 public struct LessonSubject: Sendable {
   public struct Value: Sendable {
     public let label: String
@@ -31,8 +31,9 @@ public struct LessonSubject: Sendable {
     self.main = main
   }
 
-  /// Picks what a lesson step is about. This is the first subject whose main metric the step
-  /// mentions or, failing that, the first subject whose tier the step mentions.
+  /// Picks the system, such as a queue or a bank, that a lesson step is about. It prefers the first
+  /// system whose main metric the step mentions. Failing that, it picks the first system whose tier
+  /// the step mentions.
   public static func of(_ step: Lesson.Step) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames
@@ -121,7 +122,7 @@ extension Lesson.Step {
   }
 }
 
-/// The metrics of a lesson's subject, such as a queue or a bank, sampled over time.
+/// The metrics of the system that a lesson is about, such as a queue or a bank, sampled over time.
 public struct LessonTrace: Sendable {
   public struct Sample: Sendable {
     public let at: Instant
@@ -135,8 +136,8 @@ public struct LessonTrace: Sendable {
   /// This many samples cover two minutes.
   static let maxSamples = 240
 
-  /// Starts a step. Samples carry over from the previous step if the subject and the cluster are
-  /// the same.
+  /// Starts recording for a new lesson step. The previous step's samples are kept if both steps are
+  /// about the same system and use the same cluster.
   mutating func begin(_ subject: LessonSubject?, _ simulation: Simulation) {
     if subject?.title != self.subject?.title { samples = [] }
     self.subject = subject

@@ -9,7 +9,8 @@ public struct LessonText: Equatable, Sendable {
   }
   public let parts: [Part]
 
-  /// The text with the current values of its metrics. The `step` window begins at `start`.
+  /// Returns the text with its metrics' current values filled in. Metrics that cover only the
+  /// current lesson step are measured from `start`.
   public func text(in simulation: Simulation, since start: Simulation? = nil) -> String {
     parts.map { part in
       switch part {

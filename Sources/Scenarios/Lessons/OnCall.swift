@@ -1,8 +1,8 @@
 import ClusterSim
 
-/// On-call exercises, called nights: something breaks, and the learner is not told what. A night's
-/// number determines the incident, the server and the time, so that the night can be replayed and
-/// compared.
+/// A scenario's on-call exercises, each called a night. In an exercise, something breaks and the
+/// learner is not told what. The exercise's number determines the incident, the affected server and
+/// the time, so that an exercise can be replayed and its results compared.
 public struct OnCall: Equatable, Sendable {
   /// An incident that can occur in an on-call exercise. In its texts, HOST is replaced by the
   /// server that the exercise picks.
@@ -10,7 +10,7 @@ public struct OnCall: Equatable, Sendable {
     /// What happened, which is revealed at the end of the on-call exercise.
     public let what: String
     public let fault: String
-    /// The best known response.
+    /// The actions that make up the best known response to the incident.
     public let best: [String]
   }
   public let say: String
@@ -178,7 +178,8 @@ struct OnCallReader {
     return OnCall(say: try reader.text(say, "say", limit: 400), incidents: incidents)
   }
 
-  /// Reads an action as text, and validates it with the first server as HOST.
+  /// Reads an incident's action as text. To validate it, the placeholder HOST is replaced by the
+  /// first server.
   private func action(_ node: YAMLNode) throws(ScenarioError) -> String {
     let text = try reader.line(node, "an action", limit: 100)
     do {

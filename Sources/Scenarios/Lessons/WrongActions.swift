@@ -1,7 +1,8 @@
 import ClusterSim
 
-/// The actions that learners might try even though a step doesn't ask for them. These are the keys
-/// in the footer and the keys that other lessons teach.
+/// The actions that learners might try even though a lesson step doesn't ask for them. These are
+/// the actions of the keyboard shortcuts in the footer, and of the shortcuts that other lessons
+/// teach.
 enum WrongActions {
   struct Press: Equatable {
     let name: String
@@ -18,7 +19,8 @@ enum WrongActions {
     }
     let settings = simulation.settings
     if simulation.storageNodes.count > 1 {
-      // The partition dialog offers the last data center first.
+      // Partition off the last data center, because that is the first choice that the partition
+      // dialog offers.
       let locations = simulation.locationNames
       let shape: PartitionShape =
         locations.count > 1 ? .dataCenter(location: locations[locations.count - 1]) : .halves

@@ -38,7 +38,8 @@ enum MarkdownText {
     }
   }
 
-  /// Formats a table's rows and omits its header. A long first cell gets its own line.
+  /// Formats a Markdown table's rows as plain text and omits its header. If a row's first cell is
+  /// long, that cell gets a line of its own.
   private static func table(_ lines: ArraySlice<Substring>) -> [String] {
     let rows = lines.dropFirst(2).map { line in
       line.dropFirst(2).dropLast(2).split(separator: " | ").map {

@@ -3,7 +3,8 @@ import ClusterSim
 /// A change to the cluster that might help against one of its failures.
 public struct ClusterAdvice: Equatable, Sendable {
   public let title: String
-  /// Describes any cost of the change that the measurements don't show. It may be empty.
+  /// A description of any cost of the change that the measurements don't show, or an empty string
+  /// if there is none.
   public let price: String
   public let cluster: UserCluster
   /// The failure that the change is meant to help with, as measured without the change.
@@ -49,7 +50,7 @@ public struct ClusterAdvice: Equatable, Sendable {
     guard cluster.replicationFactor < 3, cluster.product.decider != .nobody else { return nil }
     changed.locations[cluster.locations.count - 1].nodes += max(0, 3 - cluster.nodeCount)
     changed.replicas = .total(3)
-    // In MongoDB, the added member takes over the arbiter's vote.
+    // In MongoDB, the added data-bearing member replaces the arbiter as a voter.
     if cluster.product.decider == .members { (changed.write, changed.voters) = (cluster.write, []) }
     return ("Three replicas", cluster.nodeCount < 3 ? "more nodes" : "more disk", changed)
   }
@@ -74,7 +75,8 @@ public struct ClusterAdvice: Equatable, Sendable {
     return ("LOCAL_QUORUM, 3 replicas per data center", disk + "stale reads", changed)
   }
 
-  /// Moves voters, or else nodes, so that no data center has half of them.
+  /// Proposes a third data center, so that no data center has half of the failover votes. It
+  /// spreads the voters over the three sites or, if the product has no separate voters, the nodes.
   private static func thirdLocation(_ cluster: UserCluster) -> Change? {
     let names = cluster.locations.map(\.name)
     guard names.count == 2, cluster.product.decider != .nobody,

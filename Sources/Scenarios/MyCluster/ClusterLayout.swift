@@ -20,8 +20,9 @@ extension UserCluster {
   /// The most shards that a simulation can have.
   static let maxShards = 64
 
-  /// The number of racks in each data center, or nil if the user should not be asked for it. The
-  /// user is asked if the product's placement depends on racks and no pasted output has shown them.
+  /// The number of racks in each data center, or nil if the form should not ask for it. The form
+  /// asks only if the product places replicas by rack and the user has not pasted output that shows
+  /// the racks.
   public var askedRacks: Int? {
     product.reads[0].id == "local_one" && layout.nodes.isEmpty ? racks ?? 1 : nil
   }
@@ -42,8 +43,9 @@ extension UserCluster {
     return nodes
   }
 
-  /// The number of shards. If the user gave no number, every node leads one shard, except in Redis
-  /// Cluster, where each node belongs to exactly one shard.
+  /// The number of shards. If the user gave no number, there is one shard per node, and each node
+  /// leads one. Redis Cluster is the exception, because there each node belongs to exactly one
+  /// shard.
   var shardCount: Int {
     if product.isFullyReplicated { return 1 }
     if !layout.shards.isEmpty { return layout.shards.count }

@@ -9,7 +9,8 @@ public struct Product: Equatable, Sendable {
   let aliases: [String]
   /// The command that shows where the product's nodes are.
   public let nodesFrom: String
-  /// Where the product shows its replication factor. Nil if every node stores all keys.
+  /// Where the user can look up the replication factor in this product. Nil if every node stores
+  /// all keys.
   private let replicasSource: String?
   /// The product's name for a voter that stores no data, and the number of such voters to assume.
   /// Nil if the product has none.

@@ -184,8 +184,8 @@ extension UserCluster {
     racks == nil && product.engine != .leaderless ? "machine" : "rack"
   }
 
-  /// How many of the votes in a failover come from this data center. Nil if that differs between
-  /// keys.
+  /// Returns how many of the votes in a failover are cast from this data center. Returns nil if the
+  /// number differs from key to key.
   public func votes(in location: String) -> (there: Int, all: Int)? {
     let nodes = nodes.map(\.location)
     let separate = voters.flatMap { repeatElement($0.name, count: $0.nodes) }

@@ -2,8 +2,9 @@ import ClusterSim
 
 /// A failure of the user's cluster, and what it cost.
 public struct MeasuredRisk: Equatable, Sendable {
-  /// What the failure affects. The case `node` is used when nodes have no single role, because the
-  /// store is leaderless or every node leads some shards.
+  /// The role of the machine or place that a failure hits. The case `node` is for nodes that have
+  /// no single role, either because the store is leaderless or because every node leads some
+  /// shards.
   enum Subject: Sendable { case leader, follower, node, voter, zone, dataCenter, other }
 
   public let action: Action
@@ -18,7 +19,8 @@ public struct MeasuredRisk: Equatable, Sendable {
     }
   }
 
-  /// Orders failures: outages, then lost writes, then pauses, then all other harm.
+  /// A sort key that ranks failures by severity. Outages are worst, followed by lost writes, then
+  /// pauses, and then all other harm.
   var severity: (Double, Int, SimDuration, Double) {
     (
       cost.settlement.staysDown ? cost.settlement.lastingShare : 0, max(0, cost.loss.writes),
@@ -60,7 +62,7 @@ public struct ResilienceTrial {
   private static let maxAdvice = 2
 
   public private(set) var results: ResilienceResults
-  /// The cluster that is being tried, up to the moment of the failure.
+  /// The simulation of the cluster under test, run up to the moment of the failure.
   private var start: Simulation
   private var actions: [Action]
   private var study: RiskStudy?

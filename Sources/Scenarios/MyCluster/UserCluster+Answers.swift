@@ -173,8 +173,8 @@ extension UserCluster {
     answeredQuestions.append(.write)
   }
 
-  /// Maps the names that some products use for a consistency level to the IDs that each name may
-  /// stand for.
+  /// For each name that some product uses for a consistency level, the IDs of the levels that the
+  /// name may mean.
   private static let levelAliases = [
     "-1": ["all"], "secondary": ["nearest", "any"], "secondarypreferred": ["nearest"],
     "replica": ["any"], "any": ["any", "nearest"], "primary": ["primary", "leader"],

@@ -91,7 +91,8 @@ extension UserCluster {
       + shards.map { "  - [\($0.map { "n\($0 + 1)" }.joined(separator: ", "))]" }
   }
 
-  /// The settings, sorted by section. If two lines have the same path, the later one counts.
+  /// The lines of the scenario file that hold settings, sorted by section. If two lines set the
+  /// same setting, the later one wins.
   private var lines: [Line] {
     let all =
       [Line(path: "storage.engine", value: "leaderless", meaning: "any node takes requests")]

@@ -49,7 +49,8 @@ public struct UserCluster: Equatable, Sendable {
   /// The round-trip time between any two locations that `pings` does not list.
   public var ping = SimDuration.milliseconds(14)
   public var pings: [LocationValue<SimDuration>] = []
-  /// The questions that the user has answered. The file marks the other values as assumed.
+  /// The questions that the user has answered. In the saved scenario file, all other values are
+  /// marked as assumed.
   public var answeredQuestions: [Question] = []
 
   var layout = ClusterLayout()
@@ -59,7 +60,8 @@ public struct UserCluster: Equatable, Sendable {
   var overrides: [Product.Setting] = []
   var pasteNotes: [String] = []
 
-  // Each of these is nil while the product's default applies.
+  // The replication factor that the user chose. This and the following choices are nil as long as
+  // the product's default applies.
   var chosenReplicas: Replicas?
   var chosenRead: ConsistencyChoice?
   var chosenWrite: ConsistencyChoice?
@@ -102,8 +104,8 @@ public struct UserCluster: Equatable, Sendable {
 
   public var write: ConsistencyChoice {
     get {
-      // MongoDB defaults to w:1 if, because of its arbiters, one dead node could block majority
-      // writes.
+      // MongoDB's default write concern is w:1 if the replica set depends on arbiters so much that
+      // one dead node could block majority writes.
       let reliesOnArbiters =
         product.decider == .members && voterCount > 0
         && nodeCount <= (nodeCount + voterCount) / 2 + 1

@@ -2,7 +2,7 @@ import ClusterSim
 import FileFormats
 
 extension RingTally {
-  /// Writes a line of JSON about the key that was placed last.
+  /// Writes a line of JSON that describes the placement of the most recently assigned key.
   package func writeJSON(_ key: KeyBytes, to output: inout OutputBuffer) {
     output.append(#"{"key": "#)
     output.appendQuoted(key)
@@ -15,7 +15,7 @@ extension RingTally {
     output.append("}\n")
   }
 
-  /// Writes a human-readable line about the key that was placed last.
+  /// Writes a human-readable line that describes the placement of the most recently assigned key.
   package func writeText(_ key: KeyBytes, to output: inout OutputBuffer) {
     output.appendReadable(key)
     output.append("\t")

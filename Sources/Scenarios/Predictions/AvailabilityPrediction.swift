@@ -74,7 +74,8 @@ enum AvailabilityPrediction {
         + "failures.")
   }
 
-  /// With a web tier, a request may be rejected before it reaches the database.
+  /// The prediction's assumptions about the web tier, which may reject a request before the request
+  /// reaches the database.
   private static func rejectionAssumptions(_ simulation: Simulation) -> [Prediction.Assumption] {
     guard simulation.hasWebTier else { return [] }
     let overloaded = simulation.metrics.total.failures(.overloaded)

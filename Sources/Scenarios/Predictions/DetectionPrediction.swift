@@ -31,8 +31,8 @@ enum DetectionPrediction {
         + "or pings, and network delays vary.")
   }
 
-  /// In a large cluster a short timeout causes false suspicions, which make the first suspicion
-  /// meaningless.
+  /// Returns the assumptions about the suspicion timeout. In a large cluster, a timeout that is too
+  /// short causes false suspicions, and the time of the first suspicion is then meaningless.
   private static func timeoutAssumptions(
     _ simulation: Simulation, _ nodes: Int
   ) -> [Prediction.Assumption] {
@@ -67,9 +67,9 @@ enum DetectionPrediction {
     let settings = simulation.settings.membership
     let interval = settings.gossipInterval.seconds
     let peersPerRound = Double(min(settings.fanout, nodes - 1))
-    // On average, the last heartbeat is half an interval old when a node stops. Among the peers
-    // that received that heartbeat directly, the earliest timeout check comes after interval /
-    // (peersPerRound + 1).
+    // On average, a node's last heartbeat is half a gossip interval old when the node stops.
+    // Several peers received that heartbeat directly. The first of them to check its timeout does
+    // so after interval / (peersPerRound + 1) on average.
     let between =
       interval / (peersPerRound + 1) - interval / 2
       + GossipPrediction.oneWay(simulation.storageNodes, simulation)
@@ -106,7 +106,8 @@ enum DetectionPrediction {
     case .phi:
       switch settings.phiModel {
       case .exponential:
-        // A heartbeat that is overtaken by a newer one is ignored, so gaps can exceed the interval.
+        // The gap between heartbeats can exceed the gossip interval, because a node ignores a
+        // heartbeat that arrives after a newer one.
         let silence = simulation.heartbeatGaps.map { gaps in
           settings.phiSuspect * 2.302585092994046 * gaps.mean
         }

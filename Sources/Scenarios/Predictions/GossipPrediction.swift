@@ -40,8 +40,8 @@ enum GossipPrediction {
       caveat:
         "This is a mean-field approximation: with few nodes, chance and the timing of rounds matter, and messages "
         + "take time. The value is for this moment only, and varies.",
-      // Each node's latest heartbeat is still spreading, so there is one independent sample per
-      // node.
+      // For the error estimate, count one independent sample per node, because each node's latest
+      // heartbeat is still spreading.
       error: 2 * (predicted / Double(running.count)).squareRoot())
   }
 
@@ -86,18 +86,20 @@ enum GossipPrediction {
         + "carry rumors too.")
   }
 
-  /// The number of periods until a rumor has spread from one node to all n, if each node pings one
-  /// other per period and both sides share what they know. With k informed nodes, the next follows
-  /// after (n-1) / (2 k (n-k)) periods. The result is the sum over k.
+  /// Returns the expected number of protocol periods for a rumor to spread from one node to all n
+  /// nodes. The model assumes that each node pings one other node per period, and that both share
+  /// what they know. When k nodes know the rumor, the next one learns it after (n-1) / (2 k (n-k))
+  /// periods. The result is the sum of this over k.
   static func spread(nodes: Int) -> Double {
     let n = Double(nodes)
     return (1..<nodes).reduce(0) { $0 + (n - 1) / (2 * Double($1) * (n - Double($1))) }
   }
 
-  /// The mean number of rounds until another node learns of a heartbeat. The heartbeat goes to f
-  /// nodes at once. Then the share s of informed nodes grows by ds/dt = f s (1 - s) from (1 + f)/n,
-  /// and the integral of 1 - s is ln(n / (1 + f)) / f. Each of about 1 + ln(n / (1 + f)) / ln(1 +
-  /// f) hops takes `hopDelay` rounds.
+  /// Returns the mean number of gossip rounds until a node learns of another node's heartbeat. With
+  /// n nodes and a fan-out of f, the heartbeat first goes to f nodes at once. The share s of
+  /// informed nodes then starts at (1 + f)/n and grows by ds/dt = f s (1 - s). The mean wait is the
+  /// integral of 1 - s, which is ln(n / (1 + f)) / f. In addition, the heartbeat travels about 1 +
+  /// ln(n / (1 + f)) / ln(1 + f) hops, and each takes `hopDelay` rounds.
   static func mean(nodes: Int, fanout: Int, hopDelay: Double) -> Double {
     let n = Double(nodes)
     let growth = log(n / min(n, Double(1 + fanout)))

@@ -81,14 +81,14 @@ enum LatencyPrediction {
         : "")
   }
 
-  /// Under heavy load, requests also queue at their coordinator, which the measured delays do not
-  /// include.
+  /// Whether the load is light enough for the prediction to hold. Under heavy load, requests also
+  /// queue at their coordinator, and the measured delays do not include that wait.
   private static func isLightlyLoaded(_ simulation: Simulation) -> Bool {
     simulation.storageNodes.allSatisfy { (simulation.queueStats(of: $0)?.utilization ?? 0) < 0.8 }
   }
 
-  /// An unusually long queue breaks the steady-state assumption only if requests spent much of
-  /// their time in it.
+  /// Whether the prediction's steady-state assumption holds. An unusually long queue breaks the
+  /// assumption only if requests spent much of their time in that queue.
   private static func isSteady(_ simulation: Simulation, _ times: LatencyTotals) -> Bool {
     simulation.storageNodes.allSatisfy { node in
       guard let queue = simulation.queueStats(of: node) else { return true }

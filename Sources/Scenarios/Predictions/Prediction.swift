@@ -73,7 +73,8 @@ extension Prediction.Unit {
 
 public enum PredictionCatalog {
   public static func all(_ simulation: Simulation) -> [Prediction] {
-    // With primary and replicas, `ReplicaPrediction` covers stale reads.
+    // With the primary-replica engine, skip this prediction of stale reads, because
+    // `ReplicaPrediction` makes its own.
     (simulation.replicationMetrics == nil ? [StalenessPrediction.of(simulation)] : [])
       + AvailabilityPrediction.of(simulation) + LatencyPrediction.of(simulation)
       + ReplicaPrediction.of(simulation)
@@ -108,16 +109,16 @@ public enum PredictionCatalog {
     .init("no fault is active", simulation.activeFaultTimelines.isEmpty)
   }
 
-  /// Whether the longest queue can be explained by chance. After a burst or with a backlog,
-  /// requests wait longer than a formula for a steady flow predicts.
+  /// Whether the queue's peak length is consistent with random arrivals at a steady rate. After a
+  /// burst or during a backlog, requests wait longer than a steady-state formula predicts.
   static func isSteady(_ queue: QueueView) -> Bool {
     queue.maxLength
       <= MMcQueue.longest(load: queue.rate * queue.service / 1000, servers: queue.servers)
   }
 
-  /// Whether the queue was observed long enough for its mean wait to settle: two standard errors
-  /// must be below half the mean. The error grows with the load (the heavy-traffic result in Whitt,
-  /// Planning queueing simulations, 1989).
+  /// Whether the queue was observed long enough for its mean wait to be reliable, meaning that two
+  /// standard errors are less than half the mean. The error grows with the load (see the
+  /// heavy-traffic result in Whitt, Planning queueing simulations, 1989).
   static func isLongEnough(_ queue: QueueView, _ simulation: Simulation) -> Bool {
     let length = (simulation.now - simulation.steadyPeriod.since).seconds * 1000
     let services = length * Double(queue.servers) / max(queue.service, 1e-6)

@@ -14,8 +14,8 @@ enum ReplicaPrediction {
     _ simulation: Simulation, _ forecast: ReplicaForecast, _ metrics: ReplicationMetrics
   ) -> Prediction {
     let replication = simulation.settings.replication
-    // Planned switchovers lose nothing, because the old primary is still running and is asked
-    // first.
+    // Don't count planned switchovers. They lose no writes, because the old primary is still
+    // running and takes part in the handover.
     let failovers = simulation.failovers.count { $0.failedAt != nil }
     let count = simulation.lostWrites.count(.failover) + metrics.unserved
     return Prediction(

@@ -3,8 +3,9 @@ import ClusterSim
 /// The actions of a session and its final state. Together with the scenario, this reproduces the
 /// run exactly, event for event.
 public struct Recording: Equatable, Sendable {
-  /// An action with the exact number of events before it. Its time alone would not tell whether it
-  /// came before or after other events at the same time.
+  /// A recorded action, with the exact number of simulation events that came before it. The
+  /// action's time alone would not tell whether it came before or after other events with the same
+  /// time.
   public struct Entry: Equatable, Sendable {
     public var after: Int
     public var done: TimedAction
@@ -40,8 +41,9 @@ public struct Recording: Equatable, Sendable {
 }
 
 extension Scenario {
-  /// The scenario with the recorded actions as planned ones, at the same times. This is for runs
-  /// with other settings or seeds, in which the recorded event counts mean nothing.
+  /// A copy of the scenario in which the recorded actions become ordinary scheduled actions at the
+  /// same times. Use it for runs with other settings or seeds, where the recorded event counts are
+  /// meaningless.
   public var withRecordingAsPlan: Scenario {
     guard let recording else { return self }
     var scenario = self
@@ -54,13 +56,14 @@ extension Scenario {
 }
 
 extension Recording {
-  /// A point between two events. Moments are ordered by time. The event count only breaks ties,
-  /// because a different build may need more or fewer events to reach the same time.
+  /// A point in the run between two simulation events. Moments are ordered by time, and the event
+  /// count only breaks ties. This is because a different build may need more or fewer events to
+  /// reach the same time.
   public struct Moment {
     public let time: Instant
     private let events: Int
-    /// The length of the period before `time` in which the event count, rather than the clock,
-    /// determines this moment.
+    /// The tolerance of this moment's `time`. Within this period before `time`, the event count
+    /// rather than the clock decides when the moment is reached.
     private let precision: SimDuration
 
     public init(
@@ -82,7 +85,8 @@ extension Recording {
         || (simulation.now > time - precision && simulation.eventsProcessed > events)
     }
 
-    /// The time up to which every event precedes this moment, regardless of the event count.
+    /// The time up to which all events are certain to come before this moment, whatever the event
+    /// count is.
     public var settled: Instant { time - precision }
 
     /// The number of events still to process before this moment.

@@ -76,9 +76,9 @@ public enum RecordingText {
     return lines
   }
 
-  /// The node counts by location, such as `east: 5, west: 3`. Returns nil if counts can't describe
-  /// the nodes, which requires default names and weights and that each location's nodes are
-  /// contiguous.
+  /// Returns the number of nodes in each location, such as `east: 5, west: 3`. Returns nil if
+  /// counts alone can't describe the nodes. Counts suffice only if the nodes have default names and
+  /// weights, and each location's nodes are listed together.
   private static func counts(of nodes: [ClusterConfiguration.Node]) -> String? {
     var groups: [(location: String, count: Int)] = []
     for (index, node) in nodes.enumerated() {

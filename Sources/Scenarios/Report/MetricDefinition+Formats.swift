@@ -18,7 +18,8 @@ extension MetricDefinition {
 }
 
 extension Array {
-  /// The owner's metrics as the fields of a JSON object.
+  /// Returns the metrics of the given object, such as the cluster or a server, as the fields of a
+  /// JSON object.
   func json<Owner>(_ owner: Owner) -> [(String, JSONValue)]
   where Element == MetricDefinition<Owner> {
     JSONValue.nested(filter { !$0.key.isEmpty }.map { ($0.key, $0.json(owner)) })

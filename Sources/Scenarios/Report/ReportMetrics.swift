@@ -28,7 +28,8 @@ public struct ReportMetrics: Sendable {
   /// All metrics, in the order of the report.
   public private(set) var all: [Entry] = []
 
-  /// Fields that only describe the run, and lists whose entries cannot be matched between runs.
+  /// The report fields that are left out of comparisons. They either just describe the run, or are
+  /// lists whose entries can't be matched up between runs.
   private static let excludedKeys: Set<String> = [
     "scenario", "seed", "build", "state_hash", "settings", "actions", "violations", "condition",
     "action", "kind", "target", "name", "newest",

@@ -2,7 +2,7 @@ import ClusterSim
 import FileFormats
 import Formatting
 
-/// Two runs of one seed side by side.
+/// A side-by-side comparison of two runs that use the same seed.
 public struct RunComparison {
   public struct Side {
     /// What was changed, as `PATH=VALUE`.

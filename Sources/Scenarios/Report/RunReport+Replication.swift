@@ -62,9 +62,10 @@ extension RunReport {
     ]
   }
 
-  /// The timing of a failover, measured from the fault: `detection_s` until a replica first asks
-  /// for a promotion, `promotion_s` until the new primary accepts requests, and `redirect_s` until
-  /// every node that it can reach sends requests to it.
+  /// Returns the timing of a failover, measured from the fault. `detection_s` is the time until a
+  /// replica first asks for a promotion. `promotion_s` is the time until the new primary accepts
+  /// requests. `redirect_s` is the time until every node that the new primary can reach sends its
+  /// requests there.
   private static func failover(_ failover: Failover, _ simulation: Simulation) -> JSONValue {
     func seconds(_ span: SimDuration?) -> JSONValue { .number(span?.seconds) }
     return .object([

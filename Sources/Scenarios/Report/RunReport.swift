@@ -58,9 +58,9 @@ public enum RunReport {
         + sharding(simulation) + history(simulation))
   }
 
-  /// The numbers of hints and repairs that the exported history omits. Adding them to those in the
-  /// history gives the totals in the report's `repair` field. This field is present only if a
-  /// history is exported.
+  /// Returns the report field that counts the hints and repairs missing from the exported history.
+  /// These counts plus the ones in the history equal the totals in the report's `repair` field. The
+  /// field is present only if a history is exported.
   private static func history(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard let untold = simulation.unrecordedRepairs else { return [] }
     return [

@@ -2,8 +2,9 @@ import ClusterSim
 import Consistency
 import Formatting
 
-/// A headless run of a scenario. It checks the objectives and, for every phase, samples the share
-/// of keys that each location could serve.
+/// A run of a scenario without the dashboard. It checks the scenario's objectives. It also samples
+/// the share of keys that each location could serve in each phase of the run, such as before,
+/// during and after a fault.
 public struct ScenarioRun {
   public let scenario: Scenario
   @OnHeap public var simulation: Simulation
@@ -48,7 +49,8 @@ public struct ScenarioRun {
     guard !isFinished else { return }
     let target = min(end, simulation.now + Self.period)
     replayRecorded(until: target)
-    // A session may have ended between two events at the same time.
+    // At the end of a recording, stop at the recorded event count, because the session may have
+    // ended between two events that have the same time.
     isFinished = target == end
     if isFinished, let lastEvent {
       Recording.Moment.end(end, after: lastEvent).reach(in: &simulation)
@@ -148,7 +150,8 @@ public struct AnswerableShares: Sendable, Equatable {
     var writes = 0.0
     var count = 0
   }
-  /// Indexed by the phase's number since the start of the run, then by location.
+  /// The sums of the sampled shares, indexed by the phase of the run and then by location. A new
+  /// phase starts when a setting changes, or when a period with active faults begins or ends.
   private var sums: [[Sum]] = []
   /// The latest shares by location, cached until the cluster state that they depend on changes.
   private var latest: [Share] = []

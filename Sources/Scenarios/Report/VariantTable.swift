@@ -78,8 +78,9 @@ public struct VariantTable {
     RowDefinition(label: "wait in queue", path: ["path", "wait_ms", "mean"], unit: .milliseconds),
   ]
 
-  /// If a location's run has more phases (periods between fault changes) than this, the table omits
-  /// its per-phase rows, which would bury the rest. The JSON form has them all.
+  /// The maximum number of phases (periods between faults or setting changes) for which the text
+  /// table shows per-phase rows. With more phases, those rows would crowd out the rest, so they are
+  /// omitted. The JSON output always has them all.
   private static let maxPhases = 4
 
   var rows: [Row] {

@@ -3,7 +3,7 @@ import FileFormats
 
 /// Formats a verdict as the JSON object that `run --format json` and `check --format json` print.
 public enum VerdictJSON {
-  /// Other programs depend on these names.
+  /// Returns the verdict's JSON fields. Other programs depend on the names of these fields.
   public static func fields(_ verdict: Verdict) -> [(String, JSONValue)] {
     [
       ("linearizable", .string(verdict.linearizable.rawValue)),

@@ -1,8 +1,8 @@
 import ClusterSim
 import FileFormats
 
-/// Reads the `review` section of a scenario file: a topic with its statements, which are claims
-/// about system design.
+/// Reads the `review` section of a scenario file. The section defines a course topic and its claims
+/// about system design, which are called statements.
 struct ReviewReader {
   let reader: FieldReader
   /// What the file is about, in a sentence.
@@ -135,8 +135,8 @@ struct ReviewReader {
     return try reader.entries(node, "`\(name)`", example: example)
   }
 
-  /// Reads a list of lesson IDs, or a mapping from each ID to a sentence that leads into the next
-  /// lesson.
+  /// Reads a list of lesson IDs. The list may also be a mapping from each ID to a sentence that
+  /// introduces the next lesson.
   private func tour(_ node: YAMLNode) throws(ScenarioError) -> [ReviewTopic.Stop] {
     if case .sequence = node.content {
       return try reader.list(node, "tour", limit: 64).map { item throws(ScenarioError) in
@@ -271,8 +271,9 @@ struct ReviewReader {
     return (Sanitized.line(entries[0].key), metric.sinceStart)
   }
 
-  /// Reads one side of a comparison: settings by path, `cluster` as in a scenario, and actions
-  /// under `do`. The paths of its settings are appended to `paths`.
+  /// Reads one of the clusters that a claim compares. Its definition may have settings by path, a
+  /// `cluster` section as in a scenario, and actions under `do`. The paths of the settings are
+  /// appended to `paths`.
   private func side(
     _ entry: YAMLNode.Entry, _ common: ClusterConfiguration, _ setup: [YAMLNode],
     always: YAMLNode?, paths: inout [String]
@@ -310,8 +311,8 @@ struct ReviewReader {
 }
 
 extension Metric {
-  /// This metric restricted to the period that a review statement measures, if the metric supports
-  /// such a restriction.
+  /// This metric, restricted to the period during which a course review claim is measured. A metric
+  /// that can't be restricted to a period is returned unchanged.
   fileprivate var sinceStart: Metric {
     guard case .measured(let name, .part(let part, .run)) = self,
       MetricCatalog.find(name)?.supportsInterval == true

@@ -16,8 +16,9 @@ public struct ReviewSearch: Sendable {
     words = phrase.split(separator: Self.space).map { [Self.space] + $0 + [Self.space] }
   }
 
-  /// A search that matches only the whole phrase if that occurs in one of `names`. So "SLO" doesn't
-  /// find "slow", and "write skew" doesn't find "clock skew eats writes".
+  /// Creates a search for the typed text. If that text occurs as a whole phrase in one of `names`,
+  /// the search matches only the whole phrase. This way, "SLO" doesn't find "slow", and "write
+  /// skew" doesn't find "clock skew eats writes".
   public init(_ typed: String, among names: some Sequence<Field>) {
     self.init(typed)
     isLoose = !names.contains { $0.isNames && $0.texts.contains { match($0) >= .phrase } }
@@ -131,8 +132,9 @@ public struct ReviewSearch: Sendable {
     fields.contains { $0.isNames && $0.texts.contains(phrase) }
   }
 
-  /// The matching items, best first, with ties in their original order. Items that score less than
-  /// an eighth of the best one, or of `reference`, merely mention the words and are left out.
+  /// Returns the matching items, best first, with ties in their original order. An item is left out
+  /// if its score is less than an eighth of the best score or of `reference`, because such an item
+  /// merely mentions the query's words.
   public func best<Item>(_ items: [Item], reference: Int = 0, _ fields: (Item) -> [Field]) -> [Item]
   {
     let scores = items.map { score(fields($0)) }

@@ -1,14 +1,16 @@
-/// A topic of the learning menu, with its lessons, statements, terms and interview questions.
+/// A topic of the learning menu, with its lessons, claims about system design (statements),
+/// glossary terms and interview questions.
 public struct ReviewTopic: Equatable, Sendable {
   public let name: String
   /// A one-sentence description.
   public let about: String
   /// Other search terms for the topic, such as headings of the review.
   public let keywords: [String]
-  /// The names by which a search finds the topic. A match also finds everything that the topic
-  /// lists.
+  /// The names by which a search finds the topic. If one of these names matches, the search also
+  /// returns everything that the topic lists.
   public let names: ReviewSearch.Field
-  /// Set if the topic is a learning path: the ID that `clustertop lesson` takes to start it.
+  /// The ID to pass to `clustertop lesson` to start this topic as a learning path. Nil if the topic
+  /// is not a learning path.
   public internal(set) var path: String?
   public internal(set) var lessons: [LessonCard] = []
   /// Lessons from other topics that this topic lists, in place of lessons of its own.
@@ -39,10 +41,11 @@ public struct ReviewTopic: Equatable, Sendable {
 /// The texts about a lesson that the menu and the lesson's last page show.
 public struct LessonCard: Equatable, Sendable {
   public let id: String
-  /// The term that the lesson teaches. In an incident lesson the term is the answer, so it stays
-  /// hidden until the learner finds it.
+  /// The technical term that the lesson teaches. In a lesson where the learner diagnoses an
+  /// incident, the term is the answer, so it stays hidden until the learner has solved the
+  /// incident.
   public let term: String
-  /// Replaces the lesson's `about` in the menu.
+  /// A short description that the menu shows in place of the lesson's `about` text.
   public let teaser: String?
   /// Other search terms for the lesson.
   public let keywords: [String]
@@ -84,8 +87,8 @@ public struct Term: Equatable, Sendable {
     see.map { lesson == nil ? "clustertop \($0)" : "clustertop lesson \($0)" }
   }
 
-  /// A sentence that points to `place` as somewhere to see this glossary term in action. If the
-  /// term is not simulated, the sentence says so and offers `place` as the nearest example.
+  /// Returns a sentence that tells the user to go to `place` to see this glossary term in action.
+  /// If the term is not simulated, the sentence says so and offers `place` as the closest example.
   public func pointer(to place: String?) -> String? {
     if isSimulated { return place.map { "See: \($0)" } }
     return "Not simulated here." + (place.map { " Nearest: \($0)" } ?? "")

@@ -1,17 +1,18 @@
 import ClusterSim
 
-/// A claim about system design that the simulator can verify: two clusters that differ in one way,
-/// and the metric that the difference changes.
+/// A claim about system design that the simulator can verify. It consists of two clusters that
+/// differ in one way, and the metric that this difference affects.
 public struct Statement: Equatable, Sendable {
   public enum Kind: String, CaseIterable, Sendable { case pro, con, note }
 
   public let kind: Kind
   public let sentence: String
-  /// Why the claim is true. For a statement that can't be measured, this is the only evidence.
+  /// An explanation of why the claim is true. If the claim can't be measured, this explanation is
+  /// the only evidence for it.
   public let why: String
   /// The experiment that verifies the claim; nil if nothing can be measured.
   public let trial: Trial?
-  /// An assumed input to the model that determines the size of the measured effect.
+  /// A description of any assumption in the model that determines how large the measured effect is.
   public let assumed: String?
   /// What the simulation leaves out.
   public let notSimulated: String?
@@ -47,13 +48,13 @@ public struct Statement: Equatable, Sendable {
     public let length: SimDuration
     /// All differences between the first and the last of the compared clusters.
     public let differences: [Difference]
-    /// The names of the differences between the compared clusters that the review statement
-    /// declares.
+    /// The names of the differences that the claim explicitly declares between its compared
+    /// clusters.
     let declared: [String]
 
-    /// The names of the differences between the compared clusters that the review statement fails
-    /// to declare. If there is only one difference, it is the subject of the statement and needs no
-    /// declaration.
+    /// The names of the differences between the compared clusters that the claim does not declare.
+    /// If the clusters differ in only one way, that difference is what the claim is about, so it
+    /// needs no declaration.
     public var undeclared: [String] {
       differences.count > 1 ? differences.map(\.name).filter { !declared.contains($0) } : []
     }

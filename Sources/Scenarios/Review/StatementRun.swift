@@ -1,6 +1,7 @@
 import ClusterSim
 
-/// Measures one of the clusters that a review statement compares, one time slice at a time.
+/// Measures one of the clusters that are compared to check a course review claim. The measurement
+/// advances one time interval at a time.
 public struct StatementRun {
   public struct Result: Equatable, Sendable {
     public fileprivate(set) var value: Double?
@@ -74,8 +75,8 @@ public struct StatementRun {
 }
 
 extension Statement.Trial {
-  /// Whether two measured values support the review statement. Depending on its claim, they must
-  /// either differ clearly or be the same.
+  /// Whether two measured values support the claim. Depending on the claim, the values must either
+  /// differ clearly or be the same.
   public func holds(_ first: Double?, _ last: Double?) -> Bool {
     guard let first, let last else { return false }
     let magnitude = max(abs(first), abs(last))

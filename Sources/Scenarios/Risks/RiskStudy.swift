@@ -27,9 +27,9 @@ public struct Risk: Equatable, Sendable {
   public struct Cost: Equatable, Sendable {
     /// The client outcomes during the observation period that follows the failure.
     public let clients: Outcomes
-    /// The losses beyond those of a run without the failure. Failed requests and stale reads are
-    /// counted during the observation period after the failure. Lost writes are counted until the
-    /// cluster has stabilized.
+    /// The harm to clients beyond that in a run without the failure. Failed requests and stale
+    /// reads are counted during a fixed observation period after the failure. Lost writes are
+    /// counted until the cluster has stabilized.
     public fileprivate(set) var loss: Loss
     /// The number of reads in `loss.stale` that returned a value overwritten more than 100ms
     /// earlier.
@@ -38,7 +38,8 @@ public struct Risk: Equatable, Sendable {
     /// period.
     public let detectionTime: SimDuration?
     public fileprivate(set) var settlement = Settlement()
-    /// The names of the locations, in the same order as the times in `settlement`.
+    /// The names of the locations, in the same order as the per-location recovery times in
+    /// `settlement`.
     public let locations: [String]
     /// The client outcomes over time, up to the end of the observation period.
     public let record: OutcomeRecord
@@ -49,7 +50,8 @@ public struct Risk: Equatable, Sendable {
     /// zero if they never notice, and nil if requests keep failing.
     public var recoveryTime: SimDuration? { settlement.recoveryTime }
 
-    /// How the failure ends: `back after 25s`, `stays down`, `down in west; others back after 2s`.
+    /// A description of whether and when service recovers from the failure, such as `back after
+    /// 25s`, `stays down` or `down in west; others back after 2s`.
     public var recovery: String {
       func pause(_ time: SimDuration) -> String {
         time == .zero ? "no pause" : "back after \(NumberFormat.duration(seconds: time.seconds))"
@@ -69,7 +71,8 @@ public struct Risk: Equatable, Sendable {
     public func summary(isShort: Bool = false) -> String {
       guard loss.writes > 0 else { return recovery }
       let lost = "\(counted(loss.writes, isShort ? "write" : "acknowledged write")) lost"
-      // A long description of the recovery must not push the lost writes off the screen.
+      // In the short form, put the lost writes first if the description of the recovery is long, so
+      // that they are not pushed off the screen.
       return isShort && recovery.count > 22 ? "\(lost), \(recovery)" : "\(recovery), \(lost)"
     }
 
@@ -81,9 +84,9 @@ public struct Risk: Equatable, Sendable {
   }
 }
 
-/// Answers "What would hurt most?" by running a fork of the cluster for each single failure and
-/// comparing it with a baseline fork. The scenario's planned actions don't happen in either. The
-/// work advances in slices.
+/// Answers the question "What would hurt most?". For each single failure, it runs a copy of the
+/// cluster with that failure and compares it with a copy without any. The scenario's scheduled
+/// actions are skipped in both copies. The work is done in small increments.
 public struct RiskStudy {
   /// The measurement of one risk.
   private struct Trial {
@@ -95,8 +98,8 @@ public struct RiskStudy {
     var isSettled = false
   }
 
-  /// The risks in catalog order. Every fault is measured on its first target before any is measured
-  /// on its second.
+  /// The failures to measure, in the order of the fault catalog. Every kind of fault is measured on
+  /// its first target before any is measured on its second target.
   public private(set) var risks: [Risk]
   /// The objectives that are missed even without a failure.
   public private(set) var baselineMissedObjectives: [Condition] = []
@@ -104,9 +107,11 @@ public struct RiskStudy {
   /// The length of the observation period after each failure, as used by the dashboard and the
   /// commands.
   public static let span = SimDuration.seconds(20)
-  /// In a larger cluster, reports try each fault on only a few nodes.
+  /// The largest cluster in which reports try each fault on every node. In larger clusters, they
+  /// try it on only a few nodes.
   public static let maxNodesTried = 20
-  /// A healthy cluster that fails this share of its requests has a problem of its own.
+  /// If a cluster fails at least this share of its requests without any fault, it has a problem
+  /// that is worth reporting by itself.
   public static let notableFailedShare = 0.001
 
   /// The number of nodes per location on which a report tries each fault.
@@ -123,8 +128,9 @@ public struct RiskStudy {
   /// until that run has reached the end of the period.
   public private(set) var baselineClients: Outcomes?
   private var normalShares: [Double] = []
-  /// The number of lost writes in the run without a failure. It is recorded at the end of the
-  /// observation period, and at each later time at which a run with a failure could stabilize.
+  /// The number of lost writes over time in the run without a failure. It is recorded at the end of
+  /// the observation period, and again at each later time at which a run with a failure could be
+  /// declared stable.
   private var baselineLostWrites: [(at: Instant, count: Int)] = []
 
   /// - Parameters:
@@ -223,7 +229,8 @@ public struct RiskStudy {
 
   private mutating func beginNextTrial() -> Bool {
     guard let index = pending.popFirst() else { return false }
-    // The cluster rejects some faults for some hosts, or in its current state.
+    // Creating the fork can fail, because the cluster rejects some faults for some hosts or in some
+    // states.
     let fork = try? Fork(
       baseline.start, applying: [risks[index].action] + risks[index].simultaneous,
       isObserved: !objectives.isEmpty)

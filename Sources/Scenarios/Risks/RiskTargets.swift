@@ -14,7 +14,8 @@ struct RiskTargets {
     self.simulation = simulation
     names = ActionNames(of: simulation)
     zones = Array(simulation.zoneNames.prefix(nodesPerLocation == .max ? .max : 6))
-    // Leaders and followers fail differently, so a sample has some of each.
+    // A leader's failure has different effects than a follower's, so include both kinds when only
+    // some nodes are tried.
     let leaders = nodesPerLocation == .max ? [] : simulation.leaders
     var counts = simulation.locationNames.map { _ in [0, 0] }
     for host in simulation.everyServer.map(simulation.host) where host.state == .up {
@@ -31,7 +32,8 @@ struct RiskTargets {
   /// Returns one risk for each possible target of the fault, using the fault's default magnitude.
   func risks(of record: FaultDefinition) -> [Risk] {
     let amount = record.choices.isEmpty ? "" : record.choices[record.defaultChoice]
-    // Voters exchange no simulated messages, so killing them is the only fault that applies.
+    // The hosts that vote on failovers exchange no simulated messages, so killing them is the only
+    // fault that affects them.
     let skipped = record.verb == "kill" ? [] : simulation.configuration.voters.map(\.name)
     return targets(of: record).filter { !skipped.contains($0.words) }.compactMap { target in
       let text = [record.verb, target.words, amount].filter { !$0.isEmpty }.joined(separator: " ")

@@ -19,8 +19,8 @@ public struct SweepMerge {
 
   public init() {}
 
-  /// Reads one shard's file. Throws `ScenarioError` if the file is not a shard, is truncated, or
-  /// belongs to another sweep.
+  /// Reads the output file of one part (shard) of a sweep. Throws `ScenarioError` if the file is
+  /// not such a part, is truncated, or belongs to another sweep.
   public mutating func add(_ text: String, file: String) throws(ScenarioError) {
     // Files that passed through Windows have CRLF line endings.
     var lines = text.split { $0 == "\n" || $0 == "\r\n" }.map(String.init)

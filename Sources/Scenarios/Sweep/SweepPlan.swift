@@ -95,7 +95,8 @@ public struct SweepPlan: Sendable {
   public var count: Int { combinations.count * seedCount }
   private var seedCount: Int { Int(seeds.upperBound - seeds.lowerBound) + 1 }
 
-  /// Identifies this sweep. All shards of one sweep have the same value.
+  /// A value that identifies this sweep. If the sweep is split into parts, all parts have the same
+  /// value.
   public var identityJSON: JSONValue { identity }
 
   /// Performs the sweep's run at `index`, counted from 0, and returns its line of output.

@@ -65,7 +65,8 @@ public struct SweepSummary {
     ])
   }
 
-  /// The last line of one shard's output, which tells `merge` which sweep the shard belongs to.
+  /// Returns the last line of output for one part (shard) of a split sweep. The line tells `merge`
+  /// which sweep the part belongs to.
   public static func shardLine(_ index: Int, of count: Int, _ identity: JSONValue) -> JSONValue {
     .object([
       (

@@ -6,7 +6,8 @@ package struct YAMLParser {
   private let parser: UnsafeMutablePointer<yaml_parser_t>
   private let file: String
   private let text: UnsafeBufferPointer<UInt8>
-  /// The end of the text. If something is missing there, libyaml reports it one line further down.
+  /// The position of the end of the text. It is needed because libyaml reports an error at the end
+  /// of the text as being one line further down.
   private let end: TextPosition
   /// The position of the first no-break space. Text copied from a web page often has them, and YAML
   /// does not treat them as whitespace.
@@ -51,8 +52,8 @@ package struct YAMLParser {
     end = YAMLText.end(of: buffer)
     noBreakSpace = YAMLText.noBreakSpace(in: buffer)
     parser = .allocate(capacity: 1)
-    // This fails only if memory runs out. The parser is then zeroed, and every event reports an
-    // error.
+    // Initializing the parser fails only if memory runs out. The parser is then zeroed, and every
+    // event reports an error, so the result can be ignored here.
     _ = yaml_parser_initialize(parser)
     yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
     yaml_parser_set_input_string(parser, buffer.baseAddress, buffer.count)
@@ -107,7 +108,8 @@ package struct YAMLParser {
       guard let node = anchors[name] else {
         throw fail(event.position, "`*\(Sanitized.line(name))` has no anchor in this file")
       }
-      // Count the expanded size, because nested aliases grow exponentially.
+      // Count the nodes of the aliased value in full, because nested YAML aliases can expand a
+      // document exponentially.
       nodes += node.size
       return node
     case .sequenceStart:
@@ -132,7 +134,8 @@ package struct YAMLParser {
     while true {
       let key = try next()
       if key.kind == .mappingEnd {
-        // The mapping's own fields override merged ones, and earlier merged ones override later.
+        // When YAML mappings are merged, a mapping's own fields override inherited ones, and fields
+        // from an earlier merged mapping override those from a later one.
         return entries + inherited.filter { lines.updateValue(0, forKey: $0.key) == nil }
       }
       guard case .scalar(let name, let style) = key.kind else {

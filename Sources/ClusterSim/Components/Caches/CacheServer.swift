@@ -8,7 +8,7 @@ struct CacheServer {
   /// `.max` if there is none.
   private var leaders: ContiguousArray<UInt64> = []
 
-  /// Misses that joined a fetch already in flight.
+  /// The number of cache misses that shared a database fetch already in flight.
   var coalesced = 0
   /// The number of objects that were already stale when they were cached, because a newer write had
   /// been acknowledged.
@@ -32,7 +32,7 @@ struct CacheServer {
     leaders[Int(key)] = fetch ?? .max
   }
 
-  /// Called when the process dies.
+  /// Discards the cache server's contents. Called when the server's process dies.
   mutating func clear() {
     store.clear()
     dirty.removeAll()

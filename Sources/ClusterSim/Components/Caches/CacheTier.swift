@@ -48,8 +48,8 @@ extension CacheTier {
     return false
   }
 
-  /// Records a lookup in traces and metrics. A request from a web server has the client's
-  /// operation in `entry.value`.
+  /// Records a cache lookup in the traces and metrics. If the request came from a web server, the
+  /// message's `entry.value` identifies the client's operation.
   private mutating func noteLookup(_ message: Message, hit: Bool, _ world: inout World) {
     world.traces.lookedUp(message.trace, hit: hit)
     let isFromWeb = world.hosts[Int(message.from)].kind == .web
@@ -88,8 +88,8 @@ extension CacheTier {
     return true
   }
 
-  /// Registers a request to the database, or a request that waits for another request's fetch.
-  /// Either kind times out after `client.timeout`.
+  /// Starts tracking a cache server's request. The request either goes to the database or waits for
+  /// another request's database fetch. In both cases it times out after `client.timeout`.
   mutating func beginFetch(_ kind: CacheFetch.Kind, for message: Message, _ world: inout World)
     -> UInt64
   {
@@ -161,7 +161,7 @@ extension CacheTier {
     switch fetch.kind {
     case .flush: finishFlush(fetch, index, succeeded: false)
     case .put:
-      // The database may or may not have applied the write.
+      // The database may or may not have applied the write, so drop the cached value.
       servers[index].store.invalidate(fetch.key)
       world.releaseWorker(at: cache)
     case .get, .follower:

@@ -1,7 +1,8 @@
 /// The last requests that a cache server saw, and which of them were hits.
 struct RequestWindow {
   static let capacity = 20_000
-  /// Each element is the request's key shifted left by one, with bit 0 set for a hit.
+  /// A ring buffer of the recent requests. Each element is a request's key shifted left by one bit,
+  /// with bit 0 set if the request was a hit.
   private var ring: ContiguousArray<UInt32> = []
   private var next = 0
   private(set) var hits = 0
@@ -21,10 +22,12 @@ struct RequestWindow {
     if hit { hits += 1 }
   }
 
-  /// Returns the most hits that any eviction policy could achieve on the recent requests with
-  /// `capacity` objects, given the best possible initial cache contents. It runs Belady's MIN on
-  /// those requests, after one warm-up request for each key. The warm-up requests all miss, and
-  /// they let MIN choose the initial contents.
+  /// Returns the most hits that any eviction policy could get on the recent requests, with room for
+  /// `capacity` objects and the best possible initial contents.
+  ///
+  /// The function runs Belady's MIN algorithm on the recent requests, preceded by one warm-up
+  /// request for each key. The warm-up requests all miss. They only let MIN choose the cache's
+  /// initial contents.
   func optimum(capacity: Int) -> Int {
     var trace = CacheTrace()
     func append(_ key: UInt32) { withUnsafeBytes(of: key) { trace.append($0) } }
@@ -36,8 +39,8 @@ struct RequestWindow {
       if !seen[Int(key)] { keys.append(key) }
       seen[Int(key)] = true
     }
-    // Add the warm-up keys in reverse order. The last warm-up key always stays in the cache, so it
-    // should be the key that the real requests need first.
+    // Add the artificial warm-up requests in reverse order. The last key warmed up always stays in
+    // the cache, so it should be the key that the real requests need first.
     for key in keys.reversed() { append(key) }
     for offset in ring.indices { append(ring[(next + offset) % ring.count] >> 1) }
     return BeladyOptimum(trace).replay(capacity: capacity)

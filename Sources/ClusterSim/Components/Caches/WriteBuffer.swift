@@ -1,8 +1,9 @@
-/// The dirty keys of a write-back cache server: writes acknowledged to clients but not yet by the
-/// database.
+/// The dirty keys of a write-back cache server: writes that the server has acknowledged to clients
+/// but that the database has not yet stored.
 ///
-/// The buffer is bounded by `cache.dirty_limit`. It keeps each write until the database has it,
-/// even if the cache evicts the object, and serves reads of it in the meantime.
+/// The buffer's size is limited by `cache.dirty_limit`. A write stays in the buffer until the
+/// database has stored it, even if the cache evicts the object. Until then, reads of that key are
+/// served from the buffer.
 struct WriteBuffer {
   struct Dirty {
     let key: UInt32

@@ -8,8 +8,8 @@ struct ClientRetries {
   private static let tokensPerRetry = 1000
 
   var stream: RandomStream
-  /// Each location's tokens, in thousandths of a retry. An entry is nil before the location's first
-  /// attempt, which means that its bucket is full.
+  /// The retry budget of each location's clients, in thousandths of a retry. Nil means that the
+  /// location has sent no request yet, so its budget is full.
   private var tokens: ContiguousArray<Int?>
 
   init(seed: UInt64, locations: Int) {
@@ -19,7 +19,8 @@ struct ClientRetries {
 
   mutating func addLocation() { tokens.append(nil) }
 
-  /// Adds the tokens that a first attempt earns to the location's retry budget.
+  /// Credits a location's retry budget for a request's first attempt. Each first attempt earns
+  /// tokens that retries can spend.
   mutating func earn(_ location: Int, _ client: Settings.Client) {
     let full = client.retryBurst * Self.tokensPerRetry
     let earned = Int((client.retryBudget * Double(Self.tokensPerRetry)).rounded())

@@ -1,7 +1,7 @@
 import Consistency
 
-// Observers of client operations: the history, the checker and the traces. They never affect the
-// simulation.
+// Records client operations for the history, the consistency checker and the traces. None of these
+// affects the simulation.
 extension Clients {
   /// Records the start of an operation.
   @inline(__always)
@@ -58,9 +58,9 @@ extension Clients {
     world.deferred.isEmpty = false
   }
 
-  /// Returns the merged vector clock of the versions read, or the clock of the version written.
+  /// Returns the vector clock of the version written, or the merged clock of the versions read.
   /// Returns nil if vector clocks are off. Also returns nil once any write has been retried,
-  /// because a retried write has two versions that wrongly look concurrent.
+  /// because a retry creates a second version that wrongly looks concurrent with the first.
   @inline(__always)
   private func siblingClock(_ found: Versioned, _ world: inout World) -> VectorClock? {
     switch world.settings.storage.versions {

@@ -117,8 +117,8 @@ extension Clients {
       }
     }
     recorder!.append(HistoryLine(record: record, trace: operation.trace))
-    // Once the recorder overflows, the whole history is rejected, so the trace ledger is no longer
-    // needed.
+    // If the history recorder has overflowed, the whole history will be rejected, so stop keeping
+    // the traces that belong to its operations.
     if recorder!.dropped > 0 { world.traces.ledger = nil }
   }
 }

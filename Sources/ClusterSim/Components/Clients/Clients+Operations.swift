@@ -1,4 +1,4 @@
-// The clients: an open loop of Poisson arrivals at each location.
+// Generates client requests. At each location they arrive as an open-loop Poisson process.
 extension Clients {
   mutating func scheduleArrival(location: Int, _ world: inout World) {
     let share = world.clients[location].weight / world.clients.reduce(0) { $0 + $1.weight }
@@ -16,8 +16,9 @@ extension Clients {
       time: world.now.nanoseconds + Int64(min(gap, 3.6e12)), kind: .arrival, a: UInt32(location))
   }
 
-  /// Sets each location's share of the requests. The locations that the scenario gives no weight
-  /// divide `workload.remote_share` equally, and the others keep their proportions.
+  /// Sets each location's share of the client requests. Locations that have no weight in the
+  /// scenario split `workload.remote_share` equally. The other locations split the rest in
+  /// proportion to their weights.
   static func distributeUsers(_ world: inout World) {
     let weights = world.locations.map(\.weight)
     let remoteCount = weights.count { $0 == 0 }
@@ -29,7 +30,7 @@ extension Clients {
     }
   }
 
-  /// The requests per second of all clients, including the greedy client that sends extra load.
+  /// The requests per second of all clients, including the greedy clients that send extra load.
   @inline(__always)
   private func totalRate(_ workload: Settings.Workload) -> Double {
     workload.rate * burst + workload.greedyRate
@@ -98,7 +99,8 @@ extension Clients {
     return tracePosition >= trace.requests.count
   }
 
-  /// Begins an operation. With `via` it goes to that coordinator and bypasses the cache.
+  /// Begins a client operation. If `via` names a coordinator, the operation goes straight to that
+  /// node and skips the cache.
   @inline(__always)
   mutating func beginOperation(
     _ kind: Operation.Kind, key: UInt32, location: Int, via: NodeID?, isGreedy: Bool = false,
@@ -313,8 +315,8 @@ extension Clients {
       write, key: operation.key, invoked: operation.invoked, at: world.now.nanoseconds)
     {
     case .latest: break
-    // With a replicated log, all writes are ordered, so an earlier write that is acknowledged late
-    // does not count as lost.
+    // With a replicated log, all writes are ordered. A write that a later write replaced before its
+    // acknowledgment arrived is therefore not lost.
     case .discarded where world.hasGroups: break
     case .discarded:
       world.metrics.discarded(location: Int(operation.location), phase: operation.phase)
@@ -338,8 +340,8 @@ extension Clients {
     }
   }
 
-  /// Records a failed operation. A write that may have been applied is recorded as `info`, and its
-  /// process ID is not reused.
+  /// Records a failed operation. A write that may have been applied is recorded in the history as
+  /// `info` (outcome unknown), and the client's process ID is not reused.
   mutating func fail(
     _ operation: Operation, _ reason: FailureReason, at site: FailureSite? = nil,
     _ world: inout World
@@ -431,8 +433,8 @@ extension Clients {
     )
   }
 
-  /// Puts the value that was read into the cache. If the key was written
-  /// meanwhile, this object is stale.
+  /// Stores the value that the client read from the database in the cache. If the key has been
+  /// written since that read, the cached value is stale.
   mutating func fillCacheAside(
     _ operation: Operation, _ entry: Versioned, at cache: UInt16, _ world: inout World
   ) {
@@ -442,16 +444,17 @@ extension Clients {
         key: operation.key, entry: entry))
   }
 
-  /// Whether a cache caused a stale read. This is true in three cases: the response was a cache
-  /// hit; it came from a shared fetch that may have begun before the read; or the latest write was
-  /// acknowledged only by a cache server.
+  /// Whether a cache caused a stale read. This is true if the response was a cache hit, if it came
+  /// from a shared database fetch that may have begun before the read, or if only a cache server
+  /// had acknowledged the latest write.
   func isCausedByCache(_ operation: Operation, _ message: Message, _ world: inout World) -> Bool {
     message.hit || message.shared || world.hosts[Int(operation.frontier.node)].kind == .cache
   }
 }
 
 extension Clients {
-  /// Sends a new operation along its location's request path, and returns its handle.
+  /// Sends a new operation through the tiers between its client and the database, and returns the
+  /// operation's handle.
   @inline(never)
   @discardableResult
   mutating func beginThroughPath(_ begun: Operation, _ world: inout World) -> UInt64 {

@@ -9,7 +9,8 @@ struct Clients {
   var tracePosition = 0
   /// Hot keys that are split into subkeys.
   var splits: [KeySplit] = []
-  /// Increases whenever a key is split or one of its subkeys becomes readable.
+  /// A counter that increases whenever a hot key is split into subkeys or one of the subkeys
+  /// becomes readable.
   var splitRevision = 0
   var retries: ClientRetries
   var nextProcess: UInt32 = 0
@@ -23,7 +24,8 @@ struct Clients {
   var recorder: RunRecorder<HistoryLine>?
   var readRecorder: RunRecorder<UInt32>?
   var checker = LiveChecker()
-  /// The trace numbers of the user's own reads and writes in flight.
+  /// The trace numbers of the reads and writes that the user issued by hand and that are still in
+  /// flight.
   var userOperations: [UInt64] = []
 
   init(_ configuration: ClusterConfiguration) {

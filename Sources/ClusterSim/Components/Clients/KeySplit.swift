@@ -14,7 +14,7 @@ struct KeySplit: Equatable, Sendable {
   let key: UInt32
   /// All subkeys, starting with the key itself.
   let subkeys: [UInt32]
-  /// The subkeys that may be read.
+  /// The subkeys that clients may read, because they already hold the key's value.
   var filled: [UInt32]
 }
 
@@ -53,7 +53,8 @@ extension Clients {
     }
   }
 
-  /// Starts a workload operation, directing it to the subkeys if the key is split.
+  /// Starts an operation of the workload. If its key is a hot key that has been split, the
+  /// operation goes to the subkeys instead.
   @inline(never)
   mutating func beginSplit(
     _ kind: Operation.Kind, key: UInt32, location: Int, _ groups: inout ReplicaGroups,

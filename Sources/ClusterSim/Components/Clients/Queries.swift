@@ -1,7 +1,7 @@
 /// A query in flight. It reads several keys at once and finishes when the last read does.
 struct Query {
   let invoked: Int64
-  /// Handles of its reads, which are ordinary operations.
+  /// The handles of the query's reads. Each read is an ordinary client operation.
   var parts: ContiguousArray<UInt64> = []
   var waiting = 0
   var failed = 0
@@ -11,8 +11,8 @@ struct Query {
   var groups = 0
 }
 
-/// The multi-key queries in flight, and the metrics for queries, for key families (such as users or
-/// orders) and for the greedy client.
+/// The multi-key queries in flight. Also holds the metrics for those queries, for each kind of key
+/// (such as users or orders), and for the greedy clients, which send extra load.
 struct Queries {
   var inFlight = PayloadSlab<Query>()
   var stream: RandomStream
@@ -88,7 +88,7 @@ extension Clients {
     for key in keys {
       beginSubquery(of: handle, key: key, location: location, coordinator, &groups, &world)
     }
-    // With a web tier, each subquery is a separate request.
+    // If the cluster has a web tier, send each of the query's reads as a separate request.
     guard let coordinator, !world.settings.path.isEnabled else { return }
     world.operationDeadlines.arm(.operations, of: world.operations, &world.queue, at: world.now)
     world.send(
@@ -97,9 +97,9 @@ extension Clients {
         tag: handle))
   }
 
-  /// Picks one key from each nonempty replica group, by drawing a key as a client would and
-  /// scanning forward to the first key in that group. Successive groups take turns among the key
-  /// families, such as users and orders.
+  /// Picks one key from each nonempty replica group. For each group, it draws a random key as a
+  /// client would, and then scans forward to the first key that belongs to the group. The kind of
+  /// key, such as user or order, rotates from one group to the next.
   private mutating func keysOfAllGroups(_ world: inout World) -> ContiguousArray<UInt32> {
     let families = queries.samplers.count
     var found: ContiguousArray<UInt32> = []
@@ -115,7 +115,8 @@ extension Clients {
     return found
   }
 
-  /// Starts a subquery, which counts as a separate operation in the history and in all metrics.
+  /// Starts one read of a multi-key query. The read counts as a separate operation in the history
+  /// and in all metrics.
   private mutating func beginSubquery(
     of query: UInt64, key: UInt32, location: Int, _ coordinator: UInt16?,
     _ groups: inout ReplicaGroups, _ world: inout World
@@ -152,7 +153,7 @@ extension Clients {
     if world.settings.client.retries > 0 { scheduleAttemptTimeout(handle, &world) }
   }
 
-  /// Records the end of a subquery. The last one ends the query.
+  /// Records that one read of a multi-key query has ended. The query ends with its last read.
   @inline(never)
   mutating func endSubquery(_ operation: Operation, ok: Bool, hops: Int, _ world: inout World) {
     let handle = operation.query

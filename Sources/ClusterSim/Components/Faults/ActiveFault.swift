@@ -23,8 +23,8 @@ struct ActiveFault {
   }
   var timeline: FaultTimeline
   private(set) var effect: Effect
-  /// The index of the last (observer, subject) pair of nodes in which the observer had not yet
-  /// detected the fault.
+  /// Where to resume checking whether all nodes have detected the fault. It is the index of the
+  /// last pair of nodes in which one had not yet noticed that the other is unreachable.
   var undecided = 0
   /// How the fault affects requests, if its effect is `degraded`.
   private let degradation: Cause.Kind?
@@ -35,7 +35,7 @@ struct ActiveFault {
     degradation = timeline.action.record?.cause
   }
 
-  /// Puts a new host on the same side of a partition as `other`.
+  /// Puts a newly added host on the same side of the network partition as the host `other`.
   mutating func admit(_ host: NodeID, beside other: NodeID) {
     guard case .links(var rules) = effect else { return }
     for index in rules.indices { rules[index].admit(host, beside: other) }

@@ -11,13 +11,14 @@ struct InjectedFaults {
   var nextFault = 1
   /// Planned actions that could not be applied, oldest first.
   var refusedActions: [RefusedAction] = []
-  /// The number of planned actions that have come due.
+  /// The number of the scenario's scheduled actions whose time has come.
   var plannedDone = 0
   /// True in a fork (a copy of the run), which replays the actions that it is given and skips the
   /// scenario's planned actions.
   var ignoresPlan = false
   var recoveryCheckArmed = false
-  /// The last key whose replicas were found to differ. The next check starts there.
+  /// The key whose replicas were most recently found to differ. The next check for differing
+  /// replicas starts at this key.
   var lastDiffering: UInt32 = 0
 }
 
@@ -39,8 +40,8 @@ public struct RefusedAction: Sendable, Equatable {
 // Watches the nodes' membership views, and updates each fault's timeline, the event log and the
 // count of false suspicions.
 extension InjectedFaults {
-  /// Processes the changes in one node's membership view. Only two events are logged: when the
-  /// first node changes its view, and when all nodes agree.
+  /// Processes changes in which nodes this node believes alive, suspect or dead. Only two events
+  /// are logged: when the first node changes its belief, and when all nodes agree.
   mutating func observe(_ changes: [BeliefChange], by node: NodeID, _ world: inout World) {
     for change in changes {
       world.census.note(change)
@@ -65,7 +66,8 @@ extension InjectedFaults {
     }
   }
 
-  /// The number of running members other than `observer` and `subject`.
+  /// Returns the number of running cluster members, not counting the nodes `observer` and
+  /// `subject`.
   private func otherObservers(than observer: NodeID, of subject: NodeID, _ world: inout World)
     -> Int
   {
@@ -75,8 +77,8 @@ extension InjectedFaults {
 
   private mutating func sawSuspicion(of subject: NodeID, by observer: NodeID, _ world: inout World)
   {
-    // The cluster-wide count of suspicions already includes this one, so a count of 1 means that no
-    // other node suspects the subject.
+    // The cluster-wide count of suspicions already includes the new suspicion. A count of 1
+    // therefore means that no other node suspects `subject`.
     if world.census.suspecting(subject) + world.census.believingDead(subject) == 1 {
       world.note(
         .membership,
@@ -112,8 +114,9 @@ extension InjectedFaults {
     }
   }
 
-  /// A cheap precheck that usually avoids calling `agreed`. The nodes can agree that a node is down
-  /// only once each of them considers it dead.
+  /// A cheap check that usually rules out agreement, so that the expensive `agreed` need not be
+  /// called. The nodes can agree that a node is down only once each of them considers that node
+  /// dead.
   private func mayAgree(
     _ fault: Int, on subject: NodeID, by observer: NodeID, _ world: inout World
   ) -> Bool {
@@ -121,16 +124,16 @@ extension InjectedFaults {
     return world.census.believingDead(subject) > otherObservers(than: observer, of: subject, &world)
   }
 
-  /// Whether every running node has declared dead all the nodes that it cannot reach because of the
-  /// fault. The search starts at the pair of nodes that failed this test last time, because a
-  /// half-and-half partition separates O(n²) pairs.
+  /// Whether the fault is fully detected: each running node has declared dead every node that the
+  /// fault makes unreachable for it. A half-and-half partition separates O(n²) pairs of nodes, so
+  /// the search starts at the pair that failed this check last time.
   private mutating func agreed(_ fault: Int, _ world: inout World) -> Bool {
     let hiding = activeFaults[fault]
     let subjects = hiding.down ?? world.storageNodes
     let (rows, count) = (world.storageNodes.count, subjects.count)
     var pair = hiding.undecided % (rows * count)
-    // The search may start partway through one observer's subjects, so visit that observer again at
-    // the end.
+    // The search over pairs of nodes may start in the middle of one node's pairs, so visit that
+    // node again at the end.
     for _ in 0...rows {
       let observer = world.storageNodes[pair / count]
       let end = (pair / count + 1) * count

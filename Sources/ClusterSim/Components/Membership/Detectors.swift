@@ -29,8 +29,8 @@ extension Detectors {
     }
   }
 
-  /// Switches every node to another detector, which starts with the node's current beliefs.
-  /// Messages and timers of the old one are ignored.
+  /// Switches every node to another failure detector. The new detector starts from the node's
+  /// current view of who is alive. The old detector's messages and timers are ignored.
   mutating func changeDetector(_ world: inout World) {
     detectorGeneration &+= 1
     longestSilence = 0
@@ -55,8 +55,8 @@ extension Detectors {
     world.census.enter(table, now: world.now.nanoseconds)
   }
 
-  /// Returns a node's random stream for failure detection. The stream differs for each boot of the
-  /// node and for each detector.
+  /// Returns the random number stream that a node's failure detector uses. Each boot of the node
+  /// and each detector gets a different stream.
   private func membershipStream(of node: NodeID, _ world: inout World) -> RandomStream {
     RandomStream(
       seed: world.configuration.seed, purpose: StreamPurpose.membership.rawValue,
@@ -147,7 +147,8 @@ extension Detectors {
     }
   }
 
-  /// Replies to a query about a suspect with the counter and incarnation that this node knows.
+  /// Replies to another node's question about a suspected node. The reply has the heartbeat counter
+  /// and incarnation that this node knows for the suspect.
   mutating func handleConfirmRequest(_ message: Message, _ world: inout World) {
     guard world.members[Int(message.to)] != nil, world.settings.membership.detector != .swim else {
       return

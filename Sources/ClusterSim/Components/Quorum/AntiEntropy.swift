@@ -5,7 +5,7 @@ struct AntiEntropy {
     /// The host's epoch at the time when the node's next anti-entropy round was scheduled. The
     /// epoch changes when the host restarts.
     var armedEpoch: UInt32?
-    /// The exchange that the node has started, or nil if none is in progress.
+    /// The anti-entropy exchange that this node has started, or nil if none is in progress.
     var exchange: UInt64?
     /// The number of anti-entropy partners that the node has chosen so far. Partners are chosen
     /// round-robin.
@@ -14,7 +14,8 @@ struct AntiEntropy {
   }
   private var nodes: ContiguousArray<Node> = []
   var exchanges = PayloadSlab<TreeExchange>()
-  /// The keys that replicas share, derived from the placement. Nil until first needed.
+  /// The keys that replicas have in common, derived from the replica placement. Nil until first
+  /// needed.
   var shared: SharedKeys?
 
   /// A node's state, created when it is first changed.

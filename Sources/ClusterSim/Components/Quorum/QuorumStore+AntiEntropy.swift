@@ -1,12 +1,13 @@
-// Anti-entropy by Merkle trees (Dynamo section 4.7).
+// Anti-entropy with Merkle trees (Dynamo section 4.7).
 //
-// Dynamo keeps a tree for each range between two tokens. Here one tree covers all keys that a pair
-// of replicas shares, in 2^`storage.tree_depth` ranges of the key's hash. So one root shows whether
-// two nodes agree completely, and the number of leaves does not depend on the number of tokens. As
-// in Cassandra, a tree is built from the disk when it is needed, so writes pay nothing for it.
+// Dynamo keeps one tree for each range between two tokens. Here, one tree covers all the keys that
+// a pair of replicas shares, and its leaves are 2^`storage.tree_depth` ranges of key hashes. A
+// single root therefore shows whether two nodes agree completely, and the number of leaves does not
+// depend on the number of tokens. As in Cassandra, a tree is built from the disk only when it is
+// needed, so trees add no cost to writes.
 extension QuorumStore {
-  /// The interval between batches of keys, in nanoseconds. The keys come from the Merkle tree
-  /// leaves that differ.
+  /// The interval, in nanoseconds, between the batches of keys that anti-entropy sends. The keys
+  /// come from the Merkle tree leaves that differ between two replicas.
   private static var keyPeriod: Int64 { 50_000_000 }
 
   private static var hashBytes: Int { 8 }
@@ -17,8 +18,9 @@ extension QuorumStore {
 
   // MARK: Rounds
 
-  /// Makes sure that every running node has a round scheduled while anti-entropy is on. A node's
-  /// first round starts at a random point in the interval, so that nodes do not run in lockstep.
+  /// Makes sure that every running node has an anti-entropy round scheduled, if anti-entropy is on.
+  /// A node's first round starts at a random point in the interval, so that nodes do not run in
+  /// lockstep.
   mutating func armAntiEntropy(_ world: inout World) {
     guard world.settings.storage.antiEntropy, world.settings.storage.engine == .leaderless else {
       return
@@ -35,8 +37,9 @@ extension QuorumStore {
     }
   }
 
-  /// Handles a node's anti-entropy timer. If `marked` is 0, starts the next round. Otherwise,
-  /// continues the exchange with handle `marked - 1` at its next Merkle tree leaves.
+  /// Handles a node's anti-entropy timer. If `marked` is 0, the node starts a new round. Otherwise
+  /// `marked - 1` is the handle of an exchange in progress, which continues with its next Merkle
+  /// tree leaves.
   mutating func antiEntropyDue(_ node: NodeID, epoch: UInt32, marked: UInt64, _ world: inout World)
   {
     guard epoch == world.hosts[node.index].epoch, world.hosts[node.index].state == .up else {
@@ -72,8 +75,8 @@ extension QuorumStore {
     antiEntropy.end(handle)
   }
 
-  /// Begins an exchange with the node's next partner. A partner must share keys with the node and
-  /// be believed alive.
+  /// Begins an anti-entropy exchange between the node and its next partner. The partner must share
+  /// keys with the node, and the node must believe that the partner is alive.
   private mutating func beginExchange(_ node: NodeID, _ world: inout World) {
     refreshSharedKeys(&world)
     let peers = antiEntropy.shared!.peers(of: node)
@@ -157,8 +160,8 @@ extension QuorumStore {
       &world)
   }
 
-  /// Whether a message belongs to the current step of its anti-entropy exchange, and neither node
-  /// has restarted during the exchange. If so, the exchange moves on to the next step.
+  /// Advances an anti-entropy exchange to its next step and returns true, provided that the message
+  /// belongs to the current step and neither node has restarted during the exchange.
   private mutating func advanceStep(_ message: Message, _ world: inout World) -> Bool {
     guard antiEntropy.exchanges.contains(message.exchange) else { return false }
     let exchange = antiEntropy.exchanges[message.exchange]

@@ -1,4 +1,4 @@
-// The leaderless engine at the coordinator: Dynamo (SOSP 2007) sections 4.5 and 4.6.
+// The coordinator's part of the leaderless engine. See Dynamo (SOSP 2007), sections 4.5 and 4.6.
 extension QuorumStore {
   /// Starts a request by choosing replicas, or rejects it immediately if too few are available.
   mutating func coordinate(_ request: Message, at node: NodeID, _ world: inout World) {
@@ -35,8 +35,8 @@ extension QuorumStore {
       world.releaseCoordinator(at: node)
       return
     }
-    // Only replicas that are believed dead get hints. A live replica that the code below leaves out
-    // gets none.
+    // Store hints only for replicas that are believed dead. The code below may also skip live
+    // replicas, but those get no hints.
     let replicaCount = min(world.settings.storage.n, world.ringMemberCount)
     let skipped =
       isWrite && world.settings.storage.hints && Int(coordination.targetCount) != replicaCount
@@ -44,8 +44,8 @@ extension QuorumStore {
     switch isWrite ? world.settings.storage.writeTargets : world.settings.storage.readTargets {
     case .all: break
     case .quorum:
-      // A location-aware consistency level contacts every replica that counts toward it, rather
-      // than a random subset.
+      // With a location-aware consistency level, the coordinator contacts every replica that counts
+      // toward the level, rather than a random subset.
       if !level.isLocationAware { coordination.narrow(to: quorum, &targetStream) }
     }
     if isWrite, world.pendingPlacement != nil { addPendingReplicas(&coordination, &world) }
@@ -72,7 +72,8 @@ extension QuorumStore {
     }
   }
 
-  /// A write from a write-back cache keeps the version that the cache has acknowledged.
+  /// Returns the version for a write. A write that comes from a write-back cache keeps the version
+  /// that the cache already acknowledged to the client.
   @inline(__always)
   private mutating func version(for request: Message, at node: NodeID, _ world: inout World)
     -> Version
@@ -120,7 +121,8 @@ extension QuorumStore {
     }
   }
 
-  /// While data moves, writes also go to the pending replicas, whose acknowledgments do not count.
+  /// While keys are moving between nodes, also sends a write to the key's future replicas. Their
+  /// acknowledgments do not count toward the quorum.
   private mutating func addPendingReplicas(_ coordination: inout Coordination, _ world: inout World)
   {
     for replica in world.pendingReplicas(of: coordination.key) where !coordination.asks(replica) {

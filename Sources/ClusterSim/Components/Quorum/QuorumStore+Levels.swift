@@ -1,8 +1,8 @@
-// Decides whether enough replicas have responded for a request's consistency level.
+// Decides whether enough replicas have responded to meet a request's consistency level.
 //
-// Swift would copy the whole world to call a non-mutating method. Methods that run on every request
-// and may pass the world to other code are therefore `mutating`, and their rare paths are separate
-// methods.
+// Swift would copy the whole `World` to call a non-mutating method. To avoid that copy, a method is
+// marked `mutating` if it runs on every request and may pass the world to other code. Its rarely
+// used branches are separate methods.
 extension World {
   /// Selects the replicas in the coordinator's location, which are the ones that count toward the
   /// consistency level. A write also goes to the other replicas.

@@ -2,8 +2,9 @@
 // message-passing systems", JACM 1995). A read returns a value only after a write quorum has stored
 // it, so that no later read returns an older value.
 extension Settings.Storage {
-  /// How many replicas must have the value that a read returns. Nil if reads do not write back,
-  /// because the setting is off or the read level is location-aware.
+  /// The number of replicas that must store a value before a read may return it. Nil if reads do
+  /// not write values back to replicas, either because that setting is off or because the read's
+  /// consistency level is location-aware.
   var writeBackQuorum: Int? {
     guard readWriteBack, !readLevel.isLocationAware else {
       return nil
@@ -13,8 +14,8 @@ extension Settings.Storage {
 }
 
 extension QuorumStore {
-  /// Called when a read has enough responses. Starts a write-back if one is needed, and returns
-  /// whether it started one.
+  /// Decides whether a read must write its value back to the replicas before responding. If so,
+  /// starts the write-back and returns true. Called once the read has enough responses.
   ///
   /// A replica that returned the latest version counts as already written. If no value was found,
   /// there is nothing to write back.

@@ -4,7 +4,8 @@ struct QuorumStore {
   var targetStream: RandomStream
   var antiEntropy = AntiEntropy()
   var readRepairs = 0
-  /// The number of reads that wrote back before returning (`storage.read_write_back`).
+  /// The number of reads that wrote their value back to the replicas before responding
+  /// (`storage.read_write_back`).
   var readsWrittenBack = 0
 
   init(seed: UInt64) {
@@ -12,7 +13,7 @@ struct QuorumStore {
   }
 }
 
-// The leaderless engine at a replica.
+// The replica's part of the leaderless engine.
 extension QuorumStore {
   /// Serves a read from the disk. A fallback node also consults its hints.
   @inline(__always)
@@ -30,7 +31,8 @@ extension QuorumStore {
         tag: UInt64(world.now.nanoseconds), key: message.key, slot: message.slot, entry: found))
   }
 
-  /// Serves a write. A fallback node stores it as a hint for the replica that it was meant for.
+  /// Serves a write. If this node is only a fallback for another replica, it stores the write as a
+  /// hint for that replica.
   @inline(__always)
   mutating func serveWrite(_ message: Message, _ world: inout World) {
     world.hosts[Int(message.to)].writesServed += 1

@@ -1,8 +1,10 @@
-/// One comparison of two replicas, from the roots of their trees to the keys that differ.
+/// One anti-entropy comparison of two replicas, which descends from the roots of their Merkle trees
+/// to the keys that differ.
 ///
-/// Only one message is in flight at a time, and it carries its step number. A lost message
-/// therefore ends the exchange, and a duplicate is ignored. `mine` is in the initiator's memory and
-/// `theirs` in the partner's, so a restart of either node ends the exchange.
+/// Only one message is in flight at a time, and each message carries a step number. A lost message
+/// therefore ends the exchange, and a duplicate is ignored. The initiating node keeps the tree
+/// `mine` in memory, and its partner keeps the tree `theirs`, so a restart of either node ends the
+/// exchange.
 struct TreeExchange {
   let initiator: NodeID
   let partner: NodeID
@@ -19,11 +21,13 @@ struct TreeExchange {
   var requested: ContiguousArray<UInt32> = [MerkleTree.root]
   /// The differing leaves whose keys have yet to be compared, in reverse order.
   var leaves: ContiguousArray<UInt32> = []
-  /// The initiator's versions of the keys in the leaves being compared.
+  /// For the keys in the Merkle tree leaves being compared, the versions held by the node that
+  /// started the exchange.
   var listing: ContiguousArray<(key: UInt32, entry: Versioned)> = []
-  /// The keys for which the partner wants the initiator's newer version.
+  /// The keys that the partner node has asked for, because the node that started the exchange has
+  /// newer versions of them.
   var wanted: ContiguousArray<UInt32> = []
-  /// When the initiator last heard from its partner.
+  /// The time at which the node that started the exchange last heard from the other node.
   var lastContact: Int64
 
   /// Compares the requested tree nodes and returns the children to request next. Leaves that
@@ -48,7 +52,8 @@ struct TreeExchange {
 public struct AntiEntropyMetrics: Sendable, Equatable {
   /// The number of exchanges started.
   public internal(set) var exchanges = 0
-  /// Exchanges that ended at the root, because nothing differed.
+  /// The number of anti-entropy exchanges that ended immediately because the two Merkle roots were
+  /// equal.
   public internal(set) var equal = 0
   /// Exchanges abandoned because the partner did not respond.
   public internal(set) var abandoned = 0
@@ -60,8 +65,9 @@ public struct AntiEntropyMetrics: Sendable, Equatable {
   public internal(set) var keysCompared = 0
   /// Newer versions sent, in either direction.
   public internal(set) var keysSent = 0
-  /// The total bytes sent: 4 per tree node number, 8 per hash, 10 per version, plus each key's name
-  /// and `workload.value_size` per value.
+  /// The total bytes that anti-entropy sent. A Merkle tree node's number counts as 4 bytes, a hash
+  /// as 8, and a version as 10. Each key adds the length of its name, and each value adds
+  /// `workload.value_size`.
   public internal(set) var bytes = 0
 
   static func += (sum: inout AntiEntropyMetrics, part: AntiEntropyMetrics) {

@@ -1,6 +1,7 @@
 import Formatting
 
-/// Changes to the ring, one at a time. Data moves first, then the new ring takes effect.
+/// Applies changes to the hash ring, one at a time. For each change, the data moves first, and then
+/// the new ring takes effect.
 struct RingMoves {
   var move: Movement?
   /// The number of scheduled events that will make nodes drop the keys they no longer own.
@@ -8,7 +9,7 @@ struct RingMoves {
   var waitingMoves: [Movement.Change] = []
   /// The nodes that `add` has ordered, which join the ring once they have started.
   var startingNodes: [NodeID] = []
-  /// The last move that finished. Only the screen reads it.
+  /// The most recently finished rebalance of the ring. It is kept only for display.
   var lastRebalance: Rebalance?
 }
 
@@ -52,7 +53,7 @@ extension RingMoves {
     budget = min(budget, move.waiting.count)
     while budget > 0, let transfer = move.waiting.popFirst() {
       budget -= 1
-      // A killed node cannot send, so the next replica in the list does.
+      // A killed node cannot send its keys, so use the next replica in the list as the source.
       guard let source = transfer.from.first(where: { world.hosts[$0.index].state == .up }),
         !Self.isBacklogged(transfer.to, &world)
       else {
@@ -123,7 +124,8 @@ extension RingMoves {
     }
     world.chooseCoordinators()
     world.topologyChanged()
-    // Writes that began on the old ring are still in flight to the old replicas.
+    // Delay the cleanup, because writes that began before the ring changed are still in flight to
+    // the old replicas.
     scheduleCleanup(&world)
     while self.move == nil, !waitingMoves.isEmpty { beginMove(waitingMoves.removeFirst(), &world) }
   }

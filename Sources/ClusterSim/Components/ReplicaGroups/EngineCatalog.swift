@@ -8,7 +8,8 @@ enum EngineCatalog {
 }
 
 extension Settings {
-  /// How a key's replicas are kept in sync: by the leaderless store, or by an engine with groups.
+  /// The method that keeps a key's replicas in sync. It is either the leaderless store or one of
+  /// the engines that use replica groups.
   public struct Engine: RawRepresentable, CaseIterable, Hashable, Sendable {
     /// The engine's 1-based index in the catalog, or 0 for the leaderless store.
     private let index: UInt8
@@ -28,7 +29,8 @@ extension Settings {
 
     public var rawValue: String { record?.name ?? "leaderless" }
 
-    // Without these operators, Swift would compare the raw value strings.
+    // These operators are defined explicitly because Swift would otherwise compare the raw values,
+    // which are strings.
     public static func == (one: Engine, two: Engine) -> Bool { one.index == two.index }
     public static func != (one: Engine, two: Engine) -> Bool { one.index != two.index }
 

@@ -6,23 +6,26 @@ public struct EngineRecord: Sendable {
   /// The title shown in the list of engines.
   public let title: String
   public let about: String
-  /// Real databases that work like this engine. `details` explains how the engine works, in lines
-  /// of at most 77 characters.
+  /// Examples of real databases that work like this engine. The related field `details` explains
+  /// how the engine works, in lines of at most 77 characters.
   public let examples: String
   public let details: String
 
-  /// The servers that must take part in a request, or nil for a majority.
+  /// A phrase that names the servers that must take part in a request. Nil means a majority of the
+  /// servers.
   let who: String?
-  /// A phrase for what the servers in `who` do. `who`, `does` and `then` together form a sentence.
+  /// A phrase that says what the servers named in `who` do. The phrases `who`, `does` and `then`
+  /// are joined into one sentence for display.
   public let does: String
   public let then: String
-  /// Whether a read can miss the latest write. A result of nil means that a read can do so only
-  /// after a failover.
+  /// Returns whether a read can miss the latest write with the given settings. Returns nil if that
+  /// can happen only after a failover.
   public let allowsStaleReads: @Sendable (Settings) -> Bool?
   /// Whether both sides of a partition may accept writes.
   public let bothSidesWrite: @Sendable (Settings) -> Bool
 
-  /// Describes a version's time in words. Nil if the time is an ordinary clock time.
+  /// Returns a text description of a version's timestamp. Nil for engines whose version timestamps
+  /// are ordinary clock times.
   public var version: (@Sendable (Instant) -> String)?
 
   /// The paths of settings that other engines ignore. A path that ends in a dot is a prefix.

@@ -10,7 +10,8 @@ enum GroupRefusal: UInt8 {
 /// How long a coordinator waits before it sends a refused request again.
 private let retryDelay: Int64 = 20_000_000
 
-// The coordinator of a client request forwards it to a server of the key's group.
+// Routes client requests. The node that coordinates a request forwards it to a server in the key's
+// replica group.
 extension GroupEngine {
   mutating func coordinate(
     _ request: Message, at node: NodeID, _ servers: inout GroupServers, _ world: inout World
@@ -135,8 +136,8 @@ extension GroupEngine {
     }
   }
 
-  /// Fails a request that has timed out, and forgets the cached leader to which the request was
-  /// sent.
+  /// Fails a request that has timed out. The node also forgets which server it believed to be the
+  /// leader, since the request was sent there.
   mutating func timeOut(_ handle: UInt64, _ world: inout World) {
     guard world.coordinations.contains(handle) else { return }
     world.respond(handle, failure: .timeout)

@@ -8,7 +8,8 @@ public struct ReplicaArrival: Sendable, Equatable {
   /// The time at which the server had received the whole snapshot. From then on, the server follows
   /// the log.
   public internal(set) var copiedAt: Instant?
-  /// When the server had caught up and began to count toward majorities and acknowledgments.
+  /// The time at which the new server caught up and began to count toward majorities and
+  /// acknowledgments.
   public internal(set) var countsAt: Instant?
   /// The number of keys, and the bytes of their values, that the server received in snapshots.
   public internal(set) var keys = 0
@@ -23,8 +24,8 @@ public struct ReplicaArrival: Sendable, Equatable {
 /// The time between two steps of a change to the groups, in nanoseconds.
 let reshufflePeriod: Int64 = 50_000_000
 
-// Adds and removes nodes while clients write. The operator who makes these changes accesses the
-// servers directly, not over the simulated network.
+// Adds and removes nodes while clients keep writing. The simulated operator who makes these changes
+// has direct access to the servers and does not use the simulated network.
 extension GroupEngine {
   /// Starts a node's join or leave, or queues it. These changes run one at a time, and each is
   /// planned when it starts.
@@ -54,7 +55,7 @@ extension GroupEngine {
       finishReshuffle(&servers, &world)
       return
     }
-    // A move that has to wait goes to the back of the queue.
+    // If this server's move can't proceed yet, put it at the back of the queue.
     if let next = advance(step, &servers, &world) { servers.reshuffle!.steps.append(next) }
     world.queue.push(time: world.now.nanoseconds + reshufflePeriod, kind: .movement)
   }
@@ -107,7 +108,8 @@ extension GroupEngine {
   /// The reason why the groups cannot take the servers that `layout` adds and `extra` more each, or
   /// nil if they can.
   func slotLimitError(_ layout: [[NodeID]], extra: Int, _ servers: GroupServers) -> String? {
-    // Every engine stores sets of servers as bit sets of this size.
+    // Every engine stores sets of servers as fixed-size bit sets, which limits the number of
+    // servers in a group.
     let limit = RaftNode.maxServers
     for (group, hosts) in layout.enumerated() {
       if hosts.count + extra > limit { return "a group can have at most \(limit) servers" }
@@ -125,7 +127,8 @@ extension GroupEngine {
     return nil
   }
 
-  /// Completes a step in which a new server replaced another or enlarged its group.
+  /// Completes one step of a node's join or leave, after a new server has replaced another server
+  /// or enlarged its replica group.
   mutating func finishStep(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) {

@@ -96,13 +96,15 @@ extension GroupEngine {
 
   // MARK: Recovery
 
-  /// Records the log positions when a fault ends. Later writes do not count toward recovery.
+  /// Records each replica group's log positions at the moment a fault ends. A group has recovered
+  /// once its servers reach these positions, regardless of later writes.
   mutating func markLogs(_ servers: inout GroupServers, _ world: inout World) {
     servers.marks = servers.groups.indices.map { marks(of: $0, &servers, &world) }
   }
 
-  /// Whether each group has a single leader, and every running server has all the entries that its
-  /// group had when the fault ended. Recovery completes some time after the fault is healed.
+  /// Whether the cluster has recovered from a fault: each replica group has a single leader, and
+  /// every running server has all the log entries that its group had when the fault ended. This
+  /// becomes true some time after the fault is healed.
   func hasRecovered(_ servers: inout GroupServers, _ world: inout World) -> Bool {
     for (group, marks) in servers.marks.enumerated() {
       if !hasRecovered(group, since: marks, &servers, &world) { return false }

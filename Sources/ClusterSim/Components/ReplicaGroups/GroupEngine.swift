@@ -1,9 +1,10 @@
-/// A store that splits keys across groups of servers, each group with its own log. To add an
-/// engine, create a folder beside this file and list the engine in `EngineCatalog`.
+/// A store that splits keys across replica groups, each with its own log. To add an engine, create
+/// a folder beside this file and list the engine in `EngineCatalog`.
 ///
 /// An engine keeps a state machine for each server and decides how the server handles a request, a
-/// message or a timer. Servers have the same indexes here as in `GroupServers`. The extensions hold
-/// what all engines share: request routing, membership changes and shard moves.
+/// message or a timer. A server has the same index here as in `GroupServers`. The extensions of
+/// this protocol hold the code that all engines share: request routing, membership changes and
+/// shard moves.
 protocol GroupEngine: SendableMetatype {
   static var record: EngineRecord { get }
 
@@ -35,8 +36,8 @@ protocol GroupEngine: SendableMetatype {
 
   // MARK: Servers
 
-  /// The server's next timer on its host's clock, or `.max` if it has none. Called after every step
-  /// of the server.
+  /// Returns the time of the server's next timer, by its host's clock, or `.max` if it has no
+  /// timer. Called after every step of the server's state machine.
   mutating func nextTime(
     of server: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Int64
@@ -60,7 +61,8 @@ protocol GroupEngine: SendableMetatype {
   /// server is retired.
   mutating func remove(_ server: Int, _ servers: inout GroupServers, _ world: inout World) -> Bool
 
-  /// The current positions of the group's logs, against which recovery is measured.
+  /// Returns the current positions of a replica group's logs. After a fault, the group has
+  /// recovered once its servers reach these positions.
   func marks(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> [UInt64]
   /// Whether the replica group has a leader, if it needs one, and every running server has all
   /// entries up to the log positions in `marks`.
@@ -69,7 +71,7 @@ protocol GroupEngine: SendableMetatype {
   ) -> Bool
   func mix(into hash: inout StateHash)
 
-  // The remaining requirements have default implementations for engines that don't need them.
+  // The protocol requirements below have default implementations, for engines that don't need them.
 
   // MARK: Leader discovery
 
@@ -79,7 +81,8 @@ protocol GroupEngine: SendableMetatype {
   /// Called when a node learns who leads a group. `leader` is `.max` if the known leader did not
   /// respond.
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID)
-  /// The number of the next attempt, for engines that ask different servers in turn.
+  /// Returns the number of the next attempt to send a request. Engines that try different servers
+  /// in turn use it to pick the server.
   mutating func nextAttempt() -> UInt8
 
   // MARK: Members
@@ -119,8 +122,8 @@ protocol GroupEngine: SendableMetatype {
     _ world: inout World)
   /// Called twice a second, when metrics are sampled.
   mutating func sampled(_ servers: inout GroupServers, _ world: inout World)
-  /// For each key, advances the entry in `latest` to the newest write that is logged but not yet
-  /// applied.
+  /// Updates `latest` with the writes that are logged but not yet applied, so that it holds the
+  /// newest write of each key.
   func latestVersionsInLogs(_ latest: inout ContiguousArray<Version>, _ servers: GroupServers)
   /// Visits the versions that exist only in logs and messages.
   func visitVersions(_ servers: GroupServers, _ body: (_ key: UInt32, _ entry: Versioned) -> Void)

@@ -105,7 +105,8 @@ struct GroupReshuffle {
     return steps
   }
 
-  /// Running nodes come first, then those with the fewest servers.
+  /// Ranks the candidate nodes. Running nodes come first, and among them the nodes that host the
+  /// fewest servers.
   private static func rank(
     _ node: NodeID, _ groups: [[NodeID]], _ running: NodeSet
   ) -> Int {

@@ -8,14 +8,14 @@ struct GroupServers {
     let host: NodeID
     /// The time of the timer in the event queue; `.max` if there is none.
     var wakesAt = Int64.max
-    /// Whether the server votes or accepts requests. A new server does neither until it has caught
-    /// up.
+    /// Whether the server is a full member of its group, which may vote or accept requests. A new
+    /// server becomes one only after it has caught up.
     var counts = true
     /// Whether the server has left its group permanently.
     var isRetired = false
-    /// The number of the disk sync interval in which the server last wrote. It is used when
-    /// `storage.fsync` is off. `syncedLast` is the server's log position at the start of that
-    /// interval.
+    /// The number of the disk sync interval in which the server last wrote to its disk.
+    /// `syncedLast` holds the server's log position at the start of that interval. This is used
+    /// only when `storage.fsync` is off.
     var interval: Int64 = -1
     var syncedLast: UInt64 = 0
   }
@@ -44,7 +44,8 @@ struct GroupServers {
   /// The number of requests that a coordinator forwarded to another node.
   var forwarded = 0
 
-  /// The join or leave under way; nil if there is none.
+  /// The change of replica groups that is in progress because a node is joining or leaving, or nil
+  /// if there is none.
   var reshuffle: GroupReshuffle?
   /// The `add` and `remove` actions under way; nil if there are none. They never overlap with a
   /// join or leave.
@@ -64,7 +65,8 @@ struct GroupServers {
   /// The history of leaders, which is used only for display.
   var leaderships: [Leadership] = []
   var moves = ShardMoves()
-  /// Each group's log positions when the last fault ended.
+  /// Each replica group's log positions at the moment the last fault ended. Recovery is measured
+  /// against these positions.
   var marks: [[UInt64]] = []
 
   init() {}
@@ -186,8 +188,8 @@ extension GroupServers {
         tag: UInt64(server.group), key: request.key, entry: entry))
   }
 
-  /// Rejects a request. The request's coordinator then retries it, without a delay if `leader` is
-  /// given.
+  /// Rejects a request, so that its coordinator retries it. If the rejection names a `leader`, the
+  /// coordinator retries without a delay.
   mutating func refuse(
     _ request: Pending, _ reason: GroupRefusal, leader: NodeID? = nil, _ world: inout World
   ) {

@@ -1,10 +1,10 @@
 /// An engine whose groups each have a leader, which decides who is a member.
 protocol LeaderEngine: GroupEngine {
-  /// Returns the Raft term or primary's timeline in which the server believes it is the leader, or
-  /// nil if the server is a follower.
+  /// If the server believes that it is the leader, returns its Raft term or, in primary-replica
+  /// replication, its timeline number. Returns nil for a follower.
   func ledTerm(of server: Int) -> UInt32?
-  /// Returns the running leader of a replica group with the newest Raft term or primary's timeline,
-  /// or nil if no running server leads.
+  /// Returns the running leader of a replica group, or nil if there is none. If several servers
+  /// claim to lead, returns the one with the highest Raft term or timeline number.
   func leader(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> Int?
   func members(knownTo leader: Int) -> KnownMembers
   /// Sends the log to a new server, which has no vote yet.
@@ -93,7 +93,7 @@ extension LeaderEngine {
           step.isOverdue(isFollowing: follows, at: world.now)
           || follows && backlog?.age.map { $0 < .milliseconds(500) } ?? false
       }
-      // A new server may be promoted before its own log lists it as a voter.
+      // The new server may be promoted to voter before its own log shows that promotion.
       if newcomer == leader || isReady {
         change(to: known.voters | 1 << UInt32(slot), by: leader, &servers, &world)
       } else if !isLearner {

@@ -3,10 +3,12 @@ public struct Leadership: Equatable, Sendable {
   /// The group's 1-based number, as shown to users.
   public let group: Int
   public let host: NodeID
-  /// Raft's term, or the number of the primary's timeline.
+  /// The leader's Raft term or, in primary-replica replication, its timeline number. Each promotion
+  /// starts a new timeline.
   public let term: Int
   public let from: Instant
-  /// Nil while the server still believes that it leads.
+  /// The time at which the server stopped believing that it was the leader, or nil if it still
+  /// believes so.
   public internal(set) var until: Instant?
 
   /// The maximum number of leadership periods to keep in the history. Beyond this, the oldest

@@ -50,7 +50,8 @@ struct ReplicaGroups {
     _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ settings: Settings.Replication
   ) -> Bool { engine!.canServe(kind, group, side: side, servers, settings) }
 
-  /// Retains the payload of a duplicated message, which both duplicates share.
+  /// Adds a reference to a message's payload when the network duplicates the message, because both
+  /// copies share the payload.
   mutating func retain(_ payload: UInt64, of kind: MessageKind) {
     switch kind {
     case .log, .logAppend, .logShip: engine!.retain(payload)
@@ -70,9 +71,9 @@ struct ReplicaGroups {
 }
 
 extension ReplicaGroups {
-  /// Returns the node to which a client sends a request when `client.routing` is `direct`. This is
-  /// the newest leader of the key's group that the client can connect to. If any node can serve the
-  /// request, it is the next node that the client can connect to.
+  /// Returns the node to which a client sends a request when `client.routing` is `direct`. The
+  /// client picks the newest leader of the key's replica group, among the nodes that it can connect
+  /// to. If the request needs no leader, the client picks the next node that it can connect to.
   @inline(never)
   func directTarget(
     _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World

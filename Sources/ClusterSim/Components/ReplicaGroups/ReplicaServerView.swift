@@ -2,10 +2,12 @@
 public struct ReplicaServerView: Sendable, Equatable {
   public enum Role: String, Sendable { case primary, replica }
   public let host: NodeID
-  /// False if the host is killed or frozen, in which case the other values come from its disk.
+  /// Whether the server's host is running. If the host is killed or frozen, the other fields show
+  /// what is on its disk.
   public let isRunning: Bool
   public let role: Role
-  /// Whether the server accepts requests now: it is ready and, with fencing, holds a lease.
+  /// Whether the server currently accepts requests. It must be ready and, if fencing is on, must
+  /// hold a lease.
   public let isServing: Bool
   /// Whether the primary has replayed its whole log, regardless of whether it holds a lease.
   public var isReady = true

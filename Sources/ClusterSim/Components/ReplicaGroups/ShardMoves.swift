@@ -1,18 +1,18 @@
-/// The state of shard moves, apart from the directory.
+/// The state of the shard moves between replica groups. The shard directory is stored separately.
 struct ShardMoves {
-  /// A reply that a leader sends once a log entry is applied. It goes to the node that owns the
-  /// shard directory.
+  /// A reply that a leader will send to the node that owns the shard directory, once a log entry
+  /// has been applied.
   struct PendingReply {
     let server: Int
     let directoryOwner: UInt16
     let answer: ShardMove.Answer
   }
-  /// A message that a primary holds back until a failover can no longer lose its log entries up to
-  /// `position`.
+  /// A message that a primary holds back until its log is safe up to `position`, meaning that no
+  /// failover can lose those entries.
   struct Secured {
     let server: Int
-    /// The timeline in which the primary created the message. The message is dropped if the server
-    /// is no longer the primary of that timeline.
+    /// The primary's timeline number when it created the message. If the server is no longer the
+    /// primary with that timeline number, the message is dropped.
     let timeline: UInt32
     let position: UInt64
     let request: UInt64
@@ -25,8 +25,9 @@ struct ShardMoves {
 
   var payloads = SharedSlab<ShardMessage>()
   var pendingReplies = Slab<PendingReply>()
-  /// The messages that primaries are holding back, at most one per request and server. The node
-  /// that owns the shard directory retries its requests, but has only one outstanding at a time.
+  /// The shard move messages that primaries are holding back until their log entries are safe from
+  /// failover. There is at most one per request and server. The node that owns the shard directory
+  /// retries its requests, but has only one outstanding at a time.
   var secures: [Secured] = []
   var current: ShardMove?
   /// The first key number assigned after the shard move began. Keys with this number or a higher
@@ -34,8 +35,8 @@ struct ShardMoves {
   var firstNew: UInt32 = 0
   /// The round-robin position for requests to a group whose leader is unknown.
   var attempt: UInt8 = 0
-  /// The due time of the shard move's timer, or `.max` if no timer is set. The timer's host and
-  /// that host's epoch follow.
+  /// The time at which the shard move's timer fires, or `.max` if no timer is set. The next two
+  /// fields hold the timer's host and that host's epoch.
   var wakesAt = Int64.max
   var wakesOn: UInt16 = .max
   var wakesIn: UInt32 = 0
@@ -109,7 +110,7 @@ extension ShardMoves {
   }
 
   /// Schedules the next timer of a shard move on the host that owns the shard directory. The timer
-  /// is tied to that host's current epoch.
+  /// carries the host's current epoch, so it is ignored if the host restarts first.
   mutating func arm(_ world: inout World) {
     guard let move = current, let directoryOwner = world.directoryOwner,
       world.hosts[directoryOwner.index].state == .up

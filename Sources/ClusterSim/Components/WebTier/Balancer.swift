@@ -110,7 +110,8 @@ struct Balancer {
     if servers[index].isHealthy { pool.markHealthy(index) }
   }
 
-  /// Called when the process is killed. Its open requests never get a response.
+  /// Called when the load balancer's process is killed. The requests that it has forwarded never
+  /// get a response.
   mutating func crash() {
     noResponse += pool.inFlight.reduce(0, +)
     for index in servers.indices {

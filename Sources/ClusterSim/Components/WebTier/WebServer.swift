@@ -5,7 +5,7 @@ struct WebServer {
   /// The server's index in its load balancer's pool.
   let poolIndex: Int
 
-  // The number of requests that arrived, followed by counts of how they ended.
+  // The number of requests that arrived. The counters after this one count the requests by outcome.
   private(set) var requests = 0
   private(set) var refused = 0
   private(set) var succeeded = 0
@@ -19,14 +19,15 @@ struct WebServer {
   private(set) var present = 0
   private(set) var held = 0
   private(set) var working = 0
-  /// The integrals of `present`, `held` and `working` up to `countedTo`, in request-nanoseconds.
+  /// The integrals over time of the request counts `present`, `held` and `working`, up to the time
+  /// `countedTo`. The unit is request-nanoseconds.
   private var presentTime: Int64 = 0
   private var heldTime: Int64 = 0
   private var workingTime: Int64 = 0
   private var countedTo: Int64 = 0
 
-  /// The queueing times of admitted requests. `responses` holds their times from arrival to
-  /// response.
+  /// How long admitted requests waited in the queue. The histogram `responses` holds the total time
+  /// from arrival to response.
   private(set) var waits = LatencyHistogram()
   private(set) var responses = LatencyHistogram()
   /// Response times since the last sample.
@@ -34,8 +35,8 @@ struct WebServer {
   private(set) var lastRate = 0.0
   private(set) var lastP99: Int64?
 
-  /// The counters as they were when the settings, the ring or the faults last changed (see
-  /// `SteadyPeriod`).
+  /// The counters' values at the start of the current steady period, which began when the settings,
+  /// the hash ring or the faults last changed (see `SteadyPeriod`).
   private var steadyPeriod = (from: Int64(0), heldTime: Int64(0), begun: 0, waited: UInt128(0))
   private var begun = 0
   private var waited = UInt128(0)
@@ -110,7 +111,8 @@ struct WebServer {
 
   // MARK: Measurements
 
-  /// The means of `present`, `held` and `working` over the whole run.
+  /// Returns the average numbers of requests that were at the server, holding a worker, and being
+  /// processed, over the whole run.
   func means(until now: Int64) -> (present: Double, held: Double, working: Double) {
     guard now > 0 else { return (0, 0, 0) }
     let rest = now - countedTo
@@ -146,15 +148,15 @@ struct WebCall {
   /// The load balancer to respond to. `forward` is the load balancer's handle for the request.
   let balancer: UInt16
   let forward: UInt64
-  /// The client's operation, only for traces and metrics.
+  /// The client operation that this request belongs to. It is used only for traces and metrics.
   let operation: UInt64
   let isRead: Bool
   let key: UInt32
   let entry: Versioned
   let arrivedAt: Int64
   var began: Int64 = 0
-  /// The cache server or coordinator that the request was sent to. With cache-aside, `missedAt` is
-  /// the cache server that missed.
+  /// The cache server or coordinator that the request was sent to. With cache-aside, `missedAt`
+  /// holds the cache server at which the lookup missed.
   var sentTo = UInt16.max
   var missedAt = UInt16.max
   /// The cache server whose response is pending, or `.max` if there is none. It is used only when

@@ -11,7 +11,8 @@ extension WebTier {
     )
   }
 
-  /// Adds the tier's hosts after the others, so that enabling it doesn't change their IDs.
+  /// Adds the web tier's hosts after all other hosts, so that enabling the web tier doesn't change
+  /// the other hosts' IDs.
   mutating func addWebTier(_ world: inout World) {
     let count = world.settings.path.servers
     guard count > 0 else { return }

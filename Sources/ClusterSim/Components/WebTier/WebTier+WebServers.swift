@@ -187,7 +187,8 @@ extension WebTier {
     releaseWebWorker(at: host, &world)
   }
 
-  /// Starts the next request in the queue, unless the number of workers was reduced.
+  /// Frees a worker and gives it the next queued request, unless the number of workers has been
+  /// reduced in the meantime.
   private mutating func releaseWebWorker(at host: NodeID, _ world: inout World) {
     world.hosts[host.index].workers.busy -= 1
     startWaiting(at: host, &world)

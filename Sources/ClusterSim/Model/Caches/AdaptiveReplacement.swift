@@ -9,10 +9,11 @@ struct AdaptiveReplacement: EvictionPolicy {
   private var frequentGhosts = GhostList()
   private var isFrequent: ContiguousArray<Bool> = []
   private var keys: ContiguousArray<UInt32> = []
-  /// The target size of T1: `p` in the paper.
+  /// The target size of T1, ARC's list of objects that were requested only once. The paper calls
+  /// this size `p`.
   private var target = 0.0
-  /// The ghost list, if any, that held the key being filled. It is reset once the object is
-  /// inserted.
+  /// Which of ARC's ghost lists, if any, held the key that has just missed. This is reset once the
+  /// key's object is inserted.
   private var missed = Missed.unknown
 
   private enum Missed { case unknown, recentGhost, frequentGhost }
@@ -62,15 +63,16 @@ struct AdaptiveReplacement: EvictionPolicy {
   }
 
   mutating func evict(capacity: Int, into victims: inout ContiguousArray<Int32>) {
-    // Case IV, A: T1 alone fills the cache; its oldest object is evicted without leaving a ghost.
+    // This is case IV, A of the ARC paper. The objects requested only once (T1) fill the whole
+    // cache, so evict the oldest without keeping its key in a ghost list.
     if missed == .unknown && recent.count >= capacity {
       victims.append(links.removeOldest(of: &recent))
       return
     }
     let size = Double(recent.count)
     let isBeyond = size > target || (missed == .frequentGhost && size == target)
-    // ARC's T2 list can be empty while T1 is within its target size only if objects were removed by
-    // something other than eviction.
+    // The list of frequently used objects (ARC's T2) may be empty even though T1 is within its
+    // target size. That happens only if objects were removed by something other than eviction.
     if recent.count > 0 && (isBeyond || frequent.count == 0) {
       let slot = links.removeOldest(of: &recent)
       recentGhosts.remember(keys[Int(slot)], limit: capacity)

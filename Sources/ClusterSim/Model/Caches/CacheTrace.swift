@@ -1,5 +1,5 @@
-/// Requests in order of arrival, to be replayed against a cache: every object has size 1, every
-/// request is a get that fills on a miss, and nothing expires.
+/// A sequence of requests to replay against a cache, in order of arrival. Every object has size 1
+/// and never expires. Every request is a read that caches its object on a miss.
 public struct CacheTrace {
   /// The key number of each request.
   public private(set) var requests: ContiguousArray<UInt32> = []

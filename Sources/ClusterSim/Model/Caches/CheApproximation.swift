@@ -1,8 +1,9 @@
-/// The hit ratio that Che's approximation predicts for independent requests (Che, Tung, Wang 2002;
-/// for FIFO and RANDOM: Martina, Garetto, Leonardi 2014) if nothing expires or is dropped.
+/// Predicts a cache's hit ratio with Che's approximation (Che, Tung, Wang 2002; for FIFO and
+/// RANDOM: Martina, Garetto, Leonardi 2014). It assumes that requests are independent and that
+/// nothing expires or is invalidated.
 ///
-/// An object stays for the characteristic time t that solves sum of h(p t) = capacity, with the
-/// hit probability h(x) = 1 - e^-x for LRU and x / (1 + x) for FIFO.
+/// An object stays cached for a characteristic time t, which solves sum of h(p t) = capacity. The
+/// hit probability h(x) is 1 - e^-x for LRU and x / (1 + x) for FIFO.
 public enum CheApproximation {
   /// - Parameters:
   ///   - weights: how often each key is requested, in any unit; their sum must be above 0.
@@ -16,7 +17,8 @@ public enum CheApproximation {
     let total = weights.reduce(0, +)
     let popularities = weights.filter { $0 > 0 }.map { $0 / total }
     guard capacity < popularities.count else { return popularities.isEmpty ? nil : 1 }
-    /// The expected object count for a characteristic time, its derivative, and the hit ratio.
+    /// For a given characteristic time of Che's approximation, returns the expected number of
+    /// cached objects, the derivative of that number, and the hit ratio.
     func filled(_ time: Double) -> (count: Double, slope: Double, hits: Double) {
       var (count, slope, hits) = (0.0, 0.0, 0.0)
       for popularity in popularities {
@@ -28,7 +30,8 @@ public enum CheApproximation {
       }
       return (count, slope, hits)
     }
-    // The object count is concave in time, so Newton's method never overshoots.
+    // Solve for the characteristic time by Newton's method. The expected number of cached objects
+    // is a concave function of that time, so the method never overshoots.
     var time = Double(capacity)
     for _ in 0..<60 {
       let now = filled(time)

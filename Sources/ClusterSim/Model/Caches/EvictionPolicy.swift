@@ -27,7 +27,8 @@ extension EvictionPolicy {
   mutating func prepare(_ key: UInt32, capacity: Int) {}
 }
 
-/// The current policy. Each policy has its own stored property, so that it is changed in place.
+/// The cache's current eviction policy. Each policy has its own stored property, so that its state
+/// can be mutated in place.
 struct Eviction {
   let policy: Settings.Policy
   private var lru = LeastRecentlyUsed()

@@ -1,5 +1,6 @@
-/// Doubly linked lists of small whole numbers, such as slots or keys. Each number is in at most one
-/// of the lists that share these links. Nothing is allocated once the largest number has been seen.
+/// Doubly linked lists whose elements are small whole numbers, such as array indexes or key
+/// numbers. Several lists share one set of links, and each number is in at most one list. No more
+/// memory is allocated once the largest number has been added.
 struct LinkedNumbers {
   /// One of the lists, from the number appended first to the one appended last.
   struct List {

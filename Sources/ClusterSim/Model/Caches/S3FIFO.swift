@@ -1,10 +1,11 @@
-/// S3-FIFO (Yang et al., SOSP 2023, Algorithm 1): a small queue S for new objects (10% of the
-/// capacity), a main queue M (90%), and a ghost queue of keys that is as long as M.
+/// The S3-FIFO eviction policy (Yang et al., SOSP 2023, Algorithm 1). It has a small queue S for
+/// new objects (10% of the capacity), a main queue M (90%), and a ghost queue of evicted keys that
+/// is as long as M.
 ///
-/// Each object has a hit counter from 0 to 3. While S holds at least 10% of the capacity, evictions
-/// come from S: its oldest object moves to M with the counter cleared if it was hit more than once;
-/// otherwise it is evicted and its key becomes a ghost. If such a move fills M, M evicts as well.
-/// The oldest object of M is reinserted once for each hit on its counter.
+/// Each object has a hit counter from 0 to 3. Evictions come from S as long as S holds at least 10%
+/// of the capacity. If the oldest object in S was hit more than once, it moves to M and its counter
+/// is cleared. Otherwise it is evicted and its key joins the ghost queue. If a move fills M, then M
+/// evicts too. The oldest object in M is reinserted once for each hit on its counter.
 struct S3FIFO: EvictionPolicy {
   private var queues = TwoQueues()
   private var ghosts = GhostList()

@@ -1,7 +1,9 @@
-/// Something the user does to the running cluster. Actions are the only input: they are logged with
-/// their virtual time, and a recording consists of scenario, seed and log.
+/// Something that the user does to the running cluster. Actions are the simulation's only input.
+/// Each is logged with its virtual time, so a recording needs only the scenario, the seed and the
+/// log.
 ///
-/// `text` is the canonical form, shared by the `:` prompt, scenario files and recordings.
+/// `text` is an action's canonical form, which the `:` prompt, scenario files and recordings all
+/// use.
 public enum Action: Hashable, Sendable {
   // The cases from `kill` to `recover` inject or end a fault on a single host.
   case kill(host: String)
@@ -10,8 +12,8 @@ public enum Action: Hashable, Sendable {
   case thaw(host: String)
   /// Kills the host and erases its disk.
   case wipe(host: String)
-  /// Any other fault of a host or its links, such as `slow n3 x10`. The verb's entry in
-  /// `FaultCatalog` defines its effect.
+  /// Any other fault of a host or its links, such as `slow n3 x10`. The effect is defined by the
+  /// `FaultCatalog` entry for `verb`, which is `slow` in this example.
   case fault(verb: String, host: String, amounts: [Amount])
   /// Ends every fault on the host: restarts it, thaws it and restores its full speed.
   case recover(host: String)
@@ -25,7 +27,7 @@ public enum Action: Hashable, Sendable {
   case coldCache(location: String?)
   case burst(factor: Double, length: SimDuration)
   case hotKey(share: Double, length: SimDuration)
-  // The cases from `join` on change the cluster's members or where its keys live.
+  // `join` and the cases after it change the cluster's members or the placement of its keys.
   case join(node: String, location: String?, weight: Int)
   case decommission(node: String)
   /// Splits the range that has the most keys into two. It applies to the `range` scheme.
@@ -36,18 +38,22 @@ public enum Action: Hashable, Sendable {
   /// Makes the node the primary of a group. If `group` is nil, promotes the node in each of its
   /// groups that lost its primary, or in all of its groups if none did.
   case promote(node: String, group: Int?)
-  /// Spreads a hot key over this many replicas; 1 ends the split.
+  /// Splits a hot key into `replicas` subkeys to spread its reads. A value of 1 ends the split.
   case split(key: String, replicas: Int)
-  /// Splits a shard (counted from 1; nil for the busiest); both parts stay in its group.
+  /// Splits a shard in two. Both halves stay in the same replica group. Shards are numbered from 1,
+  /// and nil means the busiest shard.
   case splitShard(shard: Int?)
   /// Moves a shard to another group. If `shard` is nil, the busiest shard is moved. If `group` is
   /// nil, the target is the group with the fewest keys.
   case moveShard(shard: Int?, group: Int?)
-  /// Adds `count` machines, or `count` shards. The first machine of a tier switches the tier on.
+  /// Adds `count` machines or shards. Adding the first machine of a tier, such as the cache tier,
+  /// enables that tier.
   case add(MachineKind, count: Int = 1, location: String? = nil)
-  /// Drains and removes a machine. The name of a `MachineKind` means its newest machine.
+  /// Drains and removes a machine. If `host` names a `MachineKind` instead of a host, the newest
+  /// machine of that kind is removed.
   case remove(host: String)
-  /// Restarts a machine with another size. The name of a `SystemTier` means each of its machines.
+  /// Restarts a machine with another size. If `host` names a `SystemTier` instead of a host, every
+  /// machine in that tier is resized.
   case resize(host: String, size: MachineSize)
   /// An action that only a certain tier offers, such as `purge-queue`.
   case tier(verb: String)
@@ -66,7 +72,7 @@ public enum Action: Hashable, Sendable {
     case .thaw(let host): "thaw \(host)"
     case .wipe(let host): "wipe \(host)"
     case .fault(let verb, let host, let amounts):
-      // Omit a drift of zero, which is the normal case.
+      // Omit the clock drift from the action's text if the drift is zero, which is the normal case.
       ([verb, host] + amounts.filter { $0 != .drift(0) }.map(\.text)).joined(separator: " ")
     case .outage(let location): "outage \(location)"
     case .recover(let host): "recover \(host)"
@@ -137,7 +143,7 @@ extension Action {
   }
 }
 
-// Shortcuts for the faults that are injected from code.
+// Convenience constructors for the faults that the program itself injects.
 extension Action {
   public static func slow(host: String, factor: Int) -> Action {
     .fault(verb: "slow", host: host, amounts: [.factor(factor)])

@@ -1,4 +1,4 @@
-/// A number in the text of a fault, with its unit: `x10`, `20%`, `200ms`.
+/// A number with a unit that is a parameter of a fault, such as `x10`, `20%` or `200ms`.
 public enum Amount: Hashable, Sendable {
   case factor(Int)
   case share(Double)

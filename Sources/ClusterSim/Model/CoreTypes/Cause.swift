@@ -3,12 +3,12 @@
 /// A `FailureReason` is the error that the client sees, whereas a `Cause` is what really happened,
 /// which the cluster's hosts may not know. Causes never affect the simulation.
 public struct Cause: Hashable, Sendable, BitwiseCopyable {
-  /// The raw values are the keys in reports.
+  /// The kinds of cause. Their raw values are used as keys in reports.
   public enum Kind: String, CaseIterable, Sendable, BitwiseCopyable {
     /// Too few of the key's replicas were up and reachable. The cause's host is one of the
     /// unavailable replicas.
     case noQuorum = "no-quorum"
-    /// One replica would have been enough, but none was up and reachable.
+    /// The request needed only one replica, but no replica was up and reachable.
     case noReplica = "no-replica"
     /// The key's leader or primary was down, unreachable or not chosen yet.
     case noLeader = "no-leader"
@@ -40,10 +40,12 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     case cache, cdn, proxy
     /// The latest acknowledged write was still waiting in the message queue.
     case queue
-    /// The replicas that served the read did not have the latest write. This also covers a cached
-    /// value whose source in the database was already stale, or is kept stale by a partition.
+    /// The replicas that served the read did not have the latest write. This cause also applies to
+    /// a cached value if the database replica that it came from was already stale, or if a
+    /// partition keeps that replica stale.
     case replica
-    /// Last-write-wins discarded the latest write because of its coordinator's clock.
+    /// Last-write-wins discarded the latest write, because the clock of the node that coordinated
+    /// the write was skewed.
     case clockSkew = "clock-skew"
     /// The latest acknowledged write no longer exists.
     case lostWrite = "lost-write"
@@ -56,7 +58,7 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
       }
     }
 
-    /// The position in `allCases`.
+    /// The index of this kind of cause in `allCases`.
     var index: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
   }
 
@@ -106,7 +108,8 @@ public struct CauseCount: Equatable, Sendable {
   public let cause: Cause
   public let count: Int
 
-  /// The counts in descending order. Ties are ordered too, so that the result is reproducible.
+  /// Returns the causes with their counts, most frequent first. Ties are broken in a fixed order,
+  /// so that the result is reproducible.
   static func ranked(_ counts: [Cause: Int]) -> [CauseCount] {
     counts.map { CauseCount(cause: $0, count: $1) }.sorted {
       $0.count != $1.count ? $0.count > $1.count : $0.cause.sortKey < $1.cause.sortKey

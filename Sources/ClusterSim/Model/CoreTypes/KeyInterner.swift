@@ -1,15 +1,16 @@
-/// Assigns consecutive numbers to distinct strings, starting at 0, in order of first appearance. It
-/// uses open addressing over one block of bytes, because a file can have millions of keys.
+/// Assigns consecutive numbers to distinct strings, starting at 0, in order of first appearance. A
+/// file can have millions of keys, so all strings are stored in one block of bytes and looked up by
+/// open addressing.
 ///
-/// It uses the standard library's randomly seeded hash, so that no input can force collisions. The
-/// assigned numbers do not depend on the hash.
+/// The lookup uses the standard library's randomly seeded hash, so that no input can force
+/// collisions. The assigned numbers do not depend on the hash.
 public struct KeyInterner {
   private var bytes: ContiguousArray<UInt8> = []
   /// Where each text ends in `bytes`.
   private var ends: ContiguousArray<Int> = []
   private var hashes: ContiguousArray<UInt32> = []
-  /// Each slot holds a string's number + 1, or 0 if free. The table's size is a power of two, and
-  /// it is at most half full.
+  /// The hash table. Each entry holds a string's number plus 1, or 0 if the entry is free. The
+  /// table's size is a power of two, and the table is at most half full.
   private var slots: ContiguousArray<UInt32> = ContiguousArray(repeating: 0, count: 1024)
 
   public init() {}

@@ -21,8 +21,8 @@ enum MessageKind: UInt8 {
   case raftRequest, logRead, logWrite, groupReply, groupRefused
   /// A message between the servers of a group.
   case log
-  /// Log messages that carry entries, which the receiver must write to disk. Entries sent with
-  /// `logShip` are applied later.
+  /// Messages that carry log entries, which the receiver must write to disk. The receiver of a
+  /// `logShip` message applies its entries later.
   case logAppend, logShip
   /// A new primary's announcement to all nodes.
   case logAnnounce
@@ -38,16 +38,17 @@ enum MessageKind: UInt8 {
   // responses, and health checks.
   case pathRead, pathWrite, webRead, webWrite, webReply, pathReply
   case probe, probeReply
-  /// A message between the hosts of a `Tier`. `other` identifies the tier, and `slot` is the kind
-  /// of message.
+  /// A message between the hosts of a `Tier`. The message's `other` field identifies the tier, and
+  /// its `slot` field holds the tier's own message type.
   case tier
   /// A job that a replica gives to its own workers: replaying one write. It is never sent.
   case logReplay
 }
 
 extension MessageKind {
-  /// Whether the message is sent without a connection, so it may be lost, duplicated or reordered.
-  /// Other messages follow `network.transport`, unless `isStream` is true.
+  /// Whether the message is always sent without a connection, so that it may be lost, duplicated or
+  /// reordered. If neither this nor `isStream` is true, `network.transport` decides how the message
+  /// is sent.
   @inline(__always)
   var isDatagram: Bool {
     switch self {
@@ -71,7 +72,7 @@ extension MessageKind {
     }
   }
 
-  /// Whether `tag` names a payload in the gossip slab.
+  /// Whether the message's `tag` is a handle to a gossip payload.
   @inline(__always)
   var carriesGossip: Bool {
     switch self {
@@ -104,7 +105,8 @@ extension MessageKind {
 }
 
 extension MessageKind {
-  /// Whether its tag identifies a payload of `ReplicaGroups`.
+  /// Whether the message is for log replication or a shard move. If so, its `tag` identifies a
+  /// payload that `ReplicaGroups` stores.
   var isBetweenServers: Bool {
     switch self {
     case .log, .logAppend, .logShip, .shard, .shardCopy: true
@@ -116,8 +118,8 @@ extension MessageKind {
   var needsDeliveryTracking: Bool { isWriteRequest || carriesGossip || isBetweenServers }
 }
 
-/// A message in flight: a trivial value in the message slab, small enough to share one cache line
-/// with its slot's metadata. The fields are ordered to leave no padding.
+/// A message in flight. It is a trivial value, small enough to share one cache line with the
+/// metadata of the table entry that stores it. The fields are ordered to leave no padding.
 struct Message {
   var kind: MessageKind
   /// The failure code of a reply: 0 for success, and otherwise `FailureReason.rawValue + 1`.
@@ -127,17 +129,20 @@ struct Message {
   /// In a cache's reply, whether the read was a hit. In a failure from the web tier, whether the
   /// request was rejected without being forwarded.
   var hit: Bool
-  /// In a cache's reply: the value came from a fetch that another request had started.
+  /// In a cache server's reply, whether the value came from a database fetch that another request
+  /// had started.
   var shared: Bool
   /// The handle of the coordinated request, hint or transfer that the message belongs to. In a
   /// client's request, it holds the operation's trace ID instead.
   var handle: UInt64
-  /// The requester's own handle, which is returned with the reply. In gossip it identifies the
-  /// payload, and in a write to a replica it holds the operation's trace ID.
+  /// A handle chosen by the sender of a request, which comes back in the reply. In a gossip
+  /// message, the tag identifies the payload instead. In a write to a replica, it holds the
+  /// operation's trace ID.
   var tag: UInt64
   var key: UInt32
-  /// A host ID whose meaning depends on the message. It is the intended replica of a write sent to
-  /// a fallback node, the coordinator that a cache must use, or the node that the message is about.
+  /// A host ID whose meaning depends on the kind of message. In a write to a fallback node, it is
+  /// the replica that the write was meant for. In a request to a cache, it is the coordinator that
+  /// the cache must use. Otherwise it is the node that the message is about.
   var other: UInt16
   /// The replica's index among the replicas that the coordinator contacted for this request.
   var slot: UInt8
@@ -171,13 +176,15 @@ struct Message {
 
 // Fields of messages between clients, caches and coordinators.
 extension Message {
-  /// In a request or its reply: the client's operation or query.
+  /// The client operation or query that this request or reply belongs to.
   var operation: UInt64 { tag }
-  /// In a request: the operation's trace.
+  /// The trace ID of the client operation that this request belongs to.
   var trace: UInt64 { handle }
-  /// The coordinator that a cache must use, `.max` if there is none.
+  /// The node to which a cache server must forward this request, or `.max` if no coordinator is
+  /// specified.
   var coordinator: UInt16 { other }
-  /// In the database's reply to a cache server: the fetch that it completes.
+  /// In a reply from the database to a cache server, this identifies the fetch that the reply
+  /// completes.
   var fetch: UInt64 { tag }
   /// In a reply to a client, how many nanoseconds the request waited for more replicas after the
   /// first one replied. Nil after a failure, and for engines that don't wait for several replicas.
@@ -193,14 +200,15 @@ extension Message {
     get { slot == 0 ? nil : Int(slot) - 1 }
     set { slot = newValue.map { UInt8($0 + 1) } ?? 0 }
   }
-  /// The tier of the request path to which both hosts belong.
+  /// The tier that both the sender and the receiver of the message belong to.
   var tier: UInt16 { other }
 }
 
 // Fields of messages between coordinators and replicas.
 extension Message {
   var coordination: UInt64 { handle }
-  /// The replica that the write is for. A fallback node that receives it instead stores a hint.
+  /// The replica that the write is meant for. If a fallback node receives the write in that
+  /// replica's place, the node stores it as a hint.
   var intendedReplica: UInt16 { other }
   var writeTrace: UInt64 { tag }
   /// When the replica replied.
@@ -214,7 +222,8 @@ extension Message {
 // Fields of messages for replica groups that have a leader.
 extension Message {
   var group: Int { Int(tag) }
-  /// In a rejection: the leader as far as the server knows, or `.max` if it knows none.
+  /// In a server's rejection of a request, the host that the server believes to be the leader, or
+  /// `.max` if it knows of none.
   var leader: UInt16 { other }
   var isReadRequest: Bool { other == 0 }
   /// The snapshot transfer that the message belongs to.
@@ -227,7 +236,7 @@ extension Message {
   var payload: UInt64 { tag }
   /// The node that the message is about.
   var subject: UInt16 { other }
-  /// SWIM: the sequence number that matches an ack to its ping.
+  /// In a SWIM message, the sequence number that matches an ack to its ping.
   var sequence: UInt64 { handle }
   /// The incarnation of the node that the message is about.
   var incarnation: UInt64 { handle }

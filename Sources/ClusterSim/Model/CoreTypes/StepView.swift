@@ -1,4 +1,5 @@
-/// What a single step did, for users who pause the run and step through it event by event.
+/// A description of one simulation event, shown when the user pauses the run and steps through it
+/// event by event.
 public struct StepView: Equatable, Sendable {
   /// A description of what happened. For a message, it describes the content.
   public let text: String
@@ -18,7 +19,8 @@ public struct StepView: Equatable, Sendable {
 }
 
 extension EventKind {
-  /// Whether single-stepping stops at this event. The other kinds are internal bookkeeping.
+  /// Whether single-stepping through the simulation stops at this kind of event. It skips events
+  /// that are only internal bookkeeping.
   var isVisible: Bool {
     switch self {
     case .deliver, .jobDone, .arrival, .gossip, .actionDue, .faultEnds, .hintDrain, .movement,

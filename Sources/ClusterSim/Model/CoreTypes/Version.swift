@@ -19,11 +19,11 @@ struct Version: Comparable, Hashable {
   var ordinal: Int64 { time << 13 | Int64(node & 0x1FFF) }
 }
 
-/// A version and the number of the write that created it. Write number 0 stands for the initial
-/// value.
+/// A version, together with the number of the write that created it. Write number 0 stands for the
+/// key's initial value.
 ///
-/// With vector versions, this represents a set of siblings, and the version and value are those of
-/// the sibling with the latest clock.
+/// With vector clocks, this type represents a set of siblings (concurrent versions). The version
+/// and value are then those of the sibling with the latest clock.
 struct Versioned: Hashable {
   var version: Version
   /// The sibling set's number in the `SiblingTable`; 0 with last-write-wins and for the initial

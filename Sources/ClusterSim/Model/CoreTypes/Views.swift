@@ -26,10 +26,10 @@ public enum Belief: UInt8, Sendable, CaseIterable {
   }
 }
 
-/// One entry of an observer's membership table.
+/// One entry in a node's membership table: what the node believes about one other node.
 public struct BeliefView: Sendable, Equatable {
   public let belief: Belief
-  /// The time since the heartbeat counter last increased in this table.
+  /// The time since the observing node last saw the other node's heartbeat counter increase.
   public let age: SimDuration
   public let counter: UInt32
   public let incarnation: UInt32
@@ -58,10 +58,12 @@ public struct HostView: Sendable {
   public let ringShare: Double
   /// The number of keys on the host's disk or, for a cache server, the number of objects in memory.
   public let keys: Int
-  /// The hints that this host holds for others, and the hints that others hold for it.
+  /// The number of hints that this host holds for other hosts. The next field counts the hints that
+  /// other hosts hold for this one.
   public let hintsHeld: Int
   public let hintsAwaited: Int
-  /// Requests waiting, and requests being worked on.
+  /// The number of requests waiting in the host's queue. The next field counts the requests being
+  /// processed.
   public let queue: Int
   public let busy: Int
   /// The fraction of time that the host's workers spent working rather than waiting, over roughly
@@ -81,7 +83,8 @@ public struct HostView: Sendable {
   /// sampling interval, or nil if none completed.
   public let p99: Double?
 
-  /// Shows the host as others see it: a slow, gray or skewed host still claims to be healthy.
+  /// Hides the host's own faults from this view. To other hosts, a host that is slow, in gray
+  /// failure or has a skewed clock still appears healthy.
   public mutating func hideHostFault() {
     (slowFactor, gray, clockAhead) = (1, false, .zero)
   }
@@ -100,10 +103,11 @@ public struct CacheView: Sendable {
   public let invalidated: Int
   /// Misses that shared another request's fetch.
   public let coalesced: Int
-  /// Objects stored here although a newer write had already been acknowledged.
+  /// The number of values that this cache server stored although a newer write of the key had
+  /// already been acknowledged.
   public let staleFills: Int
-  /// Write-back: the keys whose write the database has not acknowledged yet, and the number of
-  /// flushes sent to it.
+  /// For a write-back cache, the number of keys whose latest write the database has not yet
+  /// acknowledged. The next field counts the flushes sent to the database.
   public let dirty: Int
   public let flushes: Int
   /// The hit ratio in the last sampling interval, or NaN if there were no requests.

@@ -1,6 +1,7 @@
-/// A process on its own machine: a kill loses its memory but not its disk.
+/// A simulated process on its own machine. Killing the process loses its memory but not its disk.
 struct Host {
-  // Every message touches these fields. They come first, so that they share a cache line.
+  // The fields from here on are accessed for every message. They are declared first so that they
+  // share a cache line.
   var state = HostState.up
   let kind: HostKind
   let location: UInt16
@@ -29,7 +30,8 @@ struct Host {
   /// The host's index in its tier's own tables. For a cache server, the index in its location.
   var tierIndex = 0
   var ringRole: RingRole
-  /// The node has handed over its keys and is out of the ring, but may still have hints to deliver.
+  /// Whether the node has handed over its keys and left the hash ring. Such a node may still have
+  /// hints to deliver.
   var isDrained = false
   /// The multiplier for service times.
   var slowFactor = 1
@@ -37,8 +39,8 @@ struct Host {
   /// Random numbers for this host's service times.
   var stream: RandomStream
 
-  /// The worker pools. One serves replica requests, or reads on a cache server, and the other
-  /// serves the requests that this host coordinates.
+  /// The host's two worker pools. One pool serves replica requests or, on a cache server, reads.
+  /// The other serves the requests that this host coordinates.
   var workers = ServicePool()
   var coordinators = ServicePool()
   /// Events that arrived or fell due while the host was frozen.
@@ -60,8 +62,8 @@ struct Host {
   /// The number of reads and writes that the host served as a replica.
   var readsServed = 0
   var writesServed = 0
-  /// The total number of requests served when metrics were last sampled, followed by the counts of
-  /// the last six sampling intervals, latest first.
+  /// The total number of requests that the host had served when metrics were last sampled. The next
+  /// field holds the counts of the last six sampling intervals, latest first.
   var servedBefore = 0
   var recentlyServed = SIMD8<UInt32>()
   /// Requests served per second: a three-second average, updated once a second.
@@ -98,8 +100,8 @@ struct Host {
 
   var isRunning: Bool { state == .up }
 
-  /// The reason why most faults can't be injected into this host, or nil if the host is up or
-  /// frozen.
+  /// The reason why the host is unavailable, which keeps most faults from being injected into it.
+  /// Nil if the host is up or frozen.
   var whyUnavailable: String? {
     switch state {
     case .up, .frozen: nil
@@ -110,7 +112,8 @@ struct Host {
   }
 }
 
-/// Servers with one shared queue of requests, each identified by its message handle.
+/// A pool of workers (servers, in queueing theory) that share one queue of requests. Each request
+/// is identified by its message handle.
 struct ServicePool {
   var busy = 0
   var waiting = Fifo<UInt64>()
@@ -127,7 +130,8 @@ struct ServicePool {
   private var waited: Int64 = 0
   private var waitedTo: Int64 = 0
 
-  /// Occupies a free server. Returns false if all `servers` are busy.
+  /// Marks one free worker as busy. Returns false if none is free. `servers` is the total number of
+  /// workers.
   @inline(__always)
   mutating func occupy(of servers: Int) -> Bool {
     guard busy < servers else { return false }
@@ -135,7 +139,7 @@ struct ServicePool {
     return true
   }
 
-  /// Frees a server and returns the next waiting request.
+  /// Frees a worker and returns the next waiting request.
   @inline(__always)
   mutating func release(at now: Int64) -> UInt64? {
     busy -= 1
@@ -209,8 +213,8 @@ struct HostClock {
     now + gained + Int64(drift * Double(now - since))
   }
 
-  /// The true time at which `span` will have passed on this clock, in nanoseconds; never before
-  /// `now`.
+  /// Returns the true time, in nanoseconds, at which the duration `span` will have elapsed on this
+  /// host's clock. The result is never earlier than `now`.
   func moment(after span: Int64, from now: Int64) -> Int64 {
     let span = min(max(0, span), 1 << 61)
     return now + (drift == 0 ? span : Int64((Double(span) / (1 + drift)).rounded(.up)))

@@ -74,7 +74,8 @@ public enum MachineSize: String, CaseIterable, Sendable {
   }
 }
 
-/// A group of machines with the same job, in the order in which a request reaches them.
+/// A tier of machines that do the same job. The cases are listed in the order in which a request
+/// reaches the tiers.
 public enum SystemTier: String, CaseIterable, Sendable {
   case cdn, proxy, balancer, web, sessions, services, cache, queue, database
 }

@@ -1,10 +1,11 @@
-/// Decides where the keys of the running cluster live, by applying the placement scheme to the
-/// members. Replicas are spread over failure domains if `ring.spread` asks for it.
+/// Decides which nodes store each key, by applying the placement scheme to the cluster's members.
+/// If `ring.spread` asks for it, replicas are spread over failure domains.
 ///
-/// Replicas are precomputed in a table whose rows are called slots. The ring has one slot per
-/// token, and the other schemes have one per key, so a request costs one lookup in every scheme.
+/// The replicas are precomputed in a table whose rows are called slots. The `ring` scheme has one
+/// row per token, and the other schemes have one per key, so a request costs one lookup in every
+/// scheme.
 ///
-/// This is a class because Swift copies a large struct even when it is only read.
+/// This is a class because Swift copies a large struct even when the struct is only read.
 public final class ClusterPlacement: Equatable, Sendable {
   public let scheme: PlacementScheme
   /// The members, and their tokens.
@@ -25,7 +26,7 @@ public final class ClusterPlacement: Equatable, Sendable {
   public let tokens: ContiguousArray<UInt64>
   public let owners: ContiguousArray<UInt16>
 
-  /// The settings that determine the placement of given members and keys.
+  /// The settings that determine which nodes store each key, given the cluster's members and keys.
   struct Rules: Equatable, Sendable {
     var scheme: PlacementScheme
     var spread: Spread
@@ -137,8 +138,9 @@ public final class ClusterPlacement: Equatable, Sendable {
       }
   }
 
-  /// The share that a node owns, from 0 to 1. It is a share of the circle for `ring`, of the
-  /// existing keys for `range`, and of the scheme's own hash space otherwise.
+  /// Returns the share of the key space that a node owns, from 0 to 1. That space is the hash ring
+  /// for the `ring` scheme, the existing keys for `range`, and the scheme's own hash space
+  /// otherwise.
   func share(of node: NodeID) -> Double {
     switch scheme {
     case .ring: return ring.share(of: node)
@@ -180,8 +182,8 @@ extension ClusterPlacement {
   private func changed(
     _ rules: Rules, keys: KeyTable, ring: HashRing, _ change: (KeyRanges) -> KeyRanges
   ) -> ClusterPlacement {
-    // Recompute the ranges if they are still the initial even division. Keep them if the cluster
-    // has split any.
+    // Recompute the key ranges if they still divide the keys evenly, as they did at the start. Keep
+    // them if any range has been split since.
     let kept = ranges.flatMap { $0.isDivided ? nil : change($0) }
     if rules.depth == self.rules.depth && rules.spread == self.rules.spread
       && rules.replicasPerLocation == self.rules.replicasPerLocation
@@ -198,7 +200,8 @@ extension ClusterPlacement {
     ring.members.map { PlacementNode($0.name, weight: $0.virtualNodes / rules.virtualNodes) }
   }
 
-  /// The continuum of the scheme `ketama`, as a ring.
+  /// The hash ring that the `ketama` scheme would build for these members. Ketama calls it the
+  /// continuum.
   var ketamaRing: HashRing {
     let points = KetamaPlacement(nodes).points.map {
       (token: UInt64($0.point) << 32, node: ring.members[Int($0.node)].node.rawValue)
@@ -257,7 +260,8 @@ private struct ReplicaSelector {
   }
 
   func list(for name: String, count: Int) -> [UInt16] {
-    // Spreading over failure domains needs the whole list of nodes.
+    // To spread replicas over failure domains, the placement scheme must rank all nodes for each
+    // key.
     let isSpread = rules.spread != .none || !rules.replicasPerLocation.isEmpty
     let members = ring.members.count
     let wanted = min(isSpread ? members : count, members)

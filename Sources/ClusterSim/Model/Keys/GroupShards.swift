@@ -1,16 +1,17 @@
-/// Which shards a group holds. This is part of the group's replicated state: only log entries
-/// change it, so servers that applied the same entries agree, and a new leader continues where
-/// the old one stopped.
+/// The shards that a replica group holds. This is part of the group's replicated state, which only
+/// log entries can change. Servers that have applied the same entries therefore agree on it, and a
+/// new leader continues where the old one stopped.
 struct GroupShards: Equatable {
   enum Ownership: UInt8 {
     case away, receiving, owned
     /// The shard is being handed over: it serves reads but rejects writes.
     case frozen
   }
-  /// What a log entry does to a shard. The steps of a move are applied in this order, each at most
-  /// once, so a late entry changes nothing.
+  /// The step of a shard move that a log entry performs. The steps are applied in the order listed,
+  /// each at most once, so an entry that arrives late changes nothing.
   enum Step: UInt8 {
-    /// A no-op barrier: once it is applied, so is everything before it in the log.
+    /// A log entry that changes nothing and serves as a barrier. Once it has been applied, all
+    /// earlier entries have been applied too.
     case mark
     /// Tells the target group to expect the shard's keys.
     case receive
@@ -23,16 +24,17 @@ struct GroupShards: Equatable {
   }
   struct Entry: Equatable {
     let shard: Int
-    /// The number of shards when this log entry was proposed. Child shards with a number below this
-    /// had already been split off, so the entry does not apply to them.
+    /// The number of shards that existed when this log entry was proposed. A child shard with a
+    /// lower number had already been split off by then, so the entry does not apply to that child.
     var known = 0
     var ownership: Ownership
-    /// The shard's latest move, and the last step of that move that this group applied.
+    /// The number of the shard's latest move. The next field holds the last step of that move that
+    /// this replica group has applied.
     var move: UInt32
     var step: Step
-    /// The number of the shard move that brought the shard to this group, or 0 if it has not moved.
-    /// Versions written after a later move rank above those written before it, even though each
-    /// group numbers its own log.
+    /// The number of the shard move that brought the shard to this replica group, or 0 if the shard
+    /// has never moved. Each group numbers its own log, so this number is needed to rank versions
+    /// written after a move above those written before it.
     var generation: UInt32
 
     func isLater(than other: Entry) -> Bool {
@@ -42,8 +44,8 @@ struct GroupShards: Equatable {
 
   /// The shard with which the group began, or nil for a group that was added later and began empty.
   let firstShard: Int?
-  /// The latest state entry of each shard. Older entries come first, and are kept as long as they
-  /// still apply to a shard that was split off.
+  /// The entries that record each shard's state, oldest first. Besides each shard's latest entry,
+  /// an older entry is kept as long as it still applies to a shard that was split off.
   private(set) var entries: [Entry] = []
   /// The highest shard number that any entry has referred to.
   private(set) var maxShard = -1
@@ -77,9 +79,9 @@ struct GroupShards: Equatable {
     entry(of: shard, parents: parents).ownership != .away
   }
 
-  /// Whether a write may be applied. `known` is the number of shards at the time the write was
-  /// proposed. If a shard created since then has been moved, the write may be for one of that
-  /// shard's keys.
+  /// Whether a write may be applied to the shard. `known` is the number of shards that existed when
+  /// the write was proposed. This matters because the write's key may now belong to a newer shard
+  /// that has since moved away.
   func accepts(_ shard: Int, known: Int, parents: ContiguousArray<UInt16>) -> Bool {
     known > maxShard && entry(of: shard, parents: parents).ownership == .owned
   }
@@ -121,7 +123,7 @@ struct GroupShards: Equatable {
     maxShard = max(maxShard, after.shard)
     let next = entries.firstIndex { $0.shard == after.shard && $0.isLater(than: after) }
     entries.insert(after, at: next ?? entries.endIndex)
-    // Drop an entry once later entries cover all the shards that it covers.
+    // Drop a shard state entry once every shard that it applies to has a later entry.
     var limit: Int?
     for index in entries.indices.reversed() where entries[index].shard == after.shard {
       let first = min(entries[index].known, parents.count)

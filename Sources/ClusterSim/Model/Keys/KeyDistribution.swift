@@ -7,16 +7,17 @@ public enum KeyDistribution: Hashable, Sendable {
   case zipf(theta: Double)
   /// Key 0 gets this share (0...1) of all requests; the other keys share the rest evenly.
   case hot(share: Double)
-  /// Keys are as frequent as in a trace. Created by `KeySampler.init(weights:)`.
+  /// Each key is requested as often as it appears in a workload trace. `KeySampler.init(weights:)`
+  /// creates this case.
   case trace
 }
 
-/// Draws keys in 0..<count from a `KeyDistribution`. Zipf and traces need one random word and one
-/// table lookup per draw.
+/// Draws keys in 0..<count from a `KeyDistribution`. For Zipf and trace distributions, each draw
+/// takes one random 64-bit number and one table lookup.
 ///
-/// Zipf is exact (Walker's alias method, Vose 1991), whereas YCSB's generator (Gray et al., SIGMOD
-/// 1994) is exact only for the first two keys and uses a continuous power law for the rest. Unlike
-/// in YCSB, theta may be 1 or more.
+/// The Zipf distribution is exact (Walker's alias method, Vose 1991). YCSB's generator (Gray et
+/// al., SIGMOD 1994), in contrast, is exact only for the first two keys and uses a continuous power
+/// law for the rest. Unlike in YCSB, theta may be 1 or more.
 public struct KeySampler: Sendable {
   /// A column of the alias table. A draw below the threshold selects the column's own key, and any
   /// other draw selects its alias.
@@ -29,7 +30,7 @@ public struct KeySampler: Sendable {
   /// How many keys there are.
   public let count: Int
   private var columns: ContiguousArray<Column> = []
-  /// The sum of all weights (Zipf, trace).
+  /// The sum of all the keys' weights. It is used only for Zipf and trace distributions.
   private var total = 0.0
   /// The weight of each key; used only for traces.
   private var weights: ContiguousArray<Double> = []

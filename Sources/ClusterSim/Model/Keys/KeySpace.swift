@@ -1,5 +1,6 @@
-/// All keys laid out on a line from 0 to 1, divided into ranges whose keys share their replicas.
-/// It describes every placement scheme and engine in the same terms, for the screen.
+/// A model of the key space for display. All keys are laid out on an axis from 0 to 1, which is
+/// divided into ranges. The keys in one range have the same replicas. Every placement scheme and
+/// engine is described in these same terms.
 public struct KeySpace: Sendable {
   public enum Form: Sendable {
     /// The key space is a hash ring, and each key range ends at a token.

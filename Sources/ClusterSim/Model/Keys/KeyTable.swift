@@ -10,8 +10,9 @@ struct KeyTable {
 
   var count: Int { names.count }
 
-  /// Creates the workload's keys, `user:1` to `user:COUNT`. If the workload has key families, such
-  /// as users and orders, the same number of keys is taken from the families in turn.
+  /// Creates the workload's keys, `user:1` to `user:COUNT`. If the workload has several kinds of
+  /// key, such as users and orders, the total is the same, but the keys alternate between the
+  /// kinds.
   init(_ workload: Settings.Workload) {
     names.reserveCapacity(workload.keys)
     tokens.reserveCapacity(workload.keys)

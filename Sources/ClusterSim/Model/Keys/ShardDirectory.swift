@@ -1,11 +1,11 @@
-/// Maps keys to groups of servers. The key space is divided into shards, each owned by one group,
-/// and an epoch increases with every change (Bigtable, OSDI 2006, section 5.1, where a shard is
-/// called a tablet).
+/// Maps keys to replica groups. The key space is divided into shards, each owned by one group. The
+/// directory's epoch increases with every change. See Bigtable (OSDI 2006), section 5.1, where a
+/// shard is called a tablet.
 ///
-/// A shard's number is never reused, and its lower bound never moves: a split leaves the lower half
-/// under the old number and gives the upper half a new one, whose `parent` is the old. So a node
-/// with a stale directory can route an unknown shard to its parent's group, which is correct until
-/// that shard moves.
+/// A shard's number is never reused, and its lower bound never moves. In a split, the lower half
+/// keeps the old number. The upper half becomes a new shard, whose `parent` is the old shard. A
+/// node with a stale directory can therefore route an unknown shard to its parent's group, which is
+/// correct until the new shard moves.
 struct ShardDirectory: Equatable, Sendable {
   struct Shard: Equatable, Sendable {
     let start: ShardPosition
@@ -20,7 +20,7 @@ struct ShardDirectory: Equatable, Sendable {
   let parts: Int
   var groups: Int
   private(set) var epoch = 1
-  /// Indexed by shard number.
+  /// The shards, indexed by shard number.
   private(set) var shards: [Shard] = []
   /// Shard numbers, sorted by start position.
   private(set) var order: [Int] = []
@@ -78,8 +78,9 @@ struct ShardDirectory: Equatable, Sendable {
     return order[low]
   }
 
-  /// Returns the group that owns a shard. If this directory is too stale to know the shard, the
-  /// shard's ancestors are looked up in `parents`, which must know it.
+  /// Returns the replica group that owns a shard. If this directory is too stale to list the shard,
+  /// the function looks up the shard's ancestors in `parents`, a newer directory that must list the
+  /// shard.
   func group(of shard: Int, parents: ShardDirectory) -> Int {
     var shard = shard
     while shard >= shards.count { shard = parents.shards[shard].parent }
@@ -111,8 +112,9 @@ struct ShardDirectory: Equatable, Sendable {
   }
 }
 
-/// A position in the ordered key space that shards divide. Hash and functional sharding order by
-/// group number and then token; range sharding orders by name, byte by byte.
+/// A position in the ordered key space that is divided into shards. With hash or functional
+/// sharding, positions are ordered by group number and then by token. With range sharding, they are
+/// ordered by key name, byte by byte.
 struct ShardPosition: Comparable, Sendable {
   let part: UInt32
   let token: UInt64

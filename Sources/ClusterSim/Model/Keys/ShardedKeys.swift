@@ -1,5 +1,5 @@
-/// Assigns keys to shards in engines with groups. `directory` is authoritative; nodes may hold a
-/// stale version.
+/// Assigns keys to shards in engines that use replica groups. `directory` is the authoritative
+/// shard directory, but a node may hold a stale copy.
 struct ShardedKeys {
   private(set) var directory: ShardDirectory
   /// The directory that every host knows, and the latest one that each has received (nil if none).
@@ -98,7 +98,8 @@ struct ShardedKeys {
     routes = []
   }
 
-  /// How often a shard has moved, including moves before it was split off.
+  /// Returns how many times a shard has moved. This includes its parent's moves before the shard
+  /// was split off.
   func generation(of shard: Int) -> Int { owners[shard].count - 1 }
 
   /// The group that owned a shard after `generation` moves.
@@ -141,9 +142,9 @@ struct ShardedKeys {
 }
 
 extension Settings {
-  /// Places the initial servers of every replica group on the nodes, round-robin. A node that gets
-  /// no server takes one over from the busiest node that has several, so no node stays empty if
-  /// there are enough servers.
+  /// Places the initial servers of every replica group on the nodes, round-robin. If a node gets no
+  /// server, one server is moved to it from the busiest node that has several. As long as there are
+  /// enough servers, no node stays empty.
   func placeShards(
     among nodes: [NodeID], _ domains: ContiguousArray<FailureDomain>, _ locations: [String]
   ) -> [[NodeID]] {
@@ -155,10 +156,10 @@ extension Settings {
       var best: (group: Int, slot: Int, rank: Int)?
       for (group, hosts) in groups.enumerated() {
         for (slot, host) in hosts.enumerated() where load[host.index] > 1 {
-          // Moving a server within one failure domain keeps its replica group as spread out as it
-          // was.
+          // Move a server only within its failure domain, so that its replica group stays spread
+          // over the same domains.
           guard !isSpread || domains[host.index] == domains[empty.index] else { continue }
-          // Leaders stay where they are if a follower can move instead.
+          // Prefer to move a follower, so that leaders stay where they are.
           let rank = load[host.index] + (slot > 0 ? storage.shards : 0)
           if rank > best?.rank ?? 0 { best = (group, slot, rank) }
         }
@@ -192,9 +193,9 @@ extension Settings {
 }
 
 extension Settings.Storage {
-  /// Returns the first node in the round-robin placement of a replica group's servers. If keys are
-  /// partitioned by family (such as users or orders), the groups' first nodes are spaced evenly, so
-  /// that families share no machines if there are enough nodes.
+  /// Returns the node at which the round-robin placement of a replica group's servers starts. If
+  /// keys are partitioned by kind (such as users or orders), these starting nodes are spaced
+  /// evenly. Given enough nodes, different kinds of key then share no machines.
   func firstNode(ofGroup group: Int, nodes: Int) -> Int {
     switch sharding {
     case .hash, .range: group

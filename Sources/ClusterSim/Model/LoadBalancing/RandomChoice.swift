@@ -1,5 +1,5 @@
-/// Every server is equally likely. Poisson arrivals stay Poisson at each server, so each is
-/// an independent queue.
+/// Picks a server uniformly at random. If arrivals are Poisson, each server's arrivals are Poisson
+/// too, so each server is an independent queue.
 enum RandomChoice: BalancerRule {
   static let meaning = "any server, chosen at random"
 

@@ -1,5 +1,5 @@
-/// Counts the causes of failures and stale reads by time slice and location. A time slice without
-/// any takes no space.
+/// Counts the causes of failed requests and stale reads, by time interval and location. An interval
+/// with no failed requests or stale reads uses no memory.
 struct CauseRecord: Equatable, Sendable {
   private struct Entry: Equatable, Sendable {
     let cause: Cause

@@ -28,8 +28,8 @@ public enum FailureReason: UInt8, CaseIterable, Sendable, BitwiseCopyable {
 
 /// The metrics of a group of clients.
 ///
-/// An operation counts in the phase in which it was invoked. `ok + fail + info + unfinished` is the
-/// number of operations begun.
+/// A run is divided into phases by its faults and setting changes, and an operation counts toward
+/// the phase in which it began. `ok + fail + info + unfinished` is the number of operations begun.
 public struct ClientMetrics: Sendable {
   /// Operations that have ended, successfully or not.
   public var operations: Int { ok + fail + info }
@@ -59,11 +59,11 @@ public struct ClientMetrics: Sendable {
   public internal(set) var staleness = LatencyHistogram()
   /// The maximum number of completed versions by which a stale read lagged.
   public internal(set) var versionsBehind = 0
-  /// Stale reads, bucketed by how many completed versions they lagged: 1, 2, and so on up to 8 or
-  /// more.
+  /// A histogram of stale reads by how many completed versions they were behind: 1, 2, and so on,
+  /// up to 8 or more.
   public internal(set) var staleByVersions = [Int](repeating: 0, count: AcknowledgedWrites.depth)
-  /// The number of acknowledged writes that last-write-wins had already discarded in favor of a
-  /// concurrent write.
+  /// The number of writes that were acknowledged although last-write-wins had already discarded
+  /// them in favor of a concurrent write.
   public internal(set) var conflicts = 0
   /// Failure counts, indexed by `FailureReason.rawValue`.
   public internal(set) var failures = [Int](repeating: 0, count: FailureReason.allCases.count)
@@ -99,7 +99,8 @@ public struct ClientMetrics: Sendable {
   public func count(of cause: Cause.Kind) -> Int { causes[cause.index] }
 }
 
-/// A period of the run during which neither the set of active faults nor the settings change.
+/// A period of the run with its own metrics. A new phase starts when a setting changes, or when a
+/// period with active faults begins or ends.
 public struct Phase: Sendable {
   public let from: Instant
   public internal(set) var to: Instant?

@@ -1,7 +1,8 @@
-/// The latency cost of waiting for more than one replica, measured on successful requests that
-/// reached the database. This is the second half of PACELC (Abadi, 2012): latency versus
-/// consistency. Both histograms cover the same requests; `first` holds what their latency would
-/// have been if the coordinator had responded after the first replica.
+/// The latency cost of waiting for more than one replica. This is the second half of PACELC (Abadi,
+/// 2012): latency versus consistency. It is measured on successful requests that reached the
+/// database. The two histograms cover the same requests. `total` holds their real latencies, and
+/// `first` holds what the latencies would have been if the coordinator had responded after the
+/// first replica's reply.
 public struct ConsistencyCost: Sendable {
   public private(set) var reads = Latencies()
   public private(set) var writes = Latencies()

@@ -1,6 +1,7 @@
-/// Measured one-way delays between coordinators and replicas, by the locations of both ends. They
-/// are the W, A, R and S of the WARS model (Bailis et al., VLDB 2012, section 4.1). W ends when the
-/// write is on disk and R ends when the replica replies, so both include queueing and service time.
+/// The measured one-way delays between coordinators and replicas, grouped by the locations of both
+/// ends. These are the four delays of the WARS model (Bailis et al., VLDB 2012, section 4.1):
+/// write, acknowledgment, read and response. The write delay ends when the write is on disk, and
+/// the read delay ends when the replica replies. Both therefore include queueing and service time.
 struct DelaySamples {
   enum Leg: Int, CaseIterable { case write, acknowledgment, read, response }
 
@@ -54,13 +55,13 @@ struct DelaySamples {
     }
   }
 
-  /// The delay histograms, indexed by message type (W, A, R or S in the WARS model) and then by
-  /// pair of locations. The last entry for each type is for a replica on the coordinator's own
-  /// host.
+  /// The delay histograms, indexed by the type of message (write, acknowledgment, read or response)
+  /// and then by pair of locations. Each type has one extra entry at the end, for a replica on the
+  /// coordinator's own host.
   private var histograms: ContiguousArray<Histogram> = []
   private var locations = 1
 
-  /// Starts over, with this many locations.
+  /// Discards all recorded delays and prepares for the given number of locations.
   mutating func restart(locations: Int) {
     self.locations = locations
     let count = Leg.allCases.count * (locations * locations + 1)
@@ -72,7 +73,8 @@ struct DelaySamples {
     return leg.rawValue * (pairs + 1) + (isSame ? pairs : coordinator * locations + replica)
   }
 
-  /// `coordinator` and `replica` are location indices. `isSame` means that both are the same host.
+  /// Records one delay. `coordinator` and `replica` are the indices of the two hosts' locations.
+  /// `isSame` is true if the coordinator and the replica are the same host.
   @inline(__always)
   mutating func record(
     _ leg: Leg, coordinator: Int, replica: Int, isSame: Bool, _ nanoseconds: Int64

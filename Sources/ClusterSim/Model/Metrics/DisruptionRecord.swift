@@ -1,9 +1,9 @@
-/// Records when each location's clients were disrupted in a fork (a copy of the run), starting when
-/// the fork is created.
+/// Records when each location's clients were disrupted. It is used in forks (copies of the run),
+/// and starts recording when the fork is created.
 ///
-/// A request is disrupted if its first attempt fails, or if it stalls. Drivers hide a failover
-/// behind long timeouts and retries, so counting only failed requests would miss a pause or report
-/// it far too late.
+/// A request is disrupted if its first attempt fails or if it stalls. Counting only failed requests
+/// would miss a pause or report it far too late, because database drivers hide a failover behind
+/// long timeouts and retries.
 struct DisruptionRecord: Sendable {
   struct Slice: Sendable {
     var sent = 0
@@ -31,8 +31,8 @@ struct DisruptionRecord: Sendable {
     count(\.sent, of: operation, at: operation.invoked)
   }
 
-  /// Records a successful request. If the request had stalled, its success marks the end of the
-  /// pause that delayed it.
+  /// Records a successful request. If the request had stalled, the outage that delayed it is taken
+  /// to end now.
   @inline(never)
   mutating func succeeded(_ operation: Operation, at now: Int64) {
     count(\.succeeded, of: operation, at: now)
@@ -41,8 +41,8 @@ struct DisruptionRecord: Sendable {
     }
   }
 
-  /// Records a failed attempt. If the request had stalled, its failure shows only that the cluster
-  /// was unavailable when the request was sent.
+  /// Records a failed attempt. If the request had stalled, the disruption is dated to when the
+  /// request was sent, because the failure says nothing about later times.
   @inline(never)
   mutating func attemptFailed(_ operation: Operation, at now: Int64) {
     guard operation.attempt == 0 else { return }

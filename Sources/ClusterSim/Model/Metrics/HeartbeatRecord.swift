@@ -1,16 +1,17 @@
 /// Records which nodes recently received each other's heartbeats, with one bit per pair of nodes
 /// per second.
 ///
-/// It is kept only for clusters small enough that all pairs of nodes fit on a screen. Larger
-/// clusters track only the current gap in heartbeats, not its history.
+/// The record is kept only if the cluster is small enough for all pairs of nodes to fit on a
+/// screen. For larger clusters, only the time since the last heartbeat is tracked.
 public struct HeartbeatRecord: Sendable {
   public static let maxNodes = 64
   /// The number of seconds of history kept.
   public static let seconds = 32
 
   private var nodes: [NodeID] = []
-  /// Indexed by observer, then subject. Bit 0 is the latest second, and a set bit means no
-  /// heartbeat.
+  /// The recent heartbeat history of each pair of nodes, indexed by receiving node and then by
+  /// sending node. Each bit covers one second, with bit 0 the latest. A set bit means that no
+  /// heartbeat arrived.
   private var silences: ContiguousArray<UInt32> = []
 
   /// Whether `observer` received heartbeats from `subject` during a given second. `ago` counts back

@@ -16,11 +16,11 @@ public enum MetricUnit: Sendable, Equatable {
 public struct MetricDefinition<Owner>: Sendable {
   /// The name used in conditions.
   public let name: String
-  /// The metric's JSON key path. For example, `failures.timeout` is a key in the object `failures`.
-  /// Empty if other JSON fields already hold the value.
+  /// The metric's path in the JSON report. For example, `failures.timeout` is the key `timeout` in
+  /// the object `failures`. The path is empty if other JSON fields already hold this value.
   public let key: String
-  /// The name in the metrics file: `operations{outcome=ok}` is a sample of `operations`. Empty if
-  /// other metrics already hold the value.
+  /// The metric's name in the exported metrics file, with any labels, such as
+  /// `operations{outcome=ok}`. The name is empty if other metrics already hold this value.
   public let metric: String
   public let unit: MetricUnit
   /// Whether the value only ever increases.

@@ -6,17 +6,20 @@ public struct Metrics: Sendable {
   public static let samplePeriod = SimDuration.milliseconds(500)
   /// The number of samples kept in each time series: two minutes' worth.
   public static let sampleCapacity = 240
-  /// The maximum number of phases kept; the oldest are dropped first.
+  /// The maximum number of phases (periods of the run between faults or setting changes) to keep.
+  /// The oldest are dropped first.
   static let phaseCapacity = 24
 
-  /// The current phase of the run. All counts go only here, so that a response updates one set of
-  /// metrics. Totals are summed on demand.
+  /// The metrics of the run's current phase. A new phase starts when a setting changes, or when a
+  /// period with active faults begins or ends. Counts are recorded only here, so that each response
+  /// updates just one set of metrics. Totals are summed on demand.
   private var current: Phase
-  /// The finished phases that are kept, oldest first.
+  /// The metrics of the run's finished phases, oldest first. Only the most recent phases are kept.
   private var closed: [Phase] = []
-  /// By location: the sum of all finished phases, including the dropped ones.
+  /// Each location's metrics, summed over all finished phases of the run, including phases that are
+  /// no longer kept.
   private var past: [ClientMetrics]
-  /// Phases that were dropped because there were too many.
+  /// The number of the run's early phases whose separate metrics were dropped to limit the history.
   public private(set) var droppedPhases = 0
   public private(set) var recentTotal = RecentSeries()
   public private(set) var recent: [RecentSeries]
@@ -26,8 +29,8 @@ public struct Metrics: Sendable {
   private(set) var servedByCaches = 0
   /// The time in nanoseconds at which the settings, the ring or the faults last changed.
   var steadyStart: Int64 = 0
-  /// The operations that began before the last change to the settings, the ring or the faults, and
-  /// ended after it.
+  /// The operations that were in flight when the settings, the hash ring or the faults last
+  /// changed.
   private(set) var startedEarlier = StartedEarlier()
   /// Recent client outcomes, in fixed time slices.
   public private(set) var outcomes: OutcomeRecord
@@ -98,7 +101,7 @@ public struct Metrics: Sendable {
   /// Operations that have ended since the start.
   public var operations: Int { counted(\.operations) }
 
-  /// One count, summed over all locations since the start.
+  /// Returns the total of one counter over all locations since the start of the run.
   package func counted(_ count: KeyPath<ClientMetrics, Int>) -> Int {
     past.indices.reduce(0) {
       $0 + past[$1][keyPath: count] + current.locations[$1][keyPath: count]
@@ -108,14 +111,15 @@ public struct Metrics: Sendable {
   /// The number of the current phase, counted from the start of the run.
   var currentPhase: UInt32 { UInt32(droppedPhases + closed.count) }
 
-  /// Call when the first active fault begins or the last one ends.
+  /// Starts a new phase of the metrics. Call this when a fault begins while no other is active, and
+  /// when the last active fault ends.
   mutating func beginPhase(faultsActive: Bool, at now: Instant) {
     if faultsActive { faultsSeen += 1 }
     begin((faultsActive ? "during" : "after") + (faultsSeen > 1 ? " \(faultsSeen)" : ""), at: now)
   }
 
-  /// Starts a phase for a changed setting, so that the metrics before and after can be compared.
-  /// Simultaneous changes share one phase.
+  /// Starts a new phase of the metrics because a setting changed, so that the periods before and
+  /// after the change can be compared. Simultaneous changes share one phase.
   mutating func beginPhase(changed setting: String, at now: Instant) {
     guard now > .zero else { return }
     if current.from == now {
@@ -137,7 +141,8 @@ public struct Metrics: Sendable {
     }
   }
 
-  /// Updates the metrics of the operation's location, in the phase in which it was invoked.
+  /// Counts an operation in the metrics of its client's location, for the phase of the run in which
+  /// the operation began.
   @inline(__always)
   private mutating func count(
     _ operation: Operation, _ change: (inout ClientMetrics) -> Void

@@ -5,9 +5,9 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public enum Reply: Equatable, Sendable {
     case none
     case acknowledged
-    /// The replica's reply to a read. The value is the timestamp of the version on its disk or in
-    /// one of its hints, in nanoseconds on the clock of that version's coordinator. It is negative
-    /// if the replica has no value.
+    /// The replica's reply to a read. The associated value is the timestamp of the version that the
+    /// replica found on its disk or in a hint. The timestamp is in nanoseconds, by the clock of the
+    /// node that coordinated the write. It is negative if the replica has no value.
     case found(Int64)
     case refused
   }
@@ -20,8 +20,8 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
     /// The replica that this node is a fallback for, or the node itself if it is a replica.
     public internal(set) var intendedReplica: NodeID
     private var kind = Kind.none
-    /// Whether the reply counts toward R or W. It does not if the node is still receiving the key's
-    /// data as a future replica.
+    /// Whether the reply counts toward the read or write quorum. It doesn't count if the node is a
+    /// future replica that is still receiving the key's data.
     public internal(set) var counts: Bool
     /// Whether the coordinator later sent this replica a read repair.
     public internal(set) var repaired = false
@@ -72,8 +72,8 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var coordinatedAt: Int64 = 0
   /// When the coordinator replied; 0 if it has not.
   public internal(set) var repliedAt: Int64 = 0
-  /// For a stale read: how many nanoseconds before the read began the value was overwritten.
-  /// `versionsBehind` counts the acknowledged versions since then.
+  /// For a stale read, the number of nanoseconds from when the value was overwritten to when the
+  /// read began. `versionsBehind` counts the versions acknowledged since that value.
   public internal(set) var staleBy: Int64 = -1
   public internal(set) var process: UInt32
   public internal(set) var key: UInt32
@@ -90,7 +90,7 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var targetCount: UInt8 = 0
   /// The client's failed attempts before the current one.
   public internal(set) var attempt: UInt8 = 0
-  /// The index of the operation's last step; -1 for none.
+  /// The index of the last `TraceStep` recorded for this operation, or -1 if there is none.
   var lastStep: Int32 = -1
   public internal(set) var outcome = Outcome.pending
   public internal(set) var failure: FailureReason?
@@ -135,8 +135,8 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
     invoked = 0
   }
 
-  /// Resets the trace for another operation. The replicas are not cleared: `targetCount` says how
-  /// many are valid, and later requests overwrite them.
+  /// Resets the trace so that another operation can reuse it. The records of contacted replicas are
+  /// not cleared, because `targetCount` says how many are valid and later requests overwrite them.
   @inline(__always)
   mutating func begin(_ operation: Operation, number: UInt64) {
     self.number = number

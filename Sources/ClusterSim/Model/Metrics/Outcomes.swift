@@ -4,14 +4,15 @@ public struct Outcomes: Equatable, Sendable {
   public internal(set) var fresh = 0
   /// Reads of a value that a completed write had already replaced when they began.
   public internal(set) var stale = 0
-  /// The stale reads whose value had been replaced more than `grace` before they began.
+  /// The number of stale reads that returned a value that had been overwritten more than `grace`
+  /// before the read began.
   public internal(set) var staleBeyondGrace = 0
   public internal(set) var failed = 0
   /// Successful reads, whether fresh or stale.
   public internal(set) var reads = 0
   /// Successful operations that took longer than `slowAfter`.
   public internal(set) var slow = 0
-  /// Attempts after an operation's first.
+  /// The number of retries, which are the attempts that follow an operation's first.
   public internal(set) var retries = 0
 
   /// The grace period: the `old_reads` and `old_share` metrics ignore reads that are stale by no
@@ -69,7 +70,8 @@ public struct OutcomeRecord: Equatable, Sendable {
     var retries: UInt16 = 0
   }
 
-  /// The number of latency bands: up to 0.5ms, 1ms, 2ms and so on to 256ms, then everything slower.
+  /// The number of latency buckets. Their upper bounds are 0.5ms, 1ms, 2ms and so on up to 256ms,
+  /// and the last bucket holds everything slower.
   public static let bands = 11
 
   private var locations: Int

@@ -2,7 +2,7 @@
 public struct PastAction: Sendable {
   public let action: Action
   public let at: Instant
-  /// Whether the scenario planned the action, rather than the user taking it.
+  /// Whether the action was scheduled by the scenario. If false, the user took the action.
   public let isPlanned: Bool
   /// All locations' outcomes from the start of the run until the action.
   public let before: Outcomes
@@ -14,7 +14,8 @@ public struct PastAction: Sendable {
   public let lostWrites: Int
   /// The total of `Simulation.lostWork` before the action, which also counts what tiers have lost.
   public let lostWork: Int
-  /// The number of key replicas that joins and leaves had moved before the action.
+  /// The number of key replicas that had been moved before this action because nodes joined or
+  /// left.
   public let keysMoved: Int
 
   /// How many actions are kept.

@@ -38,7 +38,8 @@ public struct QueryMetrics: Sendable, Equatable {
 public struct FamilyMetrics: Sendable, Equatable {
   public internal(set) var operations = 0
   public internal(set) var ok = 0
-  /// The operation counts for only the latest phase of the run.
+  /// The number of operations in the run's latest phase. A new phase starts when a setting changes,
+  /// or when a period with active faults begins or ends.
   public internal(set) var phaseOperations = 0
   public internal(set) var phaseOk = 0
   var phase: UInt32 = 0

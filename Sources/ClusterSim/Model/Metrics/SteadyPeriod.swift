@@ -1,5 +1,6 @@
-/// Client metrics since the settings, the ring or the faults last changed. A formula that uses the
-/// current settings can only be compared with measurements from such a period.
+/// The client metrics since the settings, the hash ring or the faults last changed. Nothing has
+/// changed during this period, so its measurements can be compared with formulas that use the
+/// current settings.
 public struct SteadyPeriod: Sendable, Equatable {
   public internal(set) var since = Instant.zero
   /// Finished reads and writes, and how many of them succeeded.
@@ -14,7 +15,7 @@ public struct SteadyPeriod: Sendable, Equatable {
   /// The client-side latencies of the requests that replicas served.
   public internal(set) var reading = LatencyTotals()
   public internal(set) var writing = LatencyTotals()
-  /// Reads that wrote their value back before returning.
+  /// The number of reads that wrote their value back to the replicas before responding.
   public internal(set) var writtenBack = 0
   public internal(set) var falseSuspicions = 0
 
@@ -35,8 +36,8 @@ public struct SteadyPeriod: Sendable, Equatable {
   }
 }
 
-/// Operations that began before the last change to the settings, the ring or the faults, and ended
-/// after it. They are excluded from `SteadyPeriod`, because part of their latency is from before
+/// Counts the operations that were in flight when the settings, the hash ring or the faults last
+/// changed. They are excluded from `SteadyPeriod`, because part of their latency dates from before
 /// the change.
 struct StartedEarlier: Sendable {
   private(set) var reads = 0

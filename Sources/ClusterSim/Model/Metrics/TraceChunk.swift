@@ -23,10 +23,11 @@ final class TraceChunk {
   }
 
   deinit {
-    // The traces are trivial: there is nothing to deinitialize.
+    // The traces are trivial values, so the memory can be freed without deinitializing them.
     cells.first.deallocate()
   }
 }
 
-/// This is safe because a chunk that several `TraceRing` values share is never written.
+/// Sharing chunks between threads is safe, because a chunk is never modified while several
+/// `TraceRing` values refer to it.
 extension TraceChunk: @unchecked Sendable {}

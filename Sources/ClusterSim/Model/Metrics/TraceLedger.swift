@@ -1,10 +1,10 @@
-/// The traces of all operations that have not been written to an exported history yet. `TraceRing`
-/// is not enough for this, because it keeps only the latest operations.
+/// Keeps the trace of every operation until that operation has been written to the exported
+/// history. `TraceRing` can't serve this purpose, because it keeps only the latest operations.
 ///
-/// An operation is removed when it is written to the history, a fixed delay after it ends. So the
-/// ledger holds at most the operations that begin within that delay plus the client timeout.
+/// An operation is written to the history, and its trace removed, a fixed delay after it ends. The
+/// oldest operation held here therefore began at most that delay plus the client timeout ago.
 struct TraceLedger: Sendable {
-  /// A server of a group that is known to have a write.
+  /// A record that one server of a replica group has received a write.
   struct ReplicaAck: Sendable {
     var node: NodeID
     /// Virtual time in nanoseconds.
@@ -17,15 +17,15 @@ struct TraceLedger: Sendable {
     fileprivate var isWritten = false
   }
 
-  /// In order of operation number, starting at `oldest`.
+  /// The traces, in order of operation number, starting with operation number `oldest`.
   private var entries: ContiguousArray<Entry> = []
   /// The index of the oldest live entry; earlier entries are waiting to be removed.
   private var first = 0
   private var oldest: UInt64 = 0
-  /// The number of hints that the exported history omits, because they were stored after their
-  /// operation was exported or belong to no client operation.
+  /// The number of hints that are missing from the exported history. Such a hint was stored after
+  /// its operation had been exported, or belongs to no client operation.
   private(set) var unreportedHints = 0
-  /// Replica repairs missing from the history.
+  /// The number of replica repairs that are missing from the exported history.
   private(set) var unreportedRepairs = 0
 
   var count: Int { entries.count - first }
@@ -85,7 +85,7 @@ struct TraceLedger: Sendable {
     if let index = index(number) { entries[index].replicaAcks = [] }
   }
 
-  /// Marks the operation's line as written to the history.
+  /// Marks the operation as written to the exported history.
   mutating func close(_ number: UInt64) {
     guard let index = index(number) else { return }
     entries[index].isWritten = true

@@ -1,24 +1,24 @@
 /// The traces of the latest operations, and of earlier operations that failed, were slow or
 /// returned stale data.
 ///
-/// Traces are stored in chunks, so a checkpoint shares every chunk that has not changed since it
-/// was taken. Like `ExclusiveSlab`, the ring skips the copy-on-write check on each change;
+/// Traces are stored in chunks, so that a checkpoint can share every unchanged chunk with the live
+/// run. Like `ExclusiveSlab`, this type skips the copy-on-write check on each change.
 /// `makeUnique()` does that check once.
 public struct TraceRing: Sendable {
   private static let chunk = TraceChunk.size
 
   private var chunks: ContiguousArray<TraceChunk> = []
-  /// For each chunk, a pointer to its traces if this copy of the ring is the chunk's only owner,
-  /// and nil otherwise.
+  /// For each chunk of traces, a pointer to its memory if no copy of this `TraceRing` shares the
+  /// chunk. Otherwise nil.
   private var owned: ContiguousArray<TraceChunk.Cells?> = []
   /// The number of operations started.
   public private(set) var count: UInt64 = 0
   /// The number of traces kept, or 0 if tracing is off. It is a power of two, so that finding a
   /// trace's index needs no division.
   private var capacity: UInt64
-  /// The saved traces of problem operations. There is one ring buffer per failure reason and one
-  /// for slow and stale operations, so that a flood of rejections does not evict the few timeouts
-  /// before it.
+  /// The saved traces of operations that failed, were slow or were stale. Each failure reason has
+  /// its own ring buffer, and slow and stale operations share another. This keeps a flood of
+  /// rejections from evicting a few earlier timeouts.
   private var notable = ContiguousArray(
     repeating: ContiguousArray<OperationTrace>(), count: FailureReason.allCases.count + 1)
   private var oldestNotable = [Int](repeating: 0, count: FailureReason.allCases.count + 1)
@@ -27,7 +27,8 @@ public struct TraceRing: Sendable {
   private var steps: ContiguousArray<TraceStep> = []
   private var nextStep = 0
   var slow: Int64
-  /// The ledger of traces for an exported history, or nil if no history is being exported.
+  /// The traces that are waiting to be written to an exported history, or nil if no history is
+  /// being exported.
   var ledger: TraceLedger?
 
   init(_ settings: Settings.Observe) {
@@ -64,7 +65,8 @@ public struct TraceRing: Sendable {
     return chunks[chunk].cells.first
   }
 
-  /// Reads a trace. `isHeld(number)` must be true.
+  /// Returns the trace with this number. The trace must still be stored, as checked by
+  /// `isHeld(number)`.
   @inline(__always)
   private func held(_ number: UInt64) -> OperationTrace {
     chunks[Self.chunk(number, capacity)].cells.first[Self.offset(number)]
@@ -76,7 +78,7 @@ public struct TraceRing: Sendable {
     return notable.lazy.joined().first { $0.number == number }
   }
 
-  /// The operation's recorded steps, in order, as far as they are still kept.
+  /// Returns the operation's recorded steps in order, leaving out any that have been overwritten.
   public func steps(of trace: OperationTrace) -> [TraceStep] {
     var found: [TraceStep] = []
     var index = Int(trace.lastStep)
@@ -141,8 +143,8 @@ public struct TraceRing: Sendable {
     return count
   }
 
-  /// Keeps the trace of a normal operation for as long as the trace of a failed, slow or stale
-  /// operation would be kept.
+  /// Saves the trace of a normal operation alongside the traces of failed, slow and stale
+  /// operations, which are kept longer.
   mutating func remember(_ trace: OperationTrace) { if !isNotable(trace) { keep(trace) } }
 
   @inline(never)

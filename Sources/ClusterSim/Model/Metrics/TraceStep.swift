@@ -1,21 +1,23 @@
-/// A step of an operation that its trace has no field for, such as a failed attempt or a request to
-/// a node that was not the leader.
+/// An extra event in an operation's trace, such as a failed attempt or a request to a node that was
+/// not the leader. These are the events for which the trace has no dedicated field.
 public struct TraceStep: Sendable, Equatable {
   public enum Kind: Equatable, Sendable {
-    /// The attempt at `to` failed for this reason; the client tries again.
+    /// The attempt that was sent to the host `to` failed for this reason, and the client will try
+    /// again.
     case failed(FailureReason)
-    /// The client retried the request at `to`.
+    /// The client retried the request, sending it to the host `to`.
     case retried
     /// The client did not retry: its location's retry budget is used up.
     case overBudget
-    /// Raft: `to` is not the leader.
+    /// The Raft server on the host `to` refused the request because it is not the leader.
     case notLeader
-    /// Raft: the key's shard has left `to` or is being moved.
+    /// The Raft server on the host `to` refused the request, because the key's shard has moved away
+    /// or is being moved.
     case shardMoves
-    /// With Raft, the coordinator tries `to` instead. In the web tier, the web server calls the
-    /// service `to`.
+    /// The request is sent on to the host `to`. With Raft, the coordinator is trying another
+    /// server. In the web tier, a web server is calling a service.
     case asked
-    /// Raft: no leader is known; the coordinator waits a little.
+    /// No Raft leader is known, so the coordinator waits briefly before trying again.
     case noLeader
     /// The load balancer sends the request to the web server `to`, or has no healthy web server.
     case balanced
@@ -24,12 +26,13 @@ public struct TraceStep: Sendable, Equatable {
     case queueFull
     /// A web server's worker started on the request after it waited this many nanoseconds.
     case begun(waited: Int64)
-    /// The web server worked on the request for this many nanoseconds (0 for a second call) and
-    /// calls `to`.
+    /// The web server worked on the request for this many nanoseconds and then called the host
+    /// `to`. The time is 0 if this is the web server's second call for the request.
     case forwarded(worked: Int64)
     /// The web server responds to the load balancer.
     case responded
-    /// The request reached a host in front of the load balancer, or the response returned to it.
+    /// The request reached a host in front of the load balancer, or the response came back to that
+    /// host.
     case passed
     case returned
 
@@ -60,7 +63,8 @@ public struct TraceStep: Sendable, Equatable {
   public let to: NodeID?
   /// Virtual time in nanoseconds.
   public let at: Int64
-  /// The operation's number; 0 if this slot was never used.
+  /// The number of the operation that this step belongs to, or 0 if this buffer entry has never
+  /// been used.
   let number: UInt64
   /// The index of the operation's previous step; -1 for the first.
   let previous: Int32

@@ -22,14 +22,16 @@ struct LinkRule {
     from.contains(sender) && to.contains(receiver)
   }
 
-  /// Adds a new host to each side of the link rule that contains `other`.
+  /// Makes the rule treat a new host like the existing host `other`. The new host is added to the
+  /// rule's senders, receivers or both, wherever `other` appears.
   mutating func admit(_ host: NodeID, beside other: NodeID) {
     if from.contains(other) { from.insert(host) }
     if to.contains(other) { to.insert(host) }
   }
 }
 
-/// The rules in force on all links. They compose: removing one leaves the others.
+/// The fault rules that currently apply to network links. The rules are independent, so removing
+/// one leaves the others in force.
 struct Network {
   private(set) var rules: [LinkRule] = []
 
@@ -69,7 +71,8 @@ struct Network {
     return false
   }
 
-  /// The nanoseconds that the rules add to a message's latency. Only datagrams are reordered.
+  /// Returns the delay in nanoseconds that the link rules add to a message. Rules that reorder
+  /// messages apply only to datagrams.
   func delay(
     _ sender: NodeID, _ receiver: NodeID, datagram: Bool, _ stream: inout RandomStream
   ) -> Int64 {

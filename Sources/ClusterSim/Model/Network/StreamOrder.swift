@@ -8,8 +8,8 @@ struct StreamOrder {
   private var dimension = 0
   private var table: ContiguousArray<Int64> = []
   private var recent = Arrivals()
-  /// The older of two tables of arrival times. It is dropped once all of its messages have arrived,
-  /// since they can no longer delay later messages.
+  /// The older of two tables that hold each connection's last arrival time. The table is dropped
+  /// once all its messages have arrived, since they can no longer delay later messages.
   private var older = Arrivals()
 
   private struct Arrivals {
@@ -22,8 +22,8 @@ struct StreamOrder {
       latest = max(latest, time)
     }
   }
-  /// The number of host pairs at which the `recent` table is rotated into `older`. It is small so
-  /// that both tables stay in the CPU cache.
+  /// When the `recent` table has this many host pairs, it replaces the `older` table. The limit is
+  /// small so that both tables fit in the CPU cache.
   private static let generation = 512
 
   mutating func grow(to count: Int) {

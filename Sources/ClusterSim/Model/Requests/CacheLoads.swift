@@ -1,8 +1,10 @@
-/// One location's requests in flight to each cache server, by the server's index in the location.
+/// The number of requests that one location's clients have in flight to each cache server. Servers
+/// are identified by their index within the location.
 struct CacheLoads {
   private var inFlight: ContiguousArray<Int>
   private(set) var total = 0
-  /// Requests that went to another server because the key's owner was at its load bound.
+  /// The number of requests that went to another cache server because the key's usual server had
+  /// reached its load limit.
   private(set) var overflowed = 0
 
   init(servers: Int) { inFlight = ContiguousArray(repeating: 0, count: servers) }

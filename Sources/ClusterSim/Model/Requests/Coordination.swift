@@ -10,7 +10,8 @@ struct Coordination {
 
   let kind: Kind
   let coordinator: UInt16
-  /// The client or cache server that is waiting for the response, and its own handle.
+  /// The client or cache server that is waiting for the response. The next field is that
+  /// requester's own handle for the request.
   let requester: UInt16
   let requesterTag: UInt64
   let key: UInt32
@@ -21,8 +22,8 @@ struct Coordination {
   /// For a write, its version and value. For a read, the latest version returned so far.
   var entry: Versioned
   private(set) var targetCount: UInt8 = 0
-  /// The number of contacted replicas that count toward the quorum. The others come after them in
-  /// the list, and are future replicas that are still receiving data.
+  /// The number of contacted replicas that count toward the quorum. They come first in the list.
+  /// The remaining entries are future replicas that are still receiving data.
   private(set) var countedTargets: UInt8 = 0
   private(set) var targets: InlineArray<32, UInt16> = InlineArray(repeating: 0)
   /// For each contacted node, the replica that it stands in for. This is the node itself unless it
@@ -33,15 +34,16 @@ struct Coordination {
   private(set) var current: UInt32 = 0
   private(set) var counted: UInt8 = 0
   private(set) var refused: UInt8 = 0
-  /// Whether a read has its result and is writing it back to the write quorum (ABD's second phase).
+  /// Whether a read has its result and is writing that value back to a write quorum. This is the
+  /// second phase of the ABD algorithm (Attiya, Bar-Noy and Dolev).
   private(set) var writesBack = false
   private(set) var refusedMask: UInt32 = 0
   /// Whether the request needs a majority in every location instead of a fixed number of replies.
   var waitsForEach = false
   /// The client operation's trace; 0 if it is no longer known.
   var trace: UInt64 = 0
-  /// The number of messages exchanged with other hosts for this request. Messages to and from
-  /// replicas are tracked in `remote` instead.
+  /// The number of messages exchanged with other hosts for this request, not counting messages to
+  /// and from replicas. `remote` tracks those.
   var hops: UInt8 = 0
   private(set) var remote: UInt32 = 0
   /// Whether the response has been sent to the requester.
@@ -141,8 +143,8 @@ struct Coordination {
   /// Whether so many replicas have rejected the request that the quorum can no longer be reached.
   var isQuorumImpossible: Bool { countedTargets - refused < needed }
 
-  /// Counts a write's acknowledgment, and returns false for a duplicate. `countsTwice` enables a
-  /// deliberately planted bug.
+  /// Counts a replica's acknowledgment of a write. Returns false if the acknowledgment is a
+  /// duplicate. Setting `countsTwice` enables a deliberate bug that counts duplicates too.
   @inline(__always)
   mutating func acknowledge(_ index: Int, countsTwice: Bool = false) -> Bool {
     guard countsTwice || !hasResponded(index) else { return false }
@@ -167,7 +169,8 @@ struct Coordination {
     return true
   }
 
-  /// Like `receive`, but merges versions: `all` is everything seen so far, including this reply.
+  /// Handles a replica's reply to a read when concurrent versions are merged. `all` is the merge of
+  /// every version seen so far, including this reply.
   mutating func receive(_ found: Versioned, joined all: Versioned, from index: Int) -> Bool {
     guard acknowledge(index) else { return false }
     if all != entry {

@@ -3,7 +3,8 @@ struct Operation {
   enum Kind: UInt8 { case read, write }
   let kind: Kind
   let location: UInt8
-  /// The phase in which the operation was invoked, counted from the start of the run.
+  /// The number of the phase in which the operation began. A new phase of the run starts when a
+  /// setting changes, or when a period with active faults begins or ends.
   let phase: UInt32
   let process: UInt32
   let key: UInt32
@@ -16,10 +17,10 @@ struct Operation {
   let value: UInt64
   /// The coordinator or cache server that the request was sent to.
   var server: UInt16
-  /// Cache-aside: the cache server that did not have the key.
+  /// With cache-aside caching, the cache server at which the lookup missed.
   var missedAt: UInt16?
-  /// The cache server that has not replied yet, or `.max` if there is none. It is used only when
-  /// there are several cache servers.
+  /// The cache server whose reply this operation is waiting for, or `.max` if there is none. It is
+  /// used only when there are several cache servers.
   var openAt = UInt16.max
   /// With vector versions: the versions that the client had read when the operation began.
   var context: UInt32 = 0
@@ -29,7 +30,8 @@ struct Operation {
   var mayHaveHappened = false
   /// Whether the web tier rejected the current attempt, which therefore had no effect.
   var rejectedAtEntry = false
-  /// Whether the greedy client sent the operation.
+  /// Whether the operation came from a greedy client, which sends extra load on top of the
+  /// workload's rate.
   var isGreedy = false
   /// Whether the operation reads a static file instead of its key's value. A static file never
   /// changes, so the read can't be stale and is left out of the history.
@@ -39,7 +41,8 @@ struct Operation {
   /// The coordinator that the request was sent to, or that the cache server was told to use; `.max`
   /// if none was reachable.
   var coordinator: UInt16 = .max
-  /// The operation's attempt ID in the traces, and its ID in the history checker.
+  /// The ID of the operation's current attempt in the traces. The next field is the operation's ID
+  /// in the history checker.
   var trace: UInt64 = 0
   var checkerID: Int32 = -1
   /// The query that the operation is part of; 0 for none.
@@ -64,8 +67,8 @@ struct Operation {
 /// A cache server's request to the database.
 struct CacheFetch {
   enum Kind: UInt8 {
-    /// `get` is a read that missed the cache, and `follower` is a read that waits for another
-    /// request's fetch. Both occupy a worker.
+    /// `get` is a read that missed the cache. `follower` is a read that waits for another request's
+    /// database fetch. Both kinds occupy a worker.
     case get, follower
     /// `put` is a write-through, which occupies a worker. `flush` writes a dirty key to the
     /// database.

@@ -1,13 +1,13 @@
-/// The hosts that a request has been sent to so far, from its entry point to the cache or the
-/// coordinator. If the request times out, this route is searched for the cause.
+/// The hosts that a request has passed through so far, from its entry point to the cache or the
+/// coordinator. If the request times out, these hosts are examined to find the cause.
 struct Route {
   private var slots = InlineArray<7, UInt16>(repeating: 0)
   private var count: UInt8 = 0
 
   var hosts: [NodeID] { (0..<Int(count)).map { NodeID(slots[$0]) } }
 
-  /// Records that the request was sent from `sender` to `receiver`. Any hops previously recorded
-  /// after `sender` have already been answered, so they are dropped.
+  /// Records that the request was sent from `sender` to `receiver`. If the route already continues
+  /// past `sender`, those later hops are dropped, because their responses have already come back.
   mutating func extend(from sender: NodeID, to receiver: NodeID) {
     for index in 0..<count where slots[Int(index)] == sender.rawValue {
       count = index + 1
@@ -41,8 +41,9 @@ extension Message {
 }
 
 extension Versioned {
-  /// Encodes where a request failed as the `entry` of a failure response. `Message.failureSite`
-  /// decodes it. `suspect` may be `.max`.
+  /// Returns the `entry` field for a failure response, with the place of the failure encoded in it.
+  /// `Message.failureSite` decodes the field. `suspect` is the host to blame, or `.max` if there is
+  /// none.
   func failed(at reporter: UInt16, suspect: UInt16) -> Versioned {
     Versioned(version: version, set: set, value: 1 << 32 | UInt64(reporter) << 16 | UInt64(suspect))
   }

@@ -24,8 +24,9 @@ public struct BoundedLoads {
     loads = Array(repeating: 0, count: capacities.count)
   }
 
-  /// Assigns a key and moves its owner to the front of `owners`, the key's preference list without
-  /// load bounds. The list keeps its length, and the other nodes keep their order.
+  /// Assigns a key to a node that is within its load bound. On entry, `owners` is the key's
+  /// preference list, ignoring load bounds. The assigned node is moved to the front of that list,
+  /// and the other nodes keep their order.
   public mutating func assign(_ key: KeyBytes, _ owners: inout [Int]) {
     var owner = owners[0]
     if loads[owner] >= capacities[owner] {
@@ -38,8 +39,8 @@ public struct BoundedLoads {
     loads[owner] += 1
   }
 
-  /// Moves a key's assigned owner to the front of `owners`, its preference list without load
-  /// bounds.
+  /// Moves the node that a key was assigned to, `owner`, to the front of the key's preference list,
+  /// `owners`.
   public static func moveToFront(_ owner: Int, _ owners: inout [Int]) {
     let last = owners.firstIndex(of: owner) ?? owners.count - 1
     owners.remove(at: last)

@@ -32,7 +32,8 @@ struct DataMovement: Equatable, Sendable {
     return movements
   }
 
-  /// The movement between two rings, for keys given by their tokens.
+  /// Returns the data movements needed to change from one hash ring to another. The keys are given
+  /// as their tokens.
   static func between(
     _ old: HashRing, _ new: HashRing, replication: Int, keys: [UInt64]
   ) -> [DataMovement] {

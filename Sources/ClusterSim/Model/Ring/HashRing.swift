@@ -6,7 +6,7 @@ public struct HashRing: Equatable, Sendable {
   /// A node on the ring. Its number of virtual nodes is its weight times the ring's `vnodes`.
   public struct Member: Equatable, Sendable {
     var node: NodeID
-    /// The name that its tokens are made from.
+    /// The node's name, which is hashed to produce its tokens.
     var name: String
     var virtualNodes: Int
     /// The node's failure domain.
@@ -100,7 +100,8 @@ public struct HashRing: Equatable, Sendable {
   @inline(__always)
   func owner(_ token: UInt64) -> NodeID { NodeID(owners[index(of: token)]) }
 
-  /// The replica at `rank` (from 0) for the keys at a position. `rank` must be below `depth`.
+  /// Returns one replica of the keys that belong to the ring token at `index`. `rank` is the
+  /// replica's position in the preference list, counted from 0, and must be below `depth`.
   @inline(__always)
   func replica(at index: Int, rank: Int) -> NodeID {
     precondition(rank < depth)

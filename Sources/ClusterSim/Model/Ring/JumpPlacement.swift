@@ -1,10 +1,11 @@
-/// Jump consistent hash (Lamping and Veach, arXiv 1406.2294). It maps the key's ring token to a
-/// bucket, with one bucket per unit of weight. A bucket added at the end takes its share of the
-/// keys, and no other keys move. Removing a node from the middle renumbers all later buckets.
+/// Jump consistent hash (Lamping and Veach, arXiv 1406.2294). It maps a key's ring token to a
+/// bucket, and each node has one bucket per unit of weight. A bucket added at the end takes its
+/// share of the keys, and no other keys move. Removing a node from the middle renumbers all later
+/// buckets.
 ///
-/// To choose replicas, the token is remixed (SplitMix64) for each attempt and each new node is
-/// accepted, so replicas also move only to a new bucket. After 64 attempts per node, the remaining
-/// nodes are added in order.
+/// To choose further replicas, the token is rehashed with SplitMix64 repeatedly, and each node not
+/// chosen yet becomes a replica. Replicas, too, therefore move only to a newly added bucket. After
+/// 64 attempts per node, the remaining nodes are added in order.
 struct JumpPlacement: PlacementTable {
   let slots: WeightedSlots
 

@@ -39,7 +39,8 @@ struct KetamaPlacement: PlacementTable {
         }
       }
     }
-    // libketama leaves equal points in any order; here the node listed first comes first.
+    // libketama doesn't define the order of equal points on the ring. Here, ties go to the node
+    // that is listed first.
     points.sort { ($0.point, $0.node) < ($1.point, $1.node) }
     self.points = points
     self.present = present

@@ -11,7 +11,8 @@ public struct KeyHash: Equatable, Sendable {
   }
 
   public let function: Function
-  /// Two delimiters. If the key has text between them, only that text is hashed.
+  /// An opening and a closing delimiter, such as `{` and `}`. If a key has text between the two,
+  /// only that text is hashed.
   public let tag: [UInt8]?
 
   public init(_ function: Function, tag: [UInt8]? = nil) {
@@ -19,8 +20,8 @@ public struct KeyHash: Equatable, Sendable {
     self.tag = tag
   }
 
-  /// The number of possible hash values. `crc32`, which twemproxy inherited from libmemcached, has
-  /// so few values that nearly all keys land on one server of a 32-bit continuum.
+  /// The number of possible hash values. twemproxy's `crc32`, inherited from libmemcached, has so
+  /// few values that nearly all keys land on the same server of a 32-bit hash ring.
   public var valueCount: UInt64 {
     function == .crc32 ? 1 << 15 : 1 << 32
   }
@@ -34,7 +35,8 @@ public struct KeyHash: Equatable, Sendable {
     case .crc32a: return ~Self.crc32(key)
     case .fnv32: return Self.fnv(key, 0x811c_9dc5, 0x0100_0193, isA: false)
     case .fnv32a: return Self.fnv(key, 0x811c_9dc5, 0x0100_0193, isA: true)
-    // The low 32 bits of the 64-bit hash depend only on the low 32 bits of its state.
+    // Computing FNV in 32 bits is enough here, because the low 32 bits of the 64-bit hash depend
+    // only on the low 32 bits of the hash state.
     case .fnv64: return Self.fnv(key, 0x8422_2325, 0x1b3, isA: false)
     case .fnv64a: return Self.fnv(key, 0x8422_2325, 0x1b3, isA: true)
     case .murmur: return Self.murmur(key)

@@ -1,8 +1,9 @@
 /// Sorted ranges of key names, each owned by one node. Ranges can be split while the cluster runs,
-/// like Bigtable's tablets (OSDI 2006 section 5) and HBase's regions. Names compare byte by byte.
+/// like Bigtable's tablets (OSDI 2006 section 5) and HBase's regions. Names are compared byte by
+/// byte.
 ///
-/// A range's replicas go to the owners of the following ranges, and then, in order, to members that
-/// own no range.
+/// A range is replicated to the nodes that own the ranges after it. If more replicas are needed,
+/// members that own no range are used, in order.
 struct KeyRanges: Equatable, Sendable {
   /// The key name at which each range begins. The first range begins before every name.
   private(set) var starts: [String]

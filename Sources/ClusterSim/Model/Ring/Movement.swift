@@ -1,5 +1,5 @@
-/// Data being moved to new replicas while a node joins or leaves. The ring changes once all of it
-/// has arrived.
+/// The data that is being moved to new replicas while a node joins or leaves. The hash ring changes
+/// only after all the data has arrived.
 struct Movement {
   enum Change: Sendable {
     case join(NodeID)

@@ -3,8 +3,9 @@ public struct PlacementMoves: Sendable {
   /// The number of keys compared, and the number whose owner changed.
   public private(set) var keys = 0
   public private(set) var moved = 0
-  /// Of the moved keys: those that went to a new node, those that came from a removed node, and
-  /// those that moved between two nodes that are in both lists.
+  /// The number of keys that moved to a new node. The next two fields count the keys that moved off
+  /// a removed node, and the keys that moved between two nodes that exist both before and after the
+  /// change.
   public private(set) var toAddedNodes = 0
   public private(set) var fromRemovedNodes = 0
   public private(set) var betweenExistingNodes = 0
@@ -13,8 +14,8 @@ public struct PlacementMoves: Sendable {
   public private(set) var replicas = 0
   public private(set) var replicasMoved = 0
 
-  /// `before` maps each node in the new list to its index in the old list, or to -1. The next
-  /// property says whether each node in the old list stays.
+  /// For each node in the new node list, its index in the old list, or -1 if the node is new. The
+  /// next property says whether each node in the old list stays.
   private let before: [Int]
   private let stays: [Bool]
 
@@ -52,8 +53,8 @@ public struct PlacementMoves: Sendable {
     let before = new.nodes.map { oldIndices[$0.name] ?? -1 }
     switch new.scheme {
     case .ring, .ketama, .rendezvous, .maglev:
-      // A node's ring points that exist both before and after the change are identical. If a key's
-      // first point exists in only one of the two rings, that point's node may still come first in
+      // A node that stays keeps the same ring points, although it may gain or lose some. So even if
+      // a key's nearest point exists in only one of the two rings, the same node may own the key in
       // the other ring.
       var (common, same) = (0, 0.0)
       for (index, node) in new.nodes.enumerated() where before[index] >= 0 {
@@ -72,9 +73,9 @@ public struct PlacementMoves: Sendable {
     }
   }
 
-  /// Returns the share of keys that keep their owner under modulo placement. A key's remainders
-  /// modulo the old and new bucket counts are independent except for common factors, so the pairs
-  /// of remainders repeat with a period of the counts' least common multiple.
+  /// Returns the share of keys that keep their owner under modulo placement. The owner is
+  /// determined by the key's hash modulo the bucket count. The pair of old and new remainders
+  /// repeats with a period equal to the least common multiple of the two bucket counts.
   private static func sameByRemainder(
     _ old: WeightedSlots, _ new: WeightedSlots, _ before: [Int]
   ) -> Double {
@@ -90,9 +91,10 @@ public struct PlacementMoves: Sendable {
     return Double(same) / Double(steps)
   }
 
-  /// Returns the share of keys that keep their owner under jump hashing. A key keeps its bucket if
-  /// its bucket under the larger bucket count also exists under the smaller count. Otherwise, all
-  /// remaining buckets are equally likely.
+  /// Returns the share of keys that keep their owner under jump hashing. Consider a key's bucket
+  /// under the larger of the two bucket counts. If that bucket also exists under the smaller count,
+  /// the key stays in it. Otherwise the key is equally likely to be in any of the remaining
+  /// buckets.
   private static func sameByJump(
     _ old: WeightedSlots, _ new: WeightedSlots, _ before: [Int]
   ) -> Double {

@@ -33,7 +33,8 @@ public struct PlacementNode: Equatable, Sendable {
 /// A key's bytes, usually UTF-8.
 public typealias KeyBytes = UnsafeRawBufferPointer
 
-/// What a scheme computes from a list of nodes. A node is identified by its index in that list.
+/// The lookup structure that a placement scheme builds from a list of nodes. A node is identified
+/// by its index in that list.
 protocol PlacementTable: Sendable {
   /// The share of all keys, 0 to 1, that each node should own.
   var shares: [Double] { get }
@@ -49,8 +50,8 @@ public struct Placement: Sendable {
   public let nodes: [PlacementNode]
   /// The hash function for keys, or nil to use the scheme's own hash.
   public let hash: KeyHash?
-  /// The share of all keys, 0 to 1, that each node should own; exact if the scheme has a
-  /// key space of its own.
+  /// The share of all keys, from 0 to 1, that each node should own. The shares are exact if the
+  /// placement scheme divides a fixed space of its own, such as a hash ring.
   public let shares: [Double]
   let table: any PlacementTable
 

@@ -1,10 +1,11 @@
-/// Sorted ranges, one per node, in the order of the nodes. Names compare byte by byte, which for
-/// UTF-8 is code point order. A range's replicas are the owners of the following ranges.
+/// Places keys in sorted ranges of key names, with one range per node, in node order. Names are
+/// compared byte by byte, which for UTF-8 is code point order. A range is replicated to the nodes
+/// that own the ranges after it.
 ///
-/// If keys are given, the distinct keys are divided among the nodes in proportion to the weights.
-/// Otherwise, all possible values of a name's first eight bytes are divided into equal parts. Real
-/// names fill that space very unevenly, which is why range-partitioned stores split their ranges as
-/// they grow.
+/// If keys are given, the distinct keys are divided among the nodes in proportion to the nodes'
+/// weights. Otherwise, the possible values of a name's first eight bytes are divided into equal
+/// parts. Real names fill that space very unevenly, which is why range-partitioned stores split
+/// their ranges as they grow.
 struct RangePlacement: PlacementTable {
   /// Where the range of each node except the first begins.
   private let bounds: [[UInt8]]
@@ -18,7 +19,8 @@ struct RangePlacement: PlacementTable {
       sum += node.weight
       let bound = (UInt128(sum) << 64) / UInt128(total)
       var bytes = (0..<8).map { UInt8(truncatingIfNeeded: bound >> (56 - 8 * $0)) }
-      // A short name is treated as padded with zeros.
+      // Drop trailing zero bytes, because a short key name is treated as if it were padded with
+      // zeros.
       while bytes.last == 0 { bytes.removeLast() }
       bounds.append(bytes)
     }
@@ -26,7 +28,7 @@ struct RangePlacement: PlacementTable {
     shares = nodes.map { Double($0.weight) / Double(total) }
   }
 
-  /// `keys` must not be empty.
+  /// Divides the given keys among the nodes. `keys` must not be empty.
   init(_ nodes: [PlacementNode], keys: KeyInterner) {
     precondition(keys.count > 0)
     let sorted = (0..<UInt32(keys.count)).sorted { keys.isOrdered($0, before: $1) }

@@ -1,11 +1,13 @@
-/// Assigns keys one at a time, before and after a change of nodes, and tallies the results.
+/// Assigns keys to nodes one at a time and tallies the results. Each key is assigned twice: before
+/// and after nodes are added or removed.
 package struct RingTally {
   package let before: Placement
   package let after: Placement?
   private let replicas: Int
   package private(set) var bounded: BoundedLoads?
   private var boundedAfter: BoundedLoads?
-  /// With bounded loads: each key's owner before and after the change, indexed by key number.
+  /// Each key's owner before and after nodes are added or removed, indexed by key number. It is
+  /// used only for consistent hashing with bounded loads.
   private var placed: ContiguousArray<UInt32> = []
   private var placedAfter: ContiguousArray<UInt32> = []
   /// The number of keys counted. With bounded loads, only distinct keys count. Otherwise, every
@@ -13,7 +15,8 @@ package struct RingTally {
   package private(set) var count = 0
   /// The number of keys read, repeated ones included.
   package private(set) var lines = 0
-  /// For each node before the change: the keys that it owns, and the replicas that it holds.
+  /// The number of keys that each node owns before nodes are added or removed. The next field
+  /// counts the replicas that each node holds.
   package private(set) var owned: [Int]
   package private(set) var replicaCounts: [Int]
   package private(set) var moves: PlacementMoves?
@@ -76,7 +79,7 @@ package struct RingTally {
     moves?.record(owners, ownersAfter)
   }
 
-  /// Whether the change gives the last assigned key different owners.
+  /// Whether adding or removing nodes gives the most recently assigned key different owners.
   package var hasMoved: Bool {
     after != nil && owners.map { names[$0] } != ownersAfter.map { namesAfter[$0] }
   }

@@ -50,7 +50,7 @@ extension Placement {
     case .ring: tokens = weight * Double(virtualNodes)
     case .ketama: tokens = Double((table as? KetamaPlacement)?.pointCount ?? 0)
     case .modulo, .jump, .rendezvous, .maglev: tokens = nil
-    // Range placement divides the given keys exactly, so chance plays no part.
+    // Range placement divides the given keys exactly, so there is no random deviation.
     case .range: return 0
     }
     var sum = 0.0

@@ -1,6 +1,6 @@
 /// Which failure domains the replicas of a key are spread over.
 public enum Spread: String, CaseIterable, Sendable {
-  /// Uses the nodes in the scheme's own order.
+  /// Ignores failure domains and takes the nodes in the order that the placement scheme gives.
   case none
   /// Uses different zones where possible.
   case zone

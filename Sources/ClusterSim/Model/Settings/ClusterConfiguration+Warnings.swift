@@ -1,5 +1,5 @@
-/// Warnings about settings that are individually valid but probably unintended in combination. They
-/// are still accepted, because the user may want to demonstrate exactly that.
+/// Warnings about combinations of settings that are valid but probably unintended. Such
+/// combinations are still accepted, because the user may want to demonstrate what goes wrong.
 extension ClusterConfiguration {
   /// Each warning, with the settings that it is about.
   public var warnings: [(paths: [String], text: String)] {

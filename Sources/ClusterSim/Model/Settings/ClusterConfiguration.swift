@@ -87,7 +87,7 @@ public struct ActionError: Error, Equatable, Sendable {
 }
 
 extension ClusterConfiguration {
-  /// The nodes as the ring sees them at the start.
+  /// The cluster's initial nodes, as members of the hash ring.
   var ringMembers: [HashRing.Member] {
     let zones = zones
     return nodes.enumerated().map { index, node in

@@ -1,5 +1,5 @@
-/// Recorded requests that replace random keys: which keys there are, and in which order
-/// clients request them.
+/// A recorded sequence of requests that clients replay instead of picking random keys. It lists the
+/// keys and the order in which they are requested.
 public struct KeyTrace: Hashable, Sendable {
   /// The keys, in the order of their first request.
   public let names: ContiguousArray<String>

@@ -1,6 +1,7 @@
 import Formatting
 
-/// A setting's value for one location, `east: 3`, or for the link between two, `east/west: 30ms`.
+/// A setting's value for one location (such as `east: 3`) or for the link between two locations
+/// (such as `east/west: 30ms`).
 public struct LocationValue<Value: Equatable & Sendable>: Equatable, Sendable {
   public var location: String
   public var value: Value
@@ -45,8 +46,8 @@ extension SettingKind {
 }
 
 extension ClusterConfiguration {
-  /// Returns the first problem with a per-location setting, or with a setting that depends on the
-  /// locations' nodes, together with that setting's path. It is nil if there is no problem.
+  /// The first invalid setting among those that depend on locations or on their nodes, given as the
+  /// setting's path and a description of the problem. Nil if all are valid.
   public var locationProblem: (path: String, text: String)? {
     let names = locations.map(\.name)
     for pair in settings.network.pairs {

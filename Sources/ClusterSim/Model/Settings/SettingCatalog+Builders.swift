@@ -1,5 +1,5 @@
-// Builders that tie a key path to a kind of setting, so that each setting can be defined in one
-// line.
+// Helper functions that define a setting from its key path and value type, so that each definition
+// fits on one line.
 extension SettingCatalog {
   typealias Path<Value> = WritableKeyPath<Settings, Value> & Sendable
   static let anySpan: ClosedRange<SimDuration> = .zero...(.seconds(60))

@@ -4,8 +4,8 @@ public struct SettingDefinition: Sendable {
   public let path: String
   public let kind: SettingKind
   public let meaning: String
-  /// Whether the setting can change while the cluster runs. The key space and the tokens, for
-  /// example, cannot.
+  /// Whether the setting can be changed while the cluster is running. For example, the settings for
+  /// the key space and the ring tokens cannot.
   public let live: Bool
   public let get: @Sendable (Settings) -> SettingValue
   let put: @Sendable (inout Settings, SettingValue) -> Void
@@ -32,8 +32,8 @@ public enum SettingCatalog {
     + workload
     + observe
 
-  /// The standard names of settings that were released under a different path. Both names are
-  /// accepted everywhere.
+  /// The current names of the settings that have been renamed since their release. The old and new
+  /// names are both accepted everywhere.
   static let standardPaths = [
     "membership.rumour_mult": "membership.rumor_mult",
     "path.feed.copy": "path.feed.denormalize",
@@ -339,7 +339,7 @@ extension Settings {
   }
 }
 
-// Handles the names that users guess for a setting when they haven't looked it up.
+// Recognizes the names that users are likely to guess for a setting.
 extension SettingCatalog {
   /// Alternative paths that are accepted for a setting because they are unambiguous.
   static let synonyms = [
@@ -357,9 +357,9 @@ extension SettingCatalog {
     (["latency"], ["network.local", "network.between"]),
   ]
 
-  /// Returns the setting that should receive `text` when the user assigns it to `path`. Assigning a
-  /// level such as `quorum` to R or W selects the consistency level setting, so that the number of
-  /// replies follows the replication factor.
+  /// Returns the setting to change when the user assigns `text` to `path`. If the user assigns a
+  /// consistency level such as `quorum` to the quorum size R or W, this returns the consistency
+  /// level setting instead. The number of required replies then adapts to the replication factor.
   public static func find(_ path: String, for text: String) -> SettingDefinition? {
     guard let definition = find(path) else { return nil }
     return definition.level.flatMap { (try? $0.kind.parse(text)) == nil ? nil : $0 } ?? definition
@@ -374,8 +374,8 @@ extension SettingCatalog {
       guesses.first { $0.words.contains(word) }?.paths
       ?? all.filter { $0.spellings.contains { $0.hasSuffix(".\(word)") } }.map(\.standardPath)
     if parts.count == 1 { return candidates }
-    // Treat these sections as related, because users can't know which of them holds a given
-    // database setting.
+    // Treat these sections of the settings as related when suggesting names, because users can't
+    // know which section holds a given database setting.
     let database = ["storage", "replication", "ring"]
     let section = parts.dropLast().joined(separator: ".")
     let related = database.contains(section) ? database : [section]
@@ -400,7 +400,8 @@ extension SettingDefinition {
       .flatMap(SettingCatalog.find)
   }
 
-  /// The message for a value that this setting rejects. `path` is the user's spelling.
+  /// Returns the error message for an invalid value of this setting. `path` is the setting's name
+  /// as the user typed it.
   public func message(for error: SettingError, path: String) -> String {
     "\(path): \(error.message)" + (level == nil ? "" : ", or a level such as quorum")
   }
@@ -545,7 +546,7 @@ extension SettingCatalog {
   ]
 }
 
-// Groups of servers and the shards that they hold.
+// The settings for replica groups and the shards that they hold.
 extension SettingCatalog {
   static let shards: [SettingDefinition] = [
     integer(

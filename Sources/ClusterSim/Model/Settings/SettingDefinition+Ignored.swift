@@ -23,9 +23,11 @@ private enum SettingRequirement {
   }
 }
 
-// Some settings apply only to certain engines or modes. Elsewhere they can be set but are ignored.
+// Detects settings that have no effect. Some settings apply only to certain engines or modes, and
+// are accepted but ignored with the others.
 extension SettingDefinition {
-  /// Why the setting is ignored with these settings, such as `only with raft`; nil if it is not.
+  /// Returns why this setting has no effect in the given configuration, such as `only with raft`.
+  /// Returns nil if the setting does have an effect.
   public func ignored(in settings: Settings) -> String? {
     if let reason = settings.storage.engine.ignores(path) { return reason }
     for (paths, requirement) in Self.requirements

@@ -10,14 +10,15 @@ public enum SettingKind: Equatable, Sendable {
   case flag
   case choice([String])
   case distribution
-  /// A setting that takes either one value or one value per location. Per-location integers add up
-  /// to the total, and per-location durations have a `default` entry.
+  /// A setting that takes either a single value or one value per location. If integers are given
+  /// per location, their sum is the total. If durations are given per location, a `default` entry
+  /// covers the rest.
   indirect case byLocation(SettingKind)
 
   /// The kind of a single value, even if the setting allows one per location.
   public var single: SettingKind { if case .byLocation(let kind) = self { kind } else { self } }
 
-  /// How help and errors show the range.
+  /// The allowed range of values, as text for help and error messages.
   public var range: String {
     switch self {
     case .integer(let range): "\(range.lowerBound) to \(range.upperBound)"
@@ -35,7 +36,7 @@ public enum SettingKind: Equatable, Sendable {
   }
 }
 
-/// A setting's value in the type of its kind.
+/// A setting's parsed value, with one case for each type of setting.
 public enum SettingValue: Equatable, Sendable {
   case integer(Int)
   case number(Double)

@@ -23,8 +23,8 @@ extension Settings {
     public var probe = HealthProbe.process
     public var checkInterval = SimDuration.milliseconds(1000)
     public var checkTimeout = SimDuration.milliseconds(500)
-    /// How many consecutive checks must fail to mark a server unhealthy, and pass to mark it
-    /// healthy again.
+    /// The number of consecutive failed health checks that mark a server unhealthy. The next
+    /// setting is the number of passed checks that mark it healthy again.
     public var unhealthy = 3
     public var healthy = 2
 
@@ -37,7 +37,8 @@ extension Settings {
     }
   }
 
-  /// What a web server needs to answer a probe: a running process, or also a free worker.
+  /// What a web server needs in order to pass a health check: only a running process, or a free
+  /// worker as well.
   public enum HealthProbe: String, CaseIterable, Sendable { case process, worker }
 }
 

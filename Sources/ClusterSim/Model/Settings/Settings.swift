@@ -37,10 +37,12 @@ public struct Settings: Equatable, Sendable {
     public var r = 2
     public var w = 2
     public var quorum = Quorum.strict
-    /// Whether requests go to all N replicas, or only to as many as needed, chosen at random.
+    /// Whether a request goes to all N replicas or only to a random subset that is just large
+    /// enough for the quorum.
     public var readTargets = Targets.all
     public var writeTargets = Targets.all
-    /// Whether a read writes its version to W replicas before returning it (ABD).
+    /// Whether a read writes its version to W replicas before returning it, as in the ABD algorithm
+    /// (Attiya, Bar-Noy and Dolev).
     public var readWriteBack = false
     public var versions = Versions.lastWriteWins
     public var merge = Merge.union
@@ -59,9 +61,9 @@ public struct Settings: Equatable, Sendable {
     public var hintLimit = 50_000
     /// How many hints a node replays per second.
     public var hintRate = 400
-    /// Whether anti-entropy runs. It is off by default, because hints and read repair cover the
-    /// common faults, and turning it on shows what only anti-entropy can repair. Cassandra's repair
-    /// is also started manually.
+    /// Whether anti-entropy runs. It is off by default, because hinted handoff and read repair
+    /// already handle the common faults. Turning it on shows which damage only anti-entropy can
+    /// repair. In Cassandra, too, repair must be started manually.
     public var antiEntropy = false
     public var antiEntropyInterval = SimDuration.seconds(5)
     /// How many keys one anti-entropy exchange compares per second.
@@ -82,8 +84,9 @@ public struct Settings: Equatable, Sendable {
     case lastWriteWins = "last-write-wins"
     case vector
   }
-  /// When siblings are merged. Either the client that reads them writes back a merged value
-  /// immediately, or they remain until a client that has read them all writes the key.
+  /// When siblings (concurrent versions) are merged. With one option, a client that reads siblings
+  /// immediately writes back a merged value. With the other, the siblings remain until a client
+  /// that has read them all writes the key.
   public enum Merge: String, CaseIterable, Sendable { case client, union }
   public enum Targets: String, CaseIterable, Sendable { case all, quorum }
 
@@ -97,7 +100,7 @@ public struct Settings: Equatable, Sendable {
     public var ticks = false
     public var startsWithLeader = false
     public var reads = RaftReads.index
-    /// Applied log entries that are kept before a snapshot replaces them.
+    /// The number of applied Raft log entries to keep before a snapshot replaces them.
     public var snapshotAfter = 1000
   }
 
@@ -106,7 +109,7 @@ public struct Settings: Equatable, Sendable {
   public struct Cache: Equatable, Sendable {
     public var enabled = true
     public var policy = Policy.lru
-    /// Objects a cache server holds.
+    /// The maximum number of objects in one cache server.
     public var capacity = 200
     public var ttl = SimDuration.seconds(3)
     /// Which caches a client invalidates after it writes a key.
@@ -129,7 +132,8 @@ public struct Settings: Equatable, Sendable {
     public var dirtyLimit = 1000
   }
 
-  /// Who reads the database on a miss, who writes to it, and when.
+  /// The caching strategy. It determines whether the client or the cache server reads the database
+  /// on a miss, which of them writes to the database, and when.
   public enum CacheMode: String, CaseIterable, Sendable {
     case readThrough = "read-through"
     case cacheAside = "cache-aside"
@@ -163,8 +167,9 @@ public struct Settings: Equatable, Sendable {
     /// How many other nodes are asked to ping an unresponsive one (k).
     public var indirect = 3
     public var swimOrder = ProbeOrder.roundRobin
-    /// The multipliers for SWIM with n members. A rumor is sent mult * ceil(log10(n + 1)) times,
-    /// and a suspicion lasts mult * max(1, log10 n) protocol periods.
+    /// The multipliers that scale SWIM with the number of members, n. Each membership update
+    /// (rumor) is sent mult * ceil(log10(n + 1)) times. A suspicion lasts mult * max(1, log10 n)
+    /// protocol periods.
     public var rumorMult = 4
     public var suspicionMult = 4
     /// The longest suspicion timeout under SWIM's Lifeguard extension, as a multiple of the
@@ -180,15 +185,15 @@ public struct Settings: Equatable, Sendable {
     /// The number of a peer's heartbeat intervals that the phi detector's statistics cover. See
     /// `ArrivalColumns`.
     public var phiWindow = 1000
-    /// The interval that the phi detector assumes before a peer's first heartbeat. Longer intervals
-    /// between heartbeats are not recorded.
+    /// The heartbeat interval that the phi accrual failure detector assumes before it has heard
+    /// from a peer. Intervals longer than this are left out of the detector's statistics.
     public var phiFirst = SimDuration.seconds(2)
-    /// For the phi detector's `normal` model, the minimum standard deviation of heartbeat intervals
-    /// and a pause that is always tolerated.
+    /// The minimum standard deviation of heartbeat intervals in the phi accrual detector's `normal`
+    /// model. The next setting is the length of a pause that this model always tolerates.
     public var phiMinDeviation = SimDuration.milliseconds(100)
     public var phiPause = SimDuration.seconds(3)
-    /// The threshold for a local pause. A node that was itself paused for this long suspends
-    /// failure detection for the same length of time.
+    /// How long a node must have been paused itself before the phi detector distrusts its own
+    /// timing. After such a pause, the node suspends failure detection for this length of time.
     public var phiLocalPause = SimDuration.seconds(5)
   }
 
@@ -230,11 +235,11 @@ public struct Settings: Equatable, Sendable {
     public var loss = 0.0
     /// The transport for requests and replication; gossip and pings are always datagrams.
     public var transport = Transport.tcp
-    /// Measured delays that replace link latency and stream ordering between coordinators and
-    /// replicas.
+    /// Delays from published measurements, to use for messages between coordinators and replicas.
+    /// They replace the simulated link latency and in-order delivery.
     public var replicaDelays = ReplicaDelays.links
-    /// The initial retransmission delay, which doubles each time, and the timeout that breaks a
-    /// connection.
+    /// The delay before a lost message is first retransmitted. The delay doubles with each
+    /// retransmission. The next setting is the timeout that breaks a connection.
     public var retransmit = SimDuration.milliseconds(200)
     public var streamTimeout = SimDuration.seconds(10)
   }
@@ -242,7 +247,8 @@ public struct Settings: Equatable, Sendable {
   public enum Transport: String, CaseIterable, Sendable { case tcp, udp }
 
   public struct Host: Equatable, Sendable {
-    /// Workers for replica reads and writes, and for requests being coordinated.
+    /// The number of workers that serve reads and writes as a replica. The next setting is the
+    /// number of workers that coordinate requests.
     public var workers = 8
     public var coordinators = 128
     /// Requests that may wait for a worker; further ones are rejected as overloaded.
@@ -268,7 +274,7 @@ public struct Settings: Equatable, Sendable {
     public var attemptTimeout = SimDuration.milliseconds(400)
     /// The backoff before the first retry; it doubles with each retry.
     public var retryBackoff = SimDuration.milliseconds(50)
-    /// Each wait is shortened at random by up to this share.
+    /// Each backoff before a retry is shortened by a random amount, up to this share of its length.
     public var retryJitter = 0.5
     /// The number of retries that each first attempt adds to its location's retry budget. If this
     /// is at least `retries`, the budget never runs out.
@@ -280,9 +286,10 @@ public struct Settings: Equatable, Sendable {
   public struct Workload: Equatable, Sendable {
     /// Operations started per second, across all clients.
     public var rate = 600.0
-    /// Operations per second that greedy clients, one in each location, send on top of `rate`.
+    /// The extra operations per second that misbehaving ("greedy") clients send on top of `rate`.
+    /// Each location has one such client.
     public var greedyRate = 0.0
-    /// Share of `rate` that comes from the locations whose weight is 0.
+    /// The share of the request rate (`rate`) that is split among the locations whose weight is 0.
     public var remoteShare = 0.0
     public var readShare = 0.9
     public var keys = 1000
@@ -291,12 +298,13 @@ public struct Settings: Equatable, Sendable {
     /// Share of operations that go to the hot key if the distribution is `hot`.
     public var hotShare = 0.5
     public var valueSize = 1024
-    /// Whether keys are named `users:…`, `orders:…` and `products:…` in turn. Products get the
-    /// share of requests that users and orders leave over.
+    /// Whether the workload has three kinds of key, named `users:…`, `orders:…` and `products:…` in
+    /// rotation. Products get the share of requests that is not assigned to users or orders.
     public var families = false
     public var usersShare = 0.3
     public var ordersShare = 0.3
-    /// Share of requests that are queries, and how many keys a query reads at once.
+    /// The share of requests that are multi-key queries. The next setting is the number of keys
+    /// that each query reads.
     public var queryShare = 0.0
     public var fanOut = 10
     /// Whether a query reads one key from every group, instead of a fixed number of keys.
@@ -307,7 +315,7 @@ public struct Settings: Equatable, Sendable {
   public struct Observe: Equatable, Sendable {
     /// Whether to check the history's consistency during the run.
     public var verdict = true
-    /// How many of the latest operations keep their trace.
+    /// The number of most recent operations whose traces are kept.
     public var traces = 4096
     /// How many older traces of failed, slow or stale operations are kept.
     public var notable = 512
@@ -319,7 +327,7 @@ public struct Settings: Equatable, Sendable {
 extension Settings {
   /// The consistency level: which replies a request waits for. The names are Cassandra's.
   public enum Level: String, CaseIterable, Sendable {
-    /// Any R or W replicas.
+    /// Waits for any R replicas on a read, or any W replicas on a write.
     case count
     case one, two, three, quorum, all
     /// Any replica in the coordinator's location.
@@ -355,7 +363,8 @@ extension Settings {
   public struct Replication: Equatable, Sendable {
     public var mode = ReplicationMode.async
     public var reads = ReplicationReads.primary
-    /// Async: a log entry is sent this long after it was written.
+    /// With asynchronous replication, the delay between writing a log entry and sending it to the
+    /// replicas.
     public var shipDelay = SimDuration.milliseconds(20)
     /// How long a semi-sync write waits for a replica. The value is MySQL's default.
     public var semiSyncTimeout = SimDuration.milliseconds(10_000)
@@ -363,15 +372,17 @@ extension Settings {
     /// How long a cold standby takes to start before it serves.
     public var startUp = SimDuration.milliseconds(5000)
     public var decider = FailoverDecider.replicas
-    /// The number of voters that run on dedicated hosts, and their locations. If no locations are
-    /// given, voters are assigned round-robin to the cluster's locations.
+    /// The number of dedicated hosts that vote on failovers. Their locations can be set too. By
+    /// default, they are assigned round-robin to the cluster's locations.
     public var voterCount = 0
     public var votersPerLocation: [LocationValue<Int>] = []
-    /// How long a primary serves without reaching a majority of the voters, if `fencing` is on.
+    /// With `fencing` on, how long a primary keeps serving after it loses contact with a majority
+    /// of the hosts that vote on failovers.
     public var stepDown = SimDuration.milliseconds(900)
     /// Whether all groups stop serving while any group has no primary, as in Redis Cluster.
     public var fullCoverage = false
-    /// The limits on the number of in-sync replicas, counting the primary.
+    /// The minimum number of in-sync replicas, counting the primary. The next setting is the
+    /// maximum.
     public var minInSync = 1
     public var maxInSync = 16
     /// How long a replica may be silent before it leaves the in-sync set.
@@ -381,7 +392,8 @@ extension Settings {
     public var lease = SimDuration.milliseconds(1000)
     public var failBack = false
     public var heartbeat = SimDuration.milliseconds(100)
-    /// How long a promotion waits for the members' log positions.
+    /// How long a failover waits for the group's members to report their log positions before it
+    /// promotes one of them.
     public var canvass = SimDuration.milliseconds(200)
     /// The delay between a node learning of a new primary and starting to use it.
     public var redirect = SimDuration.milliseconds(500)
@@ -390,7 +402,8 @@ extension Settings {
     /// Whether a replica needs one of its host's workers to replay a write.
     public var replayOnWorkers = false
 
-    /// Whether the voters keep an in-sync set and promote only its members.
+    /// Whether the hosts that vote on failovers track the set of in-sync replicas and promote only
+    /// replicas from that set.
     public var tracksInSyncSet: Bool {
       decider == .controllers || decider.hasVoters && mode == .sync
     }

@@ -1,10 +1,9 @@
-/// Each key's latest acknowledged write and its time, as seen from outside the cluster. The
-/// protocols never use this.
+/// Records each key's latest acknowledged write and when it was acknowledged, as an outside
+/// observer would. The simulated protocols never read this record.
 ///
-/// An acknowledged write that is newer than all earlier ones is called an advance. To bound memory,
-/// each key keeps its latest two advances, and a shared history keeps about 250,000 older ones.
-/// Only two are kept per key because every checkpoint copies them, whereas checkpoints share the
-/// history.
+/// An acknowledged write that is newer than all earlier writes of its key is called an advance. To
+/// limit memory, each key keeps only its latest two advances, because every checkpoint copies them.
+/// About 250,000 older advances are kept in one history, which checkpoints share.
 struct AcknowledgedWrites {
   /// A write that was newer than every one acknowledged before it.
   struct Advance {
@@ -15,9 +14,9 @@ struct AcknowledgedWrites {
     var ordinal: UInt32
     /// Whether the write has been counted as permanently lost.
     var isLost = false
-    /// The time in nanoseconds at which a later write with an older timestamp was acknowledged.
-    /// That later write began after this one was acknowledged, so from every client's point of view
-    /// it replaced this one.
+    /// The time in nanoseconds at which this write was overtaken, meaning that a later write with
+    /// an older timestamp was acknowledged. The later write began after this one was acknowledged,
+    /// so every client considers this one replaced.
     var overtakenAt = Int64.max
     var version: Version { write.version }
   }
@@ -67,7 +66,8 @@ struct AcknowledgedWrites {
       let (since, _) = staleness(of: version, frontier: frontier(key), key: key)
       guard since < invoked else { return .discarded }
       let latest = slot(index, counts[index] - 1)
-      // Only a write that was acknowledged before this one began counts as earlier.
+      // Another write counts as earlier than this one only if it was acknowledged before this one
+      // began.
       if advances[latest].at < invoked {
         hasOvertaken = true
         advances[latest].overtakenAt = min(advances[latest].overtakenAt, now)
@@ -83,8 +83,8 @@ struct AcknowledgedWrites {
     return .latest
   }
 
-  /// Returns the version under which this value's write was acknowledged. If that record is no
-  /// longer kept, returns the version in `found`.
+  /// Returns the version with which the write of the value in `found` was acknowledged. If that
+  /// acknowledgment is no longer on record, returns the version in `found`.
   func acknowledgedVersion(_ found: Versioned, key: UInt32) -> Version {
     guard found.version > .initial else { return found.version }
     var version = found.version
@@ -97,8 +97,8 @@ struct AcknowledgedWrites {
     return version
   }
 
-  /// Returns when this value's write was acknowledged, in nanoseconds. Returns nil if the write was
-  /// never acknowledged or its record is no longer kept.
+  /// Returns the time in nanoseconds at which the write of this value was acknowledged. Returns nil
+  /// if the write was never acknowledged or is no longer on record.
   func acknowledgedAt(_ value: UInt64, key: UInt32) -> Int64? {
     var at: Int64?
     visit(key) { advance in
@@ -108,9 +108,9 @@ struct AcknowledgedWrites {
     return at
   }
 
-  /// Returns when a version was overtaken by a later write with an older timestamp, in nanoseconds,
-  /// or nil if it never was. From that time on, its value is stale even though no newer version was
-  /// acknowledged.
+  /// Returns the time in nanoseconds at which a later write with an older timestamp replaced this
+  /// version, or nil if that never happened. From then on, the version's value counts as stale,
+  /// although no newer version was acknowledged.
   @inline(__always)
   func overtaken(_ version: Version, key: UInt32) -> Int64? {
     hasOvertaken ? overtakenAt(version, key) : nil
@@ -125,10 +125,11 @@ struct AcknowledgedWrites {
     return since
   }
 
-  /// Measures a stale read, which returned `version` although `frontier` had been acknowledged
-  /// before the read began. Returns when `version` was overwritten, in nanoseconds, and how many
-  /// acknowledged versions it was behind. If the overwriting write is no longer kept, the oldest
-  /// kept write is used instead.
+  /// Measures how stale a read was. The read returned `version`, although the newer version
+  /// `frontier` had been acknowledged before the read began. The result is the time in nanoseconds
+  /// at which `version` was overwritten, and the number of acknowledged versions by which it was
+  /// behind. If the overwriting write is no longer on record, the oldest write on record is used
+  /// instead.
   func staleness(of version: Version, frontier: Version, key: UInt32) -> (since: Int64, behind: Int)
   {
     var since = Int64.max

@@ -5,23 +5,25 @@
 /// The protocols never use this, and it is not part of the state hash.
 struct DivergentWrites {
   struct Write {
-    /// The write's version. Its node is the coordinator, primary or cache that accepted the write.
+    /// The write's version. The node recorded in the version is the coordinator, primary or cache
+    /// server that accepted the write.
     let version: Version
-    /// The number of the latest network partition at the time of the write. A partition that begins
-    /// later doesn't keep other nodes from knowing of the write.
+    /// The number of the most recent network partition at the time of the write. Partitions with
+    /// higher numbers began after the write, so they could not have hidden it from other nodes.
     let partition: Int
-    /// Whether consensus or overlapping quorums put this write in a single order with all other
-    /// writes that have this flag.
+    /// Whether the write is totally ordered, by consensus or by overlapping quorums, with all other
+    /// writes that have this flag set.
     let isOrdered: Bool
     /// The replicas through which other nodes can learn of the write.
     let relays: [NodeID]
   }
 
-  /// When the first of the active partitions began, in nanoseconds; `.max` if there is none.
+  /// The start time in nanoseconds of the earliest network partition that is still active, or
+  /// `.max` if none is active.
   private(set) var since = Int64.max
   private(set) var latestPartition = 0
-  /// For each key, the last write on each side of the partition. These are the writes that no later
-  /// writer could have seen.
+  /// For each key, the last write on each side of a network partition. A write is listed only if no
+  /// later writer could have seen it.
   private var lastWrites: ContiguousArray<[Write]> = []
   /// The number of keys that had a write overwritten when a partition healed, summed over all
   /// partitions.

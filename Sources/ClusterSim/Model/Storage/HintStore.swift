@@ -41,7 +41,7 @@ struct HintStore {
   private(set) var count = 0
   /// A lower bound on the hints' creation times, so most checks for expired hints need no scan.
   private var oldest = Int64.max
-  /// Whether the store has stopped trying to send hints. It tries again when a hint is added,
+  /// Whether the hint store has paused its attempts to send hints. It resumes when a hint is added,
   /// acknowledged or overdue, or when a target node comes back.
   private var isBlocked = false
 
@@ -71,7 +71,7 @@ struct HintStore {
     return queues[queueIndex].waiting.count + queues[queueIndex].outstanding
   }
 
-  /// Adds the number of hints for each target.
+  /// Adds this store's number of hints for each target node to `counts`.
   func addCounts(to counts: inout [Int]) {
     guard !isEmpty else { return }
     for (index, queue) in queues.enumerated() {
@@ -86,8 +86,9 @@ struct HintStore {
   /// Call this when a node that has hints waiting may be reachable again.
   mutating func unblock() { isBlocked = false }
 
-  /// Whether the store has no work to do. There is work if a hint can be sent, is overdue at `now`,
-  /// or was stored before `time`.
+  /// Whether the hint store has nothing to do. It has work if any hint can be sent, has an
+  /// acknowledgment that is overdue at `now`, or was stored before `time` and has therefore
+  /// expired.
   @inline(__always)
   func isIdle(since time: Int64, now: Int64) -> Bool {
     isBlocked && oldest >= time && firstDue > now
@@ -103,7 +104,8 @@ struct HintStore {
   /// The highest-numbered node that has ever been a hint target.
   var lastTarget: NodeID? { targets.last.map { NodeID($0) } }
 
-  /// The first hint target whose number is at least that of `node`.
+  /// Returns the lowest-numbered node that has been a target of hints and is numbered `node` or
+  /// higher.
   func target(from node: NodeID) -> NodeID? {
     let index = index(from: node.rawValue)
     return index < targets.count ? NodeID(targets[index]) : nil
@@ -124,9 +126,9 @@ struct HintStore {
     return index < targets.count && targets[index] == target ? index : nil
   }
 
-  /// Dequeues the oldest hint for `target` and returns it with the handle for its acknowledgment.
-  /// The hint counts as lost if it is not acknowledged within `timeout` nanoseconds, which is
-  /// doubled for a target that was late.
+  /// Dequeues the oldest hint for `target`, and returns the hint and a handle for its
+  /// acknowledgment. The hint counts as lost if it is not acknowledged within `timeout`
+  /// nanoseconds. That timeout backs off exponentially while the target's acknowledgments are late.
   mutating func send(
     to target: NodeID, now: Int64, timeout: Int64
   ) -> (handle: UInt64, hint: Hint)? {
@@ -199,7 +201,8 @@ struct HintStore {
     var dropped: ContiguousArray<UInt32> = []
     guard oldest < time else { return dropped }
     for target in queues.indices {
-      // The queue is not sorted by age, because unacknowledged hints are requeued at the end.
+      // Scan the whole queue of hints. It is not sorted by age, because unacknowledged hints are
+      // requeued at the end.
       let waiting = queues[target].waiting.count
       guard (0..<waiting).contains(where: { queues[target].waiting[$0].since < time }) else {
         continue
@@ -220,9 +223,9 @@ struct HintStore {
     return dropped
   }
 
-  /// Drops the hints stored at `time` or later, which had not reached the disk, and returns one key
-  /// per hint. No hint may be in flight. This also clears the latest versions of all keys; restore
-  /// them with `setLatest`.
+  /// Drops the hints that had not reached the disk, meaning those stored at `time` or later, and
+  /// returns the key of each. No hint may be in flight when this is called. This also clears the
+  /// record of each key's latest hinted version, so restore that record with `setLatest`.
   mutating func dropUnsynced(since time: Int64) -> ContiguousArray<UInt32> {
     precondition(sent.isEmpty, "hints lost while some are in flight")
     var lost: ContiguousArray<UInt32> = []

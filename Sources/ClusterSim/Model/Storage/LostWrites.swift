@@ -18,7 +18,7 @@ public struct LostWrite: Sendable, Equatable {
     case failover
     /// A deposed primary acknowledged the write after another had been promoted.
     case splitBrain
-    /// With several primaries: a concurrent write had a later timestamp.
+    /// In multi-primary replication, a concurrent write with a later timestamp won.
     case conflict
     /// A client's retry of an older write overwrote this one.
     case repeated
@@ -42,7 +42,7 @@ public struct LostWrite: Sendable, Equatable {
     }
   }
   public let cause: Cause
-  /// Number of the write operation, the value that histories show.
+  /// The write operation's sequence number. Histories show this number as the written value.
   public let value: UInt64
   public let key: String
   public let coordinator: NodeID

@@ -1,10 +1,12 @@
-/// The history of acknowledged writes that raised their key's latest version, beyond the two per
-/// key in `AcknowledgedWrites`. The oldest entries are dropped first.
+/// The older part of the history of acknowledged writes. It holds writes that raised their key's
+/// latest version, apart from each key's latest two, which are in `AcknowledgedWrites`. The oldest
+/// entries are dropped first.
 ///
-/// Without this history, a read that is a hundred versions behind would count as stale only since
-/// the second latest write, and only two of a hundred lost writes would be found.
+/// Without this history, a read that is a hundred versions behind would seem only two versions
+/// behind, and only two of a hundred lost writes would be found.
 ///
-/// Entries are stored in chunks, so a checkpoint shares all but the last chunk.
+/// Entries are stored in chunks, so that a checkpoint can share all but the last chunk with the
+/// live run.
 struct OlderAdvances {
   private struct Entry {
     var advance: AcknowledgedWrites.Advance
@@ -17,7 +19,7 @@ struct OlderAdvances {
   private static var chunkLimit: UInt64 { 256 }
 
   private var chunks: ContiguousArray<ContiguousArray<Entry>> = []
-  /// By key, the number of its last entry; 0 for none.
+  /// For each key, the number of its most recent history entry, or 0 if it has none.
   private var last: ContiguousArray<UInt64> = []
   /// Entries ever appended; their numbers start at 1.
   private var count: UInt64 = 0

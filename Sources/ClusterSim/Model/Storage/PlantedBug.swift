@@ -27,12 +27,14 @@ package enum PlantedBug: CaseIterable {
   /// Concurrent versions are merged as if the one with the later clock had replaced the other.
   case joinDropsSibling
 
-  // A group keeps serving a shard that it has given away, if the requesting node has a stale
-  // directory. This bug and the following ones affect shard moves, with one primary or several.
+  // A replica group keeps serving a shard that it has given away, when the request comes from a
+  // node with a stale shard directory. This bug and the ones after it affect shard moves, in both
+  // single-primary and multi-primary replication.
   case staleRouteServed
   /// Writes made while a shard's keys were being copied are never sent to the shard's new group.
   case tailStaysBehind
-  /// The new group serves the shard as soon as its first part has arrived.
+  /// A moving shard's new replica group starts serving it as soon as the first batch of keys has
+  /// arrived.
   case ownsBeforeCopied
   /// A primary acknowledges a step of a shard move that a failover could still undo.
   case stepNotSecured

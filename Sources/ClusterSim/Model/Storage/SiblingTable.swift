@@ -1,11 +1,12 @@
-/// Stores versions with vector clocks, and the sets of siblings held by replicas and messages. Each
-/// set is identified by a small number, so that messages stay trivial values. Equal sets have equal
-/// numbers, and set 0 is the initial value with an empty clock.
+/// Stores the versions that have vector clocks, and the sets of siblings (concurrent versions) that
+/// replicas and messages hold. Each set is identified by a small number, so that messages remain
+/// trivial values. Equal sets have equal numbers. Set 0 is the initial value, with an empty clock.
 ///
-/// A version has a dot, which is the (node, counter) of its own write, and a causal past, which is
-/// the clock of what its client had read. A version replaces exactly the versions in its past. So
-/// two writes through one coordinator from the same context are siblings, whereas with plain vector
-/// clocks the second would overwrite the first (Almeida et al., "Dotted version vectors", 2014).
+/// Each version has a dot and a causal past. The dot is the (node, counter) pair of the version's
+/// own write. The causal past is the clock of what the writing client had read. A version replaces
+/// exactly the versions in its past. Two writes that have the same coordinator and the same past
+/// are therefore siblings. With plain vector clocks, the second would overwrite the first (Almeida
+/// et al., "Dotted version vectors", 2014).
 struct SiblingTable {
   struct Sibling {
     var write: Versioned
@@ -27,7 +28,8 @@ struct SiblingTable {
   private var freeSets: ContiguousArray<UInt32> = []
   /// Never iterate this dictionary: its order is not deterministic.
   private var numbers: [Members: UInt32] = [[]: 0]
-  /// The number of sibling sets, both now and after the last garbage collection.
+  /// The current number of sibling sets. `countAfterSweep` holds the number that remained after the
+  /// last garbage collection.
   private(set) var count = 1
   private var countAfterSweep = 1
 
@@ -66,7 +68,8 @@ struct SiblingTable {
     }
   }
 
-  /// The causal context of a client that read the set: its versions and everything they replaced.
+  /// Returns the causal context of a client that has read this set of siblings. The context covers
+  /// the siblings and every version that they replaced.
   func clock(of set: UInt32) -> VectorClock {
     var clock = VectorClock()
     for id in ids(set) { clock.merge(self.clock(ofSibling: id)) }
@@ -106,11 +109,11 @@ struct SiblingTable {
     return siblings[Int(newer)]!.past.knows(sibling.node, sibling.counter)
   }
 
-  /// Merges two sibling sets, dropping each version that is replaced by a member of the other set.
+  /// Merges two sets of siblings, dropping each version that a member of the other set replaces.
   ///
-  /// A version that has been replaced does not itself replace other versions. The reason is that
-  /// with truncated clocks, the third of three successive versions may not know of the first, and
-  /// the result must not depend on whether this replica ever saw the second.
+  /// A version that has itself been replaced does not replace others. This matters when clocks are
+  /// truncated. Given three successive versions, the third may then have no record of the first,
+  /// and the result must not depend on whether this replica ever saw the second.
   mutating func join(_ left: UInt32, _ right: UInt32) -> UInt32 {
     if left == right || right == 0 { return left }
     if left == 0 { return right }
@@ -194,8 +197,8 @@ struct SiblingTable {
 
   // MARK: Garbage collection
 
-  /// Whether garbage collection is due, because the number of sibling sets has more than doubled
-  /// since the last collection.
+  /// Whether it is time to garbage-collect sibling sets. That is the case once their number has
+  /// more than doubled since the last collection.
   var isDue: Bool { count > 2 * countAfterSweep + 4096 }
 
   /// Frees all sibling sets that are not marked in `isUsed`, along with the versions that only

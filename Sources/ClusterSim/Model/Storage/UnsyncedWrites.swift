@@ -1,9 +1,10 @@
-/// An undo log for when `storage.fsync` is off and writes are acknowledged before they are synced.
-/// It holds the entries overwritten since the last sync, so that a kill can restore them.
+/// An undo log for writes that were acknowledged but not yet synced to disk, which happens when
+/// `storage.fsync` is off. It holds the entries that were overwritten since the last sync, so that
+/// they can be restored if the node is killed.
 ///
 /// Each node syncs every `storage.sync_interval`, but the sync is not a simulated event. Instead,
-/// each record belongs to a numbered interval, and the first record of a new interval drops all
-/// earlier records as synced.
+/// each undo record belongs to a numbered interval. When the first record of a new interval is
+/// added, all earlier records count as synced and are dropped.
 struct UnsyncedWrites {
   private struct Overwritten {
     var key: UInt32

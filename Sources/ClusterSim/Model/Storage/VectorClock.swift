@@ -1,10 +1,10 @@
-/// The writes of each coordinator that a version has seen, as (node, counter) pairs sorted by node
-/// (Dynamo, section 4.4).
+/// A vector clock, which records the writes that a version has seen. It consists of (node, counter)
+/// pairs sorted by node, one for each coordinator (Dynamo, section 4.4).
 ///
-/// A pair means that all of the node's writes up to the counter have been seen. Gaps are possible
-/// here, because a coordinator need not store the key itself: a client may read a coordinator's
-/// fifth write without seeing its fourth, which is a sibling. A write beyond a gap is kept
-/// separately, as a dot, until the gap closes.
+/// A pair means that all of the node's writes up to the counter have been seen. Gaps can occur
+/// here, because a coordinator need not store the key itself. For example, a client may read a
+/// coordinator's fifth write without seeing its fourth, which is a sibling. A write that follows a
+/// gap is stored separately, as a dot, until the gap closes.
 public struct VectorClock: Equatable, Sendable {
   public struct Entry: Equatable, Sendable {
     public var node: NodeID
@@ -14,8 +14,8 @@ public struct VectorClock: Equatable, Sendable {
     var raised: Int64
   }
   public private(set) var entries: ContiguousArray<Entry> = []
-  /// The individual writes that this clock has seen although it is missing an earlier write by the
-  /// same node. They are sorted by node and counter.
+  /// The writes that this clock has seen out of order, meaning that an earlier write by the same
+  /// node is still missing. They are sorted by node and counter.
   public private(set) var dots: ContiguousArray<Entry> = []
 
   /// Returns the highest counter up to which this clock has seen all of a node's writes, or 0 if
@@ -67,7 +67,8 @@ public struct VectorClock: Equatable, Sendable {
     closeGap(node)
   }
 
-  /// Folds a node's individually stored writes into its counter, once no earlier write is missing.
+  /// Advances a node's counter over its out-of-order writes (dots) once no earlier write is
+  /// missing, and removes those dots.
   private mutating func closeGap(_ node: NodeID) {
     while let index = dots.firstIndex(where: { $0.node == node }),
       dots[index].counter <= counter(of: node) + 1

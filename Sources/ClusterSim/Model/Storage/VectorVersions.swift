@@ -1,10 +1,13 @@
-/// The state used when `storage.versions` is `vector`, other than the sibling sets on disks.
+/// The extra state that is needed when `storage.versions` is `vector`. It does not include the
+/// siblings stored on the nodes' disks.
 struct VectorVersions {
   var table = SiblingTable()
-  /// The causal context for each location and key, which is the sibling set that the location's
-  /// clients last read or wrote. These clients share a context because they share connections.
+  /// The causal context for each location and key. This is the set of siblings that the location's
+  /// clients last read or wrote. All clients in a location share one context, because they share
+  /// connections.
   private var contexts: ContiguousArray<ContiguousArray<UInt32>> = []
-  /// By location and key: whether a client is writing a merged version back.
+  /// For each location and key, whether a client is currently writing back a merge of concurrent
+  /// versions.
   private var merging: ContiguousArray<ContiguousArray<Bool>> = []
   /// For each key, the set of acknowledged versions that no other acknowledged version has
   /// replaced.
@@ -71,6 +74,7 @@ public struct SiblingMetrics: Sendable, Equatable {
   public internal(set) var maxSiblings = 0
   /// Writes that replaced more than one version.
   public internal(set) var merges = 0
-  /// Clock entries dropped beyond `storage.vector_limit`.
+  /// The number of vector clock entries that were dropped because a clock exceeded
+  /// `storage.vector_limit`.
   public internal(set) var truncations = 0
 }

@@ -18,8 +18,9 @@ struct ArrivalColumns {
   private var means: ContiguousArray<Float> = []
   /// The variance of each host's heartbeat intervals, in nanoseconds squared.
   private var variances: ContiguousArray<Float> = []
-  /// The number of heartbeat intervals recorded for each host. The count saturates, because it no
-  /// longer matters beyond half the size of the phi detector's window.
+  /// The number of heartbeat intervals recorded for each host. The count stops increasing at its
+  /// maximum, which is harmless: the exact count matters only up to half the phi detector's window
+  /// size.
   private var counts: ContiguousArray<UInt16> = []
 
   var bytes: Int { counts.count * 10 }
@@ -37,7 +38,8 @@ struct ArrivalColumns {
   mutating func widen(to width: Int) {
     guard width > counts.count else { return }
     if counts.capacity < width {
-      // Grow the arrays slightly instead of doubling them, because every node has its own copy.
+      // Grow the arrays by a small amount instead of doubling them. Every node has its own arrays,
+      // so unused capacity would add up.
       let capacity = width + max(8, width / 32)
       means.reserveCapacity(capacity)
       variances.reserveCapacity(capacity)

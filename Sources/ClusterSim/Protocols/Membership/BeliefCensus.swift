@@ -5,8 +5,8 @@ struct BeliefChange {
   let to: Belief
 }
 
-/// Counts, for each host, the running members that believe it is suspect or dead. The counts are
-/// updated on every change of belief, because recounting would take n steps each time.
+/// For each host, counts the running members that believe the host is suspect or dead. The counts
+/// are updated whenever a belief changes, because a full recount would take one step per member.
 struct BeliefCensus {
   private var suspects: ContiguousArray<Int32> = []
   private var deaths: ContiguousArray<Int32> = []
@@ -35,7 +35,8 @@ struct BeliefCensus {
     count(change.subject, change.to, 1)
   }
 
-  /// Adds the beliefs of a member that starts or resumes.
+  /// Adds a member's beliefs about other hosts to the counts. Called when that member starts or
+  /// resumes.
   mutating func enter(_ table: MembershipTable, now: Int64) {
     memberNanoseconds = memberTime(now: now)
     countedTo = now

@@ -10,12 +10,14 @@ struct HeartbeatColumns {
   /// For each host, the index in `moments` of the time at which its heartbeat counter last
   /// increased, or `noMoment` for non-members.
   private var rises: ContiguousArray<UInt16> = []
-  /// For each host, the index in `moments` of the time at which the belief about it last changed,
-  /// or `noMoment`. The array is empty until some belief changes.
+  /// For each host, when it last changed between alive, suspect and dead in this table. The time is
+  /// stored as an index into `moments`, or as `noMoment` if there was no change. The array is empty
+  /// until the first such change.
   private var held: ContiguousArray<UInt16> = []
   /// The distinct timestamps. They are sorted, so that comparing indexes compares times.
   private var moments: ContiguousArray<Int64> = []
-  /// When `moments` reaches this size, unreferenced timestamps are dropped.
+  /// The size of the timestamp table (`moments`) at which timestamps that no host refers to are
+  /// dropped.
   private var momentLimit = 256
 
   static var counterMask: UInt32 { 1 << 30 - 1 }
@@ -46,8 +48,9 @@ struct HeartbeatColumns {
     held.isEmpty || held[index] == Self.noMoment ? nil : moments[Int(held[index])]
   }
 
-  /// Appends a host. `rose` is when its counter last rose (nil for non-members), and `heldSince` is
-  /// when the belief last changed (nil if it never did).
+  /// Appends an entry for a host. `rose` is the time at which the host's heartbeat counter last
+  /// increased, or nil for a non-member. `heldSince` is the time at which `belief` last changed, or
+  /// nil if it never has.
   mutating func append(_ belief: Belief, rose: Int64?, heldSince: Int64?) {
     beats.append(UInt32(belief.rawValue) << 30)
     let rise = rose.map { moment($0) } ?? Self.noMoment
@@ -56,7 +59,7 @@ struct HeartbeatColumns {
     if let heldSince { setHeld(beats.count - 1, heldSince) }
   }
 
-  /// Turns a host that already has an entry into a member.
+  /// Marks a host as a cluster member. The host must already have an entry in the table.
   mutating func begin(_ index: Int, now: Int64) {
     let moment = moment(now)
     beats[index] = 0
@@ -65,7 +68,8 @@ struct HeartbeatColumns {
 
   mutating func reserve(_ width: Int) {
     if beats.capacity >= width { return }
-    // Grow slightly instead of doubling, because every node has a table.
+    // Grow the arrays by a small amount instead of doubling them. Every node has its own table, so
+    // unused capacity would add up.
     let capacity = width + max(8, width / 32)
     beats.reserveCapacity(capacity)
     rises.reserveCapacity(capacity)
@@ -117,8 +121,9 @@ struct HeartbeatColumns {
     return oldest == Self.noMoment ? nil : moments[Int(oldest)]
   }
 
-  /// Adopts each higher counter in `remote` for hosts that are believed alive here. Skips `me` and
-  /// hosts that have left according to `remote`.
+  /// Merges the heartbeat counters from another node's table, `remote`, keeping the higher counter
+  /// for each host that this node believes alive. Skips this node (`me`) and hosts that `remote`
+  /// marks as having left.
   mutating func merge(_ remote: ContiguousArray<UInt32>, except me: Int, now: Int64) {
     let moment = moment(now)
     let own = (beats[me], rises[me])
@@ -130,8 +135,8 @@ struct HeartbeatColumns {
           for index in 0..<count {
             let held = beats[index]
             let counter = remote[index] < left ? remote[index] & Self.counterMask : 0
-            // For a host that is not believed alive, the belief bits make `held` larger than any
-            // heartbeat counter, so this comparison is false.
+            // If the host is not believed alive, the top bits of `held` are set. `held` is then
+            // larger than any heartbeat counter, so this comparison is false.
             let isNewer = counter > held
             beats[index] = isNewer ? counter : held
             rises[index] = isNewer ? moment : rises[index]
@@ -142,7 +147,8 @@ struct HeartbeatColumns {
     (beats[me], rises[me]) = own
   }
 
-  /// Merges `remote`, and passes each host whose counter rose to `risen`, in host order.
+  /// Merges the heartbeat counters from another node's table, `remote`. Calls `risen` for each host
+  /// whose counter increased, in host order.
   mutating func merge(
     _ remote: ContiguousArray<UInt32>, except me: Int, now: Int64, _ risen: (Rise) -> Void
   ) {
@@ -206,8 +212,9 @@ struct HeartbeatColumns {
     return newMoment(now)
   }
 
-  /// Finds or inserts a timestamp that is out of order. This happens because a new table starts
-  /// with its members' join times, which are unsorted.
+  /// Returns the index of a timestamp that may be out of order, inserting the timestamp if it is
+  /// new. Such timestamps occur because a new table starts with its members' join times, which are
+  /// unsorted.
   private mutating func number(of time: Int64) -> UInt16 {
     if moments[moments.count - 1] == time { return UInt16(moments.count - 1) }
     let position = moments.firstIndex { $0 >= time }!

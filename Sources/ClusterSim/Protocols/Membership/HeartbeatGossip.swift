@@ -15,15 +15,15 @@ struct Rise: Equatable {
 
 /// One node's failure detector, which gossips heartbeat counters.
 ///
-/// Every `gossip_interval` the node increments its counter and sends its membership table, or
-/// `packet` entries of it, to `fanout` random peers. If a peer's counter has not risen for
-/// `suspect_after`, the peer is suspected, and `confirmers` other nodes are asked whether they saw
-/// the counter rise. If it still has not risen `dead_after` later, the peer is believed dead. Each
-/// node decides for itself, as in Cassandra's Gossiper. Beliefs are sent only so that a suspected
-/// node can refute the suspicion.
+/// Every `gossip_interval`, the node increments its own counter and sends its membership table (or
+/// `packet` entries of it) to `fanout` random peers. If a peer's counter has not increased for
+/// `suspect_after`, the node suspects that peer and asks `confirmers` other nodes whether they have
+/// seen an increase. If there is still no increase `dead_after` later, the node considers the peer
+/// dead. Each node decides for itself, as in Cassandra's Gossiper. A node shares its suspicions
+/// only so that the suspected node can refute them.
 struct HeartbeatGossip {
-  /// A ring buffer of the peers whose counters rose most recently. They have priority in a packet
-  /// of limited size.
+  /// A ring buffer of the peers whose heartbeat counters increased most recently. These peers get
+  /// priority when a gossip packet can't hold the whole table.
   private var recent: ContiguousArray<NodeID> = []
   private var oldest = 0
 
@@ -41,7 +41,8 @@ struct HeartbeatGossip {
     let alive = count - dead
     if alive > 0 {
       for _ in 0..<min(fanout, alive) {
-        // Redrawing on a duplicate is cheap, because fan-outs are small.
+        // If the draw picks a peer that was already chosen, draw again. This is cheap, because only
+        // a few peers are chosen per round.
         while true {
           let peer = table.peer(at: stream.below(count))
           if table.belief(peer) != .dead, !targets.contains(peer) {
@@ -54,9 +55,10 @@ struct HeartbeatGossip {
     if let peer = table.deadPeer(&stream) { targets.append(peer) }
   }
 
-  /// Builds a gossip message. It carries the whole table if that fits in `packet` entries.
-  /// Otherwise it carries this node, the peers whose counters rose most recently (half the packet),
-  /// and consecutive peers from a random index.
+  /// Builds a gossip message. The message carries the whole membership table if the table fits in
+  /// `packet` entries. Otherwise it carries three things: this node's entry, the peers whose
+  /// heartbeat counters increased most recently (half of the packet), and consecutive peers
+  /// starting at a random index.
   func snapshot(
     of table: MembershipTable, packet: Int, stream: inout RandomStream
   ) -> GossipPayload {
@@ -117,7 +119,8 @@ struct HeartbeatGossip {
     return longest
   }
 
-  /// Random peers to ask about a suspect, among those believed alive.
+  /// Picks random peers to ask about a suspected node. Only peers that are believed alive are
+  /// picked.
   static func confirmers(
     for suspect: NodeID, in table: MembershipTable, count: Int, stream: inout RandomStream
   ) -> [NodeID] {
@@ -135,9 +138,9 @@ struct HeartbeatGossip {
     return Array(candidates.prefix(count))
   }
 
-  /// With more peers than this, the peers to ask about a suspected node are drawn one by one
-  /// instead of by shuffling. Shuffling all peers on every suspicion took two thirds of the run
-  /// time with 5,000 nodes.
+  /// The peer count above which a node draws the peers to ask about a suspect one by one, instead
+  /// of shuffling the whole list. With 5,000 nodes, shuffling on every suspicion took two thirds of
+  /// the run time.
   private static var drawingLimit: Int { 256 }
 
   /// Randomly picks the peers to ask about a suspected node, in a bounded number of attempts.

@@ -1,5 +1,5 @@
-/// The members of the group, as set by commands. Immutable, so that the tables of
-/// all members can share it.
+/// The cluster's members, as set by operator commands. The list is immutable, so that all members'
+/// tables can share it.
 final class MemberList: Sendable {
   /// The members, in the order in which they were added.
   let nodes: ContiguousArray<NodeID>

@@ -1,11 +1,13 @@
 /// The cost and the false positives of the membership protocol over the whole run.
 ///
-/// Byte counts assume a plain encoding of the simulated messages, plus 28 bytes of IP and UDP
-/// headers each. A gossip entry takes 11 bytes (node 2, counter 4, incarnation 4, belief 1) and a
-/// rumor 9 (about 2, from 2, incarnation 4, belief 1). The fixed part of a gossip message takes 3
-/// bytes, and that of a SWIM message 9 (kind 1, sequence 4, origin 2, subject 2). A query about a
-/// suspect takes 3 bytes and its reply 11. Real implementations identify members by address, so
-/// their sizes differ; the number of messages is unaffected.
+/// Byte counts assume a plain encoding, plus 28 bytes of IP and UDP headers per message. A gossip
+/// entry takes 11 bytes: 2 for the node, 4 for the counter, 4 for the incarnation and 1 for the
+/// belief. A SWIM rumor takes 9 bytes: 2 for its subject, 2 for its source, 4 for the incarnation
+/// and 1 for the belief. The fixed part of a gossip message takes 3 bytes. The fixed part of a SWIM
+/// message takes 9: 1 for the kind, 4 for the sequence number, 2 for the origin and 2 for the
+/// subject. A query about a suspected node takes 3 bytes, and its reply takes 11. Real
+/// implementations identify members by address, so their messages have different sizes, but the
+/// number of messages is the same.
 public struct MembershipMetrics: Sendable, Equatable {
   public let detector: Settings.Detector
   /// Messages sent, whether they arrived or not.
@@ -16,7 +18,8 @@ public struct MembershipMetrics: Sendable, Equatable {
   /// Suspicions of hosts that were up and reachable.
   public let falseSuspicions: Int
   /// The longest time that any node went without a heartbeat from a running host that it believed
-  /// alive. `suspect_after` must be longer than this. Nil for other detectors.
+  /// alive. To avoid false suspicions, `suspect_after` must be longer than this. Nil unless the
+  /// `heartbeat` detector is in use.
   public let longestSilence: SimDuration?
 
   public var messagesPerMemberSecond: Double? {

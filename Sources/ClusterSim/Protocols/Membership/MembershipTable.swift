@@ -17,7 +17,8 @@ struct MembershipTable {
   }
 
   private(set) var me: NodeID
-  /// This node's current incarnation. Its own table entry holds the incarnation last gossiped.
+  /// This node's current incarnation number. The node's own entry in the table holds the
+  /// incarnation that it last gossiped.
   var incarnation: UInt32
   /// The numbers of peers that are believed dead and that are suspected.
   private(set) var deadCount = 0
@@ -27,12 +28,14 @@ struct MembershipTable {
 
   private(set) var memberList: MemberList
   private var ownIndex = 0
-  /// When the table was created. A member that joined later is known from its join time.
+  /// The time at which the table was created. For a member that joined later, the table uses that
+  /// member's join time instead.
   private var since: Int64
 
-  /// The entries that differ from the initial state, indexed by host. Once `columns` is allocated,
-  /// beliefs are stored there, and only non-default incarnation numbers remain here. The default
-  /// incarnation is 0 before a member's first heartbeat and 1 afterward.
+  /// The table's entries that differ from the initial state, indexed by host. Once `columns` has
+  /// been allocated, it stores whether each host is alive, suspect or dead, and only non-default
+  /// incarnation numbers remain here. The default incarnation is 0 before a member's first
+  /// heartbeat and 1 afterward.
   private(set) var opinions = Opinions()
 
   /// The heartbeat data, which is empty until the first heartbeat.
@@ -126,9 +129,9 @@ struct MembershipTable {
   @inline(__always)
   func isAlive(_ node: NodeID) -> Bool { node == me || belief(node) == .alive }
 
-  /// Whether this node would still send to `node`, because it believes `node` alive or only
-  /// suspects it. An unknown node also qualifies: it may have left before this node restarted, and
-  /// an address on disk may still refer to it.
+  /// Whether this node would still send messages to `node`. It would if it believes that `node` is
+  /// alive or merely suspect. It also would if `node` is unknown: such a node may have left before
+  /// this node restarted, and an address on disk may still refer to it.
   @inline(__always)
   func isNotDead(_ node: NodeID) -> Bool {
     if node.index < columns.count {
@@ -223,9 +226,9 @@ struct MembershipTable {
   @inline(__always)
   static func defaultIncarnation(_ counter: UInt32) -> UInt32 { counter == 0 ? 0 : 1 }
 
-  /// Merges all entries of a gossip message at once, with the same result as calling `see` for
-  /// each. Returns false if they must be handled one by one, because some have a non-default
-  /// incarnation or the member lists differ.
+  /// Merges all entries of a gossip message in one pass, with the same result as calling `see` for
+  /// each entry. Returns false if the caller must merge the entries one by one instead. That is
+  /// necessary if an entry has a non-default incarnation or if the two member lists differ.
   mutating func merge(
     _ remote: WholeTable, now: Int64, _ changes: inout [BeliefChange]
   ) -> Bool {
@@ -239,8 +242,8 @@ struct MembershipTable {
     return true
   }
 
-  /// Merges a whole table if the fast path applies, and passes each node whose counter rose to
-  /// `risen`.
+  /// Merges another node's whole membership table in one pass, if that is possible. Calls `risen`
+  /// for each node whose heartbeat counter increased.
   mutating func merge(
     _ remote: WholeTable, now: Int64, _ changes: inout [BeliefChange], _ risen: (Rise) -> Void
   ) -> Bool {
@@ -254,7 +257,7 @@ struct MembershipTable {
     return true
   }
 
-  /// Handles the nodes that are not believed alive here, one by one.
+  /// Merges, one by one, the entries for nodes that this node believes to be suspect or dead.
   private mutating func mergeNonAlive(
     _ remote: WholeTable, now: Int64, _ changes: inout [BeliefChange], _ risen: (Rise) -> Void
   ) {
@@ -272,8 +275,8 @@ struct MembershipTable {
     }
   }
 
-  /// Applies `see` to the entries from index `first` on, stopping at one that needs the slow path.
-  /// Returns that entry's index, or `entries.count` if there is none.
+  /// Merges gossip entries, starting at index `first`, until it reaches an entry that needs special
+  /// handling. Returns that entry's index, or `entries.count` if all were merged.
   mutating func merge(
     _ entries: ContiguousArray<GossipEntry>, from first: Int, now: Int64, _ risen: (Rise) -> Void
   ) -> Int {

@@ -1,4 +1,5 @@
-/// A table's entry for a member that differs from the initial state.
+/// A membership table's entry for one member. An entry is stored only if it differs from the
+/// initial state.
 struct Opinion {
   let node: NodeID
   var belief: Belief

@@ -1,13 +1,15 @@
-/// The phi accrual failure detector (Hayashibara et al., SRDS 2004) over gossiped heartbeats.
-/// Suspicion grows with the time since a peer's last heartbeat, relative to its past gaps: `phi =
-/// -log10 P(gap > silence)`. A peer is suspect above `phi_suspect` and dead above `phi_threshold`.
+/// The phi accrual failure detector (Hayashibara et al., SRDS 2004), applied to gossiped
+/// heartbeats. Suspicion of a peer grows with the time since its last heartbeat, relative to the
+/// past gaps between its heartbeats: `phi = -log10 P(gap > silence)`. A peer is suspect above
+/// `phi_suspect` and dead above `phi_threshold`.
 ///
 /// The `exponential` model is Cassandra's (`FailureDetector.java`): `phi = silence / (mean * ln
-/// 10)`. The first gap is given a default value, and gaps longer than that value are not recorded.
-/// A node that was itself paused for a long time suspends detection for the same length of time.
+/// 10)`. A default value stands in for the first gap, and gaps longer than that value are not
+/// recorded. A node that was itself paused for a long time suspends detection for the same length
+/// of time.
 ///
-/// The `normal` model is Akka's: gaps are normally distributed around mean + acceptable pause, with
-/// a minimum standard deviation.
+/// The `normal` model is Akka's. It assumes that gaps are normally distributed around their mean
+/// plus an acceptable pause, and it enforces a minimum standard deviation.
 struct PhiAccrual {
   private var arrivals = ArrivalColumns()
   private var lastScan: Int64?
@@ -18,7 +20,8 @@ struct PhiAccrual {
     arrivals.widen(to: width)
     let first = settings.phiFirst.nanoseconds
     let node = rise.node.index
-    // The gap before the first heartbeat is unknown.
+    // A peer's first heartbeat has no predecessor to measure an interval from, so use the default
+    // interval.
     let gap = arrivals.hasGaps(node) ? now - rise.before : first
     if gap <= first { arrivals.add(gap, of: node, window: settings.phiWindow) }
   }

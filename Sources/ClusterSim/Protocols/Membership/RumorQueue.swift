@@ -3,7 +3,8 @@ struct Rumor: Equatable {
   var about: NodeID
   var belief: Belief
   var incarnation: UInt32
-  /// The node that raised the suspicion. Only independent suspicions confirm each other.
+  /// The node that raised the suspicion. It is recorded because only suspicions from different
+  /// nodes confirm each other.
   var from: NodeID
 }
 
@@ -18,9 +19,9 @@ extension Rumor {
   }
 }
 
-/// The rumors that a node is still spreading, each a limited number of times (SWIM, section 4.1).
-/// The least-sent rumors go first, and among those the newest. A rumor carries the node's belief at
-/// the time of sending.
+/// The membership updates (rumors) that a node is still spreading. Each is sent a limited number of
+/// times (SWIM, section 4.1). The least-sent rumors go first, and ties go to the newest. A rumor
+/// carries the node's belief as of the time of sending.
 struct RumorQueue {
   private struct Item {
     let about: NodeID
@@ -85,7 +86,8 @@ struct RumorQueue {
   private mutating func popLast(
     _ maxCount: Int, _ limit: Int, _ table: MembershipTable, _ packet: inout ContiguousArray<Rumor>
   ) {
-    // Keeping a slice here would make the next line copy all items.
+    // Copy the items into a new array. A slice would share storage with `items`, so the next line
+    // would have to copy all of `items`.
     var taken = ContiguousArray(items.suffix(maxCount))
     items.removeLast(taken.count)
     for index in taken.indices.reversed() {
@@ -98,7 +100,8 @@ struct RumorQueue {
       isSorted = false
       return
     }
-    // These rumors have now been sent once more, so reinsert them behind the less-sent ones.
+    // The rumors just taken have now been sent one more time, so reinsert them with a lower
+    // priority than rumors that were sent less often.
     var end = items.count
     items.append(contentsOf: taken)
     items.withUnsafeMutableBufferPointer { all in

@@ -32,16 +32,18 @@ struct Swim {
 
   /// The open suspicions, oldest first.
   private var suspicions: ContiguousArray<Suspicion> = []
-  /// When `expire` is next due, or `.max` for never. All suspicions share one timer, because a
-  /// thousand nodes hold half a million of them during a partition.
+  /// The time at which `expire` must next run, or `.max` for never. All of a node's suspicions
+  /// share this one timer, because a thousand nodes hold half a million suspicions during a
+  /// partition.
   private var expiresAt = Int64.max
 
   private var order = SwimOrder()
   private var stream: RandomStream
 
   static let worstHealth = 8
-  /// A relay waits this share of `ping_timeout` before it sends a nack (Lifeguard, section IV-A),
-  /// so that the nack arrives before the period ends.
+  /// The percentage of `ping_timeout` that a node waits for an ack when it pings on another node's
+  /// behalf. It then sends a nack, early enough to arrive before the protocol period ends
+  /// (Lifeguard, section IV-A).
   private static let nackPercent: Int64 = 80
   /// The number of independent confirmations at which the suspicion timeout reaches its minimum
   /// (Lifeguard's K). `Suspicion` cannot store more.
@@ -70,14 +72,16 @@ struct Swim {
 
   mutating func beginPeriod(_ table: inout MembershipTable, _ turn: inout SwimTurn) {
     if let last = probe, !last.isAcked {
-      // A node that does not even receive nacks is probably unhealthy itself.
+      // If this node doesn't even receive nacks from the peers that it asked for indirect pings,
+      // the node itself is probably unhealthy.
       if turn.settings.lifeguard {
         health = min(Self.worstHealth, health + 1 + last.asked - last.nacks)
       }
       switch table.belief(last.target) {
       case .alive: suspect(last.target, by: table.me, &table, &turn)
       case .suspect:
-        // The failed probe is one more independent suspicion, as in memberlist's `suspectNode`.
+        // Count the failed probe as one more independent suspicion of the target, as memberlist's
+        // `suspectNode` does.
         confirm(
           Rumor(
             about: last.target, belief: .suspect, incarnation: table.incarnation(of: last.target),
@@ -106,7 +110,8 @@ struct Swim {
     guard let probe, probe.sequence == due, !probe.isAcked else { return }
     var asked: [NodeID] = []
     let candidates = table.peerCount - table.deadCount
-    // Limit the attempts, because nearly all peers may be suspects.
+    // Limit the attempts to find live peers for indirect pings, because nearly all peers may be
+    // suspected.
     for _ in 0..<(8 * turn.settings.indirect) where asked.count < turn.settings.indirect {
       guard candidates > asked.count + 1 else { break }
       let peer = table.peer(at: stream.below(table.peerCount))
@@ -212,7 +217,8 @@ struct Swim {
       }
       rumors.spread(subject, from: table.me)
     }
-    // Free the memory after a partition.
+    // Release the array's memory once it is empty, because a partition can make the array very
+    // large.
     if suspicions.isEmpty { suspicions = [] }
     if next < .max { expire(at: next, &turn) }
   }
@@ -317,8 +323,8 @@ extension Swim {
   /// a million suspicions during a partition.
   struct Suspicion {
     let subject: NodeID
-    /// The first three nodes that suspect this member. A fourth node need not be stored, because
-    /// confirmations after the fourth don't count.
+    /// The first three nodes that suspect this member, stored so that no node counts twice. The
+    /// fourth node need not be stored, because no confirmation counts after the fourth.
     private var from: (NodeID, NodeID, NodeID)
     /// The suspicion's start time multiplied by four, plus its number of confirmations.
     private var mark: Int64

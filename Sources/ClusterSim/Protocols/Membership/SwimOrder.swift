@@ -1,11 +1,12 @@
-/// Chooses which member SWIM pings next. It picks either at random, or round-robin in an order that
-/// is reshuffled after every round (DSN 2002, section 4.3).
+/// Chooses which member SWIM pings next, either at random or round-robin. The round-robin order is
+/// reshuffled after every round (DSN 2002, section 4.3).
 ///
-/// In a small group, the order is a shuffled list. In a large group such lists would take n²
-/// numbers, so the order is computed from a key, and only the members that joined during the round
-/// are stored.
+/// In a small cluster, the order is a shuffled list. In a large cluster, those lists would take n²
+/// numbers in total. The order is then computed from a random key, and only the members that joined
+/// during the round are stored.
 struct SwimOrder {
-  /// Up to this many peers, the order is a list.
+  /// The largest number of peers for which the ping order is stored as a list. With more peers, the
+  /// order is computed on demand.
   static let listLimit = 256
 
   /// The order in which peers are pinged in this round, if the cluster is small.
@@ -13,8 +14,8 @@ struct SwimOrder {
   /// The order in which host indexes are pinged in this round, if the cluster is large. Hosts that
   /// are not peers are skipped.
   private var numbers: KeyedPermutation?
-  /// Members that joined during the round, sorted by position. Each is probed just before that
-  /// position in `numbers`.
+  /// The members that joined during the current round of pings, sorted by their position in the
+  /// ping order. Each is pinged just before the host at that position in `numbers`.
   private var newcomers: ContiguousArray<(node: NodeID, position: Int)> = []
   private var position = 0
 
@@ -30,7 +31,8 @@ struct SwimOrder {
     } else if !peers.isEmpty {
       let chosen = stream.below(peers.count + 1)
       peers.insert(node, at: chosen)
-      // Shift the position past the inserted member, or the previous member would be pinged twice.
+      // If the new member was inserted before the current position in the ping order, advance the
+      // position. Otherwise the member pinged last would be pinged again.
       if chosen < position { position += 1 }
     }
   }

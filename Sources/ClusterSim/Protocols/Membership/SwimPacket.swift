@@ -9,7 +9,8 @@ struct SwimPacket {
   enum Kind: Sendable { case ping, ack, pingReq, nack }
   var kind: Kind
   var to: NodeID
-  /// The member that started the probe. The relay of an indirect ping forwards the ack to it.
+  /// The member that started the probe. In an indirect ping, the intermediary forwards the ack to
+  /// this member.
   var origin: NodeID
   /// The probed member.
   var subject: NodeID

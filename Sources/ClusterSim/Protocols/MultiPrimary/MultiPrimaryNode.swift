@@ -12,7 +12,8 @@ struct PeerEntry: Equatable {
 /// the group.
 struct PeerMessage: Equatable {
   enum Kind: UInt8 {
-    /// `ship` carries log entries, or none as a heartbeat. The other two are replies to it.
+    /// A `ship` message carries log entries, and an empty one serves as a heartbeat. `received` and
+    /// `behind` are the replies to `ship`.
     case ship, received, behind
     /// `snapshot` carries the sender's keys to a primary that cannot catch up from the log.
     /// `snapshotRequest` asks for a snapshot.
@@ -23,15 +24,18 @@ struct PeerMessage: Equatable {
   var kind: Kind
   var from: UInt8
   var to: UInt8
-  /// For `ship`, the position before its entries. For `received` and `behind`, the last position
-  /// received. For `snapshot`, the last position of the sender's log that it includes.
+  /// A log position whose meaning depends on the kind of message. In `ship`, it is the position
+  /// just before the entries being sent. In `received` and `behind`, it is the last position
+  /// received. In `snapshot`, it is the last position of the sender's log that the snapshot
+  /// includes.
   var position: UInt64 = 0
   var entries: [PeerEntry] = []
   /// For `snapshot`, the last position that the sender had received from each primary's log.
   var received: [UInt64] = []
 }
 
-/// What a primary asks its caller to do, in this order.
+/// An effect that a primary's state machine asks its caller to carry out. Effects must be carried
+/// out in the order in which they are returned.
 enum PeerEffect: Equatable {
   case send(PeerMessage)
   /// Store another primary's write if its version is later than the local one.
@@ -45,7 +49,8 @@ enum PeerEffect: Equatable {
 /// to the others asynchronously.
 struct MultiPrimaryNode {
   static let maxServers = 16
-  /// After this many heartbeats without a snapshot chunk, another primary is asked.
+  /// The number of heartbeats that a primary waits for the next snapshot chunk before it asks
+  /// another primary for the snapshot.
   static let snapshotTimeoutBeats = 10
 
   /// The state that survives a crash.
@@ -57,10 +62,9 @@ struct MultiPrimaryNode {
     var received = [UInt64](repeating: 0, count: MultiPrimaryNode.maxServers)
     /// Whether the primary has no data, because its disk is new or was wiped.
     var isBlank = false
-    /// A bit mask of the primaries from which this primary still needs a snapshot. A primary that
-    /// lost its own writes needs a snapshot from every other primary, because any of them may be
-    /// the only one that received some of those writes. A new primary needs just one snapshot, from
-    /// any of them.
+    /// A bit mask of the primaries from which this primary still needs a snapshot. A new primary
+    /// needs just one snapshot, from any peer. A primary that has lost its own writes needs one
+    /// from every peer, because some of those writes may have reached only a single peer.
     var snapshotSources: UInt32 = 0
     var last: UInt64 { base + UInt64(entries.count) }
   }
@@ -155,12 +159,13 @@ struct MultiPrimaryNode {
     if options.shipDelay == 0 { fire(now: entry.writtenAt, &effects) }
   }
 
-  /// Appends writes that arrived only in a snapshot, because other primaries may lack them too.
+  /// Appends writes that this primary received only through a snapshot to its own log, because
+  /// other primaries may lack those writes too.
   mutating func relay(_ entries: [PeerEntry]) { disk.entries.append(contentsOf: entries) }
 
   private mutating func ship(to slot: Int, beats: Bool, _ effects: inout [PeerEffect]) {
-    // Entries that the peer lacks may already be trimmed. The peer then replies `behind` and gets a
-    // snapshot.
+    // The entries that the peer needs may have been trimmed from the log. In that case the peer
+    // replies with `behind` and is sent a snapshot.
     next[slot] = max(next[slot], disk.base + 1)
     var sent = false
     while next[slot] <= released, next[slot] <= match[slot] + options.window {
@@ -192,7 +197,7 @@ struct MultiPrimaryNode {
     switch message.kind {
     case .ship:
       blankPeers &= ~(1 << UInt32(from))
-      // Log entries can only be applied on top of a snapshot.
+      // A primary with no data ignores log entries, because it must install a snapshot first.
       guard !disk.isBlank else { return }
       let isGap = message.position > disk.received[from]
       if !isGap {
@@ -211,8 +216,8 @@ struct MultiPrimaryNode {
       next[from] = max(next[from], message.position + 1)
       trim()
     case .behind:
-      // The snapshot in flight already has what the peer lacks. Restarting it on every heartbeat
-      // would keep it from ever finishing.
+      // Don't start another snapshot if one is in flight, because it already has what the peer
+      // lacks. A snapshot that restarted on every heartbeat would never finish.
       if snapshotTargets >> UInt32(from) & 1 == 1, snapshotBeatsLeft[from] > 0 { return }
       snapshotTargets &= ~(1 << UInt32(from))
       match[from] = message.position
@@ -231,8 +236,8 @@ struct MultiPrimaryNode {
       if others & ~blankPeers != 0 {
         silentBeats = Self.snapshotTimeoutBeats
       } else if peers.trailingZeroBitCount == Int(me) {
-        // Every disk is empty. The first primary starts with no data, and the others take a
-        // snapshot from it.
+        // No primary in the group has any data. The first primary therefore starts empty, and the
+        // others get a snapshot from it.
         disk.isBlank = false
       }
     case .snapshot:
@@ -260,8 +265,8 @@ struct MultiPrimaryNode {
           kind: .snapshot, from: me, to: UInt8(slot), position: last, received: disk.received)))
   }
 
-  /// Trims the log to `log_limit` entries, which let a returning primary catch up. A primary that
-  /// is further behind needs a snapshot.
+  /// Trims the log to its last `log_limit` entries. A primary that returns after an outage can
+  /// catch up from those entries. If it is further behind, it needs a snapshot.
   private mutating func trim() {
     guard disk.entries.count > 2 * options.logLimit else { return }
     var drop = min(disk.entries.count - options.logLimit, Int(released - disk.base))

@@ -1,7 +1,8 @@
-/// A write's position among all writes to its key, packed into one sortable number. It consists of
-/// the shard's generation (how often it has moved), the timeline of the primary that took the
-/// write, and the position in that group's log. The generation comes first, because each group
-/// numbers its own positions and writes in a later group are newer.
+/// A write's position among all writes to its key, packed into one sortable number. The number has
+/// three parts: how many times the key's shard has moved (its generation), the timeline number of
+/// the primary that accepted the write, and the position in that replica group's log. The
+/// generation is the most significant part, because each group numbers its own log and writes made
+/// after a move are newer.
 public struct LogPosition: Equatable, Sendable {
   static let positionBits: Int64 = 30
   static let timelineBits: Int64 = 25
@@ -9,11 +10,12 @@ public struct LogPosition: Equatable, Sendable {
   static let maxGeneration = 255
 
   public let generation: UInt8
-  /// The timeline's number and the server that chose it, packed as in `PrimaryReplicaNode.Disk`.
+  /// The timeline number and the server that started that timeline, packed as in
+  /// `PrimaryReplicaNode.Disk`. Each promotion of a new primary starts a new timeline.
   let timelineAndAuthor: UInt32
   public let position: UInt64
 
-  /// The number of the timeline.
+  /// The timeline number, which increases each time a new primary is promoted.
   public var timeline: Int { Int(timelineAndAuthor >> 4) }
 
   init(_ generation: UInt8, _ timeline: UInt32, _ position: UInt64) {

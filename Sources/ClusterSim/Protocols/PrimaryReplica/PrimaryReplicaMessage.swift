@@ -2,29 +2,35 @@
 /// the group.
 struct PrimaryReplicaMessage {
   enum Kind: UInt8 {
-    /// `ship` carries log entries, or none as a heartbeat. The other three are replies to it.
+    /// A `ship` message carries log entries, and an empty one serves as a heartbeat. `shipped`,
+    /// `behind` and `refused` are the replies to `ship`.
     case ship, shipped, behind, refused
     /// All keys of the group as of a position, for a replica that cannot catch up from its own log.
     case snapshot
     /// `vote` starts an election by asking each server for its last log position. `voteReply` may
     /// grant a vote.
     case vote, voteReply
-    /// Makes its receiver the primary.
+    /// A message that tells its receiver to become the primary.
     case promote
   }
   var kind: Kind
   var from: UInt8
   var to: UInt8
-  /// The sender's timeline. In `vote` and `voteReply`, the proposed timeline.
+  /// The sender's timeline number, which increases with each promotion. In `vote` and `voteReply`
+  /// messages, it is the number proposed for the next timeline.
   var timeline: UInt32
-  /// For `ship`, the position before its entries. For `shipped`, the last position received. For
-  /// `behind` and `voteReply`, the end of the log. For `snapshot`, the position it was taken at.
+  /// A log position whose meaning depends on the kind of message. In `ship`, it is the position
+  /// just before the entries being sent. In `shipped`, it is the last position received. In
+  /// `behind` and `voteReply`, it is the end of the sender's log. In `snapshot`, it is the position
+  /// at which the snapshot was taken.
   var position: UInt64 = 0
-  /// The timeline of the entry at `position`.
+  /// The timeline of the log entry at `position`. Each promotion of a primary starts a new
+  /// timeline.
   var positionTimeline: UInt32 = 0
   /// For `ship` and its replies, the send time on the primary's clock.
   var sentAt: Int64 = 0
-  /// For `voteReply`, the latest timeline that the sender has promised or followed.
+  /// In a `voteReply` message, the highest timeline number that the sender has voted for or
+  /// followed.
   var promised: UInt32 = 0
   /// For `voteReply`, whether the vote is granted. For `vote`, whether the failover is manual.
   var flag = false
@@ -39,7 +45,8 @@ struct PrimaryReplicaMessage {
   var shards = GroupShards(group: 0)
 }
 
-/// What a server asks its caller to do, in this order.
+/// An effect that a server's state machine asks its caller to carry out. Effects must be carried
+/// out in the order in which they are returned.
 enum PrimaryReplicaEffect: Equatable {
   case send(PrimaryReplicaMessage)
   /// The log entry has the acknowledgments that the replication mode requires. The caller should
@@ -47,7 +54,8 @@ enum PrimaryReplicaEffect: Equatable {
   case commit(position: UInt64, entry: LogRecord)
   /// Replace the group's keys with those in the received snapshot.
   case restore(position: UInt64)
-  /// The server has asked the others which one should be promoted.
+  /// The server has started an election by asking the other servers which of them should become the
+  /// primary.
   case electionStarted
   /// The election ended without a promotion, because a member is still in contact with the primary
   /// or too few members responded.
@@ -55,9 +63,11 @@ enum PrimaryReplicaEffect: Equatable {
   case promoted
   /// The promoted server has replayed its log and now accepts requests.
   case ready
-  /// The server is no longer the primary, because there is a newer timeline or it handed over.
+  /// The server is no longer the primary. Either it learned of a newer primary, or it handed the
+  /// role to another server.
   case demoted
-  /// Semi-sync fell back to async because no replica acknowledged in time, or has resumed.
+  /// `fellBack` means that semi-synchronous replication fell back to asynchronous, because no
+  /// replica acknowledged in time. `semiSyncResumed` means that it is semi-synchronous again.
   case fellBack, semiSyncResumed
 }
 
@@ -72,7 +82,8 @@ struct PrimaryReplicaOptions {
   var hasVoters = false
   /// Members that count toward a majority but store no data.
   var arbiters = 0
-  /// In sync mode, writes are rejected while fewer servers are in sync, the primary included.
+  /// The minimum number of in-sync servers, including the primary. In synchronous mode, writes are
+  /// rejected while fewer servers than this are in sync.
   var minInSync = 1
   /// Whether replicas start an election when they believe that the primary is dead.
   var automatic = true
@@ -88,7 +99,8 @@ struct PrimaryReplicaOptions {
   var lease: Int64 = 1_000_000_000
   /// How long a server waits for the other servers' log positions during an election.
   var electionTimeout: Int64 = 200_000_000
-  /// Whether the group's first server takes over again once it has caught up.
+  /// Whether the group's original primary becomes the primary again once it has caught up after a
+  /// failover.
   var failBack = false
   var logLimit = 1000
   /// `batch` limits the entries per message, and `window` the entries in flight to one replica.

@@ -18,7 +18,8 @@ extension PrimaryReplicaNode {
     }
   }
 
-  /// Steps down if the refusal shows that there is a newer timeline.
+  /// Handles a replica's refusal of log entries. The primary steps down if the refusal shows that a
+  /// newer primary has been promoted.
   private mutating func receiveRefused(
     _ message: PrimaryReplicaMessage, now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) {
@@ -58,8 +59,9 @@ extension PrimaryReplicaNode {
     }
   }
 
-  /// Handles a vote request. With fencing, granting a vote is a promise not to follow an older
-  /// timeline, and not to grant another vote for the length of a lease.
+  /// Handles a vote request. With fencing, a server that grants its vote promises two things: not
+  /// to follow a primary with an older timeline, and not to vote again until a lease period has
+  /// passed.
   private mutating func handleVoteRequest(
     _ message: PrimaryReplicaMessage, now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) {
@@ -70,8 +72,8 @@ extension PrimaryReplicaNode {
       if grants {
         if role == .primary {
           demote(to: nil, now, &effects)
-          // The candidate may die before a new primary is promoted, in which case this server must
-          // start its own election.
+          // Schedule this server's own election, in case the candidate dies before a new primary is
+          // promoted.
           resumesAt = now + 5 * options.heartbeat
         }
         disk.timeline = message.timeline
@@ -138,7 +140,8 @@ extension PrimaryReplicaNode {
       disk.timeline = election.timeline
       lastContact = now
     }
-    // Whichever server is promoted, this one must never start the same timeline again.
+    // Record the election's timeline number, so that this server never starts a timeline with that
+    // number again, regardless of who wins.
     seen = max(seen, election.timeline)
     if election.best.slot == me {
       becomePrimary(election.timeline, with: election.granted, now, &effects)
@@ -151,8 +154,8 @@ extension PrimaryReplicaNode {
     }
   }
 
-  /// Becomes the primary of a new timeline. Requests wait until the log is replayed and has the
-  /// acknowledgments that the mode requires.
+  /// Makes this server the primary and starts a new timeline. Requests wait until the server has
+  /// replayed its log and the log has as many acknowledgments as the replication mode requires.
   mutating func becomePrimary(
     _ timeline: UInt32, with slots: UInt32, _ now: Int64,
     _ effects: inout [PrimaryReplicaEffect]

@@ -25,20 +25,21 @@ extension PrimaryReplicaNode {
       && progress.ackedAt != .min && now - progress.ackedAt <= 2 * options.heartbeat
   }
 
-  /// Whether a majority has both the last membership change and an entry written by this primary.
-  /// Until then, a server that has neither could still become primary (Ongaro's remark on
-  /// single-server changes, 2015).
+  /// Whether the last membership change is safe, meaning that a majority has both that change and
+  /// an entry written by this primary. Until then, a server that has neither could still become
+  /// primary (Ongaro's remark on single-server changes, 2015).
   var membershipIsSettled: Bool {
     role == .primary && isReady
       && isReplicated(max(disk.log.membership.from, promotedAt), byMajorityOf: voters)
   }
 
-  /// The voters before the last membership change, while they can still elect a primary. During
-  /// that time, a write also needs a majority of them (joint majorities: Ongaro, section 4.3).
+  /// The previous set of voters, as long as they could still elect a primary after the last
+  /// membership change. During that time, a write also needs a majority of these previous voters
+  /// (joint majorities: Ongaro, section 4.3).
   ///
-  /// The value is nil once a majority of the new voters has the change. From then on, every old
-  /// majority includes a server that knows of the change, and an election follows the most advanced
-  /// log that it finds.
+  /// The value is nil once a majority of the new voters has the change. From then on, every
+  /// majority of the previous voters includes a server that knows of the change, and an election
+  /// follows the most advanced log that it finds.
   var outgoingVoters: UInt32? {
     let memberships = disk.log.memberships
     guard memberships.count > 1, !isReplicated(disk.log.membership.from, byMajorityOf: voters)

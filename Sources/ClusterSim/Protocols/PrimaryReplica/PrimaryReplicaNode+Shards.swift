@@ -1,4 +1,5 @@
-// To move a shard, a primary writes log entries that must not be lost in any replication mode.
+// Writes the log entries of a shard move. These entries must survive a failover in every
+// replication mode.
 extension PrimaryReplicaNode {
   /// Appends entries to this primary's timeline. Returns the position of the last one, or nil if
   /// this server is not accepting writes.
@@ -17,12 +18,13 @@ extension PrimaryReplicaNode {
     return last
   }
 
-  /// The last log position that no failover can lose, in any replication mode. With fencing, a
-  /// majority must have the position, because an election picks the most advanced log of a
-  /// majority. Without fencing, any server may be promoted, so every voter must have it.
+  /// The last log position that is safe from any failover, whatever the replication mode. With
+  /// fencing, a position is safe once a majority has it, because an election picks the most
+  /// advanced log among a majority. Without fencing, any server may be promoted, so every voter
+  /// must have the position.
   ///
-  /// The value is 0 until the primary's own first entry meets this condition, because a server with
-  /// a later timeline may still be ahead. For the same reason, Raft never commits entries from
+  /// The value is 0 until the primary's own first entry is safe, because until then a server with a
+  /// later timeline may still be ahead. For the same reason, Raft never commits entries from
   /// earlier terms on their own.
   var secured: UInt64 {
     guard role == .primary, isReady else { return 0 }

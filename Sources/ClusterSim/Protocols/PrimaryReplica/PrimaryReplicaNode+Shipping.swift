@@ -27,7 +27,8 @@ extension PrimaryReplicaNode {
     }
   }
 
-  /// Releases entries for shipping once they have waited long enough.
+  /// In asynchronous replication, marks log entries as ready to send once their shipping delay has
+  /// passed.
   mutating func release(_ now: Int64) {
     if shipsAtOnce { released = last }
     while released < last, disk.log[released + 1].writtenAt + options.shipDelay <= now {
@@ -48,8 +49,8 @@ extension PrimaryReplicaNode {
       }
       return
     }
-    // Entries that the replica lacks may already be trimmed. The replica then replies `behind` and
-    // gets a snapshot.
+    // The entries that the replica needs may have been trimmed from the log. In that case the
+    // replica replies with `behind` and is sent a snapshot.
     progress[slot].next = max(progress[slot].next, disk.log.base + 1)
     var sent = false
     while progress[slot].next <= released,
@@ -74,7 +75,8 @@ extension PrimaryReplicaNode {
       positionTimeline: disk.log.timeline(at: position), sentAt: now, entries: entries)
   }
 
-  /// Sends all keys as of the last acknowledged entry. Later entries are shipped.
+  /// Sends a replica a snapshot of all keys as of the last acknowledged log entry. Later entries
+  /// are sent through the log as usual.
   private mutating func sendSnapshot(
     to slot: Int, _ now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) {
@@ -153,8 +155,8 @@ extension PrimaryReplicaNode {
       to: min(applied, released, trimFloor, snapshotFloor), keeping: options.logLimit)
   }
 
-  /// Entries after this position are retained for snapshots in flight and for learners, like a
-  /// PostgreSQL replication slot.
+  /// The log position after which entries must not be trimmed, because a snapshot in flight or a
+  /// non-voting server still needs them. This works like a PostgreSQL replication slot.
   private var snapshotFloor: UInt64 {
     var floor = UInt64.max
     Self.each(others) { slot in
@@ -179,7 +181,8 @@ extension PrimaryReplicaNode {
       }
       return best
     case .majority:
-      // A new primary serves reads without waiting for a majority.
+      // The result is never below `promotedAt`, so that a new primary can serve reads without
+      // waiting for a majority.
       var positions: [UInt64] = []
       Self.each(voters) { positions.append($0 == Int(me) ? last : progress[$0].match) }
       return max(promotedAt, positions.sorted(by: >)[majorityWriteSize - 1])
@@ -207,8 +210,8 @@ extension PrimaryReplicaNode {
       position += 1
       if position <= last {
         if disk.log.timeline(at: position) == entry.timeline { continue }
-        // This log has a conflicting entry from another primary at this position, which only a
-        // snapshot can replace.
+        // This server's log has a conflicting entry from another primary at this position. Only a
+        // snapshot can replace that entry, so reply with `behind`.
         reply(.behind, message, last, &effects)
         return
       }
@@ -221,8 +224,8 @@ extension PrimaryReplicaNode {
     _ message: PrimaryReplicaMessage, now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) {
     guard accepts(message, now, &effects) else { return }
-    // This server has already acknowledged more than the snapshot holds, and must not drop any of
-    // it.
+    // Don't install a snapshot that holds less than this server has already acknowledged, because
+    // acknowledged entries must not be dropped.
     if !disk.isBlank, disk.log.lastTimeline == message.timeline, last >= message.position {
       reply(.shipped, message, last, &effects)
       return
@@ -297,8 +300,8 @@ extension PrimaryReplicaNode {
     options.mode != .sync || (syncSet | 1 << UInt32(me)).nonzeroBitCount >= options.minInSync
   }
 
-  /// Whether a replica follows the log and has acknowledged a message that was sent within the last
-  /// second.
+  /// Whether a replica is keeping up: it is following the primary's log and has acknowledged a
+  /// message that was sent within the last second.
   func isKeepingUp(_ slot: Int, now: Int64) -> Bool {
     let progress = progress[slot]
     return progress.snapshotDeadline == nil && progress.match + options.window >= released

@@ -10,8 +10,9 @@ struct PrimaryReplicaNode {
 
   /// The state that survives a crash.
   struct Disk {
-    /// The highest timeline that the server has written, followed or voted for. The top 28 bits are
-    /// the timeline's number, and the low 4 bits identify the server that chose it.
+    /// The highest timeline that the server has written, followed or voted for. Each promotion of a
+    /// primary starts a new timeline. The top 28 bits are the timeline's number, and the low 4 bits
+    /// identify the server that chose that number.
     var timeline: UInt32
     var log: ReplicationLog
     /// On a replica: the last position replayed. On the primary: the last position that is
@@ -20,8 +21,8 @@ struct PrimaryReplicaNode {
     /// Whether the server has no data, because its disk is new or was wiped.
     var isBlank = false
     var wasPrimary = false
-    /// The index in the group of the primary that this server last followed, or this server's own
-    /// index.
+    /// The primary that this server last followed, as an index within the replica group. If this
+    /// server was the primary, it is the server's own index.
     var primary: UInt8
   }
   /// What a primary knows of another server.
@@ -45,9 +46,9 @@ struct PrimaryReplicaNode {
     var granted: UInt32
     var wasHeard = false
     var best: LogStatus
-    /// The most advanced log found so far. Only votes from this log's `voters` count. The candidate
-    /// may have missed several membership changes, so a majority of the voters that it knows may
-    /// not overlap with a current majority.
+    /// The most advanced log found so far in this election. Only votes from the servers that this
+    /// log lists as `voters` count. The candidate's own list of voters may be several membership
+    /// changes out of date, so a majority of that list may not overlap with a current majority.
     var mostAdvanced: LogStatus
     var voters: UInt32
 
@@ -82,12 +83,12 @@ struct PrimaryReplicaNode {
   /// they cannot be promoted.
   var learners: UInt32 = 0
   var progress = ContiguousArray(repeating: Progress(), count: PrimaryReplicaNode.maxServers)
-  /// The servers that sync mode waits for.
+  /// A bit mask of the servers whose acknowledgments a write waits for in synchronous mode.
   var syncSet: UInt32 = 0
   /// Entries after this position are not trimmed, because they were written after the last disk
   /// sync.
   var trimFloor = UInt64.max
-  /// Whether the caller is storing the next entry. See `unreplayed`.
+  /// Whether the caller is currently replaying the next log entry, which `unreplayed` returns.
   var isReplaying = false
   /// `released` is the last log position that may be sent to replicas. `commit` is the last
   /// position with as many acknowledgments as the replication mode requires.
@@ -99,16 +100,19 @@ struct PrimaryReplicaNode {
   /// When startup after a promotion ends, or `.max` if the server is not starting up.
   var startDue = Int64.max
   var isReady = false
-  /// Whether the voters have fenced this server, so that it must not serve. See `VoterState`.
+  /// Whether the hosts that vote on failovers have fenced this server, which forbids it to serve
+  /// requests. See `VoterState`.
   var isFenced = false
-  /// False while semi-sync has fallen back to async.
+  /// Whether the primary waits for replicas to acknowledge writes. It is false while
+  /// semi-synchronous replication has fallen back to asynchronous.
   var waitsForReplicas = true
   var fallbacks = 0
   var heartbeatDue = Int64.max
   /// When the replica next checks whether the primary is alive.
   var checkDue: Int64
   var election: PromotionVote?
-  /// The latest timeline that another server has voted for. The next timeline must be newer.
+  /// The highest timeline number that another server is known to have voted for. Any timeline that
+  /// this server starts must have a higher number.
   var seen: UInt32 = 0
   /// The server does not start an election before this time.
   var heldOffUntil = Int64.min
@@ -183,10 +187,11 @@ struct PrimaryReplicaNode {
     released < last ? disk.log[released + 1].writtenAt + options.shipDelay : .max
   }
 
-  /// When semi-sync gives up waiting.
+  /// The time at which a semi-synchronous write stops waiting for a replica's acknowledgment.
   private var waitDue: Int64 {
     guard options.mode == .semiSync, waitsForReplicas, commit < last else { return .max }
-    // `commit` is 0 after a promotion, but the log may have been trimmed beyond that position.
+    // Start no earlier than the beginning of the log. `commit` is 0 after a promotion, and the log
+    // may already have been trimmed beyond that position.
     let oldest = max(commit, disk.log.base) + 1
     guard oldest <= last else { return .max }
     return max(ledSince, disk.log[oldest].writtenAt) + options.semiSyncTimeout
@@ -197,7 +202,8 @@ struct PrimaryReplicaNode {
     role == .primary && isReady && !isFenced && (!options.fencing || holdsLease(now: now))
   }
 
-  /// Whether a majority has acknowledged messages that were sent less than a lease ago.
+  /// Whether the primary holds a lease. It does if a majority has acknowledged messages that it
+  /// sent within the last lease period.
   func holdsLease(now: Int64) -> Bool {
     var count = 0
     Self.each(voters) { slot in
@@ -279,8 +285,8 @@ struct PrimaryReplicaNode {
     heartbeatDue = .max
     checkDue = now + options.heartbeat
     lastContact = now
-    // `wasPrimary` stays set until another primary is heard from. The successor may never take
-    // over, so this server must start an election even after a restart.
+    // Leave `wasPrimary` set until this server hears from another primary. The intended successor
+    // may never take over, and this server must then start an election, even after a restart.
     if let primary { disk.primary = primary }
     effects.append(.demoted)
   }

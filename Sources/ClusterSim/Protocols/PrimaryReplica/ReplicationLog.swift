@@ -2,7 +2,8 @@
 struct LogRecord: Equatable {
   enum Kind: UInt8 {
     case put
-    /// The first entry of a timeline, written by the promoted server.
+    /// The entry that a server writes when it is promoted to primary. It is the first entry of that
+    /// primary's timeline.
     case promotion
     /// A membership change. From this entry on, the group's voters are the servers in the bit mask
     /// `value`.
@@ -11,7 +12,8 @@ struct LogRecord: Equatable {
     /// `coordinator` holds the step. `tag` holds the number of shards at that time and, for an
     /// `own` step, how many times the shard has moved.
     case shard
-    /// A key that moved in with a shard. `tag` and `coordinator` are its version's time and node.
+    /// An entry for a key that arrived with a moving shard. The `tag` and `coordinator` fields hold
+    /// the timestamp and the node of the key's version.
     case adopt
   }
   var timeline: UInt32
@@ -28,24 +30,24 @@ struct LogRecord: Equatable {
   var writtenAt: Int64 = 0
 }
 
-/// A replicated log whose beginning may be dropped. Positions count from 1.
+/// A replicated log whose oldest entries can be dropped. Positions are counted from 1.
 ///
-/// A timeline is what one primary wrote, as in PostgreSQL: each promotion begins
-/// another. The positions where they begin are kept forever, so that two logs can be
-/// compared even after trimming.
+/// As in PostgreSQL, a timeline is the part of the log that one primary wrote, and each promotion
+/// starts a new timeline. The position at which each timeline starts is kept forever, so that two
+/// logs can be compared even after trimming.
 struct ReplicationLog {
   struct Timeline: Equatable {
     var number: UInt32
     /// The timeline's first position.
     var from: UInt64
   }
-  /// The members of the group from a position on.
+  /// The members of the replica group, effective from a given log position.
   struct Membership: Equatable {
     var from: UInt64
     /// A bit mask of the servers that vote.
     var voters: UInt32
   }
-  /// The shards that the group has from a position on.
+  /// The shards that the replica group holds, effective from a given log position.
   struct Holding {
     var from: UInt64
     var shards: GroupShards
@@ -53,10 +55,11 @@ struct ReplicationLog {
   /// The last trimmed position, or 0 if nothing has been trimmed.
   private(set) var base: UInt64 = 0
   private(set) var timelines: [Timeline]
-  /// Memberships are never trimmed, because a restarted server must know whose votes count.
+  /// The history of the group's membership changes. It is never trimmed, because a restarted server
+  /// must know whose votes count.
   private(set) var memberships: [Membership]
-  /// The history of shard ownership. It reaches back far enough for a server that has replayed only
-  /// up to `base`.
+  /// The history of which shards the replica group has held. It goes back far enough to cover a
+  /// server that has replayed the log only up to `base`, the last trimmed position.
   private(set) var holdings: [Holding]
   /// For each shard, the shard that it was split from.
   var parents: ContiguousArray<UInt16> = []
@@ -89,8 +92,8 @@ struct ReplicationLog {
     (timelines.last { $0.from <= max(1, position) } ?? timelines[0]).number
   }
 
-  /// Whether the log has the entry at this position of that timeline. All logs agree on position
-  /// 0, before the first entry.
+  /// Whether the log has an entry at `position` that belongs to `timeline`. This is always true for
+  /// position 0, which comes before the first entry.
   func contains(_ timeline: UInt32, _ position: UInt64) -> Bool {
     position == 0 || position <= last && self.timeline(at: position) == timeline
   }
@@ -224,7 +227,7 @@ extension LogRecord {
       tag: UInt64(entry.version.time))
   }
 
-  /// The version and value in an `adopt` entry.
+  /// The version and value of the moved key that an `adopt` log entry carries.
   var adopted: Versioned {
     Versioned(version: Version(time: Int64(tag), node: coordinator), value: value)
   }

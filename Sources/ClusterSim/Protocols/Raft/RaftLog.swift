@@ -2,8 +2,9 @@
 struct RaftEntry: Equatable {
   enum Kind: UInt8 {
     case noop, put, read, voters
-    /// These kinds of entry belong to shard moves. `shard` is a step of the move, `adopt` is a
-    /// moved key, and `recall` records a write that the shard's old group had already applied.
+    /// The kinds of log entry that are used to move a shard. `shard` is a step of the move. `adopt`
+    /// carries a moved key. `recall` records a write that the shard's old replica group had already
+    /// applied.
     case shard, adopt, recall
   }
   /// The result of applying a put. It is refused if the group no longer owns the shard.
@@ -11,19 +12,21 @@ struct RaftEntry: Equatable {
   var term: UInt32
   var kind: Kind
   var outcome = Outcome.applied
-  /// The host that received the request. For a `shard` entry, this holds the step instead.
+  /// The host that received the request. In an entry of kind `shard`, this field holds the step of
+  /// the shard move instead.
   var host: UInt16 = 0
   /// The key of a put, or the shard of a `shard` entry.
   var key: UInt32 = 0
   /// For a put, the shard that the proposer believed the key to be in.
   var shard: UInt16 = 0
-  /// The number of shards when the entry was proposed. Once a put is applied, this instead holds
-  /// how many times its shard has moved.
+  /// The number of shards that existed when the entry was proposed. After a put has been applied,
+  /// this field instead holds the number of times that the put's shard has moved.
   var stamp: UInt16 = 0
   /// The entry's value, whose meaning depends on its kind. It is the write's sequence number, a bit
   /// mask of the voters, or the number of a shard move.
   var value: UInt64 = 0
-  /// The proposer's handle for the request. For `adopt` and `recall`, the time of the version.
+  /// The proposing server's handle for the request. In `adopt` and `recall` entries, this field
+  /// holds the version's timestamp instead.
   var tag: UInt64 = 0
 }
 
@@ -55,8 +58,9 @@ struct RaftLog {
     index == base ? baseTerm : entries[Int(index - base - 1)].term
   }
 
-  /// The number of entries in `other` after the last index at which both logs have the same term.
-  /// Up to that index, the logs are identical (Log Matching).
+  /// Returns how many entries of the log `other` are missing from this log. It counts the entries
+  /// after the last index at which both logs have the same term. Raft's Log Matching property
+  /// guarantees that the logs are identical up to that index.
   func missingEntries(of other: RaftLog) -> UInt64 {
     var common = min(lastIndex, other.lastIndex)
     while common > max(base, other.base), term(at: common) != other.term(at: common) { common -= 1 }
@@ -91,7 +95,8 @@ struct RaftLog {
     baseTerm = term
   }
 
-  /// The latest voters in the log, committed or not. Nil if only the snapshot has a set of voters.
+  /// The most recent set of voters in the log, whether or not it is committed. Nil if no log entry
+  /// sets the voters, in which case the snapshot has them.
   var latestVoters: UInt32? {
     entries.last { $0.kind == .voters }.map { UInt32(truncatingIfNeeded: $0.value) }
   }

@@ -8,17 +8,19 @@ struct RaftMessage {
   var from: UInt8
   var to: UInt8
   var term: UInt32
-  /// For `vote`, the candidate's last index. For `append`, the index before the entries. For
-  /// `appendReply`, the last matching index, or where the leader should retry. For `snapshot`, its
-  /// last index.
+  /// A log index whose meaning depends on the kind of message. In `vote`, it is the candidate's
+  /// last index. In `append`, it is the index just before the entries being sent. In `appendReply`,
+  /// it is the last matching index, or the index at which the leader should retry. In `snapshot`,
+  /// it is the last index that the snapshot covers.
   var index: UInt64 = 0
   /// The term of the entry at `index`.
   var indexTerm: UInt32 = 0
-  /// For `append`, the leader's commit index. For a rejecting `appendReply`, the index that did not
-  /// match.
+  /// In an `append` message, the leader's commit index. In an `appendReply` that rejects the
+  /// entries, the index that did not match.
   var commit: UInt64 = 0
-  /// For `append` and its reply, the leader's confirmation round (used by read index) and the send
-  /// time on the leader's clock (used by leases).
+  /// In an `append` message and its reply, the number of the round in which the leader confirms its
+  /// leadership for ReadIndex reads. These messages also carry the send time on the leader's clock,
+  /// which leases use.
   var round: UInt64 = 0
   var sentAt: Int64 = 0
   /// In a reply, whether the request was granted. In a vote request, whether this is a leadership
@@ -32,10 +34,12 @@ struct RaftMessage {
   var shards = GroupShards(group: 0)
 }
 
-/// What a Raft server asks its caller to do, in this order.
+/// An effect that a Raft server asks its caller to carry out. Effects must be carried out in the
+/// order in which they are returned.
 enum RaftEffect {
   case send(RaftMessage)
-  /// The entry is committed, and next in order for the state machine.
+  /// Apply this entry to the state machine. The entry is committed and is the next one in log
+  /// order.
   case apply(index: UInt64, entry: RaftEntry)
   /// Replace the state machine with the one in the received snapshot.
   case restore(index: UInt64)
@@ -57,9 +61,9 @@ struct RaftOptions {
   /// Whether a server asks for votes before it increments its term (dissertation 9.6).
   var preVote = false
   /// Whether time is counted in whole heartbeat ticks, as in etcd. Each server's clock ticks at a
-  /// different offset. A server ignores vote requests until it has counted the shortest election
-  /// timeout since it last heard from its leader, so a candidate may increment its term without
-  /// being able to win.
+  /// different offset. After hearing from its leader, a server ignores vote requests until it has
+  /// counted enough ticks for the shortest election timeout. A candidate may therefore increment
+  /// its term at a moment when it cannot win.
   var ticks = false
   var reads = Reads.readIndex
   /// The length of a lease, in thousandths of the shortest election timeout.
@@ -69,7 +73,8 @@ struct RaftOptions {
   /// The number of applied entries after which the log is compacted into a snapshot.
   var snapshotAfter = 1024
 
-  /// Whether a server that hears from its leader refuses to vote (dissertation 4.2.3 and 6.4.1).
+  /// Whether a server refuses to vote as long as it is in contact with its leader (Ongaro's
+  /// dissertation, sections 4.2.3 and 6.4.1).
   var sticky: Bool { preVote || ticks || reads == .lease }
 
   var shortestTicks: Int64 { max(1, electionMin / heartbeat) }

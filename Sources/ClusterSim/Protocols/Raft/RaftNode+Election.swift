@@ -46,7 +46,8 @@ extension RaftNode {
       ? message.indexTerm > disk.log.lastTerm : message.index >= disk.log.lastIndex
   }
 
-  /// A pre-vote promises nothing, so nothing is written to disk.
+  /// Handles a pre-vote request. Granting a pre-vote promises nothing, so nothing is written to
+  /// disk.
   mutating func handlePreVote(
     _ message: RaftMessage, _ now: Int64, _ effects: inout [RaftEffect]
   ) {
@@ -76,8 +77,9 @@ extension RaftNode {
         RaftMessage(kind: .voteReply, from: me, to: message.from, term: term, flag: isGranted)))
   }
 
-  /// Takes office after winning a majority. A no-op entry in the new term lets earlier entries
-  /// commit (3.6.2, 6.4).
+  /// Becomes the leader after winning a majority of the votes. The new leader appends a no-op entry
+  /// in its own term, which lets entries from earlier terms commit (Ongaro's dissertation, 3.6.2
+  /// and 6.4).
   mutating func becomeLeader(_ now: Int64, _ effects: inout [RaftEffect]) {
     role = .leader
     leader = me

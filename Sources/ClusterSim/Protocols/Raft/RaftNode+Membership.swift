@@ -5,9 +5,9 @@ extension RaftNode {
     (disk.log.voters(upTo: commit) ?? disk.baseVoters) == voters
   }
 
-  /// Whether an entry from the leader's own term is committed. Until then, an older membership
-  /// change may still commit alongside a new one, and two majorities need not overlap. This is the
-  /// bug in the dissertation that Ongaro corrected in 2015.
+  /// Whether an entry from the leader's own term is committed. Until then, a new membership change
+  /// is unsafe: an older change could still commit alongside it, and two majorities might not
+  /// overlap. Ongaro's dissertation missed this bug, and he corrected it in 2015.
   var hasCommittedInTerm: Bool {
     commit >= disk.log.base && disk.log.term(at: commit) == term
   }

@@ -36,8 +36,8 @@ extension RaftNode {
           indexTerm: disk.log.baseTerm, round: round, sentAt: now, voters: disk.baseVoters,
           digest: disk.baseDigest, writes: disk.baseWrites,
           shards: disk.baseShards)))
-    // Continue after the snapshot. Otherwise every duplicate reply would trigger another snapshot
-    // for as long as the log keeps being compacted.
+    // Continue replication from the entry after the snapshot. Otherwise every duplicate reply would
+    // trigger another snapshot, for as long as the log keeps being compacted.
     if !progress[slot].probing { progress[slot].next = disk.log.base + 1 }
   }
 
@@ -58,8 +58,8 @@ extension RaftNode {
     } else if message.index >= disk.log.base,
       disk.log.term(at: message.index) != message.indexTerm
     {
-      // Skip the entries whose term is later than the leader's term at this index, because they
-      // cannot match.
+      // Tell the leader where to retry. Skip the entries whose term is later than the leader's term
+      // at this index, because they cannot match the leader's log.
       var hint = message.index - 1
       while hint > disk.log.base, hint > commit, disk.log.term(at: hint) > message.indexTerm {
         hint -= 1
@@ -74,9 +74,10 @@ extension RaftNode {
     effects.append(.send(reply))
   }
 
-  /// Rejects a leader from an older term. The reply must not echo the request's read confirmation
-  /// round, because the sender may be leading the new term when the reply arrives. The echoed round
-  /// would then confirm reads that no majority has confirmed.
+  /// Rejects a message from a leader with an older term. The reply must not echo the message's
+  /// round number, which the leader uses to confirm reads. By the time the reply arrives, the
+  /// sender may be the leader of the new term. An echoed round number would then confirm reads that
+  /// no majority has confirmed.
   private func refuse(_ message: RaftMessage, _ effects: inout [RaftEffect]) {
     effects.append(
       .send(
@@ -126,8 +127,8 @@ extension RaftNode {
     if message.index > commit, message.index <= disk.log.lastIndex,
       disk.log.term(at: message.index) == message.indexTerm
     {
-      // The log already covers the snapshot. Keep the later entries, which may have been
-      // acknowledged (section 5).
+      // This server's log already contains everything in the snapshot. Keep the log's later
+      // entries, because they may have been acknowledged (Ongaro's dissertation, section 5).
       commitUp(to: message.index, &effects)
     } else if message.index > commit {
       disk.log.reset(to: message.index, term: message.indexTerm)
@@ -209,7 +210,8 @@ extension RaftNode {
     if applied - disk.log.base >= UInt64(options.snapshotAfter) { compact() }
   }
 
-  /// Applies an entry to the state that the node itself keeps: recent writes and shards.
+  /// Applies a log entry to the part of the replicated state that the Raft node keeps itself, which
+  /// is the record of recent writes and the list of shards.
   @inline(__always)
   private mutating func apply(_ entry: inout RaftEntry) {
     switch entry.kind {
@@ -234,7 +236,7 @@ extension RaftNode {
     }
   }
 
-  /// Turns everything applied into a snapshot.
+  /// Compacts the log by replacing all applied entries with a snapshot.
   mutating func compact() {
     disk.baseVoters = disk.log.voters(upTo: applied) ?? disk.baseVoters
     disk.baseDigest = digest

@@ -29,7 +29,8 @@ extension RaftNode {
     return true
   }
 
-  /// Sends new entries to every server that is not being probed.
+  /// Sends new log entries to the followers, except those whose logs are not yet known to match the
+  /// leader's.
   private mutating func ship(_ now: Int64, _ effects: inout [RaftEffect]) {
     for slot in 0..<Self.maxServers
     where slot != Int(me) && peers >> UInt32(slot) & 1 == 1 && !progress[slot].probing {
@@ -85,8 +86,8 @@ extension RaftNode {
     return acknowledged { progress[$0].ackedAt > now - length } >= majority
   }
 
-  /// Releases the reads for which a majority has confirmed that this server still leads. Reads that
-  /// arrived later start the next round of confirmation.
+  /// Lets waiting reads proceed once a majority has confirmed that this server is still the leader.
+  /// Reads that arrived after that confirmation round began start the next round.
   mutating func confirmReads(_ now: Int64, _ effects: inout [RaftEffect]) {
     while role == .leader, let first = reads.first {
       let wanted = first.round

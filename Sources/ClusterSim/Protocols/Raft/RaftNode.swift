@@ -60,7 +60,8 @@ struct RaftNode {
   /// `transferDeadline`.
   var successor: UInt8?
   var transferDeadline: Int64 = 0
-  /// Set once the successor may take over at any moment, which voids the lease for this term.
+  /// Whether the leader's lease is void for the rest of this term. This is set during a leadership
+  /// transfer, once the successor could take over at any moment.
   var leaseVoid = false
 
   /// A bug injected by a test.
@@ -148,7 +149,8 @@ struct RaftNode {
     return acknowledged { progress[$0].ackedAt >= limit } >= majority
   }
 
-  /// The number of voters that pass `test`. This server always passes.
+  /// Returns the number of voters for which `test` is true. This server always counts as one of
+  /// them, if it is a voter.
   func acknowledged(_ test: (Int) -> Bool) -> Int {
     var count = 0
     for slot in 0..<Self.maxServers where voters >> UInt32(slot) & 1 == 1 {

@@ -1,11 +1,11 @@
-/// The latest writes that a state machine has applied. This record ensures that a write is applied
-/// only once even if it arrives twice, as a duplicate datagram or a retry (section 6.3, sessions).
-/// It is part of the replicated state: it is the same on servers that applied the same entries, it
-/// is included in snapshots, and it moves with a shard.
+/// A record of the latest writes that a Raft state machine has applied. It ensures that a write is
+/// applied only once, even if it arrives twice as a duplicate datagram or a retry (Ongaro's
+/// dissertation, section 6.3, on sessions). The record is part of the replicated state. It is the
+/// same on servers that applied the same entries, is included in snapshots, and moves with a shard.
 ///
-/// Writes are numbered in the order in which clients started them, and the record of write n
-/// overwrites that of write n - 2,048. If the older write is retried after that, it is mistaken for
-/// a new write.
+/// Writes are numbered in the order in which clients started them. The record of write n overwrites
+/// that of write n - 2,048. If the older write is retried after that, it is mistaken for a new
+/// write.
 struct RaftWrites {
   static var window: Int { 2048 }
   struct Slot {
@@ -39,7 +39,7 @@ struct RaftWrites {
       ? known.time : nil
   }
 
-  /// The remembered writes to keys that pass a test.
+  /// Returns the recently applied writes whose keys satisfy `isWanted`.
   func remembered(_ isWanted: (UInt32) -> Bool) -> [Slot] {
     slots.filter { $0.number != 0 && isWanted($0.key) }
   }

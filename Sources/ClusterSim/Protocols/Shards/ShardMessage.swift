@@ -1,5 +1,5 @@
-/// Messages between the node that owns the shard directory, the nodes that route by it, and the
-/// groups.
+/// The messages for shard routing and shard moves. They are exchanged by the node that owns the
+/// shard directory, the nodes that use the directory for routing, and the replica groups.
 enum ShardMessage {
   /// The current directory.
   case directory(ShardDirectory)
@@ -18,7 +18,8 @@ struct ShardCommand {
   let step: GroupShards.Step
   let move: UInt32
   let request: UInt64
-  /// For an `own` step, how many times the shard will have moved once this move is done.
+  /// The number of times that the shard will have moved once this move is done. It is used only by
+  /// the `own` step, which makes the target group the owner.
   let generation: UInt32
   /// The number of shards when the command was sent. The moving shard cannot be split during the
   /// move.
@@ -48,7 +49,7 @@ struct CopyBatch {
   let move: UInt32
   let shard: Int
   let target: Int
-  /// The host that is waiting for `answer`.
+  /// The host that owns the shard directory. It is waiting for the reply in `answer`.
   let directoryOwner: UInt16
   let answer: ShardMove.Answer
   var entries: [RaftEntry] = []
@@ -67,7 +68,7 @@ extension SimDuration {
 /// A shard move for display, either in progress or finished.
 public struct ShardMoveView: Sendable, Equatable {
   public let number: Int
-  /// Shards and groups are numbered from 1.
+  /// The shard's number. In this view, shards and replica groups are numbered from 1.
   public let shard: Int
   public let from: Int
   public let to: Int
@@ -80,8 +81,8 @@ public struct ShardMoveView: Sendable, Equatable {
   public let bytes: Int
   /// The number of keys that were copied while writes to the shard were blocked.
   public let keysCopiedWhileFrozen: Int
-  /// The time from when the source group stopped accepting writes until the directory named the
-  /// target group.
+  /// How long writes to the shard were blocked. This runs from when the source group stopped
+  /// accepting writes until the shard directory listed the target group as the owner.
   public let writesWaited: SimDuration?
   /// How many times the source group rejected a request during the move. One request may be
   /// rejected several times.

@@ -1,11 +1,11 @@
-/// Moves one shard from one group to another under load. It runs on the node that owns the shard
-/// directory, as a state machine with no network or clock: every call takes the current time and
-/// returns what to do as effects. Any request may be lost, retried or answered twice, and the
-/// groups' leaders may change.
+/// Moves one shard from one replica group to another while clients keep using it. This state
+/// machine runs on the node that owns the shard directory. It has no network or clock: every call
+/// takes the current time and returns effects for the caller to carry out. Any request may be lost,
+/// retried or answered twice, and the groups' leaders may change.
 ///
-/// Until `release`, the move can be canceled without a trace. From then on, the target group has
-/// all the data in its own log, and the move runs to completion however long that takes. As a
-/// result, two groups never serve the shard at the same time, and the shard is never lost.
+/// Until the `release` step, the move can be canceled without a trace. After that step, the target
+/// group has all the data in its own log, and the move runs to completion however long that takes.
+/// As a result, two groups never serve the shard at the same time, and the shard is never lost.
 struct ShardMove {
   enum Phase: UInt8 {
     case receive, copy, freeze
@@ -56,13 +56,15 @@ struct ShardMove {
   /// When the next batch, or the retry of the last request, is due.
   private(set) var due: Int64
   private(set) var cursor: UInt32 = 0
-  /// The source group's applied index when the copy began. Later writes are copied again.
+  /// The last log index that the source group had applied when the shard's copy began. Keys written
+  /// after this index are copied again.
   private(set) var since: UInt64?
   private var isThrottled = false
   private var sentAt: Int64
   private var progressAt: Int64
 
-  // The metrics of the move.
+  // The time at which the shard move began. This field and the following ones are the move's
+  // metrics.
   let beganAt: Int64
   private(set) var frozenAt: Int64?
   private(set) var endedAt: Int64?
@@ -108,8 +110,8 @@ struct ShardMove {
     sendRequest(now, &effects)
   }
 
-  /// Schedules a retry after a server named another leader. The retry is delayed slightly, because
-  /// two servers may name each other.
+  /// Schedules a retry after a server replied that another server is the leader. The retry is
+  /// delayed slightly, because two servers may each point to the other.
   mutating func retrySoon(now: Int64) {
     guard !isOver, !isThrottled else { return }
     due = min(due, now + 10_000_000)
@@ -156,7 +158,8 @@ struct ShardMove {
     if !isThrottled { sendRequest(now, &effects) }
   }
 
-  /// Schedules the next keys within the allowed rate, or enters the next phase.
+  /// Schedules the next batch of keys to copy, within the rate limit. If no keys are left, starts
+  /// the next phase of the shard move.
   private mutating func advance(to next: UInt32?, after count: Int, then phase: Phase, _ now: Int64)
   {
     guard let next else {

@@ -36,9 +36,9 @@ extension Cause {
   var isBlocking: Bool { kind == .unresponsive || kind == .unreachable }
 }
 
-// Determines the cause of each failed request, during the event in which the request fails. The
-// host that gave up reports where the failure happened, and only the hosts and links that the
-// request needed are examined.
+// Determines why each failed request failed. This runs during the simulation event in which the
+// request fails. The host that gave up on the request reports where the failure happened, and only
+// the hosts and links that the request needed are examined.
 //
 // The methods are `mutating` so that calling them doesn't copy the simulation.
 extension Simulation {
@@ -79,7 +79,8 @@ extension Simulation {
     of operation: Operation, _ reason: FailureReason, at site: FailureSite?
   ) -> Cause {
     let inquiry = Inquiry(operation)
-    // A request that was already overdue when a fault began was held up by something else.
+    // Don't blame a fault that began when the request was already overdue, because something else
+    // must have held the request up.
     var early = inquiry
     if operation.attempt == 0 { early.until = operation.invoked + Outcomes.slowAfter.nanoseconds }
     let location = Int(operation.location)
@@ -89,7 +90,8 @@ extension Simulation {
       if host == world.writeQueue?.host, let cause = backlog(at: host) { return cause }
       if world.hosts[host.index].machineKind == .edge { return overload(of: host, inquiry) }
       if world.hosts[host.index].kind == .tier { return Cause(.rateLimited, host: host) }
-      // A web server or cache may have no queue at all, and reject as soon as its workers are taken.
+      // A web server or cache may have no queue at all. It then rejects requests as soon as all its
+      // workers are busy.
       let isWaiting =
         world.hosts[host.index].kind != .storage || hasQueue(host) && !isSaturated(host)
       return (isWaiting ? backlog(at: host) : nil) ?? overload(of: host, inquiry)
@@ -160,8 +162,8 @@ extension Simulation {
     let entryPoints = world.entryPoints.joined()
     var causes: [Cause] = []
     for other in world.tierHosts where world.hosts[other.index].tier == tier {
-      // A request needs all of its location's services, but only one of the several hosts through
-      // which it can enter.
+      // A request depends on every service in its location. Of the several entry hosts, however, it
+      // needs only one.
       let isNeeded =
         isCalled
         ? world.hosts[other.index].location == location
@@ -182,7 +184,7 @@ extension Simulation {
     guard !present.isEmpty else { return Cause(.noServer) }
     let server = present[Int(inquiry.turn % UInt64(present.count))]
     let obstacle = obstacle(from: checker, to: server, inquiry)
-    // A health check waits in the same queue as requests do.
+    // A long queue can fail a health check, because the check waits in the same queue as requests.
     if obstacle?.isBlocking != true, hasQueue(server), let cause = backlog(at: server) {
       return cause
     }
@@ -244,9 +246,9 @@ extension Simulation {
 
   // MARK: Faults on one hop
 
-  /// Returns the worst fault that a request from `sender` to `host` has encountered since it began.
-  /// If `isCoordinating` is set, a slow node is not blamed, because it still coordinates at full
-  /// speed.
+  /// Returns the worst fault that has affected a request from `sender` to `host` since the request
+  /// began. If `isCoordinating` is true, a slowdown of the node is ignored, because a slow node
+  /// still coordinates requests at full speed.
   mutating func obstacle(
     from sender: NodeID, to host: NodeID, _ inquiry: Inquiry, isCoordinating: Bool = false
   ) -> Cause? {
@@ -256,7 +258,8 @@ extension Simulation {
       guard let kind = fault.obstacle(from: sender, to: host), !kind.isStale else { continue }
       switch fault.effect {
       case .degraded where kind == .slow && ignoresSlowness: continue
-      // A host can be restarted before the outage of its data center ends.
+      // During a data center outage, check the host's own state, because a host can be restarted
+      // before the outage ends.
       case .outage where fault.timeline.isActive && world.hosts[host.index].state == .up: continue
       default: found.append(Cause(kind, host: host, fault: fault.timeline.number))
       }

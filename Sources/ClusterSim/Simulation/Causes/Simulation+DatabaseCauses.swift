@@ -7,7 +7,8 @@ extension Simulation {
   mutating func databaseCause(
     _ inquiry: Inquiry, at coordinator: NodeID, target: NodeID? = nil, reason: FailureReason? = nil
   ) -> Cause? {
-    // A coordinator waits no longer than its timeout, and rejects a request without any wait.
+    // A coordinator waits no longer than its timeout. If it rejected the request for lack of
+    // replicas, it did not wait at all.
     let wait = reason == .notEnoughReplicas ? .zero : world.settings.storage.timeout
     var inquiry = inquiry
     inquiry.since = max(inquiry.since, (world.now - wait - Outcomes.slowAfter).nanoseconds)
@@ -52,7 +53,8 @@ extension Simulation {
       level == .eachQuorum
       && !world.isAvailableOnRing(inquiry.kind, key: inquiry.key, location: Int(location))
     if missing.count > spare || lacksLocation {
-      // A sloppy quorum replaces missing replicas, as soon as it knows that they are missing.
+      // With a sloppy quorum, the coordinator uses other nodes in place of missing replicas as soon
+      // as it knows that they are missing.
       if world.settings.storage.quorum == .sloppy, reason != .notEnoughReplicas,
         !level.isLocationAware
       {
@@ -75,7 +77,8 @@ extension Simulation {
 
   // MARK: Replica groups
 
-  /// The server that must serve the request, as far as its coordinator knows, or nil if any can.
+  /// Returns the server that the request's coordinator believes must serve the request. Returns nil
+  /// if any server can serve it.
   private mutating func leader(for inquiry: Inquiry, at coordinator: NodeID) -> NodeID? {
     let group = world.shardGroup(of: inquiry.key)
     if let engine = groups.engine as? PrimaryReplicaEngine {
@@ -210,7 +213,8 @@ extension Simulation {
     return cause.with(.noQuorum).with(contributingFault: other?.fault)
   }
 
-  /// Looks for a false suspicion: one of these working nodes that the observer has marked as down.
+  /// Returns a false suspicion as the cause if the observing node has marked any of these nodes as
+  /// down although that node is working.
   private mutating func falseSuspicion(of nodes: [NodeID], by observer: NodeID) -> Cause? {
     guard let table = world.members[observer.index]?.table,
       let node = nodes.first(where: { !table.isNotDead($0) })

@@ -20,7 +20,8 @@ extension Simulation {
     }
   }
 
-  /// Whether the host's own work is more than its workers can do.
+  /// Whether the host's workers can't keep up with the host's own processing, as opposed to being
+  /// blocked on other hosts.
   mutating func isSaturated(_ host: NodeID) -> Bool {
     let isBusy = world.hosts[host.index].utilization >= Self.saturation
     guard world.hosts[host.index].kind == .storage else { return isBusy }
@@ -138,7 +139,8 @@ extension Simulation {
       let services = world.tierHosts.last { world.calledTiers.contains(world.hosts[$0.index].tier) }
       webTier.calls.visit { _, call in
         guard call.web == host.rawValue, call.began > 0 else { return }
-        // A request that hasn't been forwarded is either being processed or waiting for a tier.
+        // If the web server hasn't forwarded the request yet, the request is either being processed
+        // or waiting for another tier.
         if call.sentTo == .max { working -= 1 }
         let server = call.sentTo != .max ? NodeID(call.sentTo) : working < 0 ? services : nil
         waits.append((server, call.key, call.isRead ? .read : .write))
@@ -171,7 +173,8 @@ extension Simulation {
 
   // MARK: The fault behind an overload
 
-  /// When the current period of overload began, or nil if no queue has been full for 2s.
+  /// The time at which the current period of overload began. Nil if no queue has been full in the
+  /// last 2s.
   var overloadStart: Instant? {
     recentCauses.overload.flatMap { world.now - $0.upperBound < .seconds(2) ? $0.lowerBound : nil }
   }
@@ -183,9 +186,9 @@ extension Simulation {
       \.timeline.number)
   }
 
-  /// Returns the cause of a host's overload. It blames a fault that is currently slowing the host
-  /// or adding load. Failing that, it blames a fault that did so when the overload began, because a
-  /// retry storm can outlast its trigger.
+  /// Returns the cause of a host's overload. The first choice is a fault that is currently slowing
+  /// the host or adding load to it. The second choice is a fault that was doing so when the
+  /// overload began, because a retry storm can outlast its trigger.
   mutating func overload(of host: NodeID, _ inquiry: Inquiry) -> Cause {
     let start = overloadStart ?? world.now
     let kind = world.hosts[host.index].kind
@@ -194,8 +197,8 @@ extension Simulation {
     for fault in faults(since: (start - .seconds(2)).nanoseconds) {
       let cause = Cause(.overloaded, host: host, fault: fault.timeline.number)
       let isActive = fault.timeline.isActive
-      // The first few failures of an overload may come just before the fault that really triggered
-      // it.
+      // Allow the triggering fault to begin slightly after the overload's recorded start, because a
+      // few requests may have failed just before the fault.
       let isTrigger = fault.timeline.at <= start + .seconds(1)
       switch fault.effect {
       case .degraded:

@@ -85,7 +85,8 @@ extension Simulation {
       .isEmpty
   }
 
-  /// Whether the cache server got the value from a database read that began after the write.
+  /// Whether the cache server got its stale value from a database read that began after the newer
+  /// write.
   private mutating func wasRefilledStale(_ operation: Operation, _ read: StaleRead, at host: NodeID)
     -> Bool
   {
@@ -100,8 +101,8 @@ extension Simulation {
       }
   }
 
-  /// Whether the database is stale too, meaning that a read that bypassed the caches would succeed
-  /// but find nothing newer.
+  /// Whether the database is also stale. That is the case if a read that skipped the caches would
+  /// succeed but find no newer value.
   private mutating func isStaleInDatabase(_ operation: Operation, _ read: StaleRead) -> Bool {
     let location = Int(operation.location)
     guard world.hosts[read.writer.index].kind == .storage,

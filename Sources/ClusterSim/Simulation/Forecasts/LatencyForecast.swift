@@ -1,7 +1,7 @@
-/// Predicts the database's read or write latency under the current workload, by Monte Carlo over
-/// the measured delays. Latency is the wait for as many responses as the consistency level
-/// requires, as in the WARS model's order statistics (Bailis et al., VLDB 2012, 4.1), plus the
-/// client's round trip.
+/// Predicts the database's read or write latency under the current workload, by Monte Carlo
+/// simulation over the measured delays. The latency is the client's round trip plus the wait for as
+/// many replica responses as the consistency level requires. This follows the order statistics of
+/// the WARS model (Bailis et al., VLDB 2012, 4.1).
 public struct LatencyForecast: Sendable, Equatable {
   /// The mean latency in milliseconds. `error` is two standard errors of the trials.
   public let mean: Double
@@ -87,9 +87,9 @@ extension ForecastSampler {
       return (location, first, nil)
     }
     guard writeBackQuorum > 1 else { return (location, first, 0) }
-    // Assume that the R responses fall one fresh replica short of the write-back quorum. The value
-    // is written to all the other replicas, and each of them counts once its acknowledgment or its
-    // read response arrives.
+    // Assume that the read's R responses are one fresh replica short of the quorum needed to skip
+    // the write-back. The value is then written to all other replicas. Each of those counts toward
+    // the quorum once its acknowledgment or its read response arrives.
     let current = min(needed, writeBackQuorum - 1)
     let end = answers[needed - 1].at
     let ackTimes = answers.indices.dropFirst(current).map { index in

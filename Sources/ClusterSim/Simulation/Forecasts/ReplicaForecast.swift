@@ -3,7 +3,7 @@
 public struct ReplicaForecast: Sendable, Equatable {
   /// Mean writes per second of one group.
   public let writesPerGroup: Double
-  /// Acknowledged writes that one failover of a group loses.
+  /// The number of acknowledged writes that are lost when one replica group fails over.
   public let lost: Double
   /// The mean replication lag in seconds, from a write on the primary until a replica has it.
   public let lag: Double

@@ -12,7 +12,8 @@
 public struct StalenessForecast: Sendable, Equatable {
   /// The share of quorum reads that are stale, from 0 to 1.
   public let stale: Double
-  /// Two standard errors of the trials, without the sampling error of the delays themselves.
+  /// The forecast's margin of error, which is two standard errors of the Monte Carlo trials. It
+  /// doesn't include the sampling error of the measured delays.
   public let error: Double
   public let trials: Int
   /// The means of the four WARS delays, in milliseconds.
@@ -51,8 +52,8 @@ extension ForecastSampler {
     }
     answers.sort { $0.at < $1.at }
     let sees = answers.prefix(r).map(\.sees).min() ?? 0
-    // Include the clients' own delays, which separate the end of the write from the start of the
-    // read as seen at the coordinators.
+    // Add the delays between clients and coordinators. From the coordinators' point of view, those
+    // delays put extra time between the end of the write and the start of the read.
     let clientDelays =
       clientDelay(writerLocation, writer, simulation)
       + clientDelay(readerLocation, reader, simulation)

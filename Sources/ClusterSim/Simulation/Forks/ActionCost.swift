@@ -1,10 +1,10 @@
-/// The harm that an action did to clients, such as failed requests and stale reads. It is the harm
-/// between this action and the next, minus the harm over the same period in the baseline, a copy of
-/// the run without the action. A repair doesn't count as the next action, because the baseline
-/// applies it too.
+/// The harm that an action did to clients, such as failed requests and stale reads. It is measured
+/// from this action to the next, against a baseline: a copy of the run without the action. The cost
+/// is the harm in the real run minus the harm in the baseline. Repairing a fault doesn't count as
+/// the next action, because the baseline applies the repair too.
 public struct ActionCost: Sendable {
-  /// The action being measured. There are several if they changed settings together, such as both R
-  /// and W.
+  /// The action being measured. The list has several actions if they changed settings together,
+  /// such as the read and write quorum sizes.
   public internal(set) var actions: [Action]
   public let at: Instant
   /// The time of the next action, after which the cost no longer changes.
@@ -21,14 +21,16 @@ public struct ActionCost: Sendable {
 
   private var differenceNoise = Noise()
   private var baselineNoise = Noise()
-  /// The recent cost, with older seconds decaying exponentially.
+  /// The action's recent harm to clients, as an exponentially decaying measure in which older
+  /// seconds count less.
   private var recent = 0.0
 
-  /// The conclusion about one metric of `loss`.
+  /// What the comparison with the baseline run shows for one kind of harm in `loss`.
   public enum Finding: Equatable, Sendable {
     /// The runs with and without the action differ by a few requests at most.
     case none
-    /// Requests are also harmed in the run without the action, and the difference could be chance.
+    /// The difference between the runs with and without the action could be chance, because
+    /// requests are harmed in both.
     case withinNoise
     case cost(Int)
     /// There is no run without the action to compare with.
@@ -63,8 +65,9 @@ public struct ActionCost: Sendable {
     guard isCompared else { return .notCompared }
     let (cost, baseline) = (loss[keyPath: metric], baselineLoss[keyPath: metric])
     guard abs(cost) > Self.noiseThreshold else { return .none }
-    // Use the smaller of two noise estimates, since each can be too high. The first mistakes a
-    // short spike of harm for noise. The second includes load changes that both runs share.
+    // Use the smaller of two estimates of the noise, because either can be too high. The first
+    // estimate mistakes a short spike of harm for noise. The second mistakes load changes that both
+    // runs share for noise.
     let measured = min(
       differenceNoise.standardError(metric), 2.0.squareRoot() * baselineNoise.standardError(metric))
     let counted = (2 * Double(baseline)).squareRoot()
@@ -72,8 +75,9 @@ public struct ActionCost: Sendable {
     return Double(abs(cost)) > 3 * error ? .cost(cost) : .withinNoise
   }
 
-  /// Writes are lost in batches, as when a partition heals, so their noise is estimated from their
-  /// count. If only one of the two runs lost any, every loss counts.
+  /// Decides whether an action made a difference to a metric such as lost writes. Writes are lost
+  /// in batches, for example when a partition heals, so the noise is estimated from the number
+  /// lost. If only one of the two compared runs lost any writes, no loss is treated as noise.
   private func batchFinding(_ metric: KeyPath<Loss, Int>) -> Finding {
     guard isCompared else { return .notCompared }
     let (actual, baseline) = (actualLoss[keyPath: metric], baselineLoss[keyPath: metric])
@@ -82,7 +86,8 @@ public struct ActionCost: Sendable {
     return isClear || baseline == 0 ? .cost(actual - baseline) : .withinNoise
   }
 
-  /// Extends the comparison to `end`, given both runs' losses since the action.
+  /// Extends the comparison between the real run and the run without the action up to the time
+  /// `end`. The other arguments are each run's harm to clients since the action.
   mutating func extend(to end: Instant, actual: Loss, baseline: Loss) {
     let difference = actual - baseline - loss
     if end - comparedUntil == .seconds(1) {

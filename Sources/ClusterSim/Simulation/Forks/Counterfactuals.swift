@@ -1,9 +1,9 @@
 /// Tracks what would have happened without each action. For each action it runs a baseline, which
 /// is a copy of the run that omits the action.
 ///
-/// A baseline repeats the repairs that follow its action. Any other action makes the previous
-/// action's cost final and starts a new baseline. Each cost is therefore the difference between two
-/// runs that differ in one action, and never exceeds what clients really lost.
+/// When a fault is repaired in the main run, the baseline applies the same repair. Any other action
+/// makes the previous action's cost final and starts a new baseline. Each cost therefore compares
+/// two runs that differ in just one action, and never exceeds what clients really lost.
 public struct Counterfactuals {
   private struct Entry {
     var cost: ActionCost
@@ -11,13 +11,13 @@ public struct Counterfactuals {
     var baseline: Fork?
     /// The total harm to clients in the main run just before the action.
     let lossBefore: Loss
-    /// The total harm to clients in the main run, at each moment that the copy without the action
-    /// has yet to reach.
+    /// The main run's total harm to clients at each moment that the baseline has not reached yet.
+    /// The baseline is the copy of the run without the action, and it may lag behind.
     var pending: [(at: Instant, loss: Loss)] = []
   }
 
   private var entries: [Entry] = []
-  /// The last whole second of the main run.
+  /// The last whole second of simulated time that the main run has reached.
   private var second = 0
   /// The sorted times of the planned actions, computed on first use.
   private var planned: [Instant]?
@@ -28,9 +28,9 @@ public struct Counterfactuals {
   public private(set) var recovery = Recovery()
   public private(set) var past = ChartBackfill()
 
-  /// The number of simulations that must fit in memory. There are three copies of the run: one
-  /// without the latest action, one without the latest fault, and `oppositeCAPFork`. Each also
-  /// keeps its starting state.
+  /// The number of extra simulations that must fit in memory. Three copies of the run are needed:
+  /// one without the latest action, one without the latest fault, and `oppositeCAPFork`. Each copy
+  /// counts twice, because it also keeps its starting state.
   fileprivate static let forksNeeded = 6
   private static let maxEntries = 64
 
@@ -44,8 +44,8 @@ public struct Counterfactuals {
     entries.last { $0.cost.at == cost.at && $0.cost.actions == cost.actions }?.baseline?.simulation
   }
 
-  /// The cost of the latest fault, and the client outcomes in the copy of the run without that
-  /// fault, as long as the copy is still running.
+  /// The cost of the latest fault, together with the request outcomes in a copy of the run that
+  /// omits the fault. Nil once that copy has stopped running.
   public var latestFaultBaseline: (cost: ActionCost, got: OutcomeRecord)? {
     guard let latestFault, let baseline = entries[latestFault].baseline else { return nil }
     return (entries[latestFault].cost, baseline.simulation.metrics.outcomes)
@@ -92,8 +92,8 @@ public struct Counterfactuals {
       if action.endsFault { recovery.begin() }
       return
     }
-    // Unfinished comparison runs pile up if actions arrive faster than those runs can advance, as
-    // during a seek.
+    // Each action starts a copy of the run for comparison. Unfinished copies pile up if actions
+    // arrive faster than the copies can advance, for example during a seek.
     let unfinished = entries.count { !$0.pending.isEmpty }
     let fits = before.hasRoom(forForks: max(Self.forksNeeded, unfinished + 2))
     let opposite = after.settings.oppositeCAPSettings
@@ -147,8 +147,8 @@ public struct Counterfactuals {
     if simulation.injected.activeFaults.isEmpty { oppositeCAPFork = nil }
   }
 
-  /// Call this when the main run is rewound. The copies that run alongside it restart from their
-  /// starting states.
+  /// Restarts the comparison runs from their starting states. Call this when the main run is
+  /// rewound.
   public mutating func rewind(to earlier: Counterfactuals) {
     let past = past
     self = earlier
@@ -207,9 +207,9 @@ public struct Counterfactuals {
     dropFinishedBaselines()
   }
 
-  /// Drops the comparison runs of actions whose costs are final. The run without the latest fault
-  /// continues through later changes of settings, because the dashboard shows it next to the main
-  /// run.
+  /// Drops each comparison run whose action already has its final cost. The run that omits the
+  /// latest fault is kept even after later setting changes, because the dashboard shows it next to
+  /// the main run.
   private mutating func dropFinishedBaselines() {
     let latestFault = latestFault
     for index in entries.indices.dropLast()
@@ -233,7 +233,8 @@ extension Simulation {
   }
 }
 
-// Drives the main run, so that the comparison runs learn of every whole second and every action.
+// Advances the main run. The main run goes through these methods so that the comparison runs are
+// told of every whole second and every action.
 extension Counterfactuals {
   /// Applies an action now, and starts a copy of the run without the action for comparison.
   public mutating func inject(

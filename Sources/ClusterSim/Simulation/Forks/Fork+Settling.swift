@@ -48,14 +48,14 @@ extension Fork {
   public mutating func settle(normalShares: [Double] = [], events: Int = Fork.slice) -> Bool {
     let settings = start.settings
     let first = simulation.eventsProcessed
-    // Clients may be fine until a timeout expires, so keep simulating if a fault has started any
-    // timers.
+    // If a fault has started any timers, keep simulating, because clients may be fine only until a
+    // timeout expires.
     let startsTimers = simulation.injected.activeFaults.contains {
       $0.timeline.number >= start.injected.nextFault && $0.isDetectable
     }
     while true {
       let elapsed = SimDuration.seconds((simulation.now - start.now).seconds.rounded(.down))
-      // Checking is expensive, so it happens only at whole seconds.
+      // Check for recovery only at whole seconds, because the check is expensive.
       if start.now + elapsed == simulation.now || simulation.isOverloaded {
         let slices = disruptions
         let ends = slices.indices.map {
@@ -105,9 +105,9 @@ extension Fork {
     return record.slices
   }
 
-  /// Returns when the disruption ended, or zero if there was none. It finds the last second in
-  /// which clearly more than `normalShare` of the requests were disrupted, and uses the last
-  /// disruption within that second.
+  /// Returns the time at which the disruption of clients ended, or zero if there was none. The
+  /// function finds the last second in which the share of disrupted requests was clearly above
+  /// `normalShare`, and returns the time of the last disrupted request in that second.
   private static func endOfDisruption(
     _ slices: [DisruptionRecord.Slice], beyond normalShare: Double
   ) -> SimDuration {
@@ -115,10 +115,12 @@ extension Fork {
     for first in stride(from: 0, to: slices.count, by: slicesPerSecond) {
       let second = slices[first...].prefix(slicesPerSecond)
       let expected = normalShare * Double(second.total.sent)
-      // Allow four standard deviations of chance, and stray failures of 1 request in 500.
+      // Tolerate random variation of up to four standard deviations, and stray failures of up to 1
+      // request in 500.
       let tolerance = max(4 * expected.squareRoot(), Double(second.total.sent) / 500)
       guard Double(second.total.disrupted) > expected + tolerance else { continue }
-      // A blip of up to 2% that follows a quiet period is chance, not the same disruption.
+      // If up to 2% of requests are disrupted after a quiet period, treat that as random variation
+      // rather than as part of the earlier disruption.
       let followsQuiet = OutcomeRecord.slice * first >= end + quietTime
       if followsQuiet, 50 * second.total.disrupted <= second.total.sent { continue }
       end = OutcomeRecord.slice * (second.lastIndex { $0.disrupted > 0 }! + 1)
@@ -144,9 +146,9 @@ extension Settings {
     return time
   }
 
-  /// The time after a failure at which a cluster that still fails requests is considered
-  /// permanently down. The limit leaves time for a second failover, for a DNS record to expire and
-  /// for queues to drain.
+  /// How long after a failure to wait for recovery. A cluster that is still failing requests after
+  /// this time is considered permanently down. The limit leaves time for a second failover, for a
+  /// DNS record to expire and for queues to drain.
   public var settleLimit: SimDuration {
     let inSyncTimeout = replication.tracksInSyncSet ? replication.inSyncTimeout : .zero
     return min(

@@ -23,7 +23,8 @@ public struct Fork {
   @OnHeap public private(set) var start: Simulation
   private var steps: [Step] = []
   private var appliedSteps = 0
-  /// Whether and when the clients recovered. It is valid once `settle` has returned true.
+  /// Whether and when the clients recovered from the failure. This value is valid only after
+  /// `settle` has returned true.
   public internal(set) var settlement = Settlement()
 
   /// - Parameters:
@@ -95,7 +96,8 @@ public struct Fork {
   /// What has happened since the start of the fork.
   public var outcome: ForkOutcome { simulation.outcome(since: start) }
 
-  /// Applies a scheduled action. Does nothing if it ends a fault that this fork doesn't have.
+  /// Applies a scheduled action to this copy of the run. An action that would end a fault is
+  /// skipped if this copy doesn't have that fault.
   private mutating func replay(_ step: Step) {
     var action = step.planned.action
     if let fault = step.healedFault {
@@ -122,7 +124,8 @@ extension Simulation {
   /// The memory limit, in bytes, for all the copies of the run that answer one what-if question.
   static let forkMemoryLimit = 100 << 20
 
-  /// Whether this many forks of the cluster fit in memory. The dashboard asks before it forks.
+  /// Whether this many copies of the cluster fit in memory. The dashboard checks this before it
+  /// copies the run.
   public func hasRoom(forForks count: Int) -> Bool {
     approximateBytes * count < Self.forkMemoryLimit
   }
@@ -136,9 +139,9 @@ extension Simulation {
         .flatMap(detectionTime))
   }
 
-  /// Returns how long it took until all nodes agreed on a fault, or nil if they don't agree yet.
-  /// Nodes monitor only each other, so for a fault on any other host, returns how long it took
-  /// until traffic to that host stopped.
+  /// Returns how long the cluster took to detect a fault, or nil if it hasn't yet. A fault on a
+  /// storage node is detected once all nodes agree on it. Nodes don't monitor other kinds of host,
+  /// so a fault on such a host is detected once traffic to that host stops.
   public func detectionTime(of fault: FaultTimeline) -> SimDuration? {
     let isOtherHost = fault.action.host.flatMap(hostID).map { !storageNodes.contains($0) } ?? false
     return (isOtherHost ? fault.trafficMoved : fault.agreement).map { $0 - fault.at }

@@ -9,7 +9,8 @@ public struct Loss: Equatable, Sendable {
   public var writes = 0
   /// Responses that took longer than 100ms.
   public var slow = 0
-  /// Keys whose last write on one side of a partition was overwritten when it healed.
+  /// The number of keys for which healing a partition overwrote the last write made on one side of
+  /// that partition.
   public var overwritten = 0
 
   public init(failed: Int = 0, stale: Int = 0, writes: Int = 0, slow: Int = 0, overwritten: Int = 0)

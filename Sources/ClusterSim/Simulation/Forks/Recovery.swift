@@ -1,7 +1,7 @@
 /// Counts the keys whose replicas differ, once a second, during and after a fault. It also projects
 /// the count ahead until the replicas converge.
 public struct Recovery {
-  /// The second of the run in which the first of `counts` was taken.
+  /// The simulated second in which the first element of `counts` was recorded.
   public private(set) var start = 0
   public private(set) var counts: [Int] = []
   /// The projected number of keys with differing replicas in each coming second. The numbers come
@@ -19,7 +19,8 @@ public struct Recovery {
 
   init() { fork = nil }
 
-  /// Discards the projection, which no longer matches what will happen.
+  /// Discards the projection of when the replicas will converge, because the run has changed since
+  /// the projection was made.
   mutating func end() {
     (fork, isDue, ahead, convergedAt) = (nil, false, [], nil)
   }
@@ -58,10 +59,10 @@ public struct Recovery {
   }
 }
 
-/// Client outcomes for the time before the run, so that the chart never starts empty. They come
-/// from an identical cluster with no actions.
+/// Simulated request outcomes that fill the chart for the time before the run began, so that the
+/// chart never starts empty. They come from an identical cluster to which no actions are applied.
 public struct ChartBackfill {
-  /// How much time before the start of the run the chart is filled in for.
+  /// The length of the period before the start of the run that is filled in on the chart.
   public static let span = SimDuration.seconds(30)
   /// The outcomes of the `span` before the start of the run, or nil until they are computed.
   public private(set) var outcomes: OutcomeRecord?
@@ -74,8 +75,8 @@ public struct ChartBackfill {
   mutating func advance(_ simulation: Simulation) -> Bool {
     guard !isDone else { return false }
     if fork == nil {
-      // The chart's history from before the run is only decoration, so compute it only if it needs
-      // a small part of the memory.
+      // The chart's history from before the run is only decoration, so simulate it only if there is
+      // plenty of memory.
       guard simulation.hasRoom(forForks: 10) else {
         isDone = true
         return false

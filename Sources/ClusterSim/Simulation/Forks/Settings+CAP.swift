@@ -6,9 +6,9 @@ extension Settings.Storage {
 }
 
 extension Settings {
-  /// The actions that flip the tradeoff between availability and consistency. They switch between
-  /// R=W=1 and majority quorums or, with a primary, turn fencing on or off. The list is empty if
-  /// the design has no such setting.
+  /// The actions that make the opposite choice between availability and consistency. With quorums,
+  /// they switch between R=W=1 and majorities. With a primary, they turn fencing on or off. The
+  /// list is empty if the cluster has no such setting.
   public var oppositeCAPSettings: [Action] {
     if storage.usesNumericQuorum {
       let quorum = storage.r > 1 || storage.w > 1 ? 1 : storage.n / 2 + 1

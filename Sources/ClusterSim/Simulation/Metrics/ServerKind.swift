@@ -1,6 +1,6 @@
 /// A kind of server and its metrics, which can be read for one server or for all of that kind.
 public struct ServerKind: Sendable {
-  /// The prefix in conditions, as in `cache.hits`.
+  /// The prefix of these metrics' names in conditions, such as `cache` in `cache.hits`.
   public let name: String
   /// The prefix in the metrics file, as in `cache_hits{server="c-east"}`.
   public let metric: String

@@ -29,8 +29,8 @@ extension Simulation {
       ], storage: world.settings.storage, workload: world.settings.workload, groups: groups)
   }
 
-  /// The share of requests, under the workload's key distribution, for which the location can reach
-  /// enough replicas (or, with a sloppy quorum, enough nodes).
+  /// Returns the share of requests for which the location can reach enough replicas, given the
+  /// workload's key distribution. With a sloppy quorum, any node counts as a replica.
   public func availableShare(location: Int) -> (reads: Double, writes: Double) {
     var world = world
     if !world.hasGroups, clients.splits.isEmpty, world.reachesAllNodes(for: location) {

@@ -43,7 +43,8 @@ extension Simulation {
     world.clients[location].caches.map { world.hosts[$0.index].cacheIndex }
   }
 
-  /// Acknowledged writes that were lost with write-back cache servers.
+  /// The number of acknowledged writes that were lost because a write-back cache server died before
+  /// flushing them.
   public var writesLostWithCaches: Int { world.lostWrites.count(.cache) }
 
   /// Compares a cache server's recent hit ratio with what was possible. This takes a few
@@ -63,7 +64,8 @@ extension Simulation {
       fifo: CheApproximation.hitRatio(.fifo, weights: weights, capacity: capacity))
   }
 
-  /// Requests sent to another cache server because the key's owner was at its load bound.
+  /// The number of requests that went to another cache server because the key's usual server had
+  /// reached its load limit.
   public var cacheOverflows: Int { world.clients.reduce(0) { $0 + $1.loads.overflowed } }
 
   /// The number of outstanding requests to the cache server at this index in `cacheServers`.

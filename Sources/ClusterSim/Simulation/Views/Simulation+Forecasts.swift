@@ -95,8 +95,9 @@ extension Simulation {
       (world.settings.host.writeService.mean
         + (world.settings.storage.fsync ? world.settings.host.syncService.mean : 0)) / 1e9
     let lag = ship + oneWayDelay + work
-    // The time from the primary's write to the client's acknowledgment, plus the time from the
-    // client's next request to the replica's read.
+    // Add up two delays. The first runs from the primary's write until the client gets the
+    // acknowledgment. The second runs from the client's next request until the replica performs the
+    // read.
     let roundTrips =
       2 * (oneWayDelay + meanClientDelay) + world.settings.host.readService.mean / 1e9
     let window = max(0, lag - roundTrips)
@@ -163,13 +164,13 @@ extension Simulation {
 
   // MARK: Stale reads
 
-  /// The minimum number of measured delays that a forecast needs for each message type of the WARS
-  /// model.
+  /// The minimum number of measured delays that a forecast needs for each type of message (write,
+  /// acknowledgment, read and response).
   public static var minDelaySamples: Int { 200 }
 
-  /// Predicts the share of stale reads. The prediction requires the `leaderless` engine, reads that
-  /// don't write back, numeric read and write levels, a coordinator in every location, and enough
-  /// measured delays. Otherwise the result is nil.
+  /// Predicts the share of stale reads, or returns nil if no prediction is possible. A prediction
+  /// requires the `leaderless` engine, reads that don't write values back, quorums given as the
+  /// numbers R and W, a coordinator in every location, and enough measured delays.
   public func stalenessForecast(trials: Int) -> StalenessForecast? {
     guard world.settings.storage.engine == .leaderless, !world.settings.storage.readWriteBack,
       let r = world.settings.storage.readLevel.requiredReplies(

@@ -73,14 +73,15 @@ public struct ReplicationMetrics: Sendable, Equatable {
   public let acknowledgements: Int
   /// How often a semi-synchronous primary stopped waiting for its replicas.
   public let fallbacks: Int
-  /// The number of semi-synchronous groups whose primary currently waits for no replica.
+  /// The number of semi-synchronous replica groups that have currently fallen back to asynchronous
+  /// replication.
   public let fallenBack: Int
   /// Acknowledged writes that the current primaries lack, although another disk has them.
   public let unserved: Int
   /// The number of acknowledged writes that are no longer tracked because the tracking limit was
   /// reached. Their loss would go undetected.
   public let auditDropped: Int
-  /// How far behind the slowest running replica is.
+  /// The number of log entries by which the slowest running replica is behind its primary.
   public let worstLagEntries: Int
   public let worstLag: SimDuration
 }
@@ -94,11 +95,12 @@ public struct MultiPrimaryMetrics: Sendable, Equatable {
   public let forwarded: Int
   public let entriesShipped: Int
   public let snapshotsSent: Int
-  /// Writes that lost a conflict with a concurrent write, counted once the conflict is settled.
-  /// Acknowledged ones also count as lost writes. Nil with vector clocks, which lose none.
+  /// The number of writes that lost a conflict with a concurrent write. Each is counted once the
+  /// outcome of its conflict is final. Those that had been acknowledged also count as lost writes.
+  /// Nil with vector clocks, which keep both writes.
   public let conflicts: Int?
-  /// The number of writes not yet known to be replaced or lost, because some primary has yet to
-  /// receive them or still stores them.
+  /// The number of writes whose fate is still undecided, because some primary has yet to receive
+  /// them or still stores them. Each may still turn out to be replaced or lost.
   public let open: Int
   /// The number of writes that are no longer checked for loss, because too many writes were being
   /// tracked.
@@ -215,7 +217,8 @@ extension Simulation {
     groups.servers.groups.indices.reduce(0) { $0 + unservedWrites(ofGroup: $1) }
   }
 
-  /// The `unservedWrites` of one group.
+  /// Returns the number of one replica group's acknowledged writes that its current primary lacks
+  /// but another server still has.
   public func unservedWrites(ofGroup group: Int) -> Int {
     guard let engine = groups.engine as? PrimaryReplicaEngine else { return 0 }
     return engine.missingAcknowledgements(

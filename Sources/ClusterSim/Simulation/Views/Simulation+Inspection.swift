@@ -58,7 +58,8 @@ extension Simulation {
   /// The node that owns the shard directory, which is the first node that has not left.
   public var directoryOwner: NodeID? { world.directoryOwner }
 
-  /// Increases whenever a key is split or one of its subkeys becomes readable.
+  /// A counter that increases whenever a hot key is split into subkeys or one of the subkeys
+  /// becomes readable.
   public var splitRevision: Int { clients.splitRevision }
   /// Keys sent in snapshot transfers. `copiedBytes` is their size.
   public var copiedKeys: Int { groups.servers.snapshotKeys }
@@ -82,7 +83,8 @@ extension Simulation {
   /// The number of hints lost because their holder's disk was wiped, or because the holder was
   /// killed before it synced them.
   public var hintsLost: Int { world.hintsLost }
-  /// Reads that wrote back before responding (`storage.read_write_back`).
+  /// The number of reads that wrote their value back to the replicas before responding
+  /// (`storage.read_write_back`).
   public var readsWrittenBack: Int { quorum.readsWrittenBack }
   /// Planned actions that could not be applied, oldest first.
   public var refusedActions: [RefusedAction] { injected.refusedActions }

@@ -39,9 +39,9 @@ extension Simulation {
   /// The number of shard splits so far.
   package var shardSplits: Int { groups.servers.moves.splits }
 
-  /// Returns the errors in the list of lost writes. It is an error if a key's latest write is gone
-  /// but not listed, or if a listed write still exists. Unless `mayBeLost` is set, any missing
-  /// latest write is an error, even if it is listed.
+  /// Checks the recorded list of lost writes and returns the errors found. It is an error if a
+  /// key's latest write is gone but not listed, or if a listed write still exists. If `mayBeLost`
+  /// is false, every missing latest write is an error, even a listed one.
   package func misreportedLosses(latestMayBeLost mayBeLost: Bool) -> [String] {
     var wrong: [String] = []
     let reported = world.lostWrites.latest

@@ -1,6 +1,7 @@
-// Where the keys are, for the picture of the ring.
+// Describes where the keys are stored, for the dashboard's diagram of the hash ring.
 extension Simulation {
-  /// The maximum number of keys considered for a key space. It is more than a screen can show.
+  /// The maximum number of keys to include in the diagram of the key space. This is more than a
+  /// screen can show.
   private static let maxKeysDrawn = 20_000
 
   private var keysDrawn: Range<Int> {
@@ -15,8 +16,9 @@ extension Simulation {
   /// The placement once the rebalance in progress has finished.
   public var targetPlacement: ClusterPlacement { world.pendingPlacement ?? world.placement }
 
-  /// The key space under a placement. Engines with groups ignore the placement and use their shard
-  /// directory. This visits all tokens or keys.
+  /// Returns the key ranges and their replicas under a placement. Engines with replica groups
+  /// ignore the placement and use their shard directory instead. The cost is linear in the number
+  /// of tokens or keys.
   public func keySpace(_ placement: ClusterPlacement) -> KeySpace {
     if let sharded = world.sharded { return shardSpace(sharded) }
     switch placement.scheme {
@@ -31,8 +33,9 @@ extension Simulation {
     ringSpace(targetPlacement.ring(tokensPerNode: tokensPerNode), .ring)
   }
 
-  /// Returns a key's position in one of this cluster's key spaces. With shards, this is the middle
-  /// of the key's shard. Returns nil if each range is a single key.
+  /// Returns a key's position in `space`, which must describe this cluster. If the keys are
+  /// sharded, the position is the middle of the key's shard. Returns nil if `space` has a separate
+  /// range for each key.
   public func position(ofKey key: String, in space: KeySpace) -> Double? {
     switch space.form {
     case .ring:

@@ -26,7 +26,8 @@ public struct MachineView: Sendable, Equatable {
   /// The total time that the workers have worked.
   public let work: SimDuration
 
-  /// Nil if the scenario sets a number of workers that no size has.
+  /// The machine's size, or nil if the scenario sets a number of workers that matches no standard
+  /// size.
   public var size: MachineSize? { MachineSize(workers: workers) }
   /// Dollars per month.
   public var price: Int { PriceTable.price(tier, workers: workers) }

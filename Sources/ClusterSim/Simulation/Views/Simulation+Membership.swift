@@ -22,8 +22,8 @@ extension Simulation {
       nodes: world.storageNodes.reduce(0) { $0 + (world.isMember($1) ? 1 : 0) })
   }
 
-  /// A node counts as silent if its heartbeat counter has not changed for this long. This time is
-  /// longer than gossip takes in a healthy cluster, and shorter than the suspicion timeout.
+  /// How long a node's heartbeat counter must stay unchanged before the node counts as silent. This
+  /// is longer than gossip takes in a healthy cluster, and shorter than the suspicion timeout.
   static let silenceThreshold = SimDuration.seconds(1)
 
   /// Whether `observer` has had no recent heartbeat from `subject`.
@@ -41,7 +41,8 @@ extension Simulation {
     heartbeats = noted(heartbeats)
   }
 
-  /// This is not `mutating`, because that would copy the whole simulation for each pair of nodes.
+  /// Returns the heartbeat record updated with the latest second. This method is not `mutating`,
+  /// because that would copy the whole simulation for each pair of nodes.
   private func noted(_ heartbeats: HeartbeatRecord) -> HeartbeatRecord {
     var heartbeats = heartbeats
     heartbeats.record(world.storageNodes) { isSilent($1, to: $0) }
@@ -50,20 +51,21 @@ extension Simulation {
 
   // MARK: Predictions
 
-  /// SWIM: how long an unconfirmed suspicion lasts in a group of this size.
+  /// Returns how long an unconfirmed SWIM suspicion lasts in a cluster with this many members.
   public func suspicionTimeout(members: Int) -> SimDuration {
     SimDuration(
       nanoseconds: Swim.suspicionTimeout(
         members: members, confirmations: 0, world.settings.membership))
   }
 
-  /// SWIM: how many times a node retransmits a rumor.
+  /// Returns how many times a SWIM node retransmits a membership update (rumor) in a cluster with
+  /// this many members.
   public func rumorLimit(members: Int) -> Int {
     RumorQueue.limit(mult: world.settings.membership.rumorMult, members: members)
   }
 
-  /// Returns the weight that the first heartbeat interval still has in the phi detector's mean
-  /// after `gaps` intervals. `window` is the size of the detector's window.
+  /// Returns the weight that the first heartbeat interval still has in the phi detector's mean once
+  /// `gaps` intervals have been recorded. `window` is the size of the detector's window.
   public static func weightOfFirstGap(of gaps: Double, window: Int) -> Double {
     let half = (Double(window) + 1) / 2
     if gaps <= half { return 1 / max(1, gaps) }

@@ -16,9 +16,9 @@ extension Simulation {
     clients.historyRecords(clients.recorder?.drain() ?? [], &world)
   }
 
-  /// Removes and returns the history lines that are final. A line is final once it is older than
-  /// the database and client timeouts combined, because late responses, hints and repairs have then
-  /// had time to arrive.
+  /// Removes and returns the history records that can no longer change. A record is final once it
+  /// is older than the database and client timeouts combined, because by then late responses, hints
+  /// and repairs have had time to arrive.
   public mutating func drainSettledHistory() -> [OperationRecord] {
     let settleTime =
       world.settings.client.timeout.nanoseconds + world.settings.storage.timeout.nanoseconds

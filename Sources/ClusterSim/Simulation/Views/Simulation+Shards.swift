@@ -15,7 +15,7 @@ public struct ShardView: Sendable, Equatable {
 
 // Shards, for screens and reports.
 extension Simulation {
-  /// The epoch of the current directory; nil with the leaderless engine.
+  /// The version number (epoch) of the current shard directory, or nil with the leaderless engine.
   public var directoryEpoch: Int? { world.sharded?.directory.epoch }
 
   /// The shards in key order. Empty with the leaderless engine.
@@ -59,8 +59,8 @@ extension Simulation {
     }
   }
 
-  /// How many requests were routed with a stale directory, and how often nodes requested and
-  /// received a new one.
+  /// Three counts: requests that were routed with a stale shard directory, requests for a new
+  /// directory, and new directories received.
   public var routing: (stale: Int, asked: Int, told: Int) {
     (
       groups.servers.moves.staleRoutes, groups.servers.moves.directoryRequests,
@@ -68,6 +68,7 @@ extension Simulation {
     )
   }
 
-  /// The epoch of the directory that a node routes by; nil with the leaderless engine.
+  /// Returns the version number (epoch) of the shard directory that a node uses for routing, or nil
+  /// with the leaderless engine.
   public func routeEpoch(of node: NodeID) -> Int? { world.sharded?.route(of: node).epoch }
 }

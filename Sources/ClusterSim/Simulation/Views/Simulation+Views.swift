@@ -7,8 +7,8 @@ public struct LinksView: Sendable, Equatable {
   public let blocked: Int
   /// Pairs with loss, delay, duplication or reordering.
   public let degraded: Int
-  /// The one-way latency without faults (base plus mean jitter) in nanoseconds, or nil if a
-  /// published latency fit replaces the link settings.
+  /// The one-way latency without faults, in nanoseconds. It is the base latency plus the mean
+  /// jitter. Nil if delays come from published measurements instead of the link settings.
   public let latency: Double?
   /// The largest delay that faults add, in nanoseconds.
   public let added: Int64
@@ -175,7 +175,8 @@ extension Simulation {
       ?? (0..<start).first(where: differs)
   }
 
-  /// `world` is a parameter because reading it from `self` would copy it for every key.
+  /// Whether the key's replicas have different versions. `world` is a parameter because reading it
+  /// from `self` would copy it for every key.
   private func replicasDiffer(on key: UInt32, _ world: World, runningOnly: Bool = false) -> Bool {
     var replicas = groups.servers.replicaNodes(of: key, world)
     if runningOnly { replicas.removeAll { world.hosts[$0.index].state != .up } }

@@ -14,7 +14,8 @@ public struct WebServerView: Sendable {
   /// that were processing rather than waiting.
   public let utilization: Double
   public let workingShare: Double
-  // These counters cover the whole run.
+  // The number of requests that reached this web server. This counter and the following ones cover
+  // the whole run.
   public let requests: Int
   public let refused: Int
   public let succeeded: Int
@@ -29,12 +30,14 @@ public struct WebServerView: Sendable {
   public let p99: Double?
   /// The mean number of requests at the server, over the whole run.
   public let present: Double
-  // The remaining fields are the load balancer's view.
+  // Whether the load balancer sends requests to this server. This field and the following ones are
+  // the load balancer's view of the server.
   public let isUsed: Bool
   /// Whether failed health checks, rather than a planned change, keep the server out of rotation.
   public let isEjected: Bool
-  /// The number of consecutive health checks that failed (while the server is in rotation) or
-  /// passed (while it is ejected). The server changes state when this reaches `threshold`.
+  /// The number of consecutive health checks that contradict the server's current status: failures
+  /// while it is in rotation, or passes while it is out. The status changes when this count reaches
+  /// `threshold`.
   public let probes: Int
   public let threshold: Int
   public let open: Int

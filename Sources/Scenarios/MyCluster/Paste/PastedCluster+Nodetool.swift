@@ -12,7 +12,8 @@ extension PastedCluster {
     var hostID: Substring = ""
     var rack: Substring?
 
-    /// Skips whatever precedes the state, such as a log's timestamp.
+    /// Parses one node's row of `nodetool status`. Anything before the node's state, such as a
+    /// log's timestamp, is skipped.
     init?(_ line: Substring) {
       let all = line.words
       let start = all.indices.dropLast().first {
@@ -27,7 +28,8 @@ extension PastedCluster {
         (0...100).contains($0) ? $0 : nil
       }
       hostID = words.dropFirst(owns + 1).first ?? ""
-      // A node with a single token shows that token, a long number, instead of a count.
+      // For a node with a single token, `nodetool` prints the token itself, which is a long number,
+      // instead of the token count.
       let rest = words.dropFirst(owns + 2)
       let showsToken = rest.first.map { $0.count > 12 && Double($0) != nil } ?? false
       tokens = showsToken ? 1 : owns > 0 ? Int(words[owns - 1]) : nil
@@ -58,7 +60,8 @@ extension PastedCluster {
         current = dataCenters.firstIndex { $0.name == name }!
       }
       guard let row = Row(line), !dataCenters.isEmpty || row.rack != nil else {
-        // Rows that look alike within one table are different nodes with masked addresses.
+        // If one table has identical rows, they are different nodes whose addresses the user has
+        // masked.
         if !dataCenters.isEmpty, dataCenterName(line) != nil || line.contains("Address") {
           earlierRows = dataCenters[current].rows
         }
@@ -167,7 +170,8 @@ extension PastedCluster {
     }
   }
 
-  /// A data center's effective ownership adds up to 100% for each replica.
+  /// Infers the replication factor from the nodes' effective ownership. Within a data center, the
+  /// ownership percentages add up to 100% times the replication factor.
   private mutating func addReplicationFactor(_ dataCenters: [DataCenter], isEffective: Bool) {
     let factors = dataCenters.compactMap { dataCenter -> Int? in
       let shares = dataCenter.rows.filter { $0.ownership != nil || $0.state.last != "J" }.map(

@@ -111,7 +111,7 @@ extension PastedCluster {
       guard words.contains("role:slave") else { return nil }
       throw PasteError(message: "this is a replica; run `redis-cli info replication` on its master")
     }
-    // Only the first master's section counts.
+    // If the pasted text has output from several masters, use only the first.
     let section = words.drop { $0 != "role:master" }.dropFirst().prefix { !$0.hasPrefix("role:") }
     let replicas = section.filter { $0.hasPrefix("slave") && $0.contains(":ip=") }
     func field(_ name: String, of replica: Substring) -> Substring {

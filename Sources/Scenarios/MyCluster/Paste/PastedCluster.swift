@@ -179,7 +179,8 @@ struct PastedLines {
       if begins(line.drop { $0 == " " }), records.last.map(isComplete) ?? true {
         records.append(String(line.drop { $0 == " " }))
       } else if !records.isEmpty, !line.isPrompt {
-        // A terminal wraps at its last column, even in the middle of a word, so add no space.
+        // If the terminal wrapped the line at its last column, rejoin the parts without a space,
+        // because the break may be in the middle of a word.
         records[records.count - 1] += (isFull ? "" : " ") + line
       }
       isFull = line.count == width

@@ -7,7 +7,8 @@ struct PastedTable {
   /// For each row, the number of repeated header rows above it.
   let repetitions: [Int]
 
-  /// Fails unless a header row has all the `wanted` titles.
+  /// Parses a table from pasted lines. Returns nil unless a header row has all the `wanted` column
+  /// titles.
   init?(_ lines: PastedLines, with wanted: [String]) {
     let bars = Self.bars(lines)
     let records = lines.records(

@@ -1,11 +1,11 @@
 import Formatting
 
-// Determines whether each write was replaced by a later writer that saw it, or was lost to a
-// concurrent write. The audit does not affect the simulation.
+// Audits the writes for losses. A write was either replaced by a later writer that had seen it, or
+// lost to a concurrent write. The audit does not affect the simulation.
 //
-// The versions of a key form a tree. A write's parent is the version that its primary stored when
-// the write arrived. Last-write-wins eventually keeps one leaf. All other leaves are lost writes,
-// even if they were acknowledged.
+// The versions of a key form a tree. A write's parent is the version that the receiving primary
+// held when the write arrived. Last-write-wins eventually keeps one leaf of the tree. All other
+// leaves are lost writes, even if they were acknowledged.
 extension MultiPrimaryEngine {
   func detectsLostWrites(_ versions: Settings.Versions) -> Bool { versions != .vector }
 
@@ -15,7 +15,8 @@ extension MultiPrimaryEngine {
   ) {
     let group = servers[server].group
     let node = nodes[server]
-    // If the primary's clock lags, a write loses to the version that it was meant to replace.
+    // If the primary's clock is behind, a new write can get a lower timestamp than the version that
+    // it should replace. The new write is then discarded.
     let isKept =
       world.hosts[servers[server].host.index].store.get(written.key) == written.entry
     if isKept,
@@ -41,8 +42,8 @@ extension MultiPrimaryEngine {
         writtenAt: world.now.nanoseconds, coordinator: coordinator))
   }
 
-  /// Whether an earlier attempt of this retried write has already been overwritten by a client that
-  /// had seen that attempt.
+  /// Whether this write is a retry whose earlier attempt has already been overwritten by a writer
+  /// that had seen it.
   private func wasReplaced(_ written: PeerEntry, _ group: Int) -> Bool {
     outlived.contains(written.entry.value)
       || open[group].contains {
@@ -100,14 +101,15 @@ extension MultiPrimaryEngine {
     for group in servers.groups.indices { settle(group, &servers, &world) }
   }
 
-  /// Decides whether each write that is still tracked was replaced or lost. A write is gone for
-  /// good once every primary has received it and no primary stores it anymore.
+  /// Classifies each write that the audit still tracks as either replaced or lost. A write is gone
+  /// for good once every primary has received it and no primary stores it anymore.
   private mutating func settle(_ group: Int, _ servers: inout GroupServers, _ world: inout World) {
     let present = servers.present(group)
     var left = ContiguousArray<OpenWrite>()
     var vanished: [OpenWrite] = []
     for write in open[group] {
-      // The write's acknowledgment may still be in flight to the client.
+      // Don't judge a recent write yet, because its acknowledgment may still be in flight to the
+      // client.
       let isYoung =
         write.acknowledgedAt == nil
         && world.now.nanoseconds - write.writtenAt < 2 * world.settings.client.timeout.nanoseconds
@@ -123,13 +125,15 @@ extension MultiPrimaryEngine {
       } else if !write.isReplaced || write.gone != nil {
         vanished.append(write)
       } else if world.settings.client.retries > 0 {
-        // The client may still retry this write.
+        // Remember the overwritten value, because the client may still retry the write that
+        // produced it.
         outlived.insert(write.entry.value)
       }
     }
     var reported = 0
     for write in vanished where !survivesAsDuplicate(write, present, &left, &servers, &world) {
-      // A retry that is still in flight may write the value again.
+      // Don't count the write as lost while a retry is in flight, because the retry may write the
+      // value again.
       if write.acknowledgedAt != nil, isRetryInFlight(write, &world) {
         left.append(write)
         continue
@@ -140,7 +144,8 @@ extension MultiPrimaryEngine {
       reportLostWrite(write, acknowledged, &servers, &world)
     }
     open[group] = left
-    // Log only the first losses and larger batches, not every write.
+    // To avoid flooding the event log, report only the run's first batch of lost writes and later
+    // batches of 10 or more.
     if reported >= 10 || reported > 0 && world.lostWrites.count == reported {
       world.note(
         .storage,
@@ -148,9 +153,10 @@ extension MultiPrimaryEngine {
     }
   }
 
-  /// Whether a retried write survives because one of its duplicates does. A duplicate survives if
-  /// it is still stored, is still tracked by the audit, or was replaced by a writer that saw it. A
-  /// tracked duplicate inherits the original's acknowledgment.
+  /// Whether a retried write survives through one of its duplicates. That is the case if a
+  /// duplicate is still stored, is still tracked by the audit for lost writes, or was replaced by a
+  /// writer that had seen it. A duplicate that is still tracked takes over the original write's
+  /// acknowledgment.
   private mutating func survivesAsDuplicate(
     _ write: OpenWrite, _ present: [Int],
     _ left: inout ContiguousArray<OpenWrite>, _ servers: inout GroupServers, _ world: inout World

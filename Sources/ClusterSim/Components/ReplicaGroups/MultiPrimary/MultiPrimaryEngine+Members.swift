@@ -63,7 +63,7 @@ extension MultiPrimaryEngine {
       world.topologyChanged()
       return false
     }
-    // After this delay, requests that were in flight to the outgoing primary have arrived.
+    // Wait long enough for all in-flight requests to reach the primary that is leaving.
     guard world.now.nanoseconds - since >= 2 * world.settings.storage.timeout.nanoseconds,
       hasShippedAll(outgoing, servers)
     else { return false }

@@ -1,4 +1,5 @@
-// Every primary replies immediately and replicates afterward.
+// Handles requests in multi-primary replication. A primary replies to a write immediately and
+// replicates it afterward.
 extension MultiPrimaryEngine {
   func nextTime(
     of server: Int, _ servers: inout GroupServers, _ world: inout World

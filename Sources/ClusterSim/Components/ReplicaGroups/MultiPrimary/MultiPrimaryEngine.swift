@@ -1,8 +1,8 @@
 /// The engine `multi-primary`: every server is a primary.
 struct MultiPrimaryEngine: GroupEngine {
-  /// A write that is tracked to find out whether it gets lost. It counts as knowingly replaced if a
-  /// later write arrived at a primary that was storing it. Otherwise, it counts as lost once no
-  /// primary stores it.
+  /// A write that is tracked to find out whether it gets lost. The write counts as deliberately
+  /// replaced if a later write of its key reaches a primary that is storing it. Otherwise it counts
+  /// as lost once no primary stores it.
   struct OpenWrite {
     var key: UInt32
     var entry: Versioned
@@ -16,13 +16,13 @@ struct MultiPrimaryEngine: GroupEngine {
     var phase: UInt32 = 0
     var coordinator: UInt16
     var isReplaced = false
-    /// Whether the client sent the write twice and the duplicate replaced this one.
+    /// Whether this write was replaced by its own duplicate, after the client sent it twice.
     var isSuperseded = false
-    /// Whether this write was overwritten by a late retry of an older write, although that older
-    /// write had already been replaced.
+    /// Whether a delayed retry of an older write overwrote this write. The older write had already
+    /// been replaced once, and the retry brought it back.
     var isOverwritten = false
-    /// Whether clock skew gave an earlier write a higher version than this one. The earlier write
-    /// was acknowledged before this one began.
+    /// Whether clock skew made this write lose to an earlier one. The earlier write was
+    /// acknowledged before this write began, but got a higher version.
     var isByClocks = false
     var gone: LostWrite.Cause?
   }
@@ -41,16 +41,17 @@ struct MultiPrimaryEngine: GroupEngine {
   var syncedReceived: [Int: [UInt64]] = [:]
   var payloads = SharedSlab<GroupServers.Payload<PeerMessage>>()
   var effects: [PeerEffect] = []
-  /// Round-robin position for requests at a node that has no primary.
+  /// The round-robin counter that picks a primary for requests that arrive at a node with no
+  /// primary of its own.
   var turn = 0
 
   var entriesShipped = 0
   var snapshotsSent = 0
-  /// Writes lost to a concurrent one, whether acknowledged or not.
+  /// The number of writes, acknowledged or not, that were discarded in favor of a concurrent write.
   var conflicts = 0
   var untrackedWrites = 0
-  /// The values that were overwritten by a client that had seen them. If a retry writes such a
-  /// value again and the value is then lost, the loss is not counted.
+  /// The values that were overwritten by a writer that had seen them. A retry may write such a
+  /// value again. Losing the value after that does not count as a lost write.
   var outlived = RecentValues()
 
   init(_ servers: inout GroupServers, _ world: inout World) {
@@ -78,8 +79,8 @@ struct MultiPrimaryEngine: GroupEngine {
     auditGone(server, after: 0, .wiped, &servers, &world)
   }
 
-  /// Saves the state that is on disk, if this is the first change since the last disk sync. A crash
-  /// rolls back to that state.
+  /// Saves the current on-disk state as the point to which a crash rolls back. Only the first
+  /// change after a disk sync saves it.
   mutating func noteDiskChange(
     _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {

@@ -12,8 +12,9 @@ extension PrimaryReplicaEngine {
   ) {
     let logPosition = LogPosition(time: write.version.time)
     let shard = Int(world.sharded!.shardOfKey[Int(operation.key)])
-    // A node with a very stale shard directory may send requests to the group that a shard is
-    // moving to. That group may serve them before the current directory lists it as the owner.
+    // A node with an outdated shard directory may send requests to the replica group that a shard
+    // is moving to. That group may serve the requests even before the current directory lists it as
+    // the shard's owner.
     let isMovingIn = Int(logPosition.generation) > world.sharded!.generation(of: shard)
     let group =
       isMovingIn
@@ -81,7 +82,7 @@ extension PrimaryReplicaEngine {
       "group \(group + 1): \(counted(lost.count, "acknowledged write")) lost (not in any log)")
   }
 
-  /// Whether the write was acknowledged although a newer primary had been promoted.
+  /// Whether an old primary acknowledged the write after a newer primary had been promoted.
   private func isDivergent(
     _ entry: AcknowledgedEntry, _ group: Int
   ) -> Bool {
@@ -91,9 +92,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Called when a shard moves to another replica group, with all the data that the source group's
-  /// latest primary had. The shard's acknowledged writes are then tracked in the target group, at
-  /// the log entry that made that group the owner.
+  /// Moves the tracking of a shard's acknowledged writes to the shard's new replica group. Called
+  /// when the shard has moved with all the data of the old group's latest primary. The writes are
+  /// then tracked at the log entry that made the new group the owner.
   mutating func handOver(
     shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
     _ world: inout World
@@ -123,7 +124,8 @@ extension PrimaryReplicaEngine {
     audits[group].count { !isLogged($0, server: server, world) }
   }
 
-  /// Stops tracking writes that are in every log of the group, since no promotion can lose them.
+  /// Stops tracking the acknowledged writes that every server in the group has in its log, because
+  /// no failover can lose them.
   mutating func sampled(_ servers: inout GroupServers, _ world: inout World) {
     for group in audits.indices { trimAudit(group, servers) }
     pollVoters(&servers, &world)

@@ -145,7 +145,7 @@ extension PrimaryReplicaEngine {
 
   // MARK: Manual promotion
 
-  /// Makes the node the primary of each replica group whose current primary the node believes to be
+  /// Promotes the node to primary in each replica group whose current primary it believes to be
   /// dead. If there is no such group, promotes the node in every group in which it is a replica.
   mutating func promote(
     _ nodeName: String, _ number: Int?, _ action: Action, _ who: LogEntry.Kind,
@@ -196,8 +196,8 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Returns the serving primary of the server's replica group if that primary and the server can
-  /// reach each other, and nil otherwise.
+  /// Returns the primary that is serving the given server's replica group. Returns nil if there is
+  /// none, or if that primary and the server cannot reach each other.
   private func primaryInReach(of server: Int, _ servers: inout GroupServers, _ world: inout World)
     -> Int?
   {

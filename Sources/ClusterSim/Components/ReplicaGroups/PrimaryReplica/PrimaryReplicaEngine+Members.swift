@@ -73,7 +73,8 @@ extension PrimaryReplicaEngine {
   mutating func handOver(
     from leader: Int, to successor: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
-    // The group must not fail back to a leaving server, even if it was the first primary.
+    // Prevent failback to a server that is leaving the group, even if that server was the group's
+    // original primary.
     if servers[leader].slot == 0 {
       for server in servers.groups[servers[leader].group] { nodes[server].options.failBack = false }
     }

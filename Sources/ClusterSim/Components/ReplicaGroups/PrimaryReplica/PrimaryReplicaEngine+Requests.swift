@@ -140,9 +140,9 @@ extension PrimaryReplicaEngine {
     servers.reply(request, world.hosts[host.index].store.get(request.key), &world)
   }
 
-  /// Marks the pending writes up to a replica's reported log position as replicated to that
-  /// replica. Only exported histories need this. Call it before the primary handles the report and
-  /// replies.
+  /// Records that a replica has received the pending writes up to the log position that it
+  /// reported. Only exported histories need this record. Call this before the primary handles the
+  /// replica's report and replies to clients.
   @inline(never)
   mutating func noteReplicatedWrites(
     _ message: PrimaryReplicaMessage, _ server: Int, from host: NodeID,

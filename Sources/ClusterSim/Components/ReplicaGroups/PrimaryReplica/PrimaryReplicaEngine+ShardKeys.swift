@@ -1,7 +1,7 @@
 // Handles the keys of moving shards as each server applies its log.
 extension PrimaryReplicaEngine {
-  /// Whether a later shard move gave the key to another replica group that has a server on this
-  /// host. If so, the value on disk belongs to that group.
+  /// Whether a later shard move gave the key to another replica group that also has a server on
+  /// this host. If so, the key's value on the host's disk belongs to that other group.
   @inline(never)
   func isSuperseded(
     _ key: UInt32, _ generation: UInt32, by server: Int, _ servers: inout GroupServers,
@@ -15,8 +15,8 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// The state of the key's shard, as of the log that the server has replayed. Nil if the server
-  /// does not have the whole shard.
+  /// Returns the state of the key's shard according to the log entries that the server has
+  /// replayed. Returns nil if the server does not have the whole shard.
   private func served(_ key: UInt32, by server: Int, _ world: inout World) -> GroupShards.Entry? {
     let disk = nodes[server].disk
     guard !disk.isBlank else { return nil }
@@ -55,8 +55,8 @@ extension PrimaryReplicaEngine {
       dropUnserved(by: server, &servers, &world)
     case .mark, .freeze: break
     }
-    // This step of the shard move changed keys that have no log entries of their own. Sync the
-    // disk, so that a crash cannot undo the step.
+    // Sync the disk, so that a crash cannot undo this step of the shard move. The step changed keys
+    // that have no log entries of their own.
     syncDisk(with: server, appliedTo: position, &servers, &world)
   }
 
@@ -73,9 +73,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Drops the keys that are no longer owned by any server on the host. A key is kept if the
-  /// directory assigns it to another group with a server on this host, because that server is about
-  /// to replay the move.
+  /// Drops the keys that no server on this host owns anymore. A key is kept if the shard directory
+  /// assigns it to another replica group with a server on this host, because that server is about
+  /// to replay the shard move.
   private mutating func dropUnserved(
     by server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -88,7 +88,8 @@ extension PrimaryReplicaEngine {
 
   // MARK: Snapshots
 
-  /// The group's keys as of the server's applied position, including keys that are still moving in.
+  /// Returns the replica group's keys as of the last log entry that the server has applied. This
+  /// includes keys of shards that are still moving into the group.
   func shardContents(of server: Int, _ servers: inout GroupServers, _ world: inout World) -> [(
     key: UInt32, entry: Versioned
   )] {

@@ -1,5 +1,6 @@
-// Moves shards between groups. A move's steps and keys are replicated through the log like writes,
-// but always synchronously: a primary replies only when they would survive any promotion.
+// Moves shards between replica groups. The steps of a move and the moved keys are replicated
+// through the log, like writes. This replication is always synchronous: a primary replies only once
+// no failover could lose the entries.
 extension PrimaryReplicaEngine {
   static var maxShardMoves: Int { LogPosition.maxGeneration }
 

@@ -104,8 +104,8 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Returns the version of a log entry, which is the same on every server. It consists of the
-  /// entry's log position and the host of the primary that started the entry's timeline.
+  /// Returns the version of a log entry, which is the same on every server. The version combines
+  /// the entry's log position with the host of the primary that started the entry's timeline.
   func logged(
     _ entry: LogRecord, at position: UInt64, _ server: Int, _ servers: GroupServers
   ) -> Versioned {
@@ -155,8 +155,8 @@ extension PrimaryReplicaEngine {
     arm(server, &servers, &world)
   }
 
-  /// Syncs the host's disk while some entries already count as applied but have not been written
-  /// yet. A crash undoes the entries after `applied`.
+  /// Syncs the host's disk at a moment when some log entries count as applied but are not yet
+  /// written to disk. A later crash undoes the entries after position `applied`.
   mutating func syncDisk(
     with server: Int, appliedTo applied: UInt64, _ servers: inout GroupServers, _ world: inout World
   ) {

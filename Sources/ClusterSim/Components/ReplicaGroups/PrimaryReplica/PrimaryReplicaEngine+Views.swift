@@ -15,7 +15,7 @@ extension PrimaryReplicaEngine {
     allowsStaleReads: {
       if $0.storage.n == 1 { return false }
       if $0.replication.reads == .any || !$0.replication.fencing { return true }
-      // A promoted replica may lack what the old primary acknowledged.
+      // A replica that is promoted to primary may lack writes that the old primary acknowledged.
       return $0.replication.mode == .sync ? false : nil
     },
     bothSidesWrite: { !$0.replication.fencing },
@@ -28,7 +28,8 @@ extension PrimaryReplicaEngine {
     },
     settings: ["replication.", "storage.fsync", "storage.sync_interval", "ring.move_rate"])
 
-  /// Ranks a version by its log position alone, because the position already identifies the writer.
+  /// Returns a version's rank among the versions of its key. The log position alone is enough,
+  /// because it already identifies the writer.
   static func ordinal(of version: Version) -> Int64 { version.time }
 
   func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
@@ -37,7 +38,8 @@ extension PrimaryReplicaEngine {
       let (server, node) = (servers[number], nodes[number])
       let runs = world.hosts[server.host.index].state == .up
       let isDivergent = !log.contains(node.disk.log.lastTimeline, node.last) && node.last > 0
-      // A divergent log agrees with the primary's only up to the end of their common timeline.
+      // A replica's log may have diverged from the primary's. The two logs then agree only up to
+      // the end of the last timeline that they share.
       let common =
         isDivergent ? log.end(of: node.disk.log.lastTimeline, upTo: node.last) : node.applied
       var lag = node.lag(from: min(common, node.applied), behind: log, at: world.now)
@@ -84,8 +86,8 @@ extension ReplicationLog {
     position > base && position <= last ? self[position].writtenAt : nil
   }
 
-  /// Returns the last position in this log, up to `position`, that belongs to `timeline`. Returns 0
-  /// if the log has no such position.
+  /// Returns the last position in this log that belongs to `timeline` and is not after `position`.
+  /// Returns 0 if there is none.
   func end(of timeline: UInt32, upTo position: UInt64) -> UInt64 {
     guard let index = timelines.firstIndex(where: { $0.number == timeline }) else { return 0 }
     let end = index + 1 < timelines.count ? timelines[index + 1].from - 1 : last

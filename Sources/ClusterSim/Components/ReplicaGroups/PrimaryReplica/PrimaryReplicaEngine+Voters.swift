@@ -1,19 +1,22 @@
-/// The state of the voters, which are hosts that vote on failovers. It is used when
-/// `replication.decider` leaves failovers to the voters instead of a group's replicas.
+/// The state of the hosts that vote on failovers. It is used when `replication.decider` says that
+/// these voters decide failovers, rather than a group's own replicas.
 ///
-/// The voters' own messages are not simulated. Instead, contact is checked twice a second: a server
-/// is in contact with a voter if both are running and no partition separates them.
+/// The voters' messages are not simulated. Instead, the simulation checks twice a second which
+/// servers are in contact with which voters. Two hosts are in contact if both are running and no
+/// partition separates them.
 struct VoterState {
-  /// For each group, the server that the voters regard as its primary.
+  /// For each replica group, the server that the hosts voting on failovers regard as the primary.
   var primaries: [Int] = []
   /// For each replica group, a bit mask of the servers that are known to have every synchronously
   /// acknowledged write.
   var inSync: [UInt32] = []
-  /// For each server, when it was last in contact with a majority of the voters.
+  /// For each server, the last time at which it could reach a majority of the hosts that vote on
+  /// failovers.
   var lastContact: [Instant] = []
 }
 
-// Failovers, fencing and in-sync sets that depend on a majority of voters.
+// Implements failover, fencing and in-sync replica sets for clusters in which a majority of voting
+// hosts makes these decisions.
 extension PrimaryReplicaEngine {
   /// Tells the failover voters, if there are any, of a new group whose first server is its primary.
   mutating func tellVoters(ofGroup members: [Int], _ settings: Settings.Replication) {
@@ -75,8 +78,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Removes unresponsive replicas from the in-sync set and adds replicas that have caught up. The
-  /// voters store the set, so a primary must be able to reach them to change it.
+  /// Updates the set of in-sync replicas by removing unresponsive replicas and adding those that
+  /// have caught up. The set is stored by the hosts that vote on failovers, so a primary can change
+  /// it only while it can reach them.
   private mutating func updateInSyncSet(
     of group: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -90,8 +94,8 @@ extension PrimaryReplicaEngine {
     for server in servers.present(group) where server != primary && servers[server].counts {
       guard silence(of: server, at: now) < settings.lease else { continue }
       let slot = servers[server].slot
-      // Patroni notices a closed connection in its next loop, but notices an unresponsive
-      // connection only after a timeout.
+      // This follows Patroni, the PostgreSQL failover manager. Patroni notices a closed connection
+      // at its next periodic check, but notices an unresponsive one only after a timeout.
       let isKilled = world.hosts[servers[server].host.index].state == .killed
       let limit =
         settings.decider == .leaseStore && !isKilled ? settings.lease : settings.inSyncTimeout
@@ -105,8 +109,8 @@ extension PrimaryReplicaEngine {
       }
     }
     let slots = (kept + joining).prefix(settings.maxInSync - 1).reduce(bit(of: primary), |)
-    // Writes start waiting for a new in-sync member immediately, but the member can be promoted
-    // only once it has all earlier writes.
+    // When a replica joins the in-sync set, new writes wait for it immediately. It can be promoted
+    // only once it also has all earlier writes.
     voterState!.inSync[group] = slots & (voterState!.inSync[group] | complete)
     guard slots != node.syncSet else { return }
     let names = servers.present(group).filter { slots & bit(of: $0) != 0 }
@@ -166,8 +170,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Stops primaries that have lost their majority. With `replication.full_coverage`, stops every
-  /// server while any group has no primary.
+  /// Fences each primary that can no longer reach a majority of the failover voters. With
+  /// `replication.full_coverage`, every server stops serving while any replica group has no
+  /// primary.
   private mutating func updateFencing(_ servers: inout GroupServers, _ world: inout World) {
     let (settings, now) = (world.settings.replication, world.now)
     let lacksCoverage =

@@ -26,9 +26,9 @@ struct PrimaryReplicaEngine: LeaderEngine {
   /// For each group, the start time of the first election since the last promotion, or nil if there
   /// has been no election.
   var electionBegan: [Instant?] = []
-  /// For each server, the keys received so far of a shard that is moving to the server's group. The
-  /// keys stay out of the host's store until the whole shard has arrived, because a server of the
-  /// shard's old group may still write them on the same host.
+  /// For each server, the keys that have arrived so far from a shard that is moving to the server's
+  /// group. The keys stay out of the host's store until the whole shard has arrived. Until then, a
+  /// server of the shard's old group on the same host may still write those keys.
   var staged: [Int: ReplicaStore] = [:]
   /// The primary that each host routes to, indexed by group and then by host.
   var addresses: [ContiguousArray<Address>] = []
@@ -96,10 +96,10 @@ struct PrimaryReplicaEngine: LeaderEngine {
     world.topologyChanged()
   }
 
-  /// Wipes the server's disk, except for three things that are also known elsewhere. The timeline
-  /// number is kept so that the server never reuses one. The primary role is remembered so that a
-  /// former primary starts an election. The list of the group's shards is kept because it is also
-  /// in the directory.
+  /// Wipes the server's disk, but keeps three facts that are also recorded elsewhere. It keeps the
+  /// timeline number, so that the server never reuses one. It keeps whether the server was the
+  /// primary, so that a former primary starts an election. It keeps the list of the group's shards,
+  /// which is also in the shard directory.
   mutating func wipe(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     let previous = nodes[server].disk
     nodes[server].disk = PrimaryReplicaNode.Disk(
@@ -113,8 +113,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
     auditLosses(group: servers[server].group, .wiped, &servers, &world)
   }
 
-  /// Saves the state that is on disk, if this is the first change since the last disk sync. A crash
-  /// rolls back to that state.
+  /// Saves the current on-disk state as the point to which a crash rolls back. Only the first
+  /// change after a disk sync saves it.
   mutating func noteDiskChange(
     _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -131,9 +131,9 @@ struct PrimaryReplicaEngine: LeaderEngine {
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     nodes[server].disk.log.truncate(after: servers[server].syncedLast)
     nodes[server].applied = min(nodes[server].applied, nodes[server].trimFloor)
-    // Make the first write after a restart save the on-disk state again, even within the same disk
-    // sync interval. Otherwise the log could be trimmed past the point to which the next crash
-    // rolls back.
+    // Reset the disk sync interval, so that the first write after a restart saves a new rollback
+    // point even within the same interval. Otherwise the log could be trimmed past the point to
+    // which the next crash rolls back.
     servers[server].interval = -1
     auditLosses(group: servers[server].group, .unsynced, &servers, &world)
   }

@@ -128,7 +128,7 @@ extension RaftEngine {
     }.max { rank($0) < rank($1) } ?? leader
   }
 
-  /// Returns nothing, because `raftGroups` describes Raft servers in more detail.
+  /// Returns an empty list, because `raftGroups` describes Raft servers in more detail.
   func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] { [] }
 
   // MARK: Recovery
@@ -141,8 +141,8 @@ extension RaftEngine {
     _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     let running = servers.running(group, &world)
-    // A group without a running majority cannot elect a leader, but a different fault is to blame
-    // for that.
+    // A replica group cannot elect a leader unless a majority of its servers is running. Another
+    // fault is to blame for that, not the fault whose recovery is being checked.
     guard running.count > servers.hosts(ofGroup: group).count / 2 else { return true }
     let leaders = running.filter { nodes[$0].role == .leader }
     guard let leader = leaders.max(by: { nodes[$0].term < nodes[$1].term }) else { return false }

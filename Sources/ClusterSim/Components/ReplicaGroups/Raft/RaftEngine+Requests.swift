@@ -4,7 +4,7 @@ extension RaftEngine {
     nodes[server].role == .leader ? nodes[server].term : nil
   }
 
-  /// A group may elect a leader before the request times out.
+  /// Requests wait for a leader, because a Raft group may elect one before they time out.
   static var awaitsLeader: Bool { true }
   static func request(isRead: Bool) -> MessageKind { .raftRequest }
 
@@ -25,10 +25,10 @@ extension RaftEngine {
     return voters.count { side.contains(servers[$0].host) } > voters.count / 2
   }
 
-  /// Returns the server that a node believes to be the group's leader. The first choice is the
-  /// leader that the node's own server follows, and the second is the last leader reported to the
-  /// node. Otherwise the node tries, round-robin, the voters that it has not declared dead. Returns
-  /// nil if there is no candidate.
+  /// Returns the server that a node believes to be the Raft group's leader, or nil if there is no
+  /// candidate. If the node hosts a server of the group, it prefers the leader that this server
+  /// follows. Its next choice is the last leader that it was told about. Failing that, it tries the
+  /// voters that it has not declared dead, round-robin.
   func leader(
     of group: Int, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
@@ -42,8 +42,8 @@ extension RaftEngine {
       if hint != .max { target = NodeID(hint) }
     }
     if let target, table.isNotDead(target) { return target }
-    // The node's own server does not know of a leader, so try that server only on the first
-    // attempt.
+    // The group's server on this node knows of no leader, so send the request to that server only
+    // on the first attempt.
     let usable = servers.hosts(ofGroup: group).filter {
       table.isNotDead($0) && ($0 != node || attempt == 0)
     }
@@ -93,8 +93,9 @@ extension RaftEngine {
     servers.refuse(request, reason ?? refusal(of: request, &world), leader: leader, &world)
   }
 
-  /// Marks the pending writes up to a follower's match index as replicated to that follower. Only
-  /// exported histories need this. Call it before the leader handles the report and replies.
+  /// Records that a follower has received the pending writes up to its Raft match index. Only
+  /// exported histories need this record. Call this before the leader handles the follower's report
+  /// and replies to clients.
   @inline(never)
   mutating func noteReplicatedWrites(
     _ message: RaftMessage, _ server: Int, from host: NodeID, _ servers: inout GroupServers,

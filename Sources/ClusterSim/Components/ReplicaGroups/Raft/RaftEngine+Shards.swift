@@ -21,7 +21,8 @@ extension RaftEngine {
     shardEntry(of: key, server, &world).ownership != .away
   }
 
-  /// Whether the group may serve a read of the key.
+  /// Whether the server's replica group may serve a read of the key, given the state of the key's
+  /// shard.
   func mayRead(_ key: UInt32, _ server: Int, _ world: inout World) -> Bool {
     switch shardEntry(of: key, server, &world).ownership {
     case .owned, .frozen: true
@@ -33,8 +34,8 @@ extension RaftEngine {
   func refusal(of request: GroupServers.Pending, _ world: inout World) -> GroupRefusal {
     switch shardEntry(of: request.key, request.server, &world).ownership {
     case .away: .moved
-    // If the shard's state is `owned`, the write was proposed using a stale directory and may be
-    // retried.
+    // A write that is refused although the group owns the shard was proposed with an outdated shard
+    // directory. Such a write may be retried.
     case .frozen, .receiving, .owned: request.isRead ? .notLeader : .frozen
     }
   }
@@ -162,8 +163,9 @@ extension RaftEngine {
     }
   }
 
-  /// Drops the keys of shards that the group has given up, after a snapshot replaces the log. The
-  /// entries that released those shards may have been in the discarded log.
+  /// Drops the keys of shards that the replica group no longer owns. This is needed after a
+  /// snapshot replaces the log, because the discarded log may have held the entries that released
+  /// those shards.
   mutating func dropGoneShards(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     let host = servers[server].host
     for entry in nodes[server].shards.entries where entry.ownership == .away {
@@ -173,9 +175,9 @@ extension RaftEngine {
 
   // MARK: Keys
 
-  /// Sends the next keys of a moving shard from its old replica group to its new one. A server that
-  /// has not yet applied the start of the move does not reply. The last keys must come from a
-  /// server that has already stopped writes to the shard, so that no write is missed.
+  /// Sends the next keys of a moving shard from its old replica group to its new one. A server
+  /// replies only if it has applied the log entry that starts the move. To miss no write, the final
+  /// keys must come from a server that has already stopped accepting writes to the shard.
   mutating func serve(
     _ order: ShardCopyRequest, at host: NodeID, directoryOwner: UInt16,
     _ servers: inout GroupServers,

@@ -131,7 +131,8 @@ extension RaftEngine {
     if world.traces.ledger != nil {
       noteReplicatedWrites(payload.content, server, from: NodeID(message.from), &servers, &world)
     }
-    // Save the previous state only for a new server, because copying a node triggers copy-on-write.
+    // Save the Raft node's previous state only if its server is not yet a voter, because saving the
+    // state forces an expensive copy.
     let before = nodes[server].isVoter ? nil : nodes[server]
     act(server, &servers, &world) { node, now, stream, effects in
       node.receive(payload.content, now: now, &stream, &effects)

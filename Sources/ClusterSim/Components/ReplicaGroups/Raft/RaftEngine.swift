@@ -115,8 +115,8 @@ extension Settings.Raft {
     options.preVote = preVote
     options.ticks = ticks
     if ticks {
-      // The election timer's first tick may come immediately, so a leader lease must end one tick
-      // before the shortest election timeout.
+      // The election timer counts in ticks, and its first tick may come immediately. A leader lease
+      // must therefore end one tick before the shortest election timeout.
       let whole = options.shortestTicks
       options.leaseThousandths = min(options.leaseThousandths, 1000 * (whole - 1) / whole)
     }
