@@ -27,7 +27,7 @@ struct PlainTests {
       "faults", "7", "3", "2", "run 1s", "faults", "99", "", "7", "kil n2",
     ])
     #expect(output.contains("7: partition (key P): split the network in two."))
-    #expect(output.contains("3: isolate, one node against all others"))
+    #expect(output.contains("3: isolate, isolates one node"))
     #expect(output.contains("2: n2, node"))
     #expect(output.contains("00:00.0 You: partition isolate n2."))
     #expect(output.contains("Type a number from 1 to 34."))

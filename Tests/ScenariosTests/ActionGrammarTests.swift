@@ -194,7 +194,10 @@ import Testing
       ActionGrammar.completions(for: partial, names: names).map(\.text)
     }
     #expect(words("") == FaultCatalog.all.map(\.verb))
-    #expect(words("r") == ["reshard", "restart", "recover", "reorder", "remove", "resize", "ramp", "read"])
+    #expect(
+      words("r") == [
+        "reshard", "restart", "recover", "reorder", "remove", "resize", "ramp", "read",
+      ])
     #expect(words("kill ") == ["n1", "n2", "n3", "c-east", "c-west"])
     #expect(words("kill c-w") == ["c-west"])
     #expect(words("gray ") == ["n1", "n2", "n3"])

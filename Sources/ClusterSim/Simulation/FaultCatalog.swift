@@ -191,11 +191,11 @@ public enum FaultCatalog {
       choices: ["20% 10s", "50% 10s", "90% 10s"], defaultChoice: 1),
     FaultDefinition(
       verb: "cold-cache", key: "C", group: .load, name: "empty the caches",
-      summary: "every read goes to the nodes", extraSyntax: "[LOCATION]",
+      summary: "every read goes to the database", extraSyntax: "[LOCATION]",
       isApplicable: { $0.cache.enabled }),
     FaultDefinition(
       verb: "split", group: .cluster, name: "replicate a hot key",
-      summary: "more nodes serve the key you follow", target: .key, extraSyntax: "[COPIES]",
+      summary: "more nodes serve the key you follow", target: .key, extraSyntax: "[COUNT]",
       choices: ["2", "4", "8", "16"], defaultChoice: 2),
     FaultDefinition(
       verb: "join", key: "A", group: .cluster, name: "add a node",

@@ -37,13 +37,13 @@ public enum PartitionShape: Hashable, Sendable {
   public static func forms(node: String = "", location: String = "") -> [Form] {
     [
       Form(
-        shape: .halves, word: "halves", summary: "the first half of the nodes against the rest"),
+        shape: .halves, word: "halves", summary: "separates half of the nodes from the rest"),
       Form(
         shape: .majorityMinority, word: "majority-minority",
-        summary: "the smallest majority of the nodes against the rest"),
+        summary: "separates a bare majority from the rest"),
       Form(
         shape: .isolate(node: node), word: "isolate", target: .node,
-        summary: "one node against all others"),
+        summary: "isolates one node"),
       Form(
         shape: .bridge(node: node), word: "bridge", target: .node,
         summary: "two halves, and one node that reaches both"),
@@ -55,10 +55,10 @@ public enum PartitionShape: Hashable, Sendable {
         summary: "messages pass only from the first half to the rest"),
       Form(
         shape: .nodes(node.split(separator: " ").map(String.init)), word: "nodes", target: .node,
-        takesSeveral: true, summary: "the nodes you name against the rest"),
+        takesSeveral: true, summary: "separates the nodes you name from the rest"),
       Form(
         shape: .dataCenter(location: location), word: "data-center", target: .location,
-        summary: "one data center against everything else"),
+        summary: "isolates one data center"),
     ]
   }
 

@@ -18,7 +18,7 @@ struct DNS: Tier {
   static let verbs = [
     Verb<Self>(
       verb: "move-name", name: "change the DNS record",
-      summary: "the name now points to the next load balancer, in every data center"
+      summary: "DNS now returns the next load balancer, in every data center"
     ) { dns, _ in dns.move() }
   ]
 

@@ -139,7 +139,7 @@ struct ViolationDialog: Dialog {
   static func explain(_ violation: LiveChecker.Violation) -> String {
     let operations = violation.operations
     guard violation.isSmallest else {
-      return "The proof is no longer kept. These were the last requests for the key."
+      return "The violation's details are no longer kept. These were the last requests for the key."
     }
     if let read = operations.last(where: { $0.function == .read }) {
       func isBefore(_ one: Violation.Operation, _ two: Violation.Operation) -> Bool {

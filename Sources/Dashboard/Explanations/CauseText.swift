@@ -145,7 +145,7 @@ struct CauseText {
     return isPartition
       ? [
         "some keys have no working replica on the client's side of the partition",
-        "some keys have none on this side",
+        "some keys have no replica on this side",
       ]
       : ["\(state), which leaves some keys without a working replica", state]
   }
@@ -163,7 +163,7 @@ struct CauseText {
     if isPartition, !isRaft, scene.leaders.isSplit {
       return [
         "some keys have no primary on the client's side of the partition",
-        "some keys have none on this side",
+        "some keys have no replica on this side",
       ]
     }
     if isPartition {

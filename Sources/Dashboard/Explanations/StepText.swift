@@ -6,7 +6,7 @@ public enum StepText {
   /// Describes a step in one line, such as `+0.31 ms  n1 to n4: read user:5`.
   public static func line(_ step: StepView?, _ simulation: Simulation, after: SimDuration) -> String
   {
-    guard let step else { return "Your action at this time is repeated." }
+    guard let step else { return "Replaying the action that you took at this time." }
     let time = "+\(NumberFormat.millisecondDigits(nanoseconds: after.nanoseconds)) ms  "
     guard let from = step.from else { return time + step.text }
     guard let to = step.to else { return time + "\(simulation.host(from).name) \(step.text)" }

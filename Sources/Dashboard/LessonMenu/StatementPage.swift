@@ -191,7 +191,7 @@ struct StatementPage: PageDialog {
       y += isLarge ? 2 : 1
     }
     if statement.trial != nil, y < page.height {
-      let live = statement.tryLive ?? "break it as you like"
+      let live = statement.tryLive ?? "experiment freely"
       page.phrase(
         x, y, .key("o") + .soft("      open it live: ") + .strong(live), end: page.width - 1)
     }

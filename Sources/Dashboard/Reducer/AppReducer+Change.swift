@@ -154,7 +154,7 @@ extension AppReducer {
         .note,
         storage.engine == .leaderless
           ? "storage.read_level and storage.write_level set the quorum sizes."
-          : "The quorum size is fixed in this design; O opens another.")
+          : "This engine's quorum size is fixed. O opens a cluster with another engine.")
       return
     }
     for change in choice { inject(change) }

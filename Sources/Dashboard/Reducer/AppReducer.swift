@@ -197,7 +197,7 @@ extension AppReducer {
           .note,
           simulation.canFork
             ? "No other fork yet. Rewind with [ and change something to create one."
-            : "The cluster is too large to fork live. Rewind with [ and change something.")
+            : "This cluster is too large for live comparisons. Rewind with [ and change something.")
       }
       commands.append(intent == .switchFork ? .switchFork : .compareForks)
     case .faster: state.speed = Self.speeds.first { $0 > state.speed } ?? Self.speeds.last!

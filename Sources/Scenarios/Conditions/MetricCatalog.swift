@@ -206,7 +206,7 @@ public enum MetricCatalog {
   /// is off or undecided.
   private static let verdicts =
     [
-      verdict("linearizable", "every key has behaved like a single copy") { $0.linearizable },
+      verdict("linearizable", "every key's history has been linearizable") { $0.linearizable },
       violations("linearizable", "keys whose history is not linearizable") { $0.keysViolated },
       verdict("causal", "causal consistency has held") { $0.causal },
     ]

@@ -41,7 +41,7 @@ extension Cause.Kind {
     case .cdn: "an edge server served a value that had been replaced"
     case .proxy: "the proxy's cache served a value that had been replaced"
     case .queue: "the latest acknowledged write was still waiting in the message queue"
-    case .replica: "the replicas that answered did not have the latest write"
+    case .replica: "the replicas that responded did not have the latest write"
     case .clockSkew: "last-write-wins kept an earlier write that had a later timestamp"
     case .lostWrite: "the latest acknowledged write no longer existed"
     }

@@ -100,7 +100,7 @@ public struct LessonProof: Equatable, Sendable {
           &runner, &simulation, step.act, after: delay, within: Self.stepTimeout, name)
         guard let elapsed else {
           problems.append(
-            "\(name): the act does not reach the goal: "
+            "\(name): the right actions don't reach the goal: "
               + runner.goals.filter { !$0.holds }.map(\.text).joined(separator: "; "))
           break
         }

@@ -44,7 +44,7 @@ extension LessonReader {
   private static let proofFields = FieldTable(
     "`proof`",
     [
-      Field("for", .duration, "how long the proof runs", isRequired: true),
+      Field("for", .duration, "how long `verify-lessons` runs the lesson", isRequired: true),
       Field("actions", plan, "the actions that finish the lesson", isRequired: true),
       Field(
         "bypasses", .list(.record(bypassFields)),

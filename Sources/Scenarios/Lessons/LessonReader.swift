@@ -95,7 +95,8 @@ struct LessonReader {
         let heading = try reader.line(item, "a heading", limit: 60)
         guard Self.review.contains(heading) else {
           throw reader.fail(
-            item.position, Nearest.message("heading of the review", heading, among: Self.review))
+            item.position,
+            Nearest.message("a heading of the system-design review", heading, among: Self.review))
         }
         review.append(heading)
       }
@@ -184,7 +185,7 @@ struct LessonReader {
     let entries = try reader.entries(node, "`goal`", example: "two servers are dead")
     guard (1...6).contains(entries.count) else {
       throw reader.fail(
-        node.position, "a goal has 1 to 6 goals, each a sentence with its condition")
+        node.position, "`goal` takes 1 to 6 entries, each a sentence with its condition")
     }
     var goals: [Lesson.Goal] = []
     for entry in entries {

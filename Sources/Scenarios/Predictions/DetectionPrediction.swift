@@ -79,7 +79,7 @@ enum DetectionPrediction {
         settings.suspectAfter.seconds + between,
         "suspect_after + delay - I/2 + I/(f+1): the last heartbeat is I/2 old, and of its f receivers the "
           + "first checks after I/(f+1)",
-        "the detector's own rules (settings membership.*), mean over the moment of the failure"
+        "derived from the membership.* settings, averaged over when the failure happens"
       )
     case .swim:
       let period = settings.swimPeriod.seconds

@@ -79,7 +79,8 @@ enum GossipPrediction {
           "the membership settings have not changed since",
           DetectionPrediction.isUnchanged(simulation)),
         .init(
-          "rumors are passed on until all know", simulation.rumorLimit(members: nodes + 1) >= 4),
+          "rumors are passed on until every node has them",
+          simulation.rumorLimit(members: nodes + 1) >= 4),
       ],
       caveat:
         "This is a mean over random contacts. The first node to suspect may die itself, and acks "

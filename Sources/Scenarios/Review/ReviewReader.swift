@@ -16,7 +16,7 @@ struct ReviewReader {
       Field("topic", .text, "the topic's name in the menu", isRequired: true),
       Field(
         "keywords", .list(.text), "other words by which the search finds it", aliases: ["also"]),
-      Field("path", .text, "makes it a learning path, which `clustertop lesson` starts by this ID"),
+      Field("path", .text, "the ID of a learning path, which `clustertop lesson ID` starts"),
       Field("lessons", .map(.record(cardFields)), "its lessons, by name"),
       Field(
         "tour", .anyOf([.list(.text), .map(.text)]),
@@ -79,7 +79,7 @@ struct ReviewReader {
         Field(
           "warm_up", .duration, "the time before the measurement (default 3s)", aliases: ["after"]),
         Field("for", .duration, "how long it measures (default 10s)", aliases: ["duration"]),
-        Field("assumed", .text, "a given number that decides the result"),
+        Field("assumed", .text, "an assumed input on which the result depends"),
         Field("not_simulated", .text, "what the simulation leaves out", aliases: ["missing"]),
         Field("try", .text, "what to do once the cluster is open"),
       ])
@@ -195,7 +195,7 @@ struct ReviewReader {
     guard said.count == 1, let kind = said.first, let sentenceNode = fields.node(kind.rawValue)
     else {
       throw reader.fail(
-        node.position, "a statement has its sentence under one of `pro`, `con` and `note`")
+        node.position, "a statement needs exactly one of `pro`, `con` and `note`")
     }
     let sentence = try reader.line(sentenceNode, kind.rawValue, limit: 70)
     let why = try reader.line(try reader.require(fields, "why"), "why", limit: 300)

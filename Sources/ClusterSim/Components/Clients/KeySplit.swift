@@ -29,14 +29,14 @@ extension Clients {
       throw ActionError("there is no key \(key) yet")
     }
     guard (1...KeySplit.maxSubkeys).contains(count) else {
-      throw ActionError("a key can have 1 to \(KeySplit.maxSubkeys) copies")
+      throw ActionError("a key can be split 1 to \(KeySplit.maxSubkeys) ways")
     }
     let others = splits.filter { $0.key != number }
     guard others.count < KeySplit.limit else {
       throw ActionError("at most \(KeySplit.limit) keys can be split at once")
     }
     guard !others.contains(where: { $0.subkeys.contains(number) }) else {
-      throw ActionError("\(key) is a copy of a split key")
+      throw ActionError("\(key) is already a part of a split key")
     }
     guard world.keys.count + count <= KeyTable.limit else {
       throw ActionError("the limit is \(NumberFormat.count(KeyTable.limit)) keys")

@@ -78,7 +78,8 @@ extension RingMoves {
   /// Whether a node has more than half a second of queued work. Keys sent to such a node could be
   /// acknowledged only after their timeout of one second, and would be sent again forever.
   private static func isBacklogged(_ node: NodeID, _ world: inout World) -> Bool {
-    let work = Double(world.hosts[node.index].workers.waiting.count)
+    let work =
+      Double(world.hosts[node.index].workers.waiting.count)
       * world.settings.host.writeService.mean
     return work > 500_000_000 * Double(world.hosts[node.index].workerCount)
   }

@@ -497,7 +497,7 @@ extension SettingCatalog {
       "replication.start_up", \.replication.startUp, "how long a cold standby takes to start"),
     choice(
       "replication.decider", \.replication.decider,
-      "who decides on a failover: the group's replicas, nobody, or a majority of these voters",
+      "who decides on a failover: the group's replicas, nobody, or a majority of separate voters such as Sentinels",
       live: false),
     voters(
       "replication.voters",

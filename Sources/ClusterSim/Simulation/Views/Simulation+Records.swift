@@ -99,7 +99,7 @@ extension Simulation {
       return StepView("maintains its log", from: event.node)
     case .groupRetry: return StepView("looks for the leader again", from: event.node)
     case .logAnnounce: return StepView("announces that it is the leader", from: event.node)
-    case .addressMoves: return StepView("now sends to the new leader", from: event.node)
+    case .addressMoves: return StepView("now routes requests to the new leader", from: event.node)
     case .snapshotStep, .shardMove:
       return StepView("copies data to its new owner", from: event.node)
     case .movement: return StepView("Data moves to its new owner")

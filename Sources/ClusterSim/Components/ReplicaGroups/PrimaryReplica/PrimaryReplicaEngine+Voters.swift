@@ -187,7 +187,8 @@ extension PrimaryReplicaEngine {
       guard isFenced != nodes[server].isFenced else { continue }
       nodes[server].isFenced = isFenced
       guard isPrimary else { continue }
-      let reason = lacksCoverage ? "a shard has no primary" : "it reaches no majority of the voters"
+      let reason =
+        lacksCoverage ? "a shard has no primary" : "it can't reach a majority of the voters"
       let name = world.name(servers[server].host)
       world.note(.storage, isFenced ? "\(name) stops serving: \(reason)" : "\(name) serves again")
       primaryChanges += 1
