@@ -63,12 +63,12 @@ struct UndoTests {
     for fault in FaultCatalog.all where !["heal", "recover", "read"].contains(fault.verb) {
       let operand =
         switch fault.target {
-        case .node, .host: " n1"
+        case .node, .host: fault.verb == "resize" ? " n1 large" : " n1"
         case .location: " east"
         case .partition: " halves"
         case .key: " user:1"
         case .newNode: " n9"
-        case .noTarget: fault.verb == "set" ? " storage.r 1" : ""
+        case .noTarget: ["set": " storage.r 1", "add": " web", "ramp": " 100"][fault.verb] ?? ""
         }
       let action = try ActionGrammar.parse(fault.verb + operand, names: names)
       #expect(UndoRecord(action, before: sim) != nil, "\(fault.verb)")

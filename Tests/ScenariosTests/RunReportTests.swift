@@ -64,7 +64,7 @@ import Testing
       "\"clients\": {\"operations\": ", "\"ok\": ", "\"fail\": ", "\"info\": ",
       "\"availability\": ",
       "\"latency_ms\": {\"read\": {\"p50\": ", "\"p99\": ", "\"p999\": ", "\"write\": {\"p50\": ",
-      "\"stale_reads\": 0, ", "\"stale_reads_by\": {\"cache\": 0, \"quorum\": 0}, ",
+      "\"stale_reads\": 0, ", "\"stale_reads_by\": {\"cache\": 0, \"queue\": 0, \"quorum\": 0}, ",
       "\"staleness_ms\": {\"p50\": null, \"p99\": null, \"max\": null}, ",
       "\"lost_acknowledged_writes\": 0, \"conflicts\": ",
       "\"failures\": {\"not-enough-replicas\": ",
