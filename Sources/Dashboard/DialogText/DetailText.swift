@@ -167,7 +167,7 @@ enum DetailText {
     writer.pair("delivered", "\(counts.delivered)")
     writer.pair("lost", "\(counts.lost)")
     writer.pair("in flight", "\(counts.inFlight)")
-    writer.heading("Membership, per member and second of the whole run")
+    writer.heading("Membership, per member per second over the whole run")
     let membership = scene.simulation.membership
     writer.pair("detector", membership.detector.rawValue)
     writer.pair("messages sent", NumberFormat.compact(membership.messagesPerMemberSecond ?? 0))

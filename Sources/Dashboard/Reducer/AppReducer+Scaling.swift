@@ -55,7 +55,7 @@ extension AppReducer {
       return say(
         .note,
         up
-          ? "There is no larger machine than \(machine.name). A adds another one."
+          ? "There is no larger machine than \(machine.name). Press A to add a machine."
           : "There is no smaller machine than \(machine.name).")
     }
     inject(.resize(host: machine.tier.rawValue, size: size))

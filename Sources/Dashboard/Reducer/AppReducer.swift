@@ -119,7 +119,7 @@ public struct AppReducer {
       return
     }
     if record.intent == .show(.queries()), !record.isOffered(simulation) {
-      return say(.note, "No SQL database runs here. :queries shows what queries cost in one.")
+      return say(.note, "This cluster has no SQL database. Type :queries to see an example.")
     }
     let before = commands.count
     perform(record.intent)

@@ -25,7 +25,7 @@ enum ReplicaPrediction {
       formula: "write rate of a group x ship_delay (semi-sync, sync: 0)",
       source: "writes in flight: Little 1961, L = lambda W",
       inputs: [
-        "\(NumberFormat.fixed(forecast.writesPerGroup, 1)) writes per second and group, "
+        "\(NumberFormat.fixed(forecast.writesPerGroup, 1)) writes per second per group, "
           + "ship_delay \(replication.shipDelay), \(replication.mode.rawValue)",
         failovers == 0
           ? "no primary has failed yet: K kills one"

@@ -15,7 +15,7 @@ enum RingPrediction {
       settings.scheme == .ring
       ? ShareSpread.expected(weights: members.map(\.weight), virtualNodes: settings.vnodes) : nil
     return Prediction(
-      name: "ring_spread", title: "spread of ring shares", unit: .ratio,
+      name: "ring_spread", title: "ring ownership imbalance", unit: .ratio,
       measured: spread.deviation, predicted: predicted,
       formula: "sd of share / mean share = sqrt((n-1) / (n V + 1)) for n equal nodes",
       source:
