@@ -156,6 +156,7 @@ import Testing
     let scene = try Self.scene("kill-one", [], [(2, hotKey)], until: 6)
     #expect(scene.diagnosis.mainStaleReads.map(\.kind) == [.cache])
     #expect(scene.diagnosis.blamedFaults.map(\.action) == [hotKey])
+    #expect(Self.why(scene).contains("reads race with invalidations"))
   }
 
   @Test func writesLostInAnEarlierFailover_areNotShownBesideALaterFault() throws {
@@ -168,7 +169,7 @@ import Testing
   }
 
   @Test func restartForAResize_isNamed_whetherOrNotRequestsFail() throws {
-    let resize = [(1, Action.resize(host: "n1", size: .large))]
+    let resize = [(1, Action.resize(host: "n1", size: .xlarge))]
     let calm = try Self.scene("failover-async", ["storage.engine=leaderless"], resize, until: 7)
     #expect(Headline(calm).phrase().text.hasPrefix("n1 is restarting."))
     let single = ["storage.engine=leaderless", "storage.n=1", "storage.r=1", "storage.w=1"]

@@ -26,7 +26,7 @@ struct CauseText {
     let clauses = (isCurrent ?? true ? specifics : nil) ?? [finding.kind.summary]
     // Requests that don't need the faulty hosts fail too if they share a queue with those that do.
     guard finding.queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
-    return [clauses[0] + "; waiting requests fill the queues"] + clauses
+    return ["; waiting requests fill the queues", "; queues fill up"].map { clauses[0] + $0 } + clauses
   }
 
   private var specifics: [String]? {
@@ -107,8 +107,12 @@ struct CauseText {
   // MARK: Failures
 
   private var noQuorum: [String]? {
-    guard isActive else { return fault == nil ? nil : inFlight }
     let storage = settings.storage
+    if storage.usesNumericQuorum, scene.replicationFactor < max(storage.r, storage.w) {
+      let left = counted(scene.replicationFactor, "node")
+      return ["R=\(storage.r) W=\(storage.w), but the ring has only \(left)", "too few nodes are left"]
+    }
+    guard isActive else { return fault == nil ? nil : inFlight }
     let replicas = scene.replicationFactor
     let rule: String
     var needed: Int?
@@ -201,6 +205,9 @@ struct CauseText {
     let affected = names.indices.filter { scene.diagnosis.count(of: finding, in: $0) > 0 }
     let place =
       affected.count < names.count ? " in " + FaultText.list(affected.map { names[$0] }) : ""
+    if case .resize? = fault?.action {
+      return ["\(state), and no other server\(place) can take the requests", state]
+    }
     return host?.kind == .web
       ? ["no web server\(place) passes its health checks", "all fail their health checks"]
       : ["clients\(place) can't reach any working database node", "clients\(place) reach no node"]
@@ -262,7 +269,9 @@ struct CauseText {
       let blocked = "invalidations can't cross the partition"
       return ["\(blocked), so values stay \(ttl)", blocked]
     }
-    if fault != nil {
+    switch fault?.action {
+    case nil, .burst?, .hotKey?: break
+    default:
       return ["invalidations were held up\(because)", "invalidations were held up"]
     }
     if settings.cache.mode == .writeBack {

@@ -44,7 +44,7 @@ enum FaultText {
       switch action {
       case _ where !fault.isActive:
         let isRepeated = faults.contains {
-          $0.isActive && $0.action.verb == action.verb && $0.action.host == action.host
+          $0.isActive && $0.action.verb == action.verb && $0.host == fault.host
         }
         if !isRepeated { past.append(pastState(action, simulation)) }
       case .kill(let host), .wipe(let host): down.append(host)
@@ -117,6 +117,11 @@ enum FaultText {
     default: "\(action.host ?? "the server") is back"
     }
   }
+}
+
+extension FaultTimeline {
+  /// The name of the one host that the fault or restart affects, if there is one.
+  var host: String? { if case .resize(let host, _) = action { host } else { action.host } }
 }
 
 extension String {

@@ -153,9 +153,7 @@ struct Headline {
   /// Acknowledged work that was lost, in any part of the cluster. Nil if all of it was lost before the
   /// faults that the headline is about.
   private var lostWork: Phrase? {
-    let start = scene.episodeStart
-    let before = start.flatMap { start in simulation.pastActions.first { $0.at >= start } }
-    guard simulation.loss.writes > before?.lostWork ?? 0 else { return nil }
+    guard scene.hasLostWork else { return nil }
     let all = simulation.lostWork.map { "\(NumberFormat.count($0.count)) \($0.text)" }
     return all.isEmpty ? nil : .bold(all.joined(separator: ", ") + ".", .failed)
   }
@@ -169,6 +167,12 @@ extension Scene {
     (simulation.activeFaultTimelines + simulation.restarts.filter(\.isActive)).sorted {
       $0.at < $1.at
     }
+  }
+
+  /// Whether acknowledged work has been lost since `episodeStart`, or at all in a healthy cluster.
+  var hasLostWork: Bool {
+    let before = episodeStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
+    return simulation.loss.writes > before?.lostWork ?? 0
   }
 
   /// When the first of the active faults began, or the first of those that the cluster is

@@ -19,6 +19,12 @@ struct Why {
     let groups = [diagnosis.mainFailures, diagnosis.mainStaleReads].filter { !$0.isEmpty }
     let all = Array(groups.joined())
     guard !all.isEmpty else {
+      // The headline mentions even a few failures, so explain them if a fault is the reason.
+      if lostWrites == nil, !scene.isMeasuring, let rare = diagnosis.failures.first,
+        rare.faults.contains(where: \.isActive)
+      {
+        return [line([rare], width: width)]
+      }
       let wordings = lostWrites ?? resilience
       return (wordings.first { $0.columns <= width } ?? wordings.last).map { [Phrase($0)] } ?? []
     }
@@ -58,7 +64,7 @@ struct Why {
 
   /// Why acknowledged writes were lost, unless that happened before the current faults began.
   private var lostWrites: [String]? {
-    guard let loss = simulation.lostWrites.latest.last, loss.at >= scene.episodeStart ?? .zero
+    guard scene.hasLostWork, let loss = simulation.lostWrites.latest.last, loss.at >= scene.episodeStart ?? .zero
     else {
       guard scene.situation.isRepaired, scene.overwrittenWrites > 0 else { return nil }
       let keys = counted(scene.overwrittenWrites, "key")
@@ -109,8 +115,7 @@ struct Why {
     case .burst, .hotKey, .coldCache: return load
     case .partition, .outage: return redundancy
     default:
-      let name = if case .resize(let host, _) = fault.action { host } else { fault.action.host }
-      guard let id = name.flatMap({ simulation.hostID(named: $0) }) else {
+      guard let id = fault.host.flatMap({ simulation.hostID(named: $0) }) else {
         return []
       }
       let host = simulation.host(id)
