@@ -80,6 +80,7 @@ struct CauseText {
   }
   private var isActive: Bool { fault?.isActive ?? false }
   private var isPartition: Bool { isActive && fault!.action.isPartition }
+  private var isLoad: Bool { fault?.action.record?.group == .load }
   private var state: String { FaultText.state(of: finding.faults, simulation) }
   private var because: String { fault == nil ? "" : " (\(state))" }
   private var host: HostView? { finding.hosts.first.map(simulation.host) }
@@ -123,7 +124,7 @@ struct CauseText {
     case .raft:
       needed = replicas / 2 + 1
       rule = "a leader needs \(needed!) of \(counted(replicas, "replica"))"
-    default: rule = "a primary without a majority stops serving"
+    default: rule = "a primary needs a majority to serve"
     }
     let general = ["\(rule), but \(state)", isPartition ? rule : state]
     guard isPartition, let needed, let worst = scene.usable.min(), worst < 1 else { return general }
@@ -269,9 +270,7 @@ struct CauseText {
       let blocked = "invalidations can't cross the partition"
       return ["\(blocked), so values stay \(ttl)", blocked]
     }
-    switch fault?.action {
-    case nil, .burst?, .hotKey?: break
-    default:
+    if fault != nil, !isLoad {
       return ["invalidations were held up\(because)", "invalidations were held up"]
     }
     if settings.cache.mode == .writeBack {
@@ -339,6 +338,8 @@ struct CauseText {
       let blocked = "writes can't cross the partition"
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked]
     }
-    return (isActive ? ["\(state), and \(rule)", state] : []) + [rule, short]
+    guard isActive else { return [rule, short] }
+    // More load only makes the mechanism more visible, so it explains nothing by itself.
+    return ["\(state), and \(rule)", "\(state), and \(short)", isLoad ? short : state, short]
   }
 }

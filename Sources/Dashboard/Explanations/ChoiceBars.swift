@@ -71,7 +71,7 @@ struct ChoiceBars {
       simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
         ? "the last partition" : "partition"
     case .fault(let verb, let host, _): "\(verb) \(host)"
-    case .burst, .outage: action.verb
+    case .burst, .outage, .promote, .transfer, .moveShard, .splitShard, .split, .tier: action.verb
     case .coldCache: "cold caches"
     default: action.label(simulation)
     }

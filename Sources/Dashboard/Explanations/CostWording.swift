@@ -93,13 +93,7 @@ struct CostWording {
   /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. Totals
   /// are given only for the first metric for which showing just the difference would mislead.
   var comparison: Phrase? {
-    let (with, without) = (cost.actualLoss.failed, cost.baselineLoss.failed)
-    // An action can seem free because as many requests would have failed without it.
-    let masked =
-      cost.isCompared && cost.failed != .cost(with - without)
-        && min(with, without) > 10 * ActionCost.noiseThreshold
-      ? Difference(with: with, without: without, noun: "failed", role: .failed) : nil
-    return (differences.first(where: \.needsTotals) ?? masked).map {
+    differences.first(where: \.needsTotals).map {
       .soft(
         "\(NumberFormat.count($0.with)) \($0.noun) with it, \(NumberFormat.count($0.without)) without"
       )

@@ -48,11 +48,17 @@ enum FaultText {
         }
         if !isRepeated { past.append(pastState(action, simulation)) }
       case .kill(let host), .wipe(let host): down.append(host)
+      // A dead host is no longer slow or in gray failure.
+      case .fault(_, let host, _)
+      where action.record?.group == .nodes
+        && simulation.hostID(named: host).map(simulation.host)?.state == .killed:
+        down.append(host)
       case .outage(let location): down.append(simulation.shorteningLocations(location))
       case .fault("slow", _, _): slow.append(action)
       default: clauses.append(state(action))
       }
     }
+    down = down.uniqued
     func inHostOrder(_ names: [String]) -> String {
       list(
         names.sorted {
@@ -64,8 +70,7 @@ enum FaultText {
     if !down.isEmpty {
       clauses.append("\(inHostOrder(down)) \(plural(down.count, "is", "are")) down")
     }
-    var seen = Set<String>()
-    return (clauses + past).filter { seen.insert($0).inserted }
+    return (clauses + past).uniqued
   }
 
   /// Joins names into a phrase such as "n1", "n1 and n2", "n1, n2 and n3" or "5 servers".
@@ -116,6 +121,13 @@ enum FaultText {
     case .fault(_, let host, _): "\(host)'s fault has ended"
     default: "\(action.host ?? "the server") is back"
     }
+  }
+}
+
+extension [String] {
+  fileprivate var uniqued: [String] {
+    var seen = Set<String>()
+    return filter { seen.insert($0).inserted }
   }
 }
 

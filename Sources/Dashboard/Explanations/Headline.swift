@@ -175,11 +175,11 @@ extension Scene {
     return simulation.loss.writes > before?.lostWork ?? 0
   }
 
-  /// When the first of the active faults began, or the first of those that the cluster is
+  /// When the newest active fault began, or the first of those that the cluster is
   /// recovering from. Nil if the cluster is healthy.
   var episodeStart: Instant? {
     guard situation.isRepaired, let last = simulation.lastEndedFault else {
-      return disruptions.first?.at
+      return disruptions.last?.at
     }
     return simulation.faults.first { $0.endedAt ?? now >= last.at }?.at
   }

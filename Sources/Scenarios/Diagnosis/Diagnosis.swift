@@ -125,7 +125,9 @@ public struct Diagnosis: Sendable {
   /// The faults that caused the problems that clients notice. The list is empty if they account for
   /// less than half of those problems. Faults that only contributed to those problems come last.
   public var blamedFaults: [FaultTimeline] {
-    let noticed = counts.filter { $0.cause.kind.isStale ? isStale : isFailing }
+    var noticed = counts.filter { $0.cause.kind.isStale ? isStale : isFailing }
+    // Many stale reads that no fault caused must not hide the fault behind the failures.
+    if Self.blame(noticed, faults).isEmpty { noticed.removeAll(where: \.cause.kind.isStale) }
     let main = Self.blame(noticed, faults)
     guard !main.isEmpty else { return [] }
     return main

@@ -116,6 +116,15 @@ public enum PredictionCatalog {
       <= MMcQueue.longest(load: queue.rate * queue.service / 1000, servers: queue.servers)
   }
 
+  /// The assumption of a steady load. A queue with a small capacity never grows longer than chance
+  /// explains, so after a fault it is enough that the queue was full.
+  static func steadyLoad(_ queue: QueueView, capacity: Int, _ simulation: Simulation)
+    -> Prediction.Assumption
+  {
+    let hasBacklog = queue.maxLength >= capacity && simulation.lastEndedFault != nil
+    return .init("load is steady: no bursts, no backlog", isSteady(queue) && !hasBacklog)
+  }
+
   /// Whether the queue was observed long enough for its mean wait to be reliable, meaning that two
   /// standard errors are less than half the mean. The error grows with the load (see the
   /// heavy-traffic result in Whitt, Planning queueing simulations, 1989).

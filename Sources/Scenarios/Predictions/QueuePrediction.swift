@@ -36,10 +36,9 @@ enum QueuePrediction {
         .init(
           "requests arrive at random, not in bunches of cache misses",
           !simulation.settings.cache.enabled || simulation.settings.cache.coalesce),
-        .init("the queue was never full", queue.maxLength < host.queue),
+        .init("the queue is not full", queue.wait <= queue.service * Double(host.queue)),
         .init("the workers can keep up", load < Double(queue.servers)),
-        .init(
-          "load is steady: no bursts, no backlog", PredictionCatalog.isSteady(queue)),
+        PredictionCatalog.steadyLoad(queue, capacity: host.queue, simulation),
         .init(
           "the queue was measured for long enough",
           PredictionCatalog.isLongEnough(queue, simulation)),

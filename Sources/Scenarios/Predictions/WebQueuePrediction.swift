@@ -38,10 +38,9 @@ enum WebQueuePrediction {
           "a worker's time per request is nearly exponential",
           QueuePrediction.isExponential(path.service) && own > 0.9 * queue.service),
         .init("requests arrive at random, not round-robin or by load", keepsPoisson),
-        .init("the queue was never full", queue.maxLength < path.queue),
+        .init("the queue is not full", queue.wait <= queue.service * Double(path.queue)),
         .init("the workers can keep up", load < Double(queue.servers)),
-        .init(
-          "load is steady: no bursts, no backlog", PredictionCatalog.isSteady(queue)),
+        PredictionCatalog.steadyLoad(queue, capacity: path.queue, simulation),
         .init(
           "the queue was measured for long enough",
           PredictionCatalog.isLongEnough(queue, simulation)),
