@@ -89,6 +89,7 @@ package struct HeadlessDashboard {
   /// What each action has cost clients, oldest first.
   package var costs: [ActionCost] { session.timeline.counterfactuals.costs }
 
+  var lesson: LessonRunner? { session.activeLesson?.runner }
   var now: Instant { session.timeline.simulation.now }
 }
 

@@ -26,7 +26,8 @@ struct CauseText {
     let clauses = (isCurrent ?? true ? specifics : nil) ?? [finding.kind.summary]
     // Requests that don't need the faulty hosts fail too if they share a queue with those that do.
     guard finding.queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
-    return ["; waiting requests fill the queues", "; queues fill up"].map { clauses[0] + $0 } + clauses
+    return ["; waiting requests fill the queues", "; queues fill up"].map { clauses[0] + $0 }
+      + clauses
   }
 
   private var specifics: [String]? {
@@ -111,7 +112,9 @@ struct CauseText {
     let storage = settings.storage
     if storage.usesNumericQuorum, scene.replicationFactor < max(storage.r, storage.w) {
       let left = counted(scene.replicationFactor, "node")
-      return ["R=\(storage.r) W=\(storage.w), but the ring has only \(left)", "too few nodes are left"]
+      return [
+        "R=\(storage.r) W=\(storage.w), but the ring has only \(left)", "too few nodes are left",
+      ]
     }
     guard isActive else { return fault == nil ? nil : inFlight }
     let replicas = scene.replicationFactor

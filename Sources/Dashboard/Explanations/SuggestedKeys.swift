@@ -28,6 +28,9 @@ enum SuggestedKeys {
     if scene.state.focus == .path {
       return keys + [("I", "what would help most?"), (")", "raise the traffic")]
     }
+    if scene.bottleneck != nil {
+      return [("I", "what would help most?"), ("9", "add machines")] + keys
+    }
     return keys + [
       ("K", "kill \(scene.selectedName)"), ("P", "partition the network"), ("x", "list all faults"),
     ]

@@ -64,7 +64,8 @@ struct Why {
 
   /// Why acknowledged writes were lost, unless that happened before the current faults began.
   private var lostWrites: [String]? {
-    guard scene.hasLostWork, let loss = simulation.lostWrites.latest.last, loss.at >= scene.episodeStart ?? .zero
+    guard scene.hasLostWork, let loss = simulation.lostWrites.latest.last,
+      loss.at >= scene.episodeStart ?? .zero
     else {
       guard scene.situation.isRepaired, scene.overwrittenWrites > 0 else { return nil }
       let keys = counted(scene.overwrittenWrites, "key")

@@ -37,7 +37,8 @@ struct GrowthEnd {
     Page.rule("Architecture", count > 1 ? "in \(count) data centers" : "", &part, y: 0)
     for (index, tier) in architecture.tiers.enumerated() {
       part.text(x, index + 1, tier.tier.title, .soft)
-      part.text(x + 14, index + 1, tier.sizes, .text, width: max(0, part.width - x - 23))
+      let wordings = [Phrase(tier.sizes), Phrase(counted(tier.count, "machine"))]
+      part.phrase(x + 14, index + 1, .longest(wordings, within: part.width - x - 23))
       part.phraseRight(part.width - 2, index + 1, .strong(NumberFormat.dollars(tier.price)))
     }
   }

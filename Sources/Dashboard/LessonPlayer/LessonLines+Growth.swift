@@ -61,7 +61,7 @@ extension LessonLines {
     if let bottleneck = simulation.bottleneck {
       return lines("The bottleneck is now \(bottleneck.title).", .soft)
     }
-    return []
+    return lines("No bottleneck now. + speeds up time.", .soft)
   }
 
   private mutating func addReport(_ report: StageReport, conclusion: String, rows: Int) {

@@ -7,6 +7,7 @@ public struct Architecture {
     public let tier: SystemTier
     let machines: [MachineView]
 
+    public var count: Int { machines.count }
     /// Dollars per month.
     public var price: Int { machines.reduce(0) { $0 + $1.price } }
 
@@ -29,7 +30,10 @@ public struct Architecture {
     }.filter { !$0.machines.isEmpty }
   }
 
-  public var dataCenterCount: Int { Set(tiers.flatMap(\.machines).map(\.location)).count }
+  /// A location that has only CDN edges is not a data center.
+  public var dataCenterCount: Int {
+    Set(tiers.filter { $0.tier != .cdn }.flatMap(\.machines).map(\.location)).count
+  }
 
   /// Searches for the system's weakest point. It tries the death of one machine of each tier, and
   /// the outage of the first data center if there is another one.

@@ -297,7 +297,8 @@ public struct LessonRunner {
       StepResult(
         at: simulation.now, conclusion: text(step.conclude, in: simulation), score: earlyScore,
         report: StageReport(
-          before: since, settled: settled, after: simulation, explanations: lesson.explanations)))
+          before: since, settled: settled, after: simulation,
+          goalMetrics: step.goals.flatMap(\.text.metrics), explanations: lesson.explanations)))
     stage = .concluding
   }
 

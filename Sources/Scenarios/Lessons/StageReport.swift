@@ -25,19 +25,33 @@ public struct StageReport: Equatable, Sendable {
   ///   - before: The system under the stage's load, before the learner could change it.
   ///   - settled: The system at the moment since which the goals have held.
   ///   - after: The system at the end of the stage.
+  ///   - goalMetrics: The metrics that the stage's goals show. Those beyond availability, p99 and
+  ///     stale reads get a row of their own.
   init(
-    before: Simulation, settled: Simulation, after: Simulation, explanations: [ChangeExplanation]
+    before: Simulation, settled: Simulation, after: Simulation, goalMetrics: [Metric],
+    explanations: [ChangeExplanation]
   ) {
     let (old, new) = (Architecture(before), Architecture(after))
     machines = new.changes(since: old)
-    service = [("available", "availability"), ("p99", "p99"), ("stale reads", "old_share")]
-      .compactMap { label, name in
-        let recent = Metric.measured(name: name, of: .part(nil, .recent))
-        let held = Metric.measured(name: name, of: .part(nil, .step))
-        guard let first = recent.value(in: before), let last = held.value(in: after, since: settled)
-        else { return nil }
-        return Row(label: label, before: held.unit.words(first), after: held.unit.words(last))
-      }.filter { $0.before != $0.after }
+    func row(_ label: String, _ first: Metric, _ last: Metric) -> Row? {
+      guard let from = first.value(in: before), let to = last.value(in: after, since: settled)
+      else { return nil }
+      return Row(label: label, before: first.unit.words(from), after: last.unit.words(to))
+    }
+    let usual = [("available", "availability"), ("p99", "p99"), ("stale reads", "old_share")]
+    var rows = usual.compactMap { label, name in
+      row(
+        label, .measured(name: name, of: .part(nil, .recent)),
+        .measured(name: name, of: .part(nil, .step)))
+    }
+    for metric in goalMetrics {
+      guard case .measured(let name, .part(let part, _)) = metric,
+        part != nil || !usual.contains(where: { $0.1 == name })
+      else { continue }
+      let label = name.replacing("_", with: " ") + (part.map { " in \($0)" } ?? "")
+      if let own = row(label, metric, metric) { rows.append(own) }
+    }
+    service = rows.filter { $0.before != $0.after }
     (priceBefore, price) = (before.monthlyPrice, after.monthlyPrice)
     rate = after.settings.workload.rate
     // An addition that the learner has since removed again needs no explanation.

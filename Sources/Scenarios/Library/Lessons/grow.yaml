@@ -7,7 +7,7 @@ cluster:
 storage: {engine: primary-replica, shards: 1, n: 1}
 host: {workers: 2, read_service: exponential 5ms, write_service: exponential 5ms}
 cache: {enabled: false, capacity: 2000, ttl: 30s}
-network: {between: 130ms}
+network: {between: 100ms}
 observe: {verdict: false}
 workload: {rate: 30, read_share: 95%, keys: 10000}
 path:
@@ -191,7 +191,6 @@ lesson:
       instead:
         another cache: [{add: cache}]
         a replica: [{add: replica}]
-        bigger web servers: [{resize: web large}]
 
     - say: >
         Every 20 seconds a flash sale starts, and for 8 seconds customers write three times as much.
@@ -220,13 +219,12 @@ lesson:
         a bigger database: [{resize: database medium}]
 
     - say: >
-        Other merchants now sell in your shop, all day long. Writes stay at three times their old
-        rate.
+        Other merchants now sell in your shop, all day long. Writes stay at twice their old rate.
       stage:
         name: Marketplace
-        load: [{set: workload.read_share 88%}]
+        load: [{set: workload.read_share 90%}]
         watch: 8s
-        budget: 2650
+        budget: 3000
       predict:
         ask: What will be the bottleneck?
         bottleneck: [balancer, web, database, none]
@@ -243,7 +241,6 @@ lesson:
       instead:
         a replica: [{add: replica}]
         more consumers: [{add: consumer x2}]
-        the biggest database: [{resize: database xlarge}]
 
     - say: >
         You open the shop in the west, across an ocean. From now on, a quarter of the requests come from
@@ -252,14 +249,14 @@ lesson:
         name: Overseas
         load: [{set: workload.remote_share 25%}]
         watch: 8s
-        budget: 4800
+        budget: 5200
       predict:
         ask: What will be the bottleneck?
         bottleneck: [web, database, distance, none]
       goal:
         "99% available, now {availability(recent)}": availability(recent) >= 99%
         "p99 within 400ms, now {p99(recent)}": p99(recent) <= 400ms
-        "west: median 100ms, now {p50(west, recent)}": p50(west, recent) <= 100ms
+        "west: median 60ms, now {p50(west, recent)}": p50(west, recent) <= 60ms
       for: 4s
       hint: >
         No machine is faster than light. Select the second data center and press A.
@@ -268,4 +265,3 @@ lesson:
       instead:
         more web servers: [{add: web x4}]
         a replica: [{add: replica}]
-        bigger web servers: [{resize: web large}]

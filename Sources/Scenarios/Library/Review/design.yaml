@@ -18,7 +18,7 @@ review:
       advice: Divide the daily requests by 86,400, and plan for several times that.
       try: B send a burst. How much can your design take?
     grow:
-      term: Bottleneck
+      term: Scalability
       keywords: [zero to millions, grow, architecture, budget]
       takeaway: Only a change to the bottleneck adds capacity, and then another tier is the bottleneck.
       advice: Measure which tier is busiest before you buy anything.

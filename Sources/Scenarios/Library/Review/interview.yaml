@@ -5,9 +5,9 @@ review:
   keywords: [Start here, start, interview preparation]
   path: interview
   tour:
-    [a-million-people, grow, one-big-server, old-prices, one-page-expires, by-author, my-comment-is-gone,
-     nobody-noticed, two-coasts, answer-anyway, one-server-more, the-star, paid-twice, greedy-client,
-     one-in-a-hundred, ticket-sale]
+    [a-million-people, grow, one-big-server, old-prices, one-page-expires, by-author,
+     my-comment-is-gone, nobody-noticed, two-coasts, answer-anyway, one-server-more, the-star,
+     paid-twice, greedy-client, one-in-a-hundred, ticket-sale]
   summary:
     - >
       Ask for the requirements, estimate the load, and draw the simplest design that meets it. For each box

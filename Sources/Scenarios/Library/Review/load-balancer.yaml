@@ -60,6 +60,7 @@ review:
         4 servers: {path.web.servers: 4}
         6 servers: {path.web.servers: 6}
       larger: 6 servers
+      try: 9 open the diagram. There A adds a web server, and ) raises the load.
     - note: Least connections routes around a slow server.
       why: One of three servers is ten times slower. Round robin still gives it a third of the requests.
       measure: {p99 latency: p99}

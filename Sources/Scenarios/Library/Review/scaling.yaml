@@ -76,6 +76,7 @@ review:
         3 servers: {path.web.servers: 3}
         5 servers: {path.web.servers: 5}
       larger: 5 servers
+      try: I measure which change would add the most capacity.
     - pro: More database nodes share the reads and writes.
       why: Each key still has three replicas. With more nodes, each holds fewer keys and gets fewer requests.
       setup:
@@ -91,7 +92,9 @@ review:
         12 nodes: {cluster: {nodes: {shop: 12}}}
       larger: 3 nodes
     - pro: Many ordinary servers often cost less than one huge one.
-      why: Compare prices for the same number of CPUs, and count the work of running them.
+      why: >
+        Compare prices for the same number of CPUs, and count the work of running them. In
+        `clustertop grow` you choose between the two on a budget.
   terms:
     Vertical scaling:
       means: Moving to a bigger server, which is simple, up to a limit.

@@ -166,7 +166,8 @@ extension PastedCluster {
     }
     settings.append(.init(path: "ring.vnodes", value: "\(unit)", meaning: "num_tokens, as pasted"))
     if zip(layout.nodes, tokens).contains(where: { $0.weight * unit != $1 }) {
-      notes.append("token counts from \(fewest) to \(most) are rounded to multiples of \(unit), at most 16")
+      notes.append(
+        "token counts from \(fewest) to \(most) are rounded to multiples of \(unit), at most 16")
     }
   }
 
