@@ -1,6 +1,5 @@
-/// Patterns that replace color in the filled areas of charts. The area for fresh responses is
-/// solid, the area for stale responses is hatched, and the area for failed requests is sparsely
-/// filled.
+/// Patterns that replace color in the filled areas of charts. Fresh responses are drawn solid,
+/// stale responses are hatched, and failed requests get a sparse pattern.
 extension Style {
   /// The character to draw instead of `scalar` so that a filled cell is recognizable without color,
   /// or nil if `scalar` is clear enough.
@@ -27,7 +26,7 @@ extension Style {
     return ink >= 3 ? Style.texture(role, ascii) : " "
   }
 
-  /// Whether this style is for text drawn on the part of a bar chart that shows fresh responses.
+  /// Whether this style is for text on top of a bar segment that represents fresh responses.
   /// Without color, such text is drawn in reverse video.
   var isOnFreshArea: Bool { role == .strong && background == .freshArea }
 

@@ -57,7 +57,7 @@ extension Theme {
       }
       guard depth != .mono else {
         if veiled { attributes = .dim }
-        // Use reverse video for text that is drawn on a chart's area for fresh responses. In
+        // Use reverse video for text on top of a chart area that represents fresh responses. In
         // monochrome, that is the only solid area with text on it.
         if style.isOnFreshArea { attributes.formSymmetricDifference(.reverse) }
         let isDeep = style.role == .freshArea && style.shade < 11

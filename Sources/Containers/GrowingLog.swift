@@ -1,5 +1,5 @@
-/// A list that grows only at its end. It is stored in chunks, so that copies share every chunk that
-/// has not changed since.
+/// An append-only list. It is stored in chunks, so that copies of the list share each chunk until
+/// one of them changes it.
 public struct GrowingLog<Element: Sendable>: Sendable {
   private static var shift: Int { 10 }
   private static var size: Int { 1 << shift }

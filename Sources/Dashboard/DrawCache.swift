@@ -5,8 +5,8 @@ import Scenarios
 /// A cache of values that are slow to compute and seldom change, which the drawing loop keeps
 /// between frames. Every value can be recomputed, so the cache can be dropped at any time.
 public struct DrawCache {
-  /// The inputs that determine which keys each location's clients can read and write (`access`).
-  /// `access` is recomputed when any of these inputs changes.
+  /// The inputs that determine `access`, which records the keys that each location's clients can
+  /// read and write. `access` is recomputed when any of these inputs changes.
   private struct AccessInputs: Equatable {
     var availability: Simulation.AvailabilityInputs
     var settings: Settings
@@ -142,7 +142,7 @@ final class PictureCache {
   }
 
   /// Returns the forecast text for a partition, calling `tryOut` to compute it. The text is cached
-  /// until there is a change in which keys clients can read or write.
+  /// until the set of keys that clients can read or write changes.
   func forecast(_ partition: PartitionShape, _ tryOut: () -> String) -> String {
     if let known = forecasts[partition.text] { return known }
     let text = tryOut()

@@ -87,7 +87,8 @@ enum Footer {
     }
   }
 
-  /// The keys of the system diagram. The less important ones are dropped until the rest fit.
+  /// Returns the keyboard shortcuts for the system diagram. The less important ones are dropped
+  /// until the rest fit.
   private static func system(_ scene: Scene, width: Int) -> [Item] {
     var items = [
       Item("?", "help"), Item(.right, "tier", name: "←→"), Item("A", "add"), Item("D", "remove"),

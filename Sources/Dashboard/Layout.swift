@@ -13,9 +13,9 @@ struct Layout: Equatable {
     let frame: Rect
   }
 
-  /// Describes what the cluster and the lesson need to show.
+  /// The properties of the cluster and the lesson that determine which panels are needed.
   struct Content {
-    /// The panel that the lesson teaches, if it names one.
+    /// The panel that the lesson focuses on, or nil if the lesson names no panel.
     var instrument: PanelID?
     /// Whether the cache panel (panel 5) has something to show. Besides a cache, it can show
     /// leaders or another kind of server.
@@ -163,7 +163,7 @@ struct Layout: Equatable {
     return [(.ring, ring), (.nodes, gossip), (.quorum, quorum), (last ?? .cache, rest)]
   }
 
-  /// Places the clients panel above the panel that the lesson teaches. The remaining panels are
+  /// Places the clients panel above the panel that the lesson focuses on. The remaining panels are
   /// added if there is room.
   private static func besideLesson(_ area: Rect, _ focus: PanelID, _ content: Content) -> Tiles {
     let isWide = area.width >= 76

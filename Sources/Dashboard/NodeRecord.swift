@@ -1,8 +1,8 @@
 import ClusterSim
 
 /// A snapshot of the storage nodes, with some totals. It is computed once per metrics sample rather
-/// than once per frame, because with a thousand nodes computing it takes longer than drawing a
-/// frame.
+/// than once per frame. With a thousand nodes, the snapshot takes longer to compute than a frame
+/// takes to draw.
 struct NodeRecord {
   /// The nodes in ID order.
   let nodes: [HostView]

@@ -63,7 +63,8 @@ public struct Pacer: Equatable, Sendable {
     }
   }
 
-  /// The virtual seconds per second reached recently; nil until there is enough data.
+  /// The speed achieved recently, in virtual seconds per second of wall time. It is nil until there
+  /// is enough data.
   public var ratio: Double? {
     wallSum < Double(Self.window) / 4 ? nil : virtualSum / wallSum
   }

@@ -45,7 +45,7 @@ enum PanelCatalog {
     all.first { $0.id == id } ?? ClientsPanel.self
   }
 
-  /// The panels that a digit opens.
+  /// The panels that can be opened with a number key.
   static let numbered = ids.filter { $0 != .lesson }
 
   static func digit(_ id: PanelID) -> Int? { numbered.firstIndex(of: id).map { $0 + 1 } }

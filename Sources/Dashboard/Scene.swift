@@ -24,8 +24,9 @@ public final class Scene {
   }
   var up: Int { record.up }
   var present: Int { record.present }
-  /// For each location, whether its clients get fresh data, stale data or no response for each key.
-  /// `usable` holds the share of keys that each location's clients can use.
+  /// `keyAccess` says, for each location and key, whether the location's clients get fresh data,
+  /// stale data or no response. `usable` holds the share of keys that each location's clients can
+  /// use.
   let keyAccess: [[KeyAccess]]
   let usable: [Double]
   let pictures: PictureCache
@@ -77,8 +78,8 @@ public final class Scene {
     pictures = cache?.pictures ?? PictureCache()
     gossipSpread = cache?.gossipSpread ?? GossipSpread()
     quorumSweep = cache?.quorumSweep.results ?? [:]
-    // Use the per-second counts of divergent keys that the cost panel draws, so that the headline
-    // agrees with that panel.
+    // Take the number of divergent keys from the same per-second counts as the cost panel's chart,
+    // so that the headline agrees with that panel.
     let counted = counterfactuals.recovery.counts.last
     situation = Situation(simulation) { counted ?? cache?.differingKeys ?? 0 }
     diagnosis = Diagnosis(simulation)
@@ -130,7 +131,8 @@ public final class Scene {
   }
   /// Whether the learner must diagnose the fault, so that nothing on the screen may name it.
   var hidesCause: Bool { lesson?.isUnguided ?? false }
-  /// Whether the screen may name the bottleneck. It must not give away a lesson's answer.
+  /// Whether the screen may name the bottleneck. Naming it is not allowed if that would give away a
+  /// lesson's answer.
   var marksBottleneck: Bool { !hidesCause && lesson?.stage != .asking }
   /// Whether time is stopped, either by pausing or because a lesson is waiting for the learner.
   var isStill: Bool { state.isPaused || lesson?.isPaused == true }

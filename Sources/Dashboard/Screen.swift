@@ -94,7 +94,7 @@ public enum Screen {
       end: canvas.width - 1, on: .bar)
   }
 
-  /// Draws the input line above the footer, with its completions above it.
+  /// Draws the input line above the footer, and the completions above the input line.
   private static func drawLine(
     _ line: LineEntry, _ scene: Scene, _ lessons: [LessonEntry], _ canvas: inout Canvas
   ) {

@@ -22,7 +22,7 @@ enum Words {
     }
   }
 
-  /// The real state of a host; "up" if nothing is wrong.
+  /// The host's actual state, which is "up" if nothing is wrong.
   static func truth(_ host: HostView, _ glyphs: Glyphs) -> Mark {
     if host.phase == .restarting {
       return Mark(glyph: glyphs.joining, word: "resizing", style: Style(.soft))

@@ -20,8 +20,8 @@ public struct Disk: Sendable {
     /// The number of reads served from the page cache.
     public var hits = 0
     public var writes = 0
-    /// The number of whole-block writes. SQLite's log also writes a short header for each block,
-    /// which this excludes.
+    /// The number of whole blocks written. This excludes the short header that SQLite writes to its
+    /// log for each block.
     public var blocksWritten = 0
     public var bytesWritten = 0
     public var syncs = 0

@@ -82,7 +82,7 @@ extension Workbench {
     try database.checkpoint()
   }
 
-  /// Creates or drops the table that stores each reader's denormalized page.
+  /// Creates or drops the table that stores each reader's precomputed (denormalized) feed page.
   public mutating func toggleDenormalization() throws(DatabaseError) {
     let exists = isDenormalized
     try database.transaction { session throws(DatabaseError) in
@@ -184,7 +184,7 @@ extension Workbench {
     return cost
   }
 
-  /// Adds a new post to the denormalized page of every user who follows its author.
+  /// Adds a new post to the precomputed feed page of every user who follows the post's author.
   static func fanOut(
     _ post: Int, by author: Int, _ session: borrowing Session, _ counters: inout Session.Counters
   ) throws(DatabaseError) {

@@ -33,7 +33,7 @@ struct CostTrial {
   }
 
   /// Describes the first action whose reported cost differs from the cost found by replaying the
-  /// run, or is nil if there is none.
+  /// run. Nil if there is no such action.
   var difference: String? {
     let log = simulation.actionLog
     guard var with = try? Simulation(simulation.configuration) else { return "no cluster" }

@@ -94,7 +94,8 @@ struct PathTrial: Sendable {
       }
     }
     let errors = (0..<6).map { part -> Double in
-      // Evaluate the formula at the midpoint of this sixth of the TTL.
+      // The TTL is divided into six equal intervals. Evaluate the formula at the midpoint of this
+      // interval.
       let age = (Double(part) + 0.5) / 6
       return abs(old[part] / all[part] - 6.0 / 7 * (1 - age))
     }

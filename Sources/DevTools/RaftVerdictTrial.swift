@@ -103,8 +103,8 @@ public struct RaftVerdictTrial {
     settings.network.transport = stream.chance(1, 2) ? .tcp : .udp
     settings.network.loss = stream.pick([0, 0, 0.01])
     settings.network.between = .milliseconds(Int64(stream.pick([1, 10, 40])))
-    // Use enough keys that each has few writes with an unknown outcome. Otherwise the
-    // linearizability search would take too long.
+    // Spread the writes over enough keys that each key has only a few writes with an unknown
+    // outcome. Otherwise the linearizability search would take too long.
     settings.workload.keys = 10 + stream.below(30)
     settings.workload.distribution = .uniform
     settings.workload.rate = Double(40 + stream.below(100))
@@ -122,7 +122,8 @@ public struct RaftVerdictTrial {
     settings.storage.shardMoveTimeout = stream.pick([.milliseconds(700), .seconds(5)])
   }
 
-  /// Splits a shard, or moves it to a random group. Refused if a move is in progress.
+  /// Returns an action that splits a shard or moves it to a random group. The cluster rejects the
+  /// action if a move is in progress.
   private static func change(_ stream: inout RandomStream, _ simulation: Simulation) -> Action {
     let shard = 1 + stream.below(simulation.shards.count)
     let group = 1 + stream.below(simulation.settings.storage.shards)

@@ -81,15 +81,16 @@ struct ScreenClaims {
     return isFailing ? claims.first { (headline + why).contains($0) }.map { "says '\($0)'" } : nil
   }
 
-  /// The faults that the headline blames for failures or stale reads that are frequent enough to
-  /// need an explanation.
+  /// The faults that the headline blames. The list is empty unless failures or stale reads are
+  /// frequent enough to need an explanation.
   var namedFaults: [FaultTimeline] {
     isFailing || isStale ? Diagnosis(simulation).blamedFaults : []
   }
 
-  /// Checks that the headline blames the right faults. The check passes if a rerun with only the
-  /// blamed faults harms at least half the original share of requests, or if a rerun without those
-  /// faults harms at most half that share.
+  /// Checks that the headline blames the right faults. Harm is measured as the share of requests
+  /// affected. The check passes if the blamed faults alone cause at least half of the original harm
+  /// in a rerun. It also passes if a rerun without those faults has at most half of the original
+  /// harm.
   private var blamesTheRightFault: String? {
     let named = namedFaults
     guard !named.isEmpty else { return nil }
@@ -138,8 +139,8 @@ struct ScreenClaims {
     return other.metrics.outcomes.outcomes(in: window)
   }
 
-  /// Whether the action began the fault. One resize can restart several machines, long after it was
-  /// ordered.
+  /// Whether the action started the fault. One resize can restart several machines, long after the
+  /// resize was requested.
   private func begins(_ fault: FaultTimeline, _ past: PastAction) -> Bool {
     guard case .resize(let host, let size) = fault.action,
       case .resize(let target, size) = past.action

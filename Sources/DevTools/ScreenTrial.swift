@@ -3,8 +3,8 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// Presses random keys in a random scenario, with a random engine and screen size, and checks after
-/// each one that the screen tells the truth about the run.
+/// Presses random keys in a random scenario, with a random engine and screen size. After each key
+/// press, it checks that the screen describes the run accurately.
 struct ScreenTrial {
   private(set) var story: [String]
   private(set) var violations: [String] = []

@@ -28,7 +28,7 @@ public struct ShardSwarm {
     /// `storage.fsync` is off: a killed node loses its latest writes.
     case unsynced
     case wiped
-    /// Clocks are set wrong.
+    /// Clocks are set to the wrong time.
     case clocks
   }
   /// The result of a run.
@@ -112,7 +112,8 @@ public struct ShardSwarm {
     sim.isChanging || sim.shardMoves.contains { !$0.isOver }
   }
 
-  /// Runs in small steps and checks after each that no two groups serve a shard.
+  /// Runs the simulation in small steps. After each step, checks that no shard is served by two
+  /// groups at once.
   private func run(_ sim: inout Simulation, milliseconds: Int, _ outcome: inout Outcome) {
     let end = sim.now + .milliseconds(Int64(milliseconds))
     while sim.now < end {
@@ -128,7 +129,8 @@ public struct ShardSwarm {
   private func attempt(_ action: Action, _ sim: inout Simulation, _ outcome: inout Outcome) {
     guard (try? sim.inject(action)) != nil else { return }
     if case .promote = action { outcome.isPromotedByHand = true }
-    // Adding a replica sends reads to the replicas, which would void the claim of linearizability.
+    // Adding a replica causes reads to go to the replicas, which would break the linearizability
+    // guarantee.
     if case .add = action, promise.readsPrimary {
       try? sim.inject(.set(path: "replication.reads", value: "primary"))
     }
@@ -217,9 +219,8 @@ public struct ShardSwarm {
 
   // MARK: Actions
 
-  /// Decides whether to replace the next ordinary fault with one of this run's extra kind
-  /// (`ExtraFault`), which happens a third of the time. Returns the replacement, or nil to keep the
-  /// ordinary fault.
+  /// A third of the time, returns a fault of this run's extra kind (`ExtraFault`) to replace the
+  /// next ordinary fault. Otherwise returns nil, and the ordinary fault is kept.
   private mutating func harmful(_ sim: Simulation) -> Action? {
     guard let harm, harmStream.chance(1, 3) else { return nil }
     let node = sim.host(harmStream.pick(sim.storageNodes)).name
@@ -235,7 +236,8 @@ public struct ShardSwarm {
     }
   }
 
-  /// Splits a shard, or moves it to a random group. Refused if a move is in progress.
+  /// Returns an action that splits a shard or moves it to a random group. The cluster rejects the
+  /// action if a move is in progress.
   private mutating func change(_ sim: Simulation) -> Action {
     let shard = 1 + stream.below(sim.shards.count)
     let group = 1 + stream.below(sim.settings.storage.shards)

@@ -22,7 +22,7 @@ public struct Swarm {
   /// The number of random actions in the run's first phase, in which faults are injected.
   private static var actions: Int { 8 }
   /// The time limit in seconds for the cluster to converge after all faults are healed. The run
-  /// passes as soon as all its checks do.
+  /// ends early once all its checks pass.
   private static var livenessTimeout: Double { 120 }
   private var wiped = false
   private var skewed = false
@@ -256,8 +256,8 @@ public struct Swarm {
       set("storage.r", "\(min(sim.settings.storage.n, live.count))", &sim)
       readEveryKey(&sim, live)
     }
-    // Restart the time limit for convergence, because the wait above may have used it up. More time
-    // is needed, since a fault counts as recovered only once the replicas agree.
+    // Restart the convergence timer, because the wait above may have used up the time limit. More
+    // time is needed, because the cluster has not recovered from a fault until the replicas agree.
     waited = 0
     while waited < Self.livenessTimeout, !(isQuiet(sim) && sim.divergentKeys() == 0) {
       sim.run(until: sim.now + .seconds(1))
@@ -268,7 +268,7 @@ public struct Swarm {
         readEveryKey(&sim, sim.storageNodes.filter { sim.host($0).ringRole == .member })
       }
     }
-    // Let everything in progress end.
+    // Let all work in progress finish.
     set("storage.anti_entropy", "false", &sim)
     sim.run(until: sim.now + .seconds(3))
   }
@@ -304,8 +304,8 @@ public struct Swarm {
     claim(sim.faults.allSatisfy { $0.recovered != nil }, "not recovered")
     for leftover in sim.leakedRequests { claim(false, "\(leftover) left over") }
     outcome.lostWrites = sim.lostAcknowledgedWrites()
-    // Don't require that no writes are lost if a write was retried, because a retry of an older
-    // write may overwrite a newer write.
+    // Allow lost writes if any write was retried, because a retry of an older write may overwrite a
+    // newer write.
     outcome.claimsNoLoss = claimsNoLoss(sim) && !sim.hasRepeatedWrites
     if outcome.claimsNoLoss {
       claim(outcome.lostWrites == 0, "\(outcome.lostWrites) acknowledged writes lost")
@@ -335,7 +335,7 @@ extension Swarm {
     ]
   }
 
-  /// If the cluster has a web tier, directs half of the host faults at a load balancer or a web
+  /// If the cluster has a web tier, makes half of the host faults target a load balancer or a web
   /// server.
   static func pathHost(_ stream: inout RandomStream, _ sim: Simulation) -> String? {
     guard sim.hasWebTier, stream.below(2) == 0 else { return nil }
@@ -344,7 +344,8 @@ extension Swarm {
 }
 
 extension Swarm {
-  /// In a third of all runs clients retry, some of them with a budget.
+  /// Returns the retry settings for this run. Clients retry in a third of all runs, and some of
+  /// those runs have a retry budget.
   static func retryChoices(_ stream: inout RandomStream) -> [(String, String)] {
     guard stream.chance(1, 3) else { return [] }
     return [

@@ -2,7 +2,7 @@ import ClusterSim
 import Consistency
 import Scenarios
 
-/// A kind of randomized test that runs with many seeds, to find a guarantee that does not hold.
+/// A kind of randomized test. It runs with many seeds to look for a violated guarantee.
 struct Trial: Sendable {
   struct Outcome: Sendable {
     /// The guarantees that the run violated. The list is empty if the run passed.
@@ -117,9 +117,8 @@ struct Trial: Sendable {
     ) { seed in
       var swarm = ShardSwarm(seed: seed, engine: engine)
       let harms = ShardSwarm.ExtraFault.allCases
-      // Runs alternate by seed between keeping concurrent versions (siblings) and not keeping them.
-      // Give each pair of consecutive seeds the same extra fault, so that the fault is tested both
-      // ways.
+      // Consecutive seeds alternate between keeping and discarding concurrent versions (siblings).
+      // Give each pair of seeds the same extra fault, so that the fault is tested in both modes.
       if isHarmed { swarm.harm = harms[Int(seed / 2) % harms.count] }
       let run = swarm.play()
       return Outcome(

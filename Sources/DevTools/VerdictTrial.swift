@@ -142,7 +142,7 @@ public struct VerdictTrial {
       settings.workload.keys = 60
       settings.workload.rate = min(80, settings.workload.rate)
     }
-    // In every fourth seed clients retry, so that writes are repeated.
+    // Clients retry in one of every four runs, so that some writes are repeated.
     if seed % 4 == 1 {
       settings.client.retries = 3
       settings.client.attemptTimeout = .milliseconds(150)

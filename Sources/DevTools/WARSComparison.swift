@@ -31,7 +31,7 @@ public enum WARSComparison {
     let count = Double(run.reads.reduce(0, +))
     for (probability, most) in [(0.5, median), (0.999, tail)] {
       // Allow for sampling error. The true quantile lies between the measured quantiles at
-      // `probability` minus and plus this margin.
+      // `probability - chance` and `probability + chance`.
       let chance = errors * (probability * (1 - probability) / count).squareRoot()
       for (name, found, right) in [
         ("read", run.readQuantile, read.quantile(probability)),

@@ -50,7 +50,7 @@ public struct WARSRun {
     stateHash = simulation.stateHash
   }
 
-  /// The share of reads that were consistent, by time after the commit.
+  /// The share of reads that were consistent, for each tested delay after the commit.
   public var consistent: [Double] { zip(reads, stale).map { Double($0 - $1) / Double($0) } }
 
   /// The read latency at this quantile, in milliseconds.

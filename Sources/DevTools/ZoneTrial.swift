@@ -7,8 +7,8 @@ struct ZoneTrial {
   private(set) var isLinearizable = false
   /// Whether the linearizability search reached its limit without an answer.
   private(set) var isOpen = false
-  /// Describes how the fast `ZoneCheck` and the full linearizability search disagree, or is nil if
-  /// they agree.
+  /// Describes how the fast `ZoneCheck` and the full linearizability search disagree. Nil if they
+  /// agree.
   private(set) var difference: String?
 
   private struct Client {

@@ -14,7 +14,8 @@ public struct ByteSource: ~Copyable {
   private var state = State()
 
   private struct State {
-    /// Bytes that have been read. Those from `used` on are not yet returned or decompressed.
+    /// The bytes read from the file. Those at index `used` and later have not been returned or
+    /// decompressed yet.
     var input: [UInt8] = []
     var used = 0
     var bytesRead = 0
@@ -31,7 +32,7 @@ public struct ByteSource: ~Copyable {
   /// Any file may decompress to this many bytes, whatever its compression ratio.
   private static let alwaysAllowedBytes = 64 << 20
 
-  /// Creates a source that reads from `file`, and closes it at the end.
+  /// Creates a source that reads from `file` and closes the file when done.
   public init(_ file: FileDescriptor) throws(ReadError) {
     let status = try? file.status()
     guard status?.kind != .folder else {
@@ -106,8 +107,8 @@ public struct ByteSource: ~Copyable {
 
   /// Appends the file's next bytes to the input. Returns false at its end.
   private mutating func fill() throws(ReadError) -> Bool {
-    // Check for a signal here. Padding and skippable frames in a compressed file produce no output,
-    // so while they are being read, the caller gets no chance to check.
+    // Check for a stop signal here. Padding and skippable frames in a compressed file produce no
+    // output, so the caller can't check for a signal while they are being read.
     if StopSignal.pending != nil { throw ReadError(.interrupted) }
     state.input.removeFirst(state.used)
     state.used = 0

@@ -7,7 +7,7 @@ enum Compression: CaseIterable {
 
   /// Returns nil if `start` is not the start of a compressed file.
   init?(_ start: some Collection<UInt8>) {
-    // A zstd file may begin with a skippable frame, as those of pzstd do (RFC 8878, 3.1.2).
+    // A zstd file may begin with a skippable frame, as files written by pzstd do (RFC 8878, 3.1.2).
     if start.first.map({ $0 & 0xf0 }) == 0x50, start.dropFirst().starts(with: [0x2a, 0x4d, 0x18]) {
       self = .zstd
       return

@@ -1,4 +1,5 @@
-/// A JSON value whose keys keep their order, so that equal runs print equal bytes.
+/// A JSON value whose keys keep their order, so that identical runs produce byte-for-byte identical
+/// output.
 public indirect enum JSONValue: Equatable, Sendable {
   case null
   case bool(Bool)
@@ -57,8 +58,8 @@ public indirect enum JSONValue: Equatable, Sendable {
     }
   }
 
-  /// Returns the shortest digits that parse back to the same number. Whole numbers have no decimal
-  /// point.
+  /// Returns the shortest decimal text that parses back to the same number. Whole numbers have no
+  /// decimal point.
   package static func digits(_ value: Double) -> String {
     guard value.isFinite else { return "null" }
     if value == value.rounded(), abs(value) < 0x1p53 { return "\(Int(value))" }

@@ -62,8 +62,8 @@ extension KeyLayout {
     return line
   }
 
-  /// Splits a line into fields, without surrounding whitespace and quotes. Consecutive separating
-  /// spaces count as one.
+  /// Splits a line into fields, and strips whitespace and quotes from around each field. If the
+  /// separator is a space, consecutive spaces count as one separator.
   static func fields(_ line: ArraySlice<UInt8>, _ separator: UInt8) -> [[UInt8]] {
     let quote = UInt8(ascii: "\"")
     var fields: [[UInt8]] = []
@@ -188,8 +188,8 @@ extension KeyLayout {
     return (numbers[0]..<numbers[0] + numbers[1], numbers[3])
   }
 
-  /// Returns whether the lines look like a disk block trace. Every line must be a range of blocks,
-  /// and the lines' request numbers must be in order or absent.
+  /// Returns whether the lines look like a disk block trace. Every line must be a range of blocks.
+  /// The request numbers must be either consecutive or all 0.
   static func isBlockTrace(_ lines: [ArraySlice<UInt8>]) -> Bool {
     let requests = lines.compactMap { blockRun($0)?.request }
     guard requests.count == lines.count, lines.count > 1 else { return false }

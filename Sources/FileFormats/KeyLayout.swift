@@ -161,7 +161,7 @@ extension KeyLayout {
     }
     if let best { return best.separator }
     // Keys may contain spaces, so treat a space as the column separator only with extra evidence.
-    // There must be two columns whose values vary, and one of them must be numeric.
+    // At least two columns must have varying values, and one of those columns must be numeric.
     let blank = UInt8(ascii: " ")
     let rows = lines.map { fields($0, blank) }
     guard rows[0].count > 1, rows.allSatisfy({ $0.count == rows[0].count }) else { return nil }
@@ -188,8 +188,8 @@ extension KeyLayout {
     }
   }
 
-  /// Returns whether the first line is the header of a single column, or a header with no rows
-  /// below it.
+  /// Returns whether the first line is a header in one of two special cases: the table has a single
+  /// column, or the table has no rows.
   private static func isHeader(_ lines: [ArraySlice<UInt8>]) -> Bool {
     let key = Array("key".utf8)
     func isKey(_ text: some Collection<UInt8>) -> Bool { text.map { $0 | 0x20 } == key }

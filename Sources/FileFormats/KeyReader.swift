@@ -55,8 +55,8 @@ public struct KeyReader: ~Copyable {
   /// The bytes that the last call to `advance` read. They are valid until the next call.
   public var newBytes: UnsafeRawBufferPointer { .init(rebasing: buffer[pass.newBytes]) }
 
-  /// A note about the lines that don't fit the layout detected from the first lines, or nil if all
-  /// lines fit.
+  /// A note about lines that don't match the file's layout, which was detected from its first
+  /// lines. Nil if all lines match.
   public var skippedLinesNote: String? {
     pass.skipped.map {
       "left out \(counted($0.count, "line")) without a key, starting with line \($0.firstLine)"
@@ -71,7 +71,7 @@ public struct KeyReader: ~Copyable {
     pass = Pass()
   }
 
-  /// Starts again at the first line of `copy`, which has the same bytes.
+  /// Restarts reading from the first line of `copy`, which is a source with the same bytes.
   public mutating func restart(with copy: consuming ByteSource) {
     source = copy
     pass = Pass()
@@ -91,7 +91,7 @@ public struct KeyReader: ~Copyable {
     var end = pass.rest.count
     memmove(buffer.baseAddress!, buffer.baseAddress! + pass.rest.lowerBound, end)
     // Keep reading until the batch of lines is large enough. The file's layout is detected from the
-    // first batch, so a short read must not cut that batch short.
+    // first batch, so that batch must be complete even if one read returns only a few bytes.
     repeat {
       let count = try source.read(into: .init(rebasing: buffer[end...]))
       pass.isAtEnd = count == 0

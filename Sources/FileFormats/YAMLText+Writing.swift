@@ -1,4 +1,4 @@
-// Writes texts as YAML scalars.
+// Writes strings as YAML scalars.
 extension YAMLText {
   /// Words that YAML 1.1 reads as null or as a boolean, in lower case.
   private static let reservedWords = ["null", "true", "false", "yes", "no", "on", "off", "y", "n"]

@@ -1,5 +1,5 @@
-/// Checks a file's bytes before libyaml does, so that invalid ones are reported with their line and
-/// column. libyaml gives only an offset.
+/// Validates a file's bytes before libyaml does, so that an invalid byte is reported with its line
+/// and column. libyaml reports only a byte offset.
 public enum YAMLText {
   /// Returns the first position that is not valid UTF-8 or has a character that YAML forbids, or
   /// nil if there is none.
@@ -57,8 +57,8 @@ public enum YAMLText {
     return end
   }
 
-  /// Decodes one scalar by the table of well-formed sequences (Unicode 15, table 3-7). Returns nil
-  /// if it is ill-formed.
+  /// Decodes one scalar using the table of well-formed UTF-8 sequences (Unicode 15, table 3-7).
+  /// Returns nil if the sequence is ill-formed.
   private static func decode(_ bytes: [UInt8], at start: Int) -> (scalar: UInt32, length: Int)? {
     let first = UInt32(bytes[start])
     if first < 0x80 { return (first, 1) }

@@ -1,7 +1,7 @@
 extension Unicode.Scalar {
-  /// How many columns a terminal gives this scalar: 0 for combining and invisible ones, 2 for
-  /// East Asian wide ones and emoji, else 1. Control characters count 1, because the canvas
-  /// shows a symbol in their place.
+  /// The number of terminal columns that this scalar occupies. It is 0 for combining and invisible
+  /// characters, 2 for East Asian wide characters and emoji, and 1 otherwise. A control character
+  /// occupies 1 column, because the canvas shows a symbol in its place.
   public var columns: Int {
     if value < 0x300 { return value == 0xAD ? 0 : 1 }
     // Fast path: most cells hold box drawing, blocks or braille.
@@ -30,7 +30,7 @@ extension Unicode.Scalar {
 }
 
 extension StringProtocol {
-  /// The columns that the canvas uses for this text.
+  /// The number of columns that this text occupies on the canvas.
   public var columns: Int {
     var sum = 0
     for scalar in unicodeScalars { sum += scalar.columns }

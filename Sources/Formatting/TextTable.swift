@@ -12,7 +12,7 @@ public struct TextTable {
   /// The table with a line feed after each row.
   public var text: String { lines(indent: "").map { $0 + "\n" }.joined() }
 
-  /// The rows, indented by two spaces to stand under a heading.
+  /// The table's rows, indented by two spaces for display under a heading.
   public var lines: [String] { lines(indent: "  ") }
 
   private func lines(indent: String) -> [String] {

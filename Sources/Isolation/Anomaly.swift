@@ -1,5 +1,5 @@
-/// An anomaly between concurrent transactions, with a schedule that causes it unless the database
-/// prevents it (after Martin Kleppmann's Hermitage, 2014).
+/// An anomaly between concurrent transactions, with a schedule that causes the anomaly unless the
+/// database prevents it. The schedules are based on Martin Kleppmann's Hermitage (2014).
 public struct Anomaly: Sendable {
   /// How well an isolation level protects against an anomaly.
   public enum Protection: String, Sendable {

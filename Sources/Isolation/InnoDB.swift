@@ -34,7 +34,8 @@ struct InnoDB: Engine {
   private var readViews: [Int?]
   private var statements: [Statement?]
   private var changes: [Int]
-  /// Transactions with an intention lock on the table, for reads or for writes.
+  /// The transactions that hold an intention lock on the table for reading. The next property holds
+  /// those with one for writing.
   private var hasRead: Set<Int> = []
   private var hasWritten: Set<Int> = []
 

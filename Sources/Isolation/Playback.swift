@@ -6,8 +6,8 @@ public struct Playback: Sendable {
   public struct Step: Sendable {
     public var outcome: Outcome
     public var read: [Schedule.Row]?
-    /// The transactions that the step waited for, or why it failed. It is empty if neither
-    /// happened.
+    /// A note that names the transactions that the step waited for, or says why the step failed. It
+    /// is empty if the step neither waited nor failed.
     public var note = ""
   }
 
@@ -93,8 +93,8 @@ private struct Player<Database: Engine> {
   private mutating func settle() {
     while true {
       if waiting.indices.contains(where: { resume($0) }) { continue }
-      // Look for deadlocks only now, when it is known which transaction each blocked statement
-      // waits for.
+      // Look for deadlocks only at this point, because only now do we know which transaction each
+      // blocked statement is waiting for.
       if waiting.reversed().contains(where: { breakDeadlock($0.transaction) }) { continue }
       if let index = postponed.firstIndex(where: { !isWaiting(transaction($0)) }) {
         start(postponed.remove(at: index))

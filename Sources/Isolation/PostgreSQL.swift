@@ -204,7 +204,8 @@ extension PostgreSQL {
     return .done(read: nil)
   }
 
-  /// Another transaction that is changing this version, or has locked it.
+  /// Returns a running transaction other than `current` that is changing this row version or has
+  /// locked it, or nil if there is none.
   private func holder(of version: Version, besides current: Int) -> Int? {
     [version.remover, version.locker].compactMap { $0 }.first {
       $0 != current && states[$0] == .running

@@ -20,7 +20,8 @@ struct RowLocks {
     var isWaiting = false
   }
 
-  /// The id of the supremum: a pseudo-row at the end of the table that has only a gap.
+  /// The ID of the supremum, which is a pseudo-row at the end of the table. It exists so that the
+  /// gap after the last row can be locked.
   static let supremum = Int.max
   private var locks: [Lock] = []
 
@@ -169,7 +170,8 @@ struct RowLocks {
     }
   }
 
-  /// Handles the removal of a row. The owners of its locks inherit the gap that it leaves.
+  /// Handles the removal of a row. Transactions that had locked the row get a lock on the gap that
+  /// the row leaves.
   mutating func remove(_ id: Int, next: Int, _ level: Level) {
     let inherited = locks.filter { $0.id == id && $0.scope != .insertIntention }
     locks.removeAll { $0.id == id }

@@ -29,7 +29,7 @@ public struct Schedule: Sendable {
     case abort
   }
 
-  /// Selects the rows of a statement.
+  /// A condition that selects the rows that a statement applies to.
   public enum Condition: Equatable, Sendable {
     case all
     case ids([Int])

@@ -14,8 +14,8 @@ struct SerializableConflicts {
     var commit: Int?
     /// The number of commits before the transaction's snapshot.
     var snapshot = 0
-    /// The earliest commit sequence number among the transactions in `out`, which are those that
-    /// changed data that this transaction had read. It is set when this transaction commits.
+    /// The earliest commit sequence number among the transactions in `out`. Those transactions
+    /// changed data that this transaction read. The value is set when this transaction commits.
     var earliestOut: Int?
     /// The read-write conflicts. `out` lists the transactions that changed data that this
     /// transaction read. `in` lists the transactions that read data that this transaction changed.
@@ -202,8 +202,8 @@ extension PostgreSQL {
     return nil
   }
 
-  /// Returns the transaction, if any, that changed this row version in a way that the reader's
-  /// snapshot cannot see.
+  /// Returns the transaction, if any, whose change to this row version is not visible in the
+  /// reader's snapshot.
   private func writer(of index: Int, isSeen: Bool) -> [Int] {
     let version = versions[index]
     guard states[version.creator] != .aborted else { return [] }

@@ -21,7 +21,7 @@ public final class NcursesTerminal: Terminal {
   /// Whether the rest of a stalled paste has yet to arrive. That input will be discarded.
   var isInPaste = false
   var lastClick: (point: Point, time: Int64)?
-  /// The time until which a late reply to the background color query is accepted.
+  /// The deadline for accepting a late reply to the query for the terminal's background color.
   private(set) var backgroundDeadline: Int64 = 0
 
   /// Takes over the screen. Throws ``TerminalError`` with one line for the user if that fails.
@@ -72,8 +72,8 @@ public final class NcursesTerminal: Terminal {
 
   public var size: Size { Size(width: Int(ct_columns()), height: Int(ct_rows())) }
 
-  /// The signal that asks the program to end, such as INT or TERM; nil if none has arrived. The
-  /// program should close and exit with 128 plus its number.
+  /// The termination signal that has arrived, such as SIGINT or SIGTERM, or nil if there is none.
+  /// The program should then close the terminal and exit with status 128 plus the signal's number.
   public var pendingSignal: Int32? {
     let number = ct_pending_signal()
     return number == 0 ? nil : number
@@ -189,8 +189,8 @@ public final class NcursesTerminal: Terminal {
 }
 
 extension NcursesTerminal {
-  /// The maximum number of Unicode scalars kept from a paste. It is more than any parser accepts,
-  /// so a longer paste is rejected instead of being partly read.
+  /// The maximum number of Unicode scalars kept from a paste. This limit is higher than any
+  /// parser's, so a truncated paste is still rejected as too long instead of being partly read.
   private static let pasteLimit = 1 << 21
 
   /// The next key that has already arrived; nil if there is none.

@@ -2,7 +2,8 @@ import CNcurses
 import CellUI
 import Platform
 
-/// What the environment and the terminal database say about the terminal, before it is opened.
+/// What the environment variables and the terminfo database say about the terminal before it is
+/// opened.
 public struct TerminalEnvironment: Equatable, Sendable {
   /// The terminfo entry to use.
   public var entry: String
@@ -83,8 +84,8 @@ public struct TerminalEnvironment: Equatable, Sendable {
     return number == 7 || number > 8 ? .light : .dark
   }
 
-  /// Whether COLORTERM reliably announces 24-bit color. GNU screen inherits that variable, but
-  /// supports 24-bit color only since version 5.
+  /// Whether COLORTERM reliably indicates support for 24-bit color. GNU screen inherits that
+  /// variable, but its versions before 5 don't support 24-bit color.
   public static var announcesTrueColor: Bool {
     ["truecolor", "24bit"].contains(Environment.variable("COLORTERM") ?? "") && !isGNUScreen
   }

@@ -1,4 +1,4 @@
-// This is the package's only import of the C library. Other modules use it for math functions and
-// signal numbers, and reach the operating system through the types of this module. clustertop has
-// been run on Linux only.
+// This is the package's only import of the C library. Other modules use the C library directly for
+// math functions and signal numbers. They access the operating system through this module's types.
+// clustertop has been run on Linux only.
 @_exported import Glibc

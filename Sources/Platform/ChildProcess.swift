@@ -30,7 +30,8 @@ public final class ChildProcess {
     case .file(let path):
       posix_spawn_file_actions_addopen(&files, 1, path, O_WRONLY | O_CREAT | O_TRUNC, 0o600)
     case .terminal(let path):
-      // 0x80 is POSIX_SPAWN_SETSID: a new session, whose terminal is the first one that it opens.
+      // 0x80 is POSIX_SPAWN_SETSID, which starts the child in a new session. The first terminal
+      // that the child opens becomes its controlling terminal.
       flags |= 0x80
       posix_spawn_file_actions_addopen(&files, 0, path, O_RDWR, 0)
       posix_spawn_file_actions_adddup2(&files, 0, 1)
@@ -39,7 +40,8 @@ public final class ChildProcess {
     var attributes = posix_spawnattr_t()
     posix_spawnattr_init(&attributes)
     defer { posix_spawnattr_destroy(&attributes) }
-    // Reset the signals, or the child would inherit those that this thread ignores and blocks.
+    // Reset the child's signal handling. Otherwise the child would ignore and block the same
+    // signals as this thread.
     var signals = sigset_t()
     sigfillset(&signals)
     posix_spawnattr_setsigdefault(&attributes, &signals)

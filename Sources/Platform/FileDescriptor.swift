@@ -34,12 +34,14 @@ public struct FileDescriptor: Equatable, Sendable {
     return file
   }
 
-  /// Opens a pipe or device that already exists. A pipe waits for a reader.
+  /// Opens an existing pipe or device for writing. Opening a pipe blocks until the pipe has a
+  /// reader.
   public static func open(writing path: String) throws(SystemError) -> FileDescriptor {
     try open(path, O_WRONLY)
   }
 
-  /// Opens a new file without a name, so that nothing is left behind however the program ends.
+  /// Opens a new file that has no name, so that nothing is left behind no matter how the program
+  /// ends.
   public static func temporary(in folder: String) throws(SystemError) -> FileDescriptor {
     var template = Array("\(folder)/clustertop-XXXXXX".utf8CString)
     let file = FileDescriptor(number: try checked(mkstemp(&template)))

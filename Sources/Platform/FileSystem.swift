@@ -20,7 +20,7 @@ public struct FileStatus: Sendable {
 
 /// Files and folders by path. Symbolic links are followed.
 public enum FileSystem {
-  /// Nil if nothing can be found at `path`.
+  /// Returns the status of the file or folder at `path`, or nil if nothing can be found there.
   public static func status(_ path: String) -> FileStatus? {
     var status = stat()
     return stat(path, &status) == 0 ? FileStatus(status) : nil

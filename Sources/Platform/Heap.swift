@@ -1,7 +1,8 @@
 import CMalloc
 
 public enum Heap {
-  /// Returns freed memory to the operating system, which the allocator otherwise keeps after a burst.
+  /// Returns freed memory to the operating system. Otherwise the allocator would keep that memory
+  /// after a burst.
   public static func trim() { malloc_trim(0) }
 
   /// The most that this process can allocate, in bytes: the machine's memory, or less under

@@ -42,7 +42,8 @@ public final class PseudoTerminal {
     return withUnsafeBytes(of: settings) { Array($0) }
   }
 
-  /// Waits until the child has written something or, with `toWrite`, until it can receive keys.
+  /// Waits until the child has written output. If `toWrite` is true, the wait also ends when the
+  /// child can accept input.
   public func wait(milliseconds: Int, toWrite: Bool = false) -> (canRead: Bool, canWrite: Bool) {
     var ready = pollfd(
       fd: controller.number, events: Int16(toWrite ? POLLIN | POLLOUT : POLLIN), revents: 0)

@@ -1,5 +1,5 @@
-/// Describes the cycles of dependencies that an isolation level forbids, as a small state machine
-/// over the kinds of their edges.
+/// Describes the dependency cycles that an isolation level forbids. The description is a small
+/// state machine whose input is the kind of each edge in a cycle.
 struct CyclePattern {
   typealias Kind = DependencyGraph.Kind
 
@@ -26,8 +26,8 @@ struct CyclePattern {
   /// (Fekete et al., "Making Snapshot Isolation Serializable", TODS 2005).
   static let apart = CyclePattern(
     first: .rw, start: 1, accept: 0, next: [[0, 0, 1, -1, 0, 0], [0, 0, -1, -1, 1, 0]])
-  /// Matches cycles that have no two consecutive stale reads, like `apart`. The difference is that
-  /// the history shows only that some read in the cycle was stale, not which one.
+  /// Like `apart`, this pattern matches cycles that have no two consecutive stale reads. Here,
+  /// however, the history shows only that some read in the cycle was stale, not which one.
   static let torn = CyclePattern(first: .seen, start: 0, accept: 0, next: apart.next)
   /// A cycle with two stale reads in a row.
   static let adjacent = CyclePattern(

@@ -10,7 +10,8 @@ struct CycleSearch {
   private var from: [Int8]
   private var search: Int32 = 0
   private static let states = 3
-  /// How many edges one search for the smallest cycle may visit: about a third of a second.
+  /// The maximum number of edges that one search for the smallest cycle may visit. Visiting that
+  /// many takes about a third of a second.
   private static let budget = 20_000_000
 
   init(_ graph: DependencyGraph) {

@@ -12,16 +12,16 @@ struct DependencyGraph {
     case wr
     /// A read-write dependency: the transaction `from` read a value that `to` then replaced.
     case rw
-    /// A real-time dependency. Either the transaction `from` ended before `to` began, or `from`
-    /// ended before the start of a third transaction, `witness`, that read the value written by
-    /// `to`.
+    /// A real-time dependency, which arises in one of two ways. In the first, the transaction
+    /// `from` ended before `to` began. In the second, a third transaction, `witness`, began after
+    /// `from` had ended but read the value that `to` wrote.
     case time
     /// An edge that leaves a helper vertex (junction). It counts as the same kind as the edge that
     /// entered that vertex.
     case on
-    /// A dependency inferred from a third transaction's reads. That transaction saw one of the
-    /// writes of `from`, but for a key that both `from` and `to` wrote, it read the value of `to`.
-    /// Under snapshot isolation, this proves that `to` came later.
+    /// A dependency inferred from a third transaction's reads. The reader saw a write by `from`.
+    /// However, for a key that both `from` and `to` wrote, the reader saw the value that `to`
+    /// wrote. Under snapshot isolation, this proves that `to` came after `from`.
     case seen
   }
 

@@ -5,8 +5,8 @@ extension TransactionChecker {
     var step: TransactionHistory.Step
   }
 
-  /// Infers the order of each key's elements from the longest read of that key, and checks the
-  /// other reads against that order.
+  /// Infers the order of each key's elements from the longest list that any read of that key
+  /// returned. Then checks the other reads against that order.
   mutating func orderLists() {
     var reads: [Read] = []
     var longest = [Int?](repeating: nil, count: history.keys.count)
@@ -18,8 +18,8 @@ extension TransactionChecker {
         reads.append(Read(transaction: number, step: step))
       }
     }
-    // For each key, the number of elements before the first element that an aborted transaction
-    // appended.
+    // For each key, the number of list elements that precede the first one appended by an aborted
+    // transaction.
     var sound = [Int](repeating: .max, count: history.keys.count)
     for key in longest.indices {
       if let index = longest[key] { sound[key] = addOrder(reads[index]) }

@@ -63,7 +63,7 @@ extension TransactionChecker {
     }
   }
 
-  /// Whether a read fits what its transaction read and wrote before.
+  /// Whether a read is consistent with its transaction's earlier reads and writes.
   private func agrees(_ index: Int, _ previous: [Int32]) -> Bool {
     let step = history.steps[index]
     var before = Int(previous[index])

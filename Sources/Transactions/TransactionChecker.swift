@@ -21,12 +21,13 @@ public struct TransactionChecker {
     var key: Int32
     /// The value written last; `none` for the initial state.
     var value: Name = NameTable.none
-    /// The transaction that wrote this version. It is -1 for the initial state, and if the writer
-    /// aborted or is not in the history.
+    /// The transaction that wrote this version. It is -1 if this is the initial state, if the
+    /// writer aborted, or if the writer is not in the history.
     var writer: Int32 = -1
   }
 
-  /// A transaction that read a version, or read it and then wrote the key. Sorts by version.
+  /// A version and a transaction that read it. The transaction may also have written the key
+  /// afterward. Visits sort by version.
   struct Visit: Comparable {
     var version: Int32
     var transaction: Int32

@@ -1,6 +1,6 @@
 import Consistency
 
-/// Collects the events of transactions, then pairs them.
+/// Collects transaction events, then pairs each invocation with its completion.
 struct TransactionEvents {
   private struct Event: OrderedEvent {
     var process: Int64
@@ -19,7 +19,7 @@ struct TransactionEvents {
   private var hasTimes = false
   private var hasModel = false
   private var keyNumbers: [Name: Int32] = [:]
-  /// The process ID of events that have none.
+  /// The placeholder process ID for events that don't specify a process.
   private static let noProcess = Int64.min
 
   mutating func append(_ event: HistoryEvent, _ forms: inout FormReader) throws(SyntaxError) {
@@ -85,7 +85,8 @@ extension TransactionEvents {
     "r": false, "w": true, "append": true, "read": false, "write": true,
   ]
 
-  /// Whether the event is a transaction rather than a single operation, regardless of its name.
+  /// Whether the event is a transaction rather than a single operation. It is a transaction if its
+  /// function is `txn` or its value is a list of steps.
   static func isTransaction(
     _ event: HistoryEvent, _ forms: inout FormReader
   ) throws(SyntaxError) -> Bool {

@@ -60,8 +60,8 @@ public struct TransactionHistory: Sendable {
 /// whole number n. Every other key or value has a negative code.
 typealias Name = Int32
 
-/// Assigns numbers to texts and unusual numbers. Most values of a history are small whole numbers
-/// and need no table, which makes reading long lists fast.
+/// Assigns integer codes to keys and values that are not small whole numbers. Most values in a
+/// history are small whole numbers and need no table lookup, so long lists can be read quickly.
 struct NameTable: Sendable {
   static let none: Name = 0
   private static let smallLimit = 1_000_000_000

@@ -1,6 +1,6 @@
 import Consistency
 
-/// Reads the transactions of a history in every form that `HistoryReader` knows.
+/// Reads a history of transactions in any format that `HistoryReader` supports.
 public struct TransactionReader {
   private var reader = HistoryReader()
   private var events = TransactionEvents()
@@ -21,7 +21,8 @@ public struct TransactionReader {
     var reader = HistoryReader()
     let decide: HistoryReader.EventHandler = { (event, forms) throws(SyntaxError) in
       answer = try TransactionEvents.isTransaction(event, &forms)
-      // The first operation is enough to decide, so throw to stop reading.
+      // The first operation is enough to recognize the kind of history, so throw an error to stop
+      // reading.
       throw forms.unexpected("the end")
     }
     do throws(HistoryProblem) {

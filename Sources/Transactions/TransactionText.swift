@@ -63,7 +63,8 @@ extension TransactionHistory {
     return shownSteps.joined(separator: ", ") + rest
   }
 
-  /// What a read found. Long lists show only their end, which is where reads differ.
+  /// Describes the value that a read returned. For a long list, only the end is shown, because that
+  /// is where reads differ.
   func shown(_ step: Step) -> String {
     if model == .register { return names.text(step.value) }
     let list = list(step)

@@ -64,8 +64,8 @@ public struct TransactionVerdict: Sendable {
 
   public struct Anomaly: Sendable {
     public var kind: Kind
-    /// The number of anomalies of this kind. It is nil for cycles, because the search looks for
-    /// only one smallest cycle.
+    /// The number of anomalies of this kind. It is nil for cycles, because the search reports only
+    /// the smallest cycle and does not count the others.
     public var count: Int?
     /// The indices of the transactions in the history. In a cycle, each must precede the next, and
     /// the last must precede the first.

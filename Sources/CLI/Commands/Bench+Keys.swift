@@ -8,9 +8,9 @@ extension Bench {
   /// in the default scenario and in `thousand-nodes`, presses Enter if the key opens a dialog, and
   /// types into the lesson search. Each press counts as one operation.
   ///
-  /// A key's wait is the larger of two CPU times. One is the time to handle the key and draw the
-  /// screen. The other is the longest slice of background work that follows, since the next key may
-  /// have to wait for that slice.
+  /// The wait after a key press is the larger of two CPU times. One is the time to handle the key
+  /// and draw the screen. The other is the longest slice of background work that follows, since the
+  /// next key press may have to wait for that slice.
   static let keys = Bench(
     name: "keys", sizes: [4800], range: 1600...1_000_000, operations: nil
   ) { cells, _, _ throws(Failure) in

@@ -96,7 +96,8 @@ private struct ImproveCommand {
         change.action?.text ?? "no change", change.capacityText, change.priceText, change.readyText,
       ])
     }
-    // The catches follow the table's columns, because `TextTable` would align them to the right.
+    // The catches (drawbacks) are appended after the table's columns, because `TextTable` would
+    // right-align them.
     let width = table.lines[0].columns
     let rows = zip(table.lines, ["the catch"] + study.ranking.map(\.catchText)).map {
       $0.leftAligned(width) + "  " + $1

@@ -39,7 +39,7 @@ struct LessonProgress {
     return progress
   }
 
-  /// Saves the progress, together with what another session has saved in the meantime.
+  /// Saves the progress, merged with any progress that another session has saved in the meantime.
   mutating func save() throws(Failure) {
     let saved = Self.load()
     steps.merge(saved.steps, uniquingKeysWith: max)

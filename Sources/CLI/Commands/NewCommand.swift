@@ -75,9 +75,9 @@ extension Command {
 
   typealias Answer = @Sendable (inout UserCluster, String) throws(AnswerError) -> Void
 
-  /// The options that describe the user's cluster, in the order in which the user is asked about
-  /// them. The order matters because later answers depend on earlier ones. An option without a
-  /// question is never asked about.
+  /// The options that describe the user's cluster, in the order of their questions. The order
+  /// matters because later answers depend on earlier ones. The questionnaire skips an option that
+  /// has no question.
   fileprivate static let answers:
     [(option: Option, question: UserCluster.Question?, apply: Answer)] = [
       (.kind, .product, { cluster, text throws(AnswerError) in try cluster.apply(product: text) }),

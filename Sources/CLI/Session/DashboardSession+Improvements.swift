@@ -4,7 +4,7 @@ import Scenarios
 
 // Measures the changes in the list "What would help most?", and previews the selected one.
 extension DashboardSession {
-  /// Does one slice of the study. Closing the list cancels the study.
+  /// Runs one slice of the improvement study. Closing the list of improvements cancels the study.
   mutating func advanceImprovementStudy() -> Bool {
     guard state.showsImprovements else {
       improvementStudy = nil
@@ -27,7 +27,8 @@ extension DashboardSession {
     return true
   }
 
-  /// Starts to run the cluster without and with `action`, to show the two forks side by side.
+  /// Starts two forks, one without `action` and one with it, so that they can be shown side by
+  /// side.
   mutating func preview(_ action: Action, for span: SimDuration) {
     let simulation = timeline.simulation
     do {

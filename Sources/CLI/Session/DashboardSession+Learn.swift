@@ -6,8 +6,8 @@ import Scenarios
 
 // Runs the simulations that check the claims on the course review pages.
 extension DashboardSession {
-  /// Schedules simulations that check the course review claims on screen. Call this after every key
-  /// press, because the key may have changed the page.
+  /// Schedules the simulations that check the claims on the current page of the course review. Call
+  /// this after every key press, because the key may have changed the page.
   mutating func scheduleStatementTrials() {
     guard state.top != nil else { return }
     if !hasLoadedCourse, keepsProgress {
@@ -18,7 +18,8 @@ extension DashboardSession {
     statementTrials = statementTrials ?? OnHeap(wrappedValue: StatementTrials())
   }
 
-  /// Briefly advances the simulations that check the course review claims on screen.
+  /// Briefly advances the simulations that check the claims on the current page of the course
+  /// review.
   mutating func advanceStatementTrials() -> Bool {
     guard var trials = statementTrials.take()?.wrappedValue else { return false }
     let (menu, progress) = (menu, progress)
@@ -44,7 +45,7 @@ extension DashboardSession {
     if let incident { state.overlays = [.details(.why(incident.number))] }
   }
 
-  /// Saves the measured values of the course review claim on screen.
+  /// Saves the measured values for the claim that the course review is showing.
   private mutating func saveSeenStatement() {
     guard let (sentence, metrics) = state.shownValues, state.learn.seen[sentence] != metrics else {
       return
@@ -57,8 +58,8 @@ extension DashboardSession {
   }
 }
 
-/// Stores the measured values for each course review claim that the learner has seen. The values
-/// are kept in the state folder.
+/// Stores the measured values for the claims that the learner has seen in the course review. The
+/// values are kept in the state folder.
 enum SeenStatements {
   private static let file = "statements"
 

@@ -44,7 +44,8 @@ struct ActiveLesson {
   /// Applies the load that is due in a growth stage, and checks the goals.
   mutating func update(_ timeline: inout Timeline) {
     for action in runner.takeDueLoad(at: timeline.simulation.now) {
-      // The learner's system may reject part of the load, such as a setting that it doesn't use.
+      // The learner's system may reject some of the load's actions, such as a change to a setting
+      // that the system doesn't use.
       _ = try? timeline.inject(action)
     }
     runner.update(timeline.simulation)
@@ -173,8 +174,8 @@ extension DashboardSession {
     }
     while activeLesson.playSolution(&timeline, while: mayContinue) {
       guard activeLesson.runner.stage == .concluding else {
-        // A growth stage's solution may not fit the system that the learner has built. It does fit
-        // the system that the solutions of the earlier stages build, so play those, too.
+        // A growth stage's solution may not work on the system that the learner has built. It does
+        // work after the solutions of the earlier stages, so play those too.
         if steps == nil, activeLesson.runner.lesson.isGrowth,
           var fresh = try? ActiveLesson(activeLesson.id, seed: seed), fresh.startSolution(&timeline)
         {

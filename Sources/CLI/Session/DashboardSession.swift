@@ -14,7 +14,7 @@ struct DashboardSession {
   var state = AppState()
   var activeLesson: ActiveLesson?
   var longTask: LongTask?
-  /// Compares the engines while the cluster list is open.
+  /// The simulations that compare storage engines. They run while the list of clusters is open.
   var engineTrials: OnHeap<EngineComparison>?
   /// Measures the impact of each fault while the fault menu is open.
   var faultStudy: OnHeap<RiskStudy>?
@@ -172,8 +172,8 @@ struct DashboardSession {
     let before = state
     var commands = AppReducer.reduce(&state, key, timeline.simulation, reducerContext)
     if isBusy, commands.contains(where: \.dependsOnCurrentTime) {
-      // A key that is pressed during a seek takes effect at the time that the seek is heading for.
-      // So finish the seek first, and then handle the key.
+      // A key press during a seek (a jump in simulated time) takes effect at the seek's target
+      // time. So finish the seek first, and then handle the key.
       state = before
       let start = Clock.wall
       finishPendingWork { Clock.wall - start < 1_000_000_000 }

@@ -11,7 +11,8 @@ struct Timeline {
   /// cost.
   private(set) var counterfactuals = Counterfactuals()
 
-  /// The scenario's objectives, against which `I` measures the capacity of each change.
+  /// The scenario's objectives. The list of improvements (the `I` key) uses them to measure the
+  /// system's capacity after each change.
   var objectives: [Condition] = []
 
   private var log: [Recording.Entry] = []
@@ -300,8 +301,9 @@ struct Timeline {
       || checkpoints.reduce(0) { $0 + $1.bytes } > Self.maxBytes
   }
 
-  /// Drops the checkpoint whose removal leaves the smallest gap relative to the checkpoint's age.
-  /// This keeps recent checkpoints dense and old ones sparse.
+  /// Drops one checkpoint. Removing a checkpoint leaves a gap in time, so this picks the one with
+  /// the smallest ratio of gap to age. Recent checkpoints therefore stay dense, and old ones become
+  /// sparse.
   private mutating func thin() {
     var best = 1
     var minCost = Double.infinity

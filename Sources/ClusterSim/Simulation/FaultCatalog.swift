@@ -78,8 +78,8 @@ public struct FaultDefinition: Sendable {
   /// Returns a description of a host that has this fault, phrased to complete the sentence "The
   /// host is …". Returns nil if the host doesn't have the fault.
   public var hostFault: (@Sendable (HostView) -> String?)?
-  /// The cause to report for requests that this fault harms. It applies only to faults with a
-  /// `host` effect.
+  /// The cause to report when this fault harms a request. It applies only to faults with a `host`
+  /// effect.
   var cause: Cause.Kind?
 
   public enum Group: String, Sendable {

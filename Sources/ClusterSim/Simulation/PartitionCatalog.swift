@@ -9,13 +9,14 @@ public enum PartitionShape: Hashable, Sendable {
   case majorityMinority
   case isolate(node: String)
   case bridge(node: String)
-  /// Each node can reach only its nearest neighbors on a ring, which together with it form a
-  /// majority. No two nodes reach the same majority. Clients can reach every node.
+  /// The nodes are arranged in a ring, and each can reach only its nearest neighbors. A node and
+  /// those neighbors form a majority, but no two nodes reach the same majority. Clients can reach
+  /// every node.
   case majoritiesRing
   case oneWay
   case dataCenter(location: String)
-  /// Separates these nodes from the rest. Clients and other servers stay with most of their
-  /// location's nodes.
+  /// Separates these nodes from the rest. Clients and other servers stay on the same side as most
+  /// of the nodes in their location.
   case nodes([String])
 
   /// The command syntax of one kind of network partition.
@@ -101,7 +102,8 @@ public enum PartitionShape: Hashable, Sendable {
       )
     case .majoritiesRing:
       return (
-        "overlapping majorities", "Every node has its own majority.", ["each", "some others"]
+        "overlapping majorities", "Each node reaches a different majority.",
+        ["each", "some others"]
       )
     case .oneWay:
       return (

@@ -111,7 +111,8 @@ extension Simulation {
     configuration.nodes = world.storageNodes.map { world.hosts[$0.index] }.filter {
       $0.ringRole != .left
     }.map { .init(name: $0.name, location: world.locationNames[Int($0.location)]) }
-    // A location may have lost nodes that `storage.n` asks for, which must not block other settings.
+    // A location may already have fewer nodes than `storage.n` requires. That existing problem must
+    // not block changes to other settings.
     let known = configuration.locationProblem?.text
     configuration.settings = changed
     if let problem = configuration.locationProblem, problem.text != known {
@@ -197,7 +198,8 @@ extension Simulation {
       throw ActionError("the limit is \(NumberFormat.count(KeyTable.limit)) keys")
     }
     var coordinator: NodeID?
-    // If `via` names a location, the request is routed like any other from that location's clients.
+    // If `via` names a location, route the request as if one of that location's clients had sent
+    // it.
     let viaLocation = via.flatMap { name in
       world.hostID(named: name) == nil ? world.locationNames.firstIndex(of: name) : nil
     }

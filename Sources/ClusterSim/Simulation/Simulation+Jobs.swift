@@ -21,8 +21,9 @@ extension Simulation {
     }
   }
 
-  /// Whether a job goes ahead of waiting requests. If replication waited behind them, a saturated
-  /// replica would cost its primary the lease, and the database could not grow when it most needs to.
+  /// Whether a job runs ahead of waiting requests. If replication waited behind requests, a
+  /// saturated replica would cause its primary to lose the lease. The database then could not grow
+  /// when it most needs to.
   @inline(__always)
   private mutating func isUrgent(_ kind: MessageKind) -> Bool {
     (kind == .logShip || kind == .snapshotChunk || kind == .shardCopy)

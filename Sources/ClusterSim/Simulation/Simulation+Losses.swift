@@ -3,8 +3,9 @@ extension Simulation {
   /// of a write that was acknowledged before they began.
   public var writesLostToClocks: Int { world.lostWrites.count(.clocks) }
 
-  /// The number of keys for which healing a partition discarded one side's newest acknowledged
-  /// write in favor of a concurrent write. It is summed over all heals.
+  /// The number of keys that lost an acknowledged write when a partition healed, summed over all
+  /// partitions. For each such key, one side's newest acknowledged write was discarded in favor of
+  /// a concurrent write.
   public var overwrittenWrites: Int { world.divergentWrites.overwritten }
 
   /// Returns the number of keys that had a write overwritten when partitions healed at the given
@@ -59,8 +60,8 @@ extension Simulation {
     }
   }
 
-  /// Whether a retried write has left a version on some disk that is later than the latest
-  /// acknowledged one.
+  /// Whether any disk holds a version from a retried write that is newer than the key's latest
+  /// acknowledged version.
   private func isOverwritten(_ key: UInt32, beyond frontier: Version) -> Bool {
     !world.retriedWrites.isEmpty
       && world.storageNodes.contains { world.hosts[$0.index].store.get(key).version > frontier }
@@ -116,8 +117,8 @@ extension Simulation {
     noteLosses(of: keys, .message)
   }
 
-  /// The latest version of each key on any disk, in any hint or dirty in a cache. Valid only for
-  /// the keys in `asked`.
+  /// Returns each key's latest version, searching all disks, hints and dirty cache entries. The
+  /// result is valid only for the keys in `asked`.
   private func latestOnDisks(of asked: some Sequence<UInt32>) -> ContiguousArray<Version> {
     var latest = ContiguousArray(repeating: Version.none, count: world.keys.count)
     for node in world.storageNodes {
@@ -140,7 +141,8 @@ extension Simulation {
     return latest
   }
 
-  /// The latest version of each key that is in flight to a disk or held by a coordinator.
+  /// Returns each key's latest version among the writes that are on their way to a disk or are held
+  /// by a coordinator.
   private func latestInFlight() -> ContiguousArray<Version> {
     var latest = ContiguousArray(repeating: Version.none, count: world.keys.count)
     world.messages.visit { _, message in
@@ -179,7 +181,8 @@ extension Simulation {
 
   // MARK: Siblings
 
-  /// The versions of a key on a node's disk. A version with an empty clock is the initial value.
+  /// Returns the versions of a key that are stored on a node's disk. A version with an empty vector
+  /// clock is the initial value.
   public func siblings(ofKey key: String, on node: NodeID) -> [SiblingView] {
     guard let number = world.keys.number(of: key) else { return [] }
     return world.vector.table.members(world.hosts[node.index].store.get(number).set).map {

@@ -1,4 +1,5 @@
-// Dispatches each message to its component, and runs the work that components defer to each other.
+// Dispatches each message to the component that handles it, and runs the work that components have
+// queued for each other.
 extension Simulation {
   /// Runs the work that components deferred during this event.
   @inline(never)

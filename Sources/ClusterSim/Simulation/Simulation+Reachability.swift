@@ -1,7 +1,7 @@
 // Recomputes reachability after each topology change.
 extension Simulation {
-  /// If a group has just replaced its primary, records when the fault that caused the failover
-  /// began.
+  /// If a group has just replaced its primary, records the start time of the fault that caused the
+  /// failover.
   private mutating func noteFailureTimes() {
     guard var engine = groups.engine as? PrimaryReplicaEngine else { return }
     var isChanged = false

@@ -34,7 +34,7 @@ extension Simulation {
     beginChange(.join(addNode(name, location: locationIndex, zone: zone, weight: weight)))
   }
 
-  /// Adds a node that the others know of, but that has no keys and accepts no requests yet.
+  /// Adds a node that is known to the other nodes, but has no keys and accepts no requests yet.
   mutating func addNode(_ name: String, location: Int, zone: UInt16, weight: Int) -> NodeID {
     let node = world.addHost(name, .storage, location: location, weight: weight, role: .joining)
     world.hosts[node.index].zone = zone
@@ -97,7 +97,7 @@ extension Simulation {
     ring.beginMove(.reshard, &world)
   }
 
-  /// Starts a change of the ring or of the groups. Changes run one after the other.
+  /// Starts a change to the hash ring or the replica groups. Only one change runs at a time.
   mutating func beginChange(_ change: Movement.Change) {
     if world.hasGroups {
       groups.engine!.beginReshuffle(change, &groups.servers, &world)
@@ -111,7 +111,7 @@ extension Simulation {
   /// node's cleanup.
   mutating func retire(_ node: NodeID) {
     let host = world.hosts[node.index]
-    // A dead node that `remove` took out of its groups has nothing left to hand over.
+    // A dead node has nothing left to hand over once `remove` has taken it out of its groups.
     if host.state == .killed, groups.servers.isScaled {
       world.hosts[node.index].store = ReplicaStore()
       leave(node)
@@ -132,7 +132,7 @@ extension Simulation {
     forget(node)
   }
 
-  /// Takes a node that has left out of every member list.
+  /// Removes a departed node from every member list.
   private mutating func forget(_ node: NodeID) {
     world.hosts[node.index].ringRole = .left
     quorum.abandonExchange(of: node)

@@ -9,7 +9,7 @@ extension Simulation {
     }
   }
 
-  /// Creates the tiers that the settings have come to enable during the run.
+  /// Creates the tiers that were enabled by a change of settings during the run.
   mutating func startTiers() {
     for index in tiers.indices
     where tiers[index] == nil && TierCatalog.isOn(TierCatalog.types[index], world.settings) {
@@ -26,7 +26,8 @@ extension Simulation {
     return collectHosts(ofTier: index) { $0.tiers[index] = type.init(&$0.world) }
   }
 
-  /// Runs code on behalf of a tier. The hosts that it adds become the tier's, and are returned.
+  /// Runs `body` on behalf of a tier. Assigns any hosts that `body` adds to the tier, and returns
+  /// them.
   mutating func collectHosts(ofTier index: Int, _ body: (inout Self) -> Void) -> [NodeID] {
     let first = world.hosts.count
     world.currentTier = UInt16(index)
@@ -66,7 +67,7 @@ extension Simulation {
     return true
   }
 
-  /// Reports a killed web server to each tier that web servers call.
+  /// Tells each tier that is called by web servers that this web server has been killed.
   mutating func notifyCalledTiers(of web: NodeID) {
     for tier in world.calledTiers {
       switchTier(to: tier)
@@ -88,8 +89,8 @@ extension Simulation {
     }
   }
 
-  /// Handles a web server's write at a tier that stands in for the database, or the response to a
-  /// write that the tier sent on.
+  /// Handles a message at a tier that accepts writes in place of the database. The message is
+  /// either a web server's write or the response to a write that the tier forwarded.
   @inline(never)
   mutating func receiveBehindWebTier(_ message: Message) {
     let host = NodeID(message.to)

@@ -36,7 +36,7 @@ public struct Simulation {
   /// The keys whose latest acknowledged write is no longer on any disk, but was still in a message
   /// in flight when last checked.
   var atRiskKeys: ContiguousArray<UInt32> = []
-  /// Writes lost in a kill because they were not synced.
+  /// The number of writes that were lost because a node was killed before it synced them to disk.
   public internal(set) var unsyncedWritesLost = 0
   var steadyStart = SteadyPeriod()
 

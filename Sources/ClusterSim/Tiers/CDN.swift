@@ -83,10 +83,10 @@ struct CDN: ScalableTier {
 
   // MARK: Machines
 
-  /// The share of static files for a CDN that is added to a running system, unless one is set.
+  /// The default share of static files when a CDN is added to a running system.
   private static let usualStaticShare = 0.4
-  /// The CPU time that a static file takes, in nanoseconds. A small edge server therefore serves
-  /// 20,000 files per second, and rejects the rest.
+  /// The CPU time needed to serve a static file, in nanoseconds. A small edge server therefore
+  /// serves 20,000 files per second, and rejects the rest.
   private static let workPerFile: Int64 = 100_000
 
   func workers(of host: Host) -> Int { host.workerCount }
@@ -169,8 +169,8 @@ struct CDN: ScalableTier {
   /// The number of different static files: a site's scripts, style sheets and images.
   private static let staticFiles: UInt32 = 100
 
-  /// The number under which an edge caches the response to a read. Static files are numbered from
-  /// the top, so that they don't collide with database keys.
+  /// Returns the cache key under which an edge stores the response to a read. Static files are
+  /// numbered downward from the largest value, so that they don't collide with database keys.
   private static func object(of request: Message) -> UInt32 {
     request.isStatic ? .max - request.key % staticFiles : request.key
   }
@@ -192,7 +192,7 @@ struct CDN: ScalableTier {
     )
   }
 
-  /// Sends a version that was just written to every edge, including this one.
+  /// Sends a newly written version to every CDN edge, including the edge that sends it.
   private mutating func push(_ reply: Message, from host: NodeID, _ world: inout World) {
     for edge in edges where world.hosts[edge.host.index].state != .left {
       pushes += 1

@@ -156,7 +156,7 @@ struct DNS: Tier {
     world.hosts[host.index].isRunning && world.reachable(server, host)
   }
 
-  /// The load balancer that the name resolves to in a location.
+  /// Returns the load balancer that the DNS name resolves to for a location's clients.
   private mutating func choose(for location: Int, _ world: World) -> NodeID {
     let all = Array(world.balancerHosts.indices)
     let used = all.filter { world.isOpen($0) && failures[$0] < Self.failureThreshold }

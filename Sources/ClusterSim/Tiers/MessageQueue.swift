@@ -78,9 +78,11 @@ struct MessageQueue: ScalableTier {
     /// How many times the job was delivered to a consumer.
     var deliveries = 0
     var isInFlight = false
-    /// The previous write to the same key, which must leave the queue before this one is delivered.
+    /// The previous write to the same key. That write must leave the queue before this one is
+    /// delivered.
     var predecessor: UInt64?
-    /// The next write to the same key, once it has been passed over because of this one.
+    /// The next write to the same key. It is set once that write has been skipped to wait for this
+    /// one.
     var successor: UInt64?
   }
 
@@ -88,7 +90,8 @@ struct MessageQueue: ScalableTier {
     let host: NodeID
     /// How many jobs the consumer is working on.
     var working = 0
-    /// How many more jobs the consumer has asked for. It appears this many times in `idle`.
+    /// The number of additional jobs that the consumer has requested. The consumer appears in
+    /// `idle` once for each of them.
     var wanted = 0
   }
 
@@ -107,7 +110,8 @@ struct MessageQueue: ScalableTier {
   /// The queued jobs, in delivery order. The list may still contain jobs that are in flight or were
   /// removed, and delivery skips those.
   private var backlog = Fifo<UInt64>()
-  /// Writes that were passed over and can now be delivered. They go ahead of the backlog.
+  /// Writes that were skipped to wait for an earlier write, and can now be delivered. They go ahead
+  /// of the backlog.
   private var unblocked = Fifo<UInt64>()
   /// The job of each key's latest write in the queue.
   var latestWrites: [UInt32: UInt64] = [:]
@@ -122,7 +126,8 @@ struct MessageQueue: ScalableTier {
   private(set) var doneTwice = 0
   private(set) var deadLetters = 0
   private(set) var unsent = 0
-  /// A client's write that the queue loses is reported with the other lost writes instead.
+  /// The lost jobs, or nil if the queue carries client writes. Those are reported with the other
+  /// lost writes instead.
   var lostWork: LostWork? {
     carriesWrites ? nil : LostWork(flow.lost, "job is lost", "jobs are lost")
   }
@@ -133,7 +138,8 @@ struct MessageQueue: ScalableTier {
 
   init(_ world: inout World) {
     let count = world.settings.tiers.queue.consumers
-    // A queue that starts without consumers is being added to a running system, to take its writes.
+    // If the queue starts without consumers, it is being added to a running system in order to
+    // handle that system's writes.
     if count == 0 { world.settings.tiers.queue.writes = true }
     queue = world.addHost("queue", .tier, location: 0)
     producer = world.clientHosts[0]
@@ -206,7 +212,8 @@ struct MessageQueue: ScalableTier {
   func workers(of host: Host) -> Int { host.workerCount }
 
   mutating func add(_ host: NodeID, _ world: inout World) {
-    // A consumer that joins others in a running system already has the size of the newest one.
+    // A consumer that is added to a running system already has the same size as the newest existing
+    // consumer.
     if world.hosts[host.index].phase == .serving || world.machines(.consumer) == [host] {
       world.hosts[host.index].workerCount = carriesWrites ? MachineSize.medium.workers : 1
     }
@@ -231,7 +238,7 @@ struct MessageQueue: ScalableTier {
       && (jobs.isEmpty || world.settings.tiers.queue.consumers > 0)
   }
 
-  /// Whether a consumer gets new jobs. The last consumers to leave first work off the backlog.
+  /// Whether a consumer gets new jobs. The last consumers drain the backlog before they leave.
   private func takesJobs(_ host: NodeID, _ world: inout World) -> Bool {
     world.hosts[host.index].phase == .serving
       || world.hosts[host.index].phase == .draining && world.settings.tiers.queue.consumers == 0

@@ -1,7 +1,8 @@
 /// A tier whose machines can be added, removed and resized while the system runs.
 ///
-/// Adding the first machine creates the tier while its enabling setting is still off, so `init` must
-/// work without machines. A tier without machines keeps its counters and lets requests through.
+/// Adding the first machine creates the tier before the setting that enables it is turned on, so
+/// `init` must work without machines. A tier without machines keeps its counters and lets requests
+/// through.
 protocol ScalableTier: Tier {
   static var machineKind: MachineKind { get }
   /// Whether the tier gets requests only if there are web servers.
@@ -10,7 +11,7 @@ protocol ScalableTier: Tier {
   /// Registers a new machine, which is still starting.
   mutating func add(_ host: NodeID, _ world: inout World)
   /// Called after a machine's phase or size has changed. The tier routes new requests only to
-  /// serving machines, and updates its own settings to match the installed ones.
+  /// serving machines, and updates its settings to match the installed machines.
   mutating func machinesChanged(_ world: inout World)
   /// Whether a machine that gets no new requests has finished the ones it had.
   func isIdle(_ host: NodeID, _ world: World) -> Bool

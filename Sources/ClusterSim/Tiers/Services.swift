@@ -33,7 +33,7 @@ struct Services: ScalableTier {
   /// One instance of a service.
   private struct Service {
     let host: NodeID
-    /// Which of the request's services the instance runs, numbered in the order of a chain.
+    /// The service that this instance runs, identified by its position in the call chain.
     let role: Int
     var pool: PodPool
     /// The circuit breakers and retry budgets, by caller.

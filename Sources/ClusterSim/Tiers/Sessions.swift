@@ -28,7 +28,7 @@ struct Sessions: ScalableTier {
   private var modeWithoutStore = Mode.sticky
   /// The host that holds each user's session.
   private var holders = [NodeID?](repeating: nil, count: 1 << 16)
-  /// Requests that wait for a session store.
+  /// The requests that are waiting for a session store.
   private var waiting = Slab<Message>()
   var flow = Flow()
   private(set) var activeSessions = 0
@@ -50,8 +50,8 @@ struct Sessions: ScalableTier {
     machinesChanged(&world)
   }
 
-  /// Why a setting can't switch to this mode during the run, or nil if it can. Sessions are shared
-  /// exactly as long as there is a session store.
+  /// Returns why the session mode can't be changed to `mode` during the run, or nil if it can.
+  /// Sessions are shared if and only if there is a session store.
   static func whyNot(change mode: Mode, _ world: World) -> String? {
     switch (world.settings.tiers.sessions.mode == .shared, mode == .shared) {
     case (false, true): "shared sessions need a store; write `add session-store`"
@@ -80,7 +80,8 @@ struct Sessions: ScalableTier {
     stores = serving.indices.map { location in
       world.nearest(to: location) { !serving[$0].isEmpty }.map { serving[$0] } ?? []
     }
-    // A host that is still running hands its sessions over, so nobody has to log in again.
+    // Hosts that are still running hand over their sessions, so their users don't have to log in
+    // again.
     guard activeSessions > 0 else { return }
     for user in holders.indices {
       guard let holder = holders[user], world.hosts[holder.index].isRunning,

@@ -23,7 +23,7 @@ protocol Tier: SendableMetatype {
 
   /// Whether the tier can answer a request itself, rather than only forward it.
   static var serves: Bool { get }
-  /// Whether another company runs the tier's hosts, so that they survive a data center outage.
+  /// Whether a third party runs the tier's hosts. Such hosts survive a data center outage.
   static var isExternal: Bool { get }
   /// Whether web servers call the tier for every request, before the cache and the database.
   static var isCalledByWebServers: Bool { get }
@@ -40,13 +40,14 @@ protocol Tier: SendableMetatype {
   /// Handles a client's request at a host that the tier registered in `world.entryPoints`, or a web
   /// server's write at the host in `world.writeQueue`.
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World)
-  /// Handles the response to a request that this tier forwarded in its own name.
+  /// Handles the response to a request that this tier forwarded with itself as the sender.
   mutating func reply(_ reply: Message, at host: NodeID, _ world: inout World)
-  /// Handles a web server's request, which waits until the tier calls `world.resume`.
+  /// Handles a call from a web server. The web server's request waits until the tier calls
+  /// `world.resume`.
   mutating func handleCall(_ request: Message, at web: NodeID, _ world: inout World)
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World)
-  /// Called when one of the tier's hosts is killed or started, or a web server that calls the tier
-  /// is killed.
+  /// Called when one of the tier's hosts is killed or started. Also called when a web server that
+  /// uses the tier is killed.
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World)
   /// Called when a location is added during the run.
   mutating func locationAdded(_ world: inout World)
@@ -134,8 +135,8 @@ public struct Flow: Sendable, Equatable {
   private var waited: Int64 = 0
   private(set) var countedTo: Int64 = 0
 
-  /// Adds the waiting time that requests have accumulated since the previous call to the total in
-  /// `waited`. Call this before changing or reading the tier, so that the total is exact.
+  /// Updates `waited` with the waiting time that has accumulated since the previous call. Call this
+  /// before changing or reading the tier, so that the total is exact.
   mutating func count(to now: Instant) {
     waited &+= Int64(waiting) &* (now.nanoseconds - countedTo)
     countedTo = now.nanoseconds
@@ -208,8 +209,8 @@ extension World {
       a: UInt32(currentTier) << 24 | UInt32(timer.rawValue) << 16 | epoch, b: value)
   }
 
-  /// Forwards a client's request to the next entry point, or to a load balancer. The request heads
-  /// for the data center that DNS chose, if it has passed a resolver.
+  /// Forwards a client's request to the next entry point or to a load balancer. If the request has
+  /// passed a resolver, it heads for the data center that DNS chose.
   mutating func forward(_ request: Message, from entryPoint: NodeID) {
     let location = Int(hosts[entryPoint.index].location)
     let next = nextHop(

@@ -1,11 +1,11 @@
 /// Work that one component leaves for the others, to be run right after the current event.
 struct Deferred {
   var isEmpty = true
-  /// The messages that the network duplicated or lost and whose payload is owned by another
-  /// component. That component must be told.
+  /// The messages that the network duplicated or lost, if another component owns their payload.
+  /// That component must be notified.
   var fates: [MessageFate] = []
-  /// The queued jobs and requests that can start now, because their host has a free worker or can
-  /// coordinate another request.
+  /// The queued jobs and requests that can start now. A job can start when its host has a free
+  /// worker. A request can start when its host has the capacity to coordinate it.
   var jobs: [(message: UInt64, host: NodeID)] = []
   var requests: [(message: UInt64, host: NodeID)] = []
   /// Keys that just lost a replica.
@@ -42,8 +42,8 @@ struct StaleRead {
   /// When the missed write was acknowledged, in nanoseconds.
   let since: Int64
   let isFromCache: Bool
-  /// True if the read missed a write because last-write-wins ranked that write's timestamp below
-  /// the timestamp of the returned version.
+  /// True if the read missed a write because of last-write-wins: the write had a lower timestamp
+  /// than the version that the read returned.
   var isOvertaken = false
 }
 
@@ -75,7 +75,7 @@ extension World {
     deferred.isEmpty = false
   }
 
-  /// Has the host's next free worker replay a write for one of its servers.
+  /// Schedules the replay of a write for one of the host's servers on the host's next free worker.
   mutating func beginReplayJob(of server: Int, at host: NodeID) {
     let job = messages.insert(
       Message(kind: .logReplay, from: host.rawValue, to: host.rawValue, tag: UInt64(server)))
@@ -105,8 +105,8 @@ extension World {
   }
 }
 
-/// A record that the network duplicated or lost a message whose payload is owned by another
-/// component.
+/// Records that the network duplicated or lost a message. It is used for messages whose payload
+/// belongs to another component.
 struct MessageFate {
   var message: Message
   var isDuplicated: Bool

@@ -17,7 +17,8 @@ extension World {
     settings.cache.servers = max(1, installedPerLocation(.cache))
   }
 
-  /// How many objects a cache server holds. `cache.capacity` is the capacity of a small one.
+  /// Returns how many objects a cache server can hold. `cache.capacity` is the capacity of a small
+  /// server.
   @inline(__always)
   func capacity(ofCache server: NodeID) -> Int {
     settings.cache.capacity * hosts[server.index].workerCount / MachineSize.small.workers
@@ -123,7 +124,7 @@ extension World {
   }
 
   /// Sends invalidations from the writer to every cache except `server`, which handled the write.
-  /// If a partition drops the message, the stale object stays cached.
+  /// If a partition drops an invalidation, the stale object stays in that cache.
   mutating func invalidate(
     _ key: UInt32, location own: Int, excluding server: UInt16, from writer: UInt16
   ) {

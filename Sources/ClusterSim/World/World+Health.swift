@@ -1,7 +1,8 @@
-// Client-side health checks. A location's clients know only what their own pings show.
+// These methods run client-side health checks. A location's clients judge a server's health only by
+// their own pings.
 extension World {
-  /// Adds a server, and all hosts before it, to those that a location's clients know. The server counts as up until it stops
-  /// responding to pings.
+  /// Makes a server, and every host with a lower index, known to a location's clients. The server
+  /// is considered up until it stops responding to pings.
   mutating func learnServer(_ server: NodeID, location: Int) {
     while clients[location].lastPong.count <= server.index {
       clients[location].lastPong.append(now.nanoseconds)
@@ -58,8 +59,8 @@ extension World {
     for location in clients.indices { chooseCoordinators(location: location) }
   }
 
-  /// Chooses the location's own healthy storage nodes as coordinators, or any healthy nodes if it
-  /// has none.
+  /// Chooses the coordinators for a location's clients. These are the healthy storage nodes in that
+  /// location or, if there are none, the healthy nodes elsewhere.
   mutating func chooseCoordinators(location: Int) {
     let usable = storageNodes.filter {
       clients[location].isUp[$0.index] && serves($0)

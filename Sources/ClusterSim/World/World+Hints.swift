@@ -17,8 +17,8 @@ extension World {
       return false
     }
     if replica == holder {
-      // Don't store a hint that is addressed to this same node. The node missed the write only
-      // because its queue was full, so apply the write now.
+      // A node doesn't store a hint for itself. It missed the write only because its queue was
+      // full, so apply the write now.
       storeVersion(entry, key: key, at: holder)
       return true
     }
@@ -41,7 +41,7 @@ extension World {
     return isKept
   }
 
-  /// Call this when a node may be able to deliver hints that were blocked.
+  /// Call this when a node may have become able to deliver hints that it could not deliver before.
   mutating func wakeHints(_ holder: NodeID) {
     hosts[holder.index].hints.unblock()
     armHintDrain(holder)

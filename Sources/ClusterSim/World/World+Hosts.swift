@@ -89,7 +89,8 @@ extension World {
       at: entryPoints[location].count { $0.tier < currentTier })
   }
 
-  /// Makes a machine part of its tier's entry point, if the tier has one, for as long as it serves.
+  /// Keeps a machine in its tier's entry point while the machine is serving. Does nothing if the
+  /// tier has no entry point.
   mutating func updateEntryPoint(of id: NodeID) {
     let (location, tier) = (Int(hosts[id.index].location), hosts[id.index].tier)
     guard let index = entryPoints[location].firstIndex(where: { $0.tier == tier }) else { return }
@@ -97,9 +98,9 @@ extension World {
     if hosts[id.index].phase == .serving { entryPoints[location][index].hosts.append(id) }
   }
 
-  /// The next host for a request that is in `location` and has passed the tier with this catalog
-  /// index. Resolvers and CDN edges are near the users. Then come the reverse proxy and the load
-  /// balancer of the data center that serves `origin`.
+  /// Returns the next host for a request that is in `location` and has passed the tier with this
+  /// catalog index. A request first passes the resolvers and CDN edges near the users. It then
+  /// passes the reverse proxy and the load balancer of the data center that serves `origin`.
   func nextHop(after tier: Int, in location: Int, toward origin: Int, for request: UInt32) -> NodeID
   {
     for entryPoint in entryPoints[location]

@@ -1,6 +1,6 @@
 // Consistency levels, which determine how many responses a request waits for. The names and counts
-// follow Cassandra. Cassandra rejects reads at `each_quorum`; here they wait for a majority in
-// every location, as writes do.
+// follow Cassandra. Cassandra rejects reads at `each_quorum`, but in this simulation such reads
+// wait for a majority in every location, as writes do.
 extension Settings.Storage {
   func level(_ kind: Coordination.Kind) -> Settings.Level {
     switch kind {

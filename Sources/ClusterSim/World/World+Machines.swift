@@ -51,8 +51,8 @@ extension World {
   /// The location's own load balancer or, if the location has no web servers, the closest one.
   func balancer(for location: Int) -> NodeID { balancerHosts[servingLocations[location]] }
 
-  /// Spends `work` nanoseconds of a host's CPU on a request that is too short to be worth an event.
-  /// Returns false, and spends nothing, if the host is already a tenth of a second behind.
+  /// Charges `work` nanoseconds of a host's CPU time for a request that is too short to need its
+  /// own event. Returns false and charges nothing if the host already has a backlog of 100ms.
   mutating func spend(_ work: Int64, at host: NodeID) -> Bool {
     let start = max(hosts[host.index].busyUntil, now.nanoseconds)
     guard start - now.nanoseconds < SimDuration.milliseconds(100).nanoseconds else { return false }

@@ -25,9 +25,9 @@ extension World {
     messageCount.inFlight += 1
     hosts[from.index].messagesOut += 1
     if from == to {
-      // The published delay measurements follow the WARS model (write, ack, read, response), in
-      // which no replica is on the coordinator's own host. A replica on that host therefore gets
-      // the same delays as the others.
+      // The published delay measurements follow the WARS model (write, ack, read, response), which
+      // assumes that no replica is on the coordinator's host. To match that model, a replica on the
+      // coordinator's host gets the same delays as the other replicas.
       if let measured = settings.network.replicaDelays.sample(kind, &replicaDelayStream) {
         depart(handle, to: to, latency: measured)
       } else {

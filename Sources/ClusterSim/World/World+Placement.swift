@@ -12,7 +12,8 @@ extension World {
   @inline(__always)
   func shardGroup(of key: UInt32) -> Int { sharded!.group(of: key) }
 
-  /// The node that owns the shard directory, which is the first node that has not left.
+  /// The node that owns the shard directory. This is the first storage node that has not left the
+  /// cluster.
   var directoryOwner: NodeID? {
     guard sharded != nil else { return nil }
     return storageNodes.first { hosts[$0.index].ringRole != .left }

@@ -1,14 +1,16 @@
 /// The message queue that web servers send writes to, instead of sending them to the database.
 struct WriteQueue {
   let host: NodeID
-  /// False until the first consumer has started, and once the last one has been told to leave.
+  /// Whether the queue is open. It opens when the first consumer has started, and closes when the
+  /// last consumer is told to leave.
   var isOpen: Bool
 }
 
 // Follows each write that goes through the message queue until the database has it.
 extension World {
-  /// The message queue that a write to this key must go through, if any. A closed queue still gets
-  /// the writes to the keys that it holds, which would otherwise overtake the queued ones.
+  /// Returns the message queue that a write to this key must go through, if any. A closed queue
+  /// still accepts writes to keys that have queued writes. Otherwise, the new writes would overtake
+  /// the queued ones.
   mutating func queueHost(forWriteTo key: UInt32) -> NodeID? {
     guard let writeQueue, writeQueue.isOpen || queuedWrites.isPending(key) else { return nil }
     return writeQueue.host
@@ -26,7 +28,7 @@ extension World {
 
   /// Called when a consumer learns that the database has stored a queued write.
   mutating func storeQueuedWrite(key: UInt32, value: UInt64, _ storage: QueuedWrites.Storage) {
-    // No read that began before a client timeout ago can still succeed.
+    // A read that began more than one client timeout ago can no longer succeed.
     queuedWrites.forget(storedBefore: (now - settings.client.timeout).nanoseconds)
     if let write = queuedWrites.store(key: key, value: value, storage) { finishIfComplete(write) }
   }

@@ -70,8 +70,8 @@ extension World {
     return request.trace
   }
 
-  /// Traces a request that is handled after its client gave up. Only an exported history records
-  /// it.
+  /// Traces a request that a node handles after the client has given up. This trace appears only in
+  /// an exported history.
   @inline(never)
   private mutating func traceLate(_ request: Message, by node: NodeID, needed: Int) -> UInt64 {
     guard traces.ledger != nil else { return 0 }
@@ -79,8 +79,8 @@ extension World {
     return request.trace
   }
 
-  /// Records that another server in the group has replicated a pending request's log entry. Only an
-  /// exported history uses this.
+  /// Records that another server in the group has replicated the log entry of a pending request.
+  /// This information is used only when the history is exported.
   @inline(never)
   mutating func traceReplication(ofCoordination handle: UInt64, by node: NodeID) {
     guard coordinations.contains(handle) else { return }

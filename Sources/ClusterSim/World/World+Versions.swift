@@ -47,8 +47,8 @@ extension World {
       storage.engine == .raft
       || storage.engine == .leaderless && storage.quorum == .strict && quorums > storage.n
     // Check whether other nodes could learn of the write through the replicas. They can't if a
-    // write-back cache acknowledged the write before any replica had it. Nor can they in
-    // multi-primary replication, where primaries don't forward each other's writes.
+    // write-back cache acknowledged the write before any replica had it. They also can't in
+    // multi-primary replication, because primaries don't forward each other's writes.
     let isInDatabase = hosts[Int(version.node)].kind != .cache
     divergentWrites.acknowledge(
       DivergentWrites.Write(
@@ -75,8 +75,8 @@ extension World {
     return vector.table.entry(of: set)
   }
 
-  /// The acknowledged versions of a key that are neither contained in nor superseded by any of the
-  /// given version sets.
+  /// Returns the acknowledged versions of a key that the given version sets don't cover. A set
+  /// covers a version if it contains or supersedes that version.
   func uncovered(_ key: UInt32, by sets: ContiguousArray<UInt32>) -> [SiblingTable.Sibling] {
     guard vector.acknowledged(key) != 0 else { return [] }
     var missing = vector.table.missing(in: 0, of: vector.acknowledged(key))

@@ -18,8 +18,9 @@ struct World {
   var hosts = ExclusiveArray<Host>()
   var members: ContiguousArray<Member?> = []
   var census = BeliefCensus()
-  /// For each location, the working storage nodes that its clients can use. These are the nodes
-  /// reachable from the best coordinator that those clients can reach.
+  /// For each location, the working storage nodes that the location's clients can use. The clients
+  /// use the best coordinator that they can reach, so these are the nodes that this coordinator can
+  /// reach.
   var reach: [NodeSet] = []
   /// For each location, the location of the best coordinator available to its clients.
   var coordinatorLocations: [Int] = []

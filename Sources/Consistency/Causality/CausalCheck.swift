@@ -35,8 +35,8 @@ struct CausalCheck {
   private var fedWrites: [Written: Int32] = [:]
   /// Maps each session's number in the history to its number in `order`.
   private var sessions: [Int32: Int32] = [:]
-  /// The queued events of each session that is blocked until a write has been processed. The next
-  /// property lists the sessions that wait for each value.
+  /// `parked` holds the queued events of each session that is blocked until a write has been
+  /// processed. The next property lists the sessions that are waiting for each value.
   private var parked: [Int32: [Event]] = [:]
   private var waiting: [Written: [Int32]] = [:]
 

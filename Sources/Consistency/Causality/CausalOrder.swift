@@ -18,16 +18,17 @@ struct CausalOrder: Sendable {
     case thinAirRead = "thin air read"
     /// The causal order has a cycle.
     case cyclicOrder = "cyclic causal order"
-    /// A read of the initial value, though a write to the key causally precedes it.
+    /// A read returned the initial value, although a write to the key causally precedes the read.
     case writeBeforeInitialRead = "read of the initial value after a write"
-    /// A read returned a value that another write had overwritten, and that write causally precedes
-    /// the read.
+    /// A read returned an overwritten value, although the write that overwrote the value causally
+    /// precedes the read.
     case overwrittenRead = "read of an overwritten value"
   }
 
   enum Finding: Equatable, Sendable {
     case holds
-    /// A violation, with its pattern and the names of the operations that form it, in order.
+    /// A violation. The values are its pattern and the caller's identifiers (`name`) for the
+    /// operations that form it, in order.
     case broken(Pattern, [Int32])
     /// The clocks would exceed their memory limit.
     case tooLong
@@ -145,7 +146,8 @@ struct CausalOrder: Sendable {
     if writes[Int(write)].reader >= 0 { stop(.thinAirRead, [writes[Int(write)].reader]) }
   }
 
-  /// Whether the next read of this write must be remembered, to be reported if the write fails.
+  /// Whether the caller must remember the next read of this write's value. That read is reported as
+  /// a violation if the write later fails.
   func wantsReader(_ write: Int32) -> Bool {
     !isFinished && write >= 0 && writes[Int(write)].isPending && writes[Int(write)].reader < 0
   }

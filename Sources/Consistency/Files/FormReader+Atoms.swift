@@ -169,7 +169,7 @@ extension FormReader {
     return end
   }
 
-  /// Reads a text in quotes and decodes its escapes.
+  /// Reads a quoted string and decodes its escape sequences.
   public mutating func text() throws(SyntaxError) -> String {
     var hasEscapes = false
     let end = try endOfText(&hasEscapes)

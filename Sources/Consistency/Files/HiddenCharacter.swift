@@ -49,8 +49,8 @@ extension FormReader {
       return SyntaxError(
         start + 1, "a single quote", expected: "a double one, as `json.dumps` writes")
     }
-    // If the error is at the start of a line that begins a new operation, then the operation before
-    // it lacks a closing bracket.
+    // If the error is at the start of a line that begins a new operation, then the previous
+    // operation is missing a closing bracket.
     let before = bytes[start..<end].last { $0 != 0x20 && $0 != 0x09 }
     guard end < bytes.count, bytes[end] == bytes[start], before == 0x0a || before == 0x0d else {
       return fault

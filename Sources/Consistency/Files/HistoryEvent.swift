@@ -45,7 +45,7 @@ public struct HistoryEvent {
       expected: "\(forms.spelled(field)) and \(value)")
   }
 
-  /// Throws if a client's event has a mistake.
+  /// Throws if a client's event has a syntax error.
   public func check() throws(SyntaxError) {
     if let fault { throw fault }
   }

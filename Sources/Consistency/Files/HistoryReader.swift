@@ -9,7 +9,8 @@ public struct HistoryReader: Sendable {
     case edn = "EDN"
     case log = "Jepsen's log"
 
-    /// Whether the file's order of events is trusted even if their timestamps disagree with it.
+    /// Whether this format's order of events is trusted even if the events' timestamps imply a
+    /// different order.
     public var keepsOrder: Bool { self == .edn || self == .log }
   }
 
@@ -164,9 +165,9 @@ extension HistoryReader {
     forms.at = end
   }
 
-  /// Records that the file ends inside the operation that begins at `start`. Throws instead if that
-  /// is the file's first operation. Also throws if more operations follow it, because then the real
-  /// problem is a missing bracket.
+  /// Records that the file ends in the middle of the operation that begins at `start`. Throws
+  /// instead if that operation is the first in the file. Also throws if more operations follow,
+  /// because the real problem is then a missing bracket.
   private mutating func endEarly(_ forms: FormReader, _ start: Int) throws(HistoryProblem) {
     let here = position.moved(to: min(start, forms.bytes.count), in: forms.bytes)
     guard events > 0, !hasLineLike(start, forms.bytes) else {

@@ -121,7 +121,7 @@ public enum HistoryWriter {
     }
   }
 
-  /// Writes a text in quotes. JSON and EDN share all escapes used here.
+  /// Writes a string in quotes. The escape sequences that it uses are valid in both JSON and EDN.
   static func quote(_ text: String, to line: inout String) {
     line += "\""
     for scalar in text.unicodeScalars {

@@ -35,8 +35,8 @@ struct LogLines {
       expected: "one such as `0 :invoke :read nil`")
   }
 
-  /// Checks whether this line looks like part of a spreadsheet export. If so, returns an error that
-  /// is reported in case the file turns out to have no operations.
+  /// Returns an error if this line looks like part of a spreadsheet export. The error is reported
+  /// only if the file turns out to have no operations.
   static func columnFault(in line: Slice<UnsafeBufferPointer<UInt8>>) -> SyntaxError? {
     guard line.contains(where: { "\";".utf8.contains($0) }),
       kinds.contains(where: { has($0, line) })
@@ -67,8 +67,8 @@ struct LogLines {
     return nil
   }
 
-  /// Commas count as blanks, as in EDN, because a spreadsheet separates the columns of
-  /// `history.txt` with them.
+  /// Commas count as white space, as they do in EDN, because a spreadsheet uses commas to separate
+  /// the columns of `history.txt`.
   private static func isBlank(_ byte: UInt8) -> Bool {
     byte == 0x20 || byte == 0x09 || byte == UInt8(ascii: ",")
   }

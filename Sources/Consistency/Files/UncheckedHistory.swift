@@ -46,8 +46,8 @@ public enum UncheckedHistory: String, Sendable {
       }
       return isReport ? .etcdReport : nil
     }
-    // The operation of a transaction may have any name, so detect transactions by looking at the
-    // first step in the event's value instead.
+    // A transaction's operation field may contain any name. Detect a transaction by the first step
+    // in the event's value instead.
     if let value = event.value {
       forms.at = value
       if var steps = try forms.open(), try forms.advance(&steps), var step = try forms.open(),

@@ -54,8 +54,8 @@ public struct WrittenTypes: Sendable {
     }
   }
 
-  /// Returns a note for the user about each pair of types that both occur in the history and that
-  /// the checker treats as equal.
+  /// Returns a note for the user about each pair of types that the checker treats as equal, if the
+  /// history uses both types.
   public func notes(ofTransactions: Bool) -> [HistoryNote] {
     var notes: [HistoryNote] = []
     for role in Role.allCases {

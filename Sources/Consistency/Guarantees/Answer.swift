@@ -9,7 +9,8 @@ public enum Answer: String, Equatable, Sendable {
   }
 }
 
-/// Guarantees to a single client (Terry et al., PDIS 1994), checked for each key separately.
+/// The consistency guarantees that apply within a single client's session (Terry et al., PDIS
+/// 1994). They are checked separately for each key.
 public enum SessionGuarantee: String, CaseIterable, Sendable {
   /// A read sees the process's own earlier writes, or newer ones.
   case readYourWrites = "read_your_writes"

@@ -5,7 +5,8 @@
 /// every value is written only once, a guarantee holds as long as some order of the values
 /// satisfies it.
 struct SessionCheck {
-  /// Operations of one process and key that break a guarantee, in their order.
+  /// A violation of a session guarantee. It lists the operations involved, in order. They all
+  /// belong to one process and one key.
   struct Breach: Equatable {
     var guarantee: SessionGuarantee
     var operations: [Int32]
@@ -88,7 +89,8 @@ extension SessionCheck {
         let value = isRead ? operation.value : operation.from
         let version = (isRead ? operation.version : nil) ?? versions[value]
         // A compare-and-set records only the version that it wrote, so the version that it read
-        // must be inferred from the value. If that fails, the operation counts only as a write.
+        // must be inferred from the value. If that version can't be inferred, the operation counts
+        // only as a write.
         if isRead || version != nil { read(number, version, &session) }
       }
       if operation.function != .read { write(number, operation.version, &session) }

@@ -124,7 +124,8 @@ public struct HistoryBuilder: Sendable {
       }
     }
     guard let problem, histories.isEmpty else { return histories }
-    // Retry with swapped lines put back in order. If that fails too, report the original error.
+    // Some completions may be listed before their invocations, so put those lines in order and
+    // retry. If the retry fails too, report the original error.
     guard let history = try? history(EventOrder.untangled(events)) else { throw problem }
     return [history]
   }

@@ -11,9 +11,9 @@ struct HistoryOperation: Sendable {
   }
 
   var process: Int64
-  /// The number of the operation's session. A session is a process's operations up to the first one
-  /// with an unknown outcome (`info`). It ends there because the order of that operation relative
-  /// to later ones is unknown.
+  /// The number of the operation's session. A session consists of a process's operations up to the
+  /// first one with an unknown outcome (`info`). The session ends there, because that operation
+  /// can't be ordered relative to later ones.
   var session: Int32
   var function: OperationRecord.Function
   var outcome: Outcome

@@ -1,4 +1,5 @@
-/// The value of a register: a whole number or a text. An empty register is an optional `nil`.
+/// The value of a register, which is an integer or a string. An empty register is represented by
+/// `nil`.
 public enum HistoryValue: Hashable, Sendable, ExpressibleByIntegerLiteral,
   ExpressibleByStringLiteral
 {

@@ -38,7 +38,8 @@ public struct OperationPath: Equatable, Sendable {
     }
   }
 
-  /// A group member known to have the write in its log when the write was acknowledged.
+  /// A member of the replica group that was known to have the write in its log when the write was
+  /// acknowledged.
   public struct ReplicaAcknowledgment: Equatable, Sendable {
     public var node: String
     /// When the primary learned that this member had the write, in nanoseconds.
@@ -50,15 +51,15 @@ public struct OperationPath: Equatable, Sendable {
     }
   }
 
-  /// The cache server that received the request, and whether it had the object. The latter is nil
-  /// if the server did no lookup.
+  /// The cache server that received the request. The next property says whether that server had the
+  /// object, and is nil if the server did no lookup.
   public var cache: String?
   public var cacheHadIt: Bool?
   public var coordinator: String?
   /// R or W: how many answers the coordinator waited for.
   public var needed = 0
   public var asked: [Asked] = []
-  /// The number of further servers that are not listed in `asked`.
+  /// The number of additional servers that are omitted from `asked`.
   public var unlisted = 0
   /// When the coordinator responded, in nanoseconds; nil if it did not.
   public var repliedAt: Int64?

@@ -21,8 +21,8 @@ public struct OperationRecord: Equatable, Sendable {
   public var hasValue: Bool
   /// Nanoseconds; nil if the line has no time, as in some of Jepsen's histories.
   public var time: Int64?
-  /// For a successful operation, the position of its version in the store's order of the key's
-  /// versions.
+  /// For a successful operation, the position of the version that it read or wrote, in the order
+  /// that the store gives the key's versions.
   public var version: Int64?
   /// Whether this is a successful read that found several concurrent values, of which `value` is
   /// one. A register never returns several values, so the checker ignores the read. The check of

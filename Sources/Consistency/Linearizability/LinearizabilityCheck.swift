@@ -18,8 +18,8 @@ struct LinearizabilityCheck: Sendable {
   /// A callback that the search polls to learn whether to continue. Once it returns false, the
   /// search's results are meaningless.
   let mayContinue: @Sendable () -> Bool
-  /// For each value, the sequence number of the most recent check in which some operation could
-  /// have observed that value.
+  /// For each value, the sequence number of the latest check that included an operation that could
+  /// have observed the value.
   private var observed: ContiguousArray<Int32>
   private var checks: Int32 = 0
   /// The number of states that the last check tried, or 0 if the fast `ZoneCheck` gave the answer
@@ -101,7 +101,7 @@ struct LinearizabilityCheck: Sendable {
       let index = Int(event & 0x7fff_ffff)
       if slots[index] < 0 {
         let part = parts[index]!
-        // Skip an operation if it may never have happened and no other operation could have
+        // Skip an operation if it is not certain to have happened and no other operation could have
         // observed its value.
         if !part.isRequired, observed[Int(part.value)] != checks { continue }
         slots[index] = Int32(search.invoke(part))

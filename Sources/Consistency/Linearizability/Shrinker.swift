@@ -12,8 +12,9 @@ struct Shrinker {
   private var check: LinearizabilityCheck
   private let options: CheckOptions
 
-  /// While a violation is being shrunk, each check of a subset of the history may try this many
-  /// states, plus twice as many as the whole history needed. Slower checks are not worth the time.
+  /// The base limit on the states that one check may try while a violation is being shrunk. Each
+  /// check of a subset may try this many states, plus twice the number that the whole history
+  /// needed. Slower checks are not worth the time.
   private static let statesPerPart = 100_000
   /// The remaining work budget for shrinking the violation. It starts at
   /// `CheckOptions.shrinkSteps`.
@@ -126,7 +127,7 @@ struct Shrinker {
   }
 }
 
-/// Finds the operations that may have set the value an observation found.
+/// Finds the operations that may have written the value that an observation, such as a read, found.
 private struct LastWriters {
   /// The completion events of the writes that definitely happened, in sorted order. For each of
   /// them, `latest` holds the latest invocation among the writes that had completed by then.
@@ -191,7 +192,7 @@ private struct LastWriters {
     }
   }
 
-  /// The operations that set what was observed and began before the observation ended.
+  /// The operations that wrote the observed value and began before the observing operation ended.
   func sources(of index: Int, in operations: [HistoryOperation]) -> [Int] {
     let observer = operations[index]
     guard !hasAppends, let value = found(observer), value != initial else { return [] }
@@ -209,7 +210,8 @@ private struct LastWriters {
     }
   }
 
-  /// The latest invocation among the definite writes that completed before this event.
+  /// Among the writes that definitely happened and completed before this event, returns the latest
+  /// invocation.
   private func latestBefore(_ event: Int32) -> Int32 {
     var low = 0
     var high = completions.count

@@ -30,7 +30,8 @@ struct ZoneCheck {
     }
   }
 
-  /// Whether some order explains everything that had ended by this event.
+  /// Whether some order of the operations explains the results of all operations that had ended by
+  /// this event.
   func explains(until event: Int32 = HistoryOperation.never) -> Bool {
     var reads: [ValueTable.ID: Zone] = [:]
     var swaps: [ValueTable.ID: Int] = [:]

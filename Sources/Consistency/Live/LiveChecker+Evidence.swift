@@ -30,8 +30,9 @@ extension LiveChecker {
           tag: operation.tag))
     }
     kept.sort { $0.begin < $1.begin }
-    // Reads can be kept for longer than writes. A read that began before the oldest kept write ended
-    // may have preceded or overlapped a discarded write, so it proves nothing about that write.
+    // Reads may be retained longer than writes. If a read began before the oldest retained write
+    // ended, it may have preceded or overlapped a discarded write. Such a read proves nothing about
+    // the discarded write.
     let writes = kept.filter(\.isWrite)
     if recents[Int(key)].hasForgotten,
       let oldest = writes.filter({ $0.outcome == .ok }).map(\.end).min()
@@ -41,9 +42,9 @@ extension LiveChecker {
         $0.begin < oldest && $0.value <= largestWritten && !values.contains($0.value)
       }
     }
-    // If the write of a value has been discarded, assume that it came before all the retained
-    // operations. The exception is a value larger than any written so far, which was never written
-    // at all.
+    // If the write of a value is no longer retained, assume that it came before all the retained
+    // operations. Don't assume this if the value is larger than any value written so far, because
+    // such a value was never written.
     let isWhole = !recents[Int(key)].hasForgotten
     let isInvented = isWhole || kept.contains { !$0.isWrite && $0.value > largestWritten }
     for withForgotten in isInvented ? [true, false] : [true] {
@@ -85,8 +86,8 @@ extension LiveChecker {
       tags.append(item.tag)
     }
     let lines = operations.map(\.line)
-    // Number the operations through their `line` field, to identify which ones remain after
-    // shrinking.
+    // Store each operation's index in its `line` field, to identify the operations that remain
+    // after shrinking.
     for index in operations.indices { operations[index].line = Int32(index) }
     // Renumber the values, because the check indexes a table by value ID and therefore needs small
     // IDs.

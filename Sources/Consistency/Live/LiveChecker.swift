@@ -16,8 +16,8 @@ public struct LiveChecker: Sendable {
 
   /// How the session guarantees are checked for a completed operation.
   public enum Sessions: Sendable {
-    /// The guarantees are checked by the operation's position in the total order of the key's
-    /// versions.
+    /// The guarantees are checked using the position of the operation's version in the total order
+    /// of the key's versions.
     case byVersion
     /// The caller has already compared vector clocks, and found that these guarantees are violated.
     case broken([SessionGuarantee])
@@ -32,8 +32,8 @@ public struct LiveChecker: Sendable {
     public var at: Int64
     /// The smallest subset of the key's retained operations that is not linearizable.
     public var operations: [Consistency.Violation.Operation]
-    /// The caller's tag for each operation in the violation. The tag is 0 for a write of which only
-    /// the value is still known.
+    /// The caller's tag for each operation in the violation. The tag is 0 if the operation is a
+    /// discarded write and only its value is still known.
     public var tags: [UInt64]
     /// How many operations the key had in all.
     public var outOf: Int

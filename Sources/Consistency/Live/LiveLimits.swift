@@ -8,8 +8,8 @@ public struct LiveLimits: Equatable, Sendable {
   public var unseenWrites = 16_384
   /// The maximum number of tracked sessions. There is one session per pair of process and key.
   public var sessions = 1 << 20
-  /// How many operations of each kind are kept per key to explain a violation: see
-  /// `RecentOperations`.
+  /// The number of operations of each kind (see `RecentOperations`) that are kept for each key in
+  /// order to explain a violation.
   public var recent = 6
   /// How many operations of each kind are kept to explain a violation, for a key whose operations
   /// overlap in time. `recent` is the limit for other keys.
@@ -17,8 +17,8 @@ public struct LiveLimits: Equatable, Sendable {
   /// The memory limit of the causality check, in 4-byte words. It is lower than
   /// `CheckOptions.causalWords`, because a dashboard stays open all day.
   public var causalWords = 8 << 20
-  /// The most clients whose writes are tracked for causality. With more, each write takes so much memory
-  /// that `causalWords` would be reached within minutes.
+  /// The maximum number of clients whose writes are tracked for causality. With more clients, each
+  /// write takes so much memory that the limit `causalWords` would be reached within minutes.
   public var causalWriters = 1000
   /// The maximum number of keys for which a violation is retained.
   public var violations = 1000

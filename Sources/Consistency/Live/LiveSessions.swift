@@ -16,7 +16,8 @@ struct LiveSessions: Sendable {
   private var sessions: ContiguousArray<ContiguousArray<Session>> = []
   private var count = 0
   private let limit: Int
-  /// Bit set of processes whose last operation has an unknown outcome. They are never used again.
+  /// A bit set of the processes whose last operation has an unknown outcome. These processes are
+  /// never used again.
   private var retired: ContiguousArray<UInt64> = []
   private(set) var breaches = [Int](repeating: 0, count: SessionGuarantee.allCases.count)
   /// Whether the limit on tracked sessions was reached or an operation had no version. If so,

@@ -164,8 +164,8 @@ struct LiveWindow: Sendable {
     return true
   }
 
-  /// Removes values that no operation can find any more: another value replaced them before the
-  /// oldest operation in progress began.
+  /// Removes the values that no operation can read anymore. Each of these values was overwritten
+  /// before the oldest operation in progress began.
   private mutating func dropOutdated() {
     let oldest = entries.reduce(Self.never) {
       $1.isUsed && $1.start >= 0 ? min($0, $1.start) : $0

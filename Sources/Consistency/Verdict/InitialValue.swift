@@ -40,7 +40,8 @@ struct InitialSearch {
     }
   }
 
-  /// The values that operations found before any write had ended.
+  /// The candidate initial values. These are the values found by operations that began before any
+  /// write had ended.
   private static func candidates(_ operations: [HistoryOperation]) -> [ValueTable.ID] {
     let firstEnd = operations.reduce(HistoryOperation.never) {
       $1.isSetter ? min($0, $1.complete) : $0

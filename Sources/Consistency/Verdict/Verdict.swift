@@ -27,8 +27,8 @@ public struct Verdict: Equatable, Sendable {
   /// The first violation of each guarantee.
   public var sessionViolations: [SessionViolation] = []
   public var causalViolation: CausalViolation?
-  /// The initial value of the keys that would explain every linearizability violation, or nil if
-  /// there is no such value.
+  /// An initial value for the keys under which every linearizability violation would disappear, or
+  /// nil if there is no such value.
   public var initialThatExplains: InitialValue?
   public var operations = 0
   /// States tried by all searches.

@@ -11,8 +11,8 @@ public struct Violation: Equatable, Sendable {
     public var value: HistoryValue?
     /// What a cas expected.
     public var from: HistoryValue?
-    /// Positions of invocation and end among all events of the history; `end` is nil if there is
-    /// none.
+    /// The positions of the operation's invocation and completion among all events of the history.
+    /// `end` is nil if the operation never completed.
     public var begin: Int
     public var end: Int?
     /// The time of the invocation in nanoseconds, or nil if the history has no times.
@@ -35,7 +35,7 @@ public struct Violation: Equatable, Sendable {
   public var notes: [String] = []
 }
 
-/// Operations of one process and key that break a session guarantee.
+/// A violation of a session guarantee. Its operations all belong to one process and one key.
 public struct SessionViolation: Equatable, Sendable {
   public var guarantee: SessionGuarantee
   public var key: String

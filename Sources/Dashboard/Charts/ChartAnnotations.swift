@@ -2,9 +2,9 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The annotations above the chart of request outcomes. They show how clients would fare without
-/// the user's last action. Once all faults are healed, they show the request outcomes between each
-/// action and the next.
+/// The annotations above the chart of request outcomes. While a fault is active, they show how
+/// clients would fare without the user's last action. Once all faults are healed, they show the
+/// request outcomes for each interval between two actions.
 enum ChartAnnotations {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let chart = OutcomeChart(scene.simulation.metrics.outcomes, width: canvas.width)
@@ -50,8 +50,8 @@ enum ChartAnnotations {
         failed >= stale
         ? Phrase("\(NumberFormat.wholePercent(failed))% failed", Style(.failed))
         : Phrase("\(NumberFormat.wholePercent(stale))% stale", Style(.stale))
-      // Two actions can fall in the same chart column, so keep the range between them from becoming
-      // negative.
+      // Two actions can fall in the same chart column, so make sure that the range doesn't end
+      // before it starts.
       line(from..<max(from, to - 1), words, &canvas)
     }
   }

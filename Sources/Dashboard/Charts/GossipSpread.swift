@@ -7,8 +7,8 @@ import ClusterSim
 /// nodes suspect each other.
 public struct GossipSpread {
   private(set) var counts: [(at: Instant, heard: [Int])] = []
-  /// The numbers of the faults for which this gossip record is valid. The first is the node failure
-  /// being tracked.
+  /// The numbers of the faults that this record of gossip applies to. The first fault is the node
+  /// failure whose spread is being tracked.
   private var faults: [Int] = []
   /// When to start the fork of the simulation that predicts the spread of gossip, or nil if no fork
   /// is pending.
@@ -54,8 +54,8 @@ public struct GossipSpread {
     if !isOver(nodes) { counts.append((simulation.now, GossipSnapshot(simulation, nodes).counts)) }
   }
 
-  /// Runs the forked simulation that predicts the spread of gossip for a few milliseconds. Returns
-  /// false if there is nothing to do.
+  /// Spends a few milliseconds running the fork that predicts the spread of gossip. Returns false
+  /// if there is nothing to do.
   public mutating func advance(_ simulation: Simulation, earlier: (Instant) -> Fork) -> Bool {
     guard simulation.storageNodes.count >= GossipSnapshot.minNodes else { return false }
     refresh(simulation)

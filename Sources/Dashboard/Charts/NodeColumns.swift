@@ -15,9 +15,9 @@ struct NodeColumns {
   ///   - groups: The node indices of each location.
   ///   - name: The columns of the longest name.
   init?(_ groups: [[Int]], name: Int, in area: Rect) {
-    // Try the layouts in order of preference. The best ones draw a box around each location and, if
-    // the columns stay wide enough, reserve three rows for events. The last layout is too narrow to
-    // describe each node's state in words.
+    // Try the layouts in order of preference. The best layouts draw a box around each location. The
+    // first also reserves three rows for events, if the columns stay wide enough. The last layout
+    // is too narrow to describe each node's state in words.
     let best =
       Self(groups, in: area.inset(bottom: 3), isBoxed: true, minWidth: name + 28)
       ?? Self(groups, in: area, isBoxed: true, minWidth: name + 24)

@@ -6,7 +6,7 @@ import Scenarios
 /// stale in yellow, and failed in red at the top.
 struct OutcomeChart {
   /// The chart's time range in seconds, regardless of its width. The range is shorter if the run
-  /// has no earlier history.
+  /// doesn't have that much history.
   static let span = 30.0
   static let spanSlices = Int(span / OutcomeRecord.slice.seconds)
 
@@ -89,8 +89,8 @@ struct OutcomeChart {
     let begin = past == nil ? max(0, -first) : 0
     let marks = actionTimes.map { number($0) - first }.filter { $0 > begin && $0 < counts.count }
     let edges = [begin] + marks.sorted() + [counts.count]
-    // Don't color the few stale reads that a healthy cache serves. Stale reads are colored only if
-    // they exceed a certain share of all reads.
+    // Don't color the few stale reads that a healthy cache serves. The chart shows stale reads only
+    // if they exceed a threshold share of all reads.
     let total = record.total + (past?.total ?? Outcomes())
     let visibleStale =
       Diagnosis.staleThreshold * Double(total.reads) / Double(max(1, total.fresh + total.stale))

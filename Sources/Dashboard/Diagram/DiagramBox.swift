@@ -10,7 +10,8 @@ struct DiagramBox {
     let location: Int
     /// Nil for a machine whose work is not simulated, such as a load balancer.
     var utilization: Double?
-    /// Whether the machine is one of the busiest in a tier that makes requests fail.
+    /// Whether the machine's tier is causing requests to fail, and the machine is one of the
+    /// busiest in that tier.
     var isOverloaded = false
     /// A symbol after the name that marks a leader or a slow machine.
     var badge: Phrase = ""
@@ -46,14 +47,16 @@ struct DiagramBox {
   /// The height that the box uses if it may take up to `limit` rows.
   func height(within limit: Int) -> Int {
     guard machines.count > limit - 2 else { return min(fullHeight, limit) }
-    // The machines share their rows as vertical bars. A large tier needs all the rows it can get.
+    // The machines are drawn as vertical bars in shared rows. A large tier uses every available
+    // row.
     return machines.count > 30 ? limit : min(limit, 3 + Self.barHeight + notes.count)
   }
 
-  /// The rows of the vertical bars that stand for machines when there is no row for each.
+  /// The height, in rows, of the vertical bars that represent machines when there is no room for
+  /// one row per machine.
   private static let barHeight = 4
 
-  /// The width that shows the longest title and notes of a dotted box, or a readable bar.
+  /// The width needed to show a dotted box's longest title and notes, or to show a readable bar.
   var fullWidth: Int {
     let text = notes.compactMap(\.first?.columns).max() ?? 0
     let title = titles[0].columns + (bottleneck == nil ? 2 : 14)
@@ -251,7 +254,7 @@ struct DiagramBox {
         canvas.put(x, bottom, condition.glyph, condition.style)
       } else if let utilization = machine.utilization {
         let eighths = max(1, Int((utilization * Double(height * 8)).rounded()))
-        // Bars that touch alternate in shade, so that they can be counted.
+        // Adjacent bars alternate in shade, so that the user can count them.
         let shade: UInt8 = pitch == 1 && !index.isMultiple(of: 2) ? 5 : 0
         let bar = Style(style.role, on: .track, shade: shade, backgroundShade: shade)
         for row in 0..<height {

@@ -82,7 +82,7 @@ struct DiagramLayout {
     }
   }
 
-  /// Places the boxes that every request passes through, with an arrow between each two.
+  /// Places the boxes that every request passes through, with an arrow between adjacent boxes.
   private mutating func placeMiddle(_ boxes: [DiagramBox], in row: Rect) {
     // The ranges are the widths of a box, the arrow after it, the next box, and so on.
     let users = boxes[0].notes.count > 1 ? 13...18 : 11...14
@@ -92,7 +92,7 @@ struct DiagramLayout {
     var widths = ranges.map(\.lowerBound)
     var spare = row.width - widths.reduce(0, +)
     if boxes.count > 2 {
-      // The arrow to the web servers first gets enough room for its label.
+      // Spare width goes first to the arrow that points to the web servers, so that its label fits.
       let extra = max(0, min(spare, 4))
       widths[3] += extra
       spare -= extra
@@ -117,7 +117,8 @@ struct DiagramLayout {
     }
   }
 
-  /// The part of the middle band that a box of another band belongs above or below.
+  /// Returns a box's anchor: the part of the middle band that the box should be placed above or
+  /// below.
   private func anchor(of id: BoxID) -> Rect {
     func interior(_ id: BoxID) -> Rect? {
       items.first { $0.box.id == id }?.frame.inset(x: 1, y: 0)
@@ -145,8 +146,8 @@ struct DiagramLayout {
       let interior = starts[index] + 1..<starts[index] + max(1, widths[index] - 1)
       return interior.clamped(to: anchors[index].x..<anchors[index].maxX)
     }
-    // Narrow the boxes until they fit, and then, as far as their contents allow, until each one
-    // reaches its anchor.
+    // Narrow the boxes until they fit in the row. Then keep narrowing them, as far as their
+    // contents allow, until each box lines up with its anchor.
     while let slack = zip(widths, boxes).map({ $0 - $1.minWidth }).enumerated().max(by: {
       $0.element < $1.element
     }) {
@@ -171,7 +172,7 @@ struct DiagramLayout {
   }
 
   /// Centers each box on its anchor, and then pushes the boxes apart. If they are too wide for the
-  /// row, the first one starts left of it.
+  /// row, the first box starts beyond the row's left edge.
   private static func starts(_ widths: [Int], _ anchors: [Rect], in row: Rect) -> [Int] {
     var starts: [Int] = []
     for (index, anchor) in anchors.enumerated() {
@@ -187,7 +188,7 @@ struct DiagramLayout {
 
   // MARK: List
 
-  /// Gives each box one row, and then opens as many boxes as there is room for.
+  /// Gives each box one row, and then expands as many boxes as there is room for.
   private mutating func stack(_ all: [DiagramBox], in area: Rect) {
     let isFocused = all.contains(where: \.isSelected)
     var boxes = all
@@ -202,7 +203,7 @@ struct DiagramLayout {
       + boxes.indices
     for index in order where heights[index] == 1 && !boxes[index].machines.isEmpty {
       let spare = area.height - heights.reduce(0, +)
-      // The selected box always opens, so that the selected machine can be seen.
+      // The selected box is always expanded, so that the selected machine is visible.
       let room = max(spare + 1, boxes[index].isSelected ? min(4, area.height) : 1)
       let wanted = min(boxes[index].machines.count + 2, 10)
       if room >= min(wanted, 4) { heights[index] = min(room, wanted) }

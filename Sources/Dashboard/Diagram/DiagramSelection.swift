@@ -69,7 +69,8 @@ struct DiagramOutline {
       // A leaderless database grows by nodes, and its number of replicas is a setting.
       case .replica: simulation.settings.storage.engine != .leaderless
       case .dns, .otherServers, .tier(.proxy), .tier(.balancer): hosts[box] != nil
-      // These tiers get no requests without web servers, so they are not offered before then.
+      // These tiers get no requests without web servers, so they are offered only once the system
+      // has web servers.
       case .tier(.cdn), .tier(.sessions), .tier(.services), .tier(.queue):
         hosts[box] != nil || hosts[.tier(.web)] != nil
       }
@@ -121,7 +122,7 @@ struct DiagramOutline {
 }
 
 extension MachineView {
-  /// Whether this is the message queue itself rather than a consumer. It can't be removed or
-  /// resized, so its box lists it last.
+  /// Whether this host is the message broker rather than a consumer. The broker can't be removed or
+  /// resized, so it is listed last in the queue's box.
   var isBroker: Bool { name == SystemTier.queue.rawValue && tier == .queue }
 }

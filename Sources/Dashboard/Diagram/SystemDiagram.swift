@@ -16,7 +16,8 @@ struct SystemDiagram {
     self.glyphs = glyphs
   }
 
-  /// Boxes for what could be added are left out while the user is busy with something else.
+  /// The boxes of the diagram. Placeholders for possible additions are omitted while the user is
+  /// busy with something else.
   var boxes: [DiagramBox] {
     let isBuilding = scene.state.focus == .path || scene.state.showsImprovements
     let selection = scene.state.focus == .path ? outline.resolve(scene.state.diagram) : nil
@@ -131,7 +132,7 @@ struct SystemDiagram {
     return box
   }
 
-  /// The tier's box while the tier has no machines.
+  /// Returns the placeholder box for a tier that has no machines.
   private func placeholder(_ tier: SystemTier, isOn: Bool) -> DiagramBox {
     let id = BoxID.tier(tier)
     return switch tier {
@@ -176,7 +177,8 @@ struct SystemDiagram {
     }
   }
 
-  /// Shows how close a web server is to being ejected by its load balancer, or to being used again.
+  /// Shows how close a web server is to being ejected by its load balancer, or to returning to
+  /// rotation.
   private var healthChecks: DiagramBox.Line {
     let serving = outline.machines.filter {
       $0.tier == .web && [.serving, .down].contains($0.phase)

@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Describes the latency that waiting for a quorum added for a location's clients. This is the
-/// latency-consistency tradeoff of PACELC.
+/// Describes how much latency a location's requests spent waiting for a quorum. This is the
+/// trade-off between latency and consistency in PACELC.
 enum CostText {
   static func lines(_ cost: ConsistencyCost, _ writer: inout LineWriter) {
     for (name, latencies) in [("read quorum cost", cost.reads), ("write quorum cost", cost.writes)]

@@ -187,8 +187,8 @@ enum DetailText {
     }
   }
 
-  /// Adds the siblings on the first replica's disk with their vector clocks, followed by the
-  /// cluster's totals.
+  /// Adds the key's siblings and their vector clocks to the text, as they are stored on the first
+  /// replica's disk. Then adds the totals for the cluster.
   private static func siblings(_ key: String, _ scene: Scene, _ writer: inout LineWriter) {
     let simulation = scene.simulation
     writer.heading("Its versions on the first replica")

@@ -97,8 +97,8 @@ enum ReplicaText {
       + after("redirected", failover.redirect)
   }
 
-  /// Lists the servers that joined during the run, with the time each took to load its snapshot and
-  /// to start counting as a replica.
+  /// Lists the servers that joined during the run. For each server, shows how long it took to load
+  /// its snapshot and how long it took to count as a replica.
   private static func arrivals(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
     let groupArrivals = scene.simulation.arrivals.filter { $0.group == index }.suffix(4)
     if groupArrivals.isEmpty { return }

@@ -29,7 +29,8 @@ public struct FaultCosts: Equatable, Sendable {
   }
 }
 
-/// Lists every fault and change that can be applied, worst first, each with a choice of amounts.
+/// Lists every fault and change that can be applied, with the most harmful first. Each one offers a
+/// choice of magnitudes.
 enum FaultMenu {
   /// Whether a fault or change would have any effect on the cluster as it is configured.
   static func isOffered(_ verb: String, _ simulation: Simulation) -> Bool {
@@ -77,7 +78,7 @@ enum FaultMenu {
     let selected = AppReducer.target(state, simulation)
     let entries = entries(state, simulation)
     let isMeasured = !state.faultCosts.risks.isEmpty
-    /// The amount or location that the user chose with the arrow keys.
+    /// The fault magnitude or location that the user chose with the arrow keys.
     func choice(_ entry: FaultDefinition, _ moved: Int) -> String? {
       let isLocation = entry.target == .location
       let choices = isLocation ? simulation.locationNames : entry.choices

@@ -12,7 +12,8 @@ struct ForksDialog: Dialog {
   private let now: Instant
   /// The simulated request outcomes that fill the chart for the time before the run began.
   private let past: OutcomeRecord?
-  /// The key that switches to the other fork, with its label. It is nil if no key does.
+  /// The keyboard key that switches to the other fork, with its label. It is nil if there is no
+  /// such key.
   private let switchKey: (key: String, does: String)?
 
   init(_ scene: Scene) {

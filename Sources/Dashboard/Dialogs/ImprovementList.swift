@@ -27,8 +27,8 @@ extension AppState {
     return ImprovementStudy(simulation, objectives: objectives, budget: budget)
   }
 
-  /// Shows what has been measured so far. A selection below the first row follows its change when
-  /// new rows are ranked above it.
+  /// Shows the results measured so far. Unless the first row is selected, the selection stays on
+  /// the same change when new rows are ranked above it.
   public mutating func update(_ study: ImprovementStudy) {
     let ranking = study.ranking
     if let list = overlays.firstIndex(where: { $0.kind == .improve }), overlays[list].row > 0,
@@ -54,7 +54,7 @@ struct ImprovementList: Dialog {
     isInLesson = scene.lesson != nil
   }
 
-  /// The rows that the list takes from a screen of this height, without the row of keys.
+  /// Returns the list's height on a screen of the given height, excluding the key bar.
   static func rows(onScreenOfHeight height: Int) -> Int {
     height < 22 ? max(0, height - 2) : min(16, max(9, height - 27))
   }
@@ -78,8 +78,8 @@ struct ImprovementList: Dialog {
     Rect(size).splitBottom(min(size.height, Self.rows(onScreenOfHeight: size.height) + 1)).1
   }
 
-  /// The rows of the changes. The title and the headings are above them, and the demand, the
-  /// selected change's catches and the keys are below them.
+  /// Returns the area that lists the changes. The title and the headings are above this area. The
+  /// demand, the selected change's catches and the key bar are below it.
   func inside(_ area: Rect) -> Rect {
     area.inset(top: 2, bottom: Self.hasBars(area.width) ? 3 : 2)
   }
@@ -97,7 +97,8 @@ struct ImprovementList: Dialog {
     return results.ranking.indices.contains(row) ? row : nil
   }
 
-  /// The horizontal positions in the table. Numbers end at their position, and texts start there.
+  /// The horizontal positions of the table's columns. Numbers are right-aligned at their position,
+  /// and text is left-aligned.
   private struct Columns {
     let bar: Range<Int>
     let capacity, price, ready, catches: Int

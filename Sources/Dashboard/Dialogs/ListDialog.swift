@@ -13,7 +13,7 @@ struct ListRow {
   var values: [Phrase] = []
   /// A share from 0 to 1, drawn as a bar before the values.
   var bar: (share: Double, role: Role)?
-  /// Whether the row is dimmed, because it is done or currently has no effect.
+  /// Whether the row is dimmed. A row is dimmed if its item is finished or currently has no effect.
   var isDimmed = false
   /// Whether the row is hidden until the user types a filter.
   var isHiddenUntilSearch = false

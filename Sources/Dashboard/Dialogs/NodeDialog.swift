@@ -141,8 +141,8 @@ struct NodeDialog: Dialog {
       reducer.state.overlays[reducer.state.overlays.count - 1] = .details(.node(all[index]))
     case .character("K"), .character("S"), .character("L"), .character("Y"), .character("D"),
       .character("o"):
-      // Select the node that the dialog shows, so that keyboard shortcuts act on it whichever panel
-      // has the focus.
+      // Select the node that the dialog shows, so that keyboard shortcuts act on that node no
+      // matter which panel has the focus.
       reducer.state.selectedNode = host.id
       reducer.state.focus = .nodes
       if let record = Keymap.record(for: key, focus: .nodes) { reducer.perform(record.intent) }

@@ -7,8 +7,8 @@ struct PartitionDiagram {
   private var left: [HostView] = []
   private var right: [HostView] = []
   private var bridge: HostView?
-  /// The number of one-way blocking rules in the partition. There is one per direction or one per
-  /// node, depending on the kind of partition.
+  /// The number of one-way blocking rules in the partition. Depending on the kind of partition,
+  /// there is one rule per direction or one rule per node.
   private var blockCount = 0
 
   init(_ shape: PartitionShape, _ simulation: Simulation) {

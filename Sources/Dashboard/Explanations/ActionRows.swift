@@ -17,7 +17,7 @@ struct ActionRows {
     /// of that request outcome.
     var cost: Phrase?
     /// The total harm to clients with the action and without it. These totals are shown only if
-    /// clients were also harmed a lot without the action.
+    /// clients would have suffered significant harm even without the action.
     var comparison: Phrase?
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
@@ -127,7 +127,8 @@ struct ActionRows {
     return row
   }
 
-  /// Names a machine that is still changing, or else gives the system's new price.
+  /// Names a machine whose change is still in progress. If there is none, gives the system's new
+  /// price.
   private static func progress(_ simulation: Simulation) -> Phrase {
     let changing = simulation.machines.filter { $0.phase != .serving && $0.phase != .down }
     if let machine = changing.first { return Phrase("\(machine.name) is \(machine.phase)") }

@@ -24,7 +24,8 @@ struct CauseText {
       !$0.action.isSetting || $0.at < scene.diagnosis.end
     }
     let clauses = (isCurrent ?? true ? specifics : nil) ?? [finding.kind.summary]
-    // Requests that don't need the faulty hosts fail too if they share a queue with those that do.
+    // Requests that don't need the faulty hosts also fail if they share a queue with requests that
+    // do need them.
     guard finding.queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
     return ["; waiting requests fill the queues", "; queues fill up"].map { clauses[0] + $0 }
       + clauses

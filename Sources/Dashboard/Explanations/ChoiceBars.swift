@@ -3,21 +3,21 @@ import ClusterSim
 import Scenarios
 
 /// Two bars that compare request outcomes during the same two seconds of a fault. One bar shows the
-/// current settings. The other shows a copy of the run with the opposite choice between consistency
-/// and availability.
+/// outcomes with the current settings. The other shows the outcomes in a fork that favors
+/// availability instead of consistency, or vice versa.
 struct ChoiceBars {
   let now: Diagnosis
   let currentLabel: String
-  /// The diagnosis of the copy of the run that makes the opposite choice between consistency and
-  /// availability. It is nil until that copy has been measured.
+  /// The diagnosis of the fork that favors availability instead of consistency, or vice versa. It
+  /// is nil until that fork has been measured.
   let alternative: Diagnosis?
   let alternativeLabel: String
   /// Whether the alternative settings can be measured, which requires a cluster small enough to
   /// fork.
   let isMeasured: Bool
-  /// The keyboard key that switches to the opposite choice between consistency and availability. It
-  /// is nil if the cluster has no such setting. In that case the bars compare the run with a copy
-  /// in which the latest fault never happened.
+  /// The keyboard key that switches between favoring consistency and favoring availability. It is
+  /// nil if the cluster has no such setting. In that case, the bars compare the run with a fork in
+  /// which the latest fault never happened.
   let key: Character?
   private let alternativeName: Phrase
   /// Whether the partition began so recently that a failover may still happen.
@@ -54,8 +54,8 @@ struct ChoiceBars {
     }
     let window = now.window
     alternative = fork.flatMap { record, faults in
-      // The copy of the run may lag slightly behind the main run. Before the fault, the two runs
-      // are identical.
+      // The fork may lag slightly behind the main run. Before the fault, the two runs are
+      // identical.
       let late = max(0, window.upperBound - record.current)
       let slices = (window.lowerBound - late)..<(window.upperBound - late)
       guard slices.upperBound > Diagnosis.slice(at: fault.at) + 1 else { return nil }
@@ -64,7 +64,7 @@ struct ChoiceBars {
     }
   }
 
-  /// A short name for the action that the second bar omits.
+  /// Returns a short name for the action, for the label "Without <action>" on the baseline's bar.
   private static func name(of action: Action, _ simulation: Simulation) -> String {
     switch action {
     case .partition:
@@ -106,8 +106,8 @@ struct ChoiceBars {
     let noteWidth = now.isPartitioned ? (isWide ? 40 : 17) : 0
     let width = canvas.width - start - noteWidth - 1
     guard width > 10 else { return }
-    // Say that the bars show shares of all requests, because the headline gives stale reads as a
-    // share of reads only.
+    // State that the bars show shares of all requests. The headline is different: it gives stale
+    // reads as a share of all reads.
     if hasCaption, now.isStale {
       canvas.rightAlignedText(start + width, y - 1, "% of all requests", .soft)
     }
@@ -124,8 +124,8 @@ struct ChoiceBars {
     }
   }
 
-  /// Says whether the database gave up consistency or availability. If it stayed consistent (CP)
-  /// but stale reads came from elsewhere, the note mentions them too.
+  /// Says whether the database gave up consistency or availability. If the database stayed
+  /// consistent (CP) but another component served stale reads, the note also mentions those reads.
   private static func note(_ diagnosis: Diagnosis?, isWide: Bool) -> Phrase {
     guard let diagnosis, let tradeoff = diagnosis.tradeoff else { return "" }
     switch tradeoff {

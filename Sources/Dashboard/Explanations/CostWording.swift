@@ -15,9 +15,9 @@ struct CostWording {
     /// What served the stale reads, such as `cache`.
     var source: String?
 
-    /// Whether to show both runs' totals. That is needed if clients were also harmed a lot without
-    /// the action, because the difference between the runs could then be mistaken for the total
-    /// harm.
+    /// Whether to show the totals of both runs. They are needed if clients would have suffered
+    /// significant harm even without the action. The difference between the runs could then be
+    /// mistaken for the total harm.
     var needsTotals: Bool { with < without || without > max(ActionCost.noiseThreshold, with / 5) }
 
     var phrase: Phrase {
@@ -40,15 +40,15 @@ struct CostWording {
     }
     add(cost.lostWrites, \.writes, "\(plural(abs(cost.loss.writes), "write")) lost", .failed)
     add(cost.overwrittenWrites, \.overwritten, "overwritten", .failed)
-    // Fewer slow requests are no gain if the requests failed instead.
+    // A drop in slow requests is not an improvement if those requests failed instead.
     if differences.isEmpty, cost.loss.slow > 0 || cost.actualLoss.failed <= cost.baselineLoss.failed
     {
       add(cost.slow, \.slow, "slower than 100ms", .strong)
     }
   }
 
-  /// The component that served nearly all stale reads while the action's cost was measured. Nil if
-  /// there are several such components, or if that period is no longer recorded.
+  /// The component that served nearly all the stale reads during the period in which the action's
+  /// cost was measured. Nil if no single component did, or if the records of that period are gone.
   private static func staleSource(_ cost: ActionCost, _ simulation: Simulation) -> String? {
     func slice(_ time: Instant) -> Int { Int(time.nanoseconds / OutcomeRecord.slice.nanoseconds) }
     let slices = slice(cost.at)..<slice(cost.comparedUntil) + 1
@@ -91,7 +91,7 @@ struct CostWording {
   }
 
   /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. Totals
-  /// are given only for the first metric for which showing just the difference would mislead.
+  /// are given for only one metric: the first one whose difference alone would be misleading.
   var comparison: Phrase? {
     differences.first(where: \.needsTotals).map {
       .soft(

@@ -50,8 +50,8 @@ public struct EngineComparison {
     guard isDone || fork!.simulation.eventsProcessed >= Self.maxEvents else { return true }
     let simulation = fork.take()!.simulation
     waiting.removeFirst()
-    // Record a result only if the partition was applied and healed. That doesn't happen in a
-    // single-node cluster, which can't be partitioned.
+    // Record a result only if the partition was applied and healed. A single-node cluster can't be
+    // partitioned, so it gets no result.
     if isDone, simulation.overload == nil, simulation.pastActions.count == 2 {
       let outcomes = simulation.outcomes(of: 0)
       results[engine] = Result(

@@ -33,8 +33,8 @@ enum FaultText {
     return wordings
   }
 
-  /// One clause for each kind of fault. Their order doesn't depend on the faults' importance, so
-  /// that the text stays the same from one second to the next.
+  /// Returns one clause for each kind of fault. The order of the clauses doesn't depend on the
+  /// faults' importance, so that the text stays the same from one second to the next.
   private static func clauses(_ faults: ArraySlice<FaultTimeline>, _ simulation: Simulation)
     -> [String]
   {

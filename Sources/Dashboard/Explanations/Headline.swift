@@ -46,7 +46,8 @@ struct Headline {
     case .healing, .healed: return ["Healed"]
     default:
       if diagnosis.outcomes.total == 0 { return ["Starting"] }
-      // A busy machine that clients don't notice is news only beside the system diagram.
+      // If clients are unaffected, the headline names the bottleneck only while the system diagram
+      // has the focus.
       if scene.state.focus == .path || isSlow, lostWork == nil, scene.marksBottleneck,
         let bottleneck = scene.bottleneck
       {
@@ -150,8 +151,8 @@ struct Headline {
     ]
   }
 
-  /// Acknowledged work that was lost, in any part of the cluster. Nil if all of it was lost before the
-  /// faults that the headline is about.
+  /// Describes acknowledged work that was lost anywhere in the cluster. It is nil if all of the
+  /// losses predate the faults in the headline.
   private var lostWork: Phrase? {
     guard scene.hasLostWork else { return nil }
     let all = simulation.lostWork.map { "\(NumberFormat.count($0.count)) \($0.text)" }
@@ -184,8 +185,8 @@ extension Scene {
     return simulation.faults.first { $0.endedAt ?? now >= last.at }?.at
   }
 
-  /// The number of keys for which the last write on one side of a partition was overwritten when
-  /// the latest fault ended.
+  /// The number of keys that had a write overwritten when the latest fault ended. Each such write
+  /// was the last one on its side of a partition.
   var overwrittenWrites: Int {
     simulation.lastEndedFault?.endedAt.map { simulation.overwrittenWrites(healedAt: $0) } ?? 0
   }

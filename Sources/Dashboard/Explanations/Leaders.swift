@@ -55,7 +55,8 @@ struct Leaders {
     }
   }
 
-  /// Keeps marking recently deposed leaders, because two leaders often overlap only briefly.
+  /// Keeps marking a deposed leader as a leader for a short time. The period with two leaders is
+  /// often too brief to see otherwise.
   private mutating func noteOverlaps(_ simulation: Simulation) {
     let leaderships = simulation.leaderships
     for leadership in leaderships {

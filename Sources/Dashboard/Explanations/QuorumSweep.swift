@@ -1,8 +1,8 @@
 import ClusterSim
 
-/// Measures how clients would fare now under each combination of the quorum sizes R and W, had it
-/// been set before the latest fault. Each combination runs in a copy of the simulation. This
-/// happens once per fault, and only while the results are on screen.
+/// Measures how clients would fare now with each combination of the quorum sizes R and W. Each
+/// combination runs in its own fork, where it is set before the latest fault. The measurement runs
+/// once per fault, and only while the results are on screen.
 public struct QuorumSweep {
   struct Setting: Hashable {
     var r: Int
@@ -37,8 +37,8 @@ public struct QuorumSweep {
   /// The largest replication factor for which all combinations of R and W fit on the screen.
   static let maxReplicas = 3
   /// The number of copies of the cluster that must fit in memory to compare the combinations of R
-  /// and W. One is the state just before the fault, one is the earlier state from which that was
-  /// replayed, and one is the running simulation.
+  /// and W. The first copy is an earlier state of the run. The second is the state just before the
+  /// fault, which is reached by replaying the first. The third is the running simulation.
   static let forksNeeded = 3
 
   public init() {}

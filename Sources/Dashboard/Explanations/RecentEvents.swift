@@ -30,8 +30,8 @@ enum RecentEvents {
     }
   }
 
-  /// Rewrites a line of the event log for display. The log names actions in command syntax, and
-  /// this replaces them with the labels from the dashboard's list of actions.
+  /// Rewrites a line of the event log for display. The log names actions in command syntax. This
+  /// method replaces those names with the labels from the dashboard's list of actions.
   private static func reworded(_ text: String, _ simulation: Simulation) -> String {
     let text = simulation.faults.suffix(8).reduce(text) {
       $0.replacing($1.action.text, with: ActionRows.label($1.action, simulation).text)

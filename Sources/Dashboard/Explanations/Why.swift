@@ -62,7 +62,8 @@ struct Why {
 
   // MARK: When clients are served
 
-  /// Why acknowledged writes were lost, unless that happened before the current faults began.
+  /// Explains why acknowledged writes were lost. Losses from before the current faults are not
+  /// explained.
   private var lostWrites: [String]? {
     guard scene.hasLostWork, let loss = simulation.lostWrites.latest.last,
       loss.at >= scene.episodeStart ?? .zero
@@ -91,7 +92,8 @@ struct Why {
     return [text]
   }
 
-  /// Why the active faults don't make requests fail, or how replicas catch up after them.
+  /// Explains why requests succeed despite the active faults, or how the replicas catch up after
+  /// the faults end.
   private var resilience: [String] {
     let storage = scene.settings.storage
     if case .healing(let keys) = scene.situation.status, keys > 0 {

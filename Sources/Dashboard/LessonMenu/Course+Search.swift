@@ -10,8 +10,8 @@ extension Course {
     public let statements: [Statement]
     public let questions: [InterviewQuestion]
     public let relatedTerms: [Term]
-    /// Whether the query is the name of a topic or a term, rather than text that one of them
-    /// mentions.
+    /// Whether the query is the name of a topic or a glossary term. It is false if the query only
+    /// appears in their text.
     public let isName: Bool
 
     /// The results under their headings, in the order of the page.
@@ -60,14 +60,14 @@ extension Course {
     let exact = matches.filter { search.isExactName($0.fields) }
     let definitions =
       exact.isEmpty ? Array(matches.filter { search.isName($0.fields) }.prefix(3)) : exact
-    // If the query matches a glossary term well, list other results only if they have a
-    // correspondingly high score.
+    // Use the score of the best glossary match as a reference. Other results are listed only if
+    // they don't score far below it.
     let reference = matches.first.map { search.score($0.fields) } ?? 0
     let topic = search.best(topics) { [$0.names] }.first { search.isName([$0.names]) }
 
-    // List unsolved incident exercises last, because an incident's title gives away its answer. The
-    // exception is a query that already names the incident's topic, since listing the incident with
-    // the other results then reveals nothing.
+    // List unsolved incident exercises last, because an incident's title gives away its answer.
+    // Don't do this if the query already names the incident's topic, because the incident's
+    // position then reveals nothing.
     let byText = search.best(lessons, reference: reference) { $0.fields }
     let listed = sections.first { $0.topic.name == topic?.name }?.lessons ?? []
     let defining = definitions.compactMap { lesson($0.lesson) }

@@ -1,7 +1,7 @@
 import Scenarios
 
-/// The whole course: all lessons, review claims (called statements) and interview questions. The
-/// learning paths are listed first, followed by the topics.
+/// The whole course: all lessons, interview questions and statements. A statement is a claim from
+/// the course review. The learning paths are listed first, followed by the topics.
 public struct Course {
   /// A section of the course, which is a learning path or a topic. `first` is the index of its
   /// first row in the whole course.
@@ -16,12 +16,12 @@ public struct Course {
 
   enum Row: Equatable {
     case lesson(LessonEntry)
-    /// A row that shows the learner's predictions on a learning path.
+    /// A row that shows the predictions that the learner made in the lessons of a learning path.
     case results(ReviewTopic)
     case statement(Statement)
     case question(InterviewQuestion)
     case term(Term)
-    /// Opens the questions about the user's own cluster.
+    /// A row that opens the questions about the user's own cluster.
     case userCluster
   }
 

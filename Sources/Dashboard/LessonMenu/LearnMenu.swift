@@ -133,8 +133,9 @@ struct LearnMenu: PageDialog {
     found.map { lines($0, width: width) } ?? lines(section, width: width)
   }
 
-  /// The index of the first visible line. If there is room, the list scrolls far enough to show the
-  /// headings above its first entry, or the text below its last entry.
+  /// The index of the first visible line. The list scrolls to show the selected entry. If there is
+  /// room, it also shows the headings above the first entry when that entry is selected, and the
+  /// text below the last entry when that one is selected.
   private func offset(_ lines: [Line], _ height: Int) -> Int {
     guard let top = lines.firstIndex(where: { $0.row == row }),
       let bottom = lines.lastIndex(where: { $0.row == row })
@@ -202,8 +203,8 @@ struct LearnMenu: PageDialog {
     page.hline(0, height + 1, page.width)
   }
 
-  /// Returns how many topics have scrolled out of view under the sections that stay fixed at the
-  /// top of the menu.
+  /// Returns the number of topics that have scrolled out of view. The topics scroll below the
+  /// sections that are pinned to the top of the menu.
   private func firstTopic(_ height: Int) -> Int {
     let pinned = course.pinnedCount
     let (chosen, rows) = (course.sectionIndex(of: row) - pinned, height - pinned - 1)

@@ -30,7 +30,7 @@ struct LessonEnd: PageDialog {
     }
   }
 
-  /// A keyboard key that the learner should try after the lesson, and text that says what to look
+  /// A keyboard key for the learner to try after the lesson, with a description of what to watch
   /// for.
   private var tryNow: (key: String, text: String)? {
     guard let text = entry?.card?.tryNow, let blank = text.firstIndex(of: " ") else { return nil }
@@ -137,8 +137,8 @@ struct LessonEnd: PageDialog {
     }
   }
 
-  /// Draws the technical term that the lesson taught and its takeaway, and returns the next free
-  /// row. The term is in large letters unless it is too long.
+  /// Draws the lesson's technical term and its takeaway, and returns the next free row. The term is
+  /// drawn in large letters unless it is too long.
   private func drawTerm(_ page: inout Canvas, _ x: Int, _ top: Int, _ isLarge: Bool) -> Int {
     let term = entry?.term ?? scene.lesson?.lesson.title ?? ""
     let takeaway = entry?.card?.takeaway ?? scene.lesson?.results.last?.conclusion ?? ""

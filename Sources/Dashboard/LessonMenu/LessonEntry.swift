@@ -22,7 +22,7 @@ public struct LessonEntry: Equatable, Sendable {
   public var firstPrediction = ""
   /// The learner's latest predictions, in the order of the steps.
   public var predictions: [PredictionRecord] = []
-  /// The headings of the system design review that this lesson covers.
+  /// The headings in the system design review whose material this lesson covers.
   public var review: [String] = []
   /// The fields that a search matches against.
   public var fields: [ReviewSearch.Field] = []
@@ -74,8 +74,8 @@ extension LessonEntry {
     ]
   }
 
-  /// Returns the lessons in topic order, without any progress. A lesson that no topic lists is filed
-  /// under the first review heading that it covers.
+  /// Returns the lessons in topic order, without the learner's progress. If no topic lists a
+  /// lesson, the lesson is filed under the first of its review headings.
   public static func all(_ scenarios: [(id: String, scenario: Scenario)]) -> [LessonEntry] {
     let listed = Catalog.review.flatMap(\.lessons).map(\.id)
     var rest = scenarios

@@ -11,7 +11,8 @@ extension Overlay {
       })
   }
 
-  /// The page that shows the learner's predictions on a learning path, and the path's summary.
+  /// The page that shows a learning path's summary and the predictions that the learner made in its
+  /// lessons.
   public static func results(_ path: ReviewTopic) -> Overlay {
     Overlay(
       Kind("results: \(path.name)") { overlay, _, lessons in

@@ -56,9 +56,9 @@ struct StatementPage: PageDialog {
     let all = lessons.filter { $0.topic == topic?.name }
     return all.first { !$0.isDone } ?? all.first
   }
-  /// The label for the keyboard shortcut that shows an example of a bad request. The example is of
-  /// the most common bad outcome in the right-hand cluster. Nil if every request succeeded with
-  /// fresh data.
+  /// The label for the keyboard shortcut that shows an example request. The example is a stale read
+  /// or a failed request, whichever is more common in the right-hand cluster. Nil if every request
+  /// succeeded with fresh data.
   private var exampleLabel: String? {
     guard let outcomes = state.result(statement, side)?.outcomes else { return nil }
     let (stale, failed) = outcomes.reduce((0, 0)) { ($0.0 + $1.stale, $0.1 + $1.failed) }
@@ -152,8 +152,8 @@ struct StatementPage: PageDialog {
     drawNext(&page, x, y, isLarge)
   }
 
-  /// Returns the text below the charts, which gives the downside of the trade-off and the caveats
-  /// of the claim being demonstrated.
+  /// Returns the text below the charts. It gives the downside of the trade-off, followed by the
+  /// caveats that apply to the claim.
   private func notes(_ trial: Statement.Trial, width: Int) -> [Phrase] {
     var notes = statement.caveats
     if let tradeoff = trial.secondary {
@@ -198,11 +198,11 @@ struct StatementPage: PageDialog {
   }
 }
 
-// Charts the two clusters that are compared to demonstrate a claim from the course review. Both
-// charts use the same scale.
+// This extension charts two clusters side by side to demonstrate a claim from the course review.
+// Both charts use the same scale.
 extension StatementPage {
-  /// Whether the experiment behind a course review claim measures request outcomes. If so, its
-  /// charts use the dashboard's colors for fresh, stale and failed.
+  /// Whether the experiment for this claim measures request outcomes. If so, its charts use the
+  /// dashboard's colors for fresh, stale and failed requests.
   private func isOutcome(_ trial: Statement.Trial) -> Bool {
     guard case .measured(let name, _) = trial.metric else { return false }
     return [
@@ -285,8 +285,8 @@ extension StatementPage {
     }
   }
 
-  /// Draws a selector that lists each of the compared clusters with its measured value. The cluster
-  /// shown in the right-hand chart is highlighted. Returns the next free screen row.
+  /// Draws a selector that lists each cluster in the comparison with its measured value. The
+  /// cluster shown in the right-hand chart is highlighted. Returns the next free screen row.
   func drawSideSelector(
     _ trial: Statement.Trial, _ page: inout Canvas, _ x: Int, _ y: Int, _ isLarge: Bool
   ) -> Int {

@@ -25,8 +25,8 @@ public struct StatementTrials {
 
   public init() {}
 
-  /// Continues the simulations whose results the frontmost dialog shows. Returns false when there
-  /// is nothing left to simulate.
+  /// Continues the simulations that the frontmost dialog needs. Returns false when there is nothing
+  /// left to simulate.
   public mutating func advance(_ state: inout AppState, _ lessons: () -> [LessonEntry]) -> Bool {
     switch work {
     case .side(let sentence, let side, var run)?:
@@ -76,7 +76,7 @@ public struct StatementTrials {
     work = .lesson(id: id, LessonPreview(rate: rate), Fork(simulation, keepsPlan: true))
   }
 
-  /// Picks what to simulate next: either the course review claim that is on screen, or the selected
+  /// Picks what to simulate next: either the clusters for the claim on screen, or the selected
   /// lesson's cluster. Nothing is simulated during a search, so that typing is never delayed.
   private static func nextRequest(_ state: AppState, _ lessons: () -> [LessonEntry]) -> Request? {
     guard let top = state.top else { return nil }

@@ -142,8 +142,8 @@ extension AppReducer {
     commands.append(.lesson(.build(values)))
   }
 
-  /// Blocks the keys that change the cluster, and also the time controls while the lesson is
-  /// paused.
+  /// Blocks the keys that change the cluster. While the lesson is paused, also blocks the keys that
+  /// control time.
   private mutating func blockChanges(_ key: Key) -> Bool {
     let stage = context.lesson?.stage
     switch Keymap.record(for: key, focus: state.focus)?.intent {

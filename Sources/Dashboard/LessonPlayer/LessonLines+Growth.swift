@@ -39,7 +39,8 @@ extension LessonLines {
   }
 
   private func instructions(_ step: Lesson.Step) -> [Line] {
-    // The list of improvements measures a steady load, so it can't find the cure for a burst.
+    // The list of improvements is measured under a steady load, so it can't find the fix for a
+    // burst.
     let help = step.growth?.period == nil ? ("I", "what would help most?") : ("i", "show a hint")
     let rows = [
       [("← →", "select a box")], [("A", "add a machine"), ("D", "remove one")],

@@ -178,8 +178,8 @@ struct LessonLines {
     }
   }
 
-  /// Returns text for when the learner has taken an action that the lesson didn't ask for. The text
-  /// names the action and says how to undo it.
+  /// Returns the text that is shown after the learner takes an action that the lesson didn't ask
+  /// for. The text names the action and says how to undo it.
   private func detourLines(for detour: LessonRunner.Detour) -> [Line] {
     let text =
       switch detour {
@@ -210,9 +210,9 @@ struct LessonLines {
     }
   }
 
-  /// Lists the keyboard shortcuts for the lesson step's actions. They are always listed in the
-  /// first step. In later steps they are listed only if the step asks for a prediction. Otherwise
-  /// the learner has to find them.
+  /// Lists the keyboard shortcuts for the lesson step's actions. The first step always lists them.
+  /// A later step lists them only if it asks for a prediction. In the other steps, the learner has
+  /// to find the shortcuts.
   private func shortcuts(_ step: Lesson.Step) -> [Line] {
     guard step.predict != nil || lesson.stepIndex == 0, !step.isUnguided else { return [] }
     var shortcuts: [(String, String)] = []
@@ -242,8 +242,8 @@ struct LessonLines {
     return (ActionRows.key(action), name)
   }
 
-  /// Adds the status of an on-call exercise. Before the incident, the status says that all is
-  /// quiet. Afterward, it gives the number of failed or stale requests.
+  /// Adds the status of an on-call exercise. Before the incident begins, the status says that all
+  /// is quiet. After that, it gives the number of failed or stale requests.
   private mutating func addAlarm(_ night: Night) {
     first = lines("On call", Self.emphasis) + story
     guard scene.now >= night.fault.at else {
@@ -259,7 +259,7 @@ struct LessonLines {
     second += lines("\(Int(max(0, left)))s until morning", .soft)
   }
 
-  /// Lines that list the keyboard keys that help the learner to find the fault.
+  /// Lines that list the keyboard shortcuts for finding the fault.
   private var clues: [Line] {
     if lesson.trace.subject != nil {
       return keys(("Q", "what queries cost")) + keys((",", "all settings")).dropFirst()
@@ -268,8 +268,8 @@ struct LessonLines {
     return keys(("w", "which requests fail")) + keys((servers, "what each server does")).dropFirst()
   }
 
-  /// Returns lines that show the setting that the learner controls in this lesson step. The
-  /// possible values are laid out horizontally, with the current one marked.
+  /// Returns the lines that show this lesson step's adjustable setting. The possible values are
+  /// laid out horizontally, with the current one marked.
   private func controlLines(_ control: Lesson.Control) -> [Line] {
     let now = control.index(in: scene.settings)
     let words = control.values.map {

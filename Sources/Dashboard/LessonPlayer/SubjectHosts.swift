@@ -46,8 +46,8 @@ enum SubjectHosts: Panel {
       canvas.put(14, y + 1, truth.glyph, truth.style)
       canvas.text(16, y + 1, truth.word, truth.style, width: 9)
     }
-    // Drop the last metric, the time per request, which is useful only on the request path.
-    // A narrow panel has the metrics below the servers instead of beside them.
+    // Drop the last metric, the time per request, which is useful only on the request path. A
+    // narrow panel shows the metrics below the servers instead of beside them.
     let (x, top) = canvas.width >= 70 ? (35, 1) : (10, hosts.count + 1)
     let metrics = PathText.metrics(tier.name, scene.simulation).dropLast().map { metric in
       (metric.value, String(metric.meaning.prefix { $0 != "," && $0 != ";" }))

@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The results for the user's own cluster: what it can survive, what would hurt most, and what
-/// would help.
+/// The page of test results for the user's own cluster. It shows which failures the cluster
+/// survives, which would hurt most, and which changes would help.
 struct ResilienceReportPage: Dialog {
   private let results: ResilienceResults
   private let answer: ResilienceReport

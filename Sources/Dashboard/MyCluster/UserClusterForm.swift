@@ -37,8 +37,8 @@ public struct UserClusterForm: Equatable, Sendable {
   /// Whether the next digit extends the current number instead of replacing it.
   private var isTyping = false
   private(set) var preview = Preview()
-  /// A message about the command output that the user last pasted into the form. The next change to
-  /// the form clears it.
+  /// A status message about the last paste into the form. The pasted text is the output of a
+  /// command. The next change to the form clears the message.
   private(set) var pasted: String?
   /// The test results. The main loop updates them while it measures.
   public var results: ResilienceResults?
@@ -63,8 +63,8 @@ public struct UserClusterForm: Equatable, Sendable {
   /// Kafka's `min.insync.replicas`; nil for other products.
   var minInSync: Int? { cluster.value(of: "replication.min_in_sync").flatMap { Int($0) } }
 
-  /// The common ways to place the hosts that vote on failovers. There can be no separate voters,
-  /// voters in the same locations as the nodes, or voters that also use a third site.
+  /// The common ways to place the hosts that vote on failovers. A cluster may have no separate
+  /// voters, voters only in the nodes' locations, or a voter at an additional witness site.
   private var voterLayouts: [[UserCluster.Location]] {
     let names = cluster.locations.map(\.name)
     let site = UserCluster.Location(names.contains("witness") ? "witness-2" : "witness", 1)

@@ -112,7 +112,8 @@ enum ClientsPanel: Panel {
     }
   }
 
-  /// The label of the stale reads, with their source if there are any.
+  /// The label for the stale reads metric. If there are stale reads, the label also names their
+  /// source.
   private static func staleLabel(_ diagnosis: Diagnosis, width: Int) -> String {
     guard let main = diagnosis.staleReads.first else { return "stale reads" }
     let labels =

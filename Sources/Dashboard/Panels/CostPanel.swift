@@ -3,7 +3,7 @@ import ClusterSim
 import Formatting
 
 /// Lists the user's actions and their impact on clients. It also shows how the cluster would
-/// perform now with the opposite choice between consistency and availability.
+/// perform now if it favored availability instead of consistency, or vice versa.
 enum CostPanel: Panel {
   static let id = PanelID.cost
 
@@ -63,7 +63,8 @@ enum CostPanel: Panel {
 
   /// Draws the latest actions, the causes of failures, two bars that compare the current and
   /// alternative settings, and the suggested keys. If the panel is too short, the older actions are
-  /// dropped first, then the keys, then the bars. A message takes the last row, in place of the keys.
+  /// dropped first, then the keys, then the bars. If there is a message, it replaces the keys in
+  /// the last row.
   private static func drawExplanation(
     _ rows: [ActionRows.Row], _ choice: ChoiceBars?, _ scene: Scene, _ canvas: inout Canvas,
     hasMessage: Bool

@@ -4,8 +4,8 @@ import Formatting
 
 /// Lists the most requested keys with their replicas, and the locations that can serve each.
 enum HotKeys {
-  /// The keys requested in the last 10s with their share of the requests, hottest first, and the
-  /// number of distinct keys.
+  /// Returns the keys that were requested in the last 10s, hottest first, each with its share of
+  /// the requests. Also returns the number of distinct keys.
   private static func hottest(_ scene: Scene) -> (
     keys: [(name: String, share: Double)], distinct: Int
   ) {

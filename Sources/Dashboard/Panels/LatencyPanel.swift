@@ -22,7 +22,7 @@ enum LatencyPanel: Panel {
     }
   }
 
-  /// The width of the time labels at the left.
+  /// The width of the latency labels at the left.
   private static let labelWidth = 9
 
   private static func drawMap(

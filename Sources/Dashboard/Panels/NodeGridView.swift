@@ -12,8 +12,8 @@ enum NodeGridView {
     isShown(scene) && size.height >= 6 && grid(scene, size).isComplete
   }
 
-  /// Whether the cost panel shows how news of a failure spreads by gossip. It does so until 10s
-  /// after all nodes know.
+  /// Whether the cost panel shows how news of a failure spreads by gossip. The panel shows this
+  /// until 10s after all nodes have learned of the failure.
   static func showsGossipSpread(_ scene: Scene) -> Bool {
     guard isShown(scene), let fault = scene.gossip.fault else { return false }
     return fault.agreement.map { scene.now - $0 < .seconds(10) } ?? true

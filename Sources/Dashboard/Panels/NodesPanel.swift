@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The gossip panel. It shows three things: each location's nodes and their heartbeats as seen by
-/// one observing node, the links between locations, and the latest changes in membership.
+/// The gossip panel. It shows each location's nodes, with their heartbeats as one observer node
+/// sees them. It also shows the links between locations and the latest changes in membership.
 enum NodesPanel: Panel {
   static let id = PanelID.nodes
 

@@ -29,8 +29,8 @@ enum QuorumPanel: Panel {
     scene.simulation.group(ofKey: scene.state.followedKey)
   }
 
-  /// The changes that a click requests: one value for a click on a square, or two for a click on a
-  /// cell of the R x W grid.
+  /// The setting changes that a click requests. A click on a square changes one setting. A click on
+  /// a cell of the R x W grid changes both R and W.
   static func changes(
     at point: Point, _ size: Size, _ scene: Scene
   ) -> [(field: QuorumField, value: Int)] {
@@ -146,8 +146,8 @@ enum QuorumPanel: Panel {
     return .strong(rule) + ", " + guarantee(scene, width: .max)
   }
 
-  /// The number of replies that reads and writes wait for, or nil if they are counted by location
-  /// or the engine has groups.
+  /// The number of replies that reads and writes wait for. Nil if replies are counted per location,
+  /// or if the engine uses replica groups.
   private static func quorumSizes(_ storage: Settings.Storage) -> (reads: Int, writes: Int)? {
     guard storage.engine == .leaderless,
       let reads = storage.readLevel.requiredReplies(n: storage.n, count: storage.r),
@@ -245,8 +245,8 @@ enum QuorumPanel: Panel {
         }
       let who = Phrase.bold(name.leftAligned(widest), .location(location))
       let count = Phrase("\(reached)/\(scene.replicas.count) ") + verdict
-      // Use the same wording for all locations, choosing one that leaves room for the longest
-      // quorum result.
+      // Use the same wording for all locations. Choose a wording that leaves room for the longest
+      // quorum status.
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
       let spare = width - widest - 17
       if spare >= label.columns + 8 { return prefix + who + .soft(" reaches ") + count }

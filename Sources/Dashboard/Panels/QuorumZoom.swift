@@ -105,8 +105,8 @@ struct QuorumZoom {
     )
   }
 
-  /// A warning about the combination of R and W that has the most fresh responses. It is shown if
-  /// that combination serves reads but almost no writes.
+  /// A warning about the best combination of R and W, which is the one with the most fresh
+  /// responses. The warning is shown if that combination serves reads but most of its writes fail.
   private var readOnlyWarning: Phrase {
     guard
       let best = scene.quorumSweep.max(by: {

@@ -27,8 +27,8 @@ enum RecoveryView {
     if hasKeys { drawKeys(scene, &canvas, last) }
   }
 
-  /// Says how many keys have divergent replicas now, and when they will all converge according to a
-  /// copy of the simulation that runs ahead.
+  /// Says how many keys have divergent replicas now, and when all replicas will converge. The time
+  /// is predicted by a fork that runs ahead of the simulation.
   private static func outlook(_ scene: Scene) -> Phrase {
     guard let keys = scene.divergentKeys else { return .soft("-") }
     guard keys > 0 else { return "none: the replicas have converged" }

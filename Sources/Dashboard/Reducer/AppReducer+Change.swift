@@ -39,7 +39,8 @@ extension AppReducer {
     }
   }
 
-  /// Applies a fault to the current selection, with the amount chosen in the menu or the default.
+  /// Applies a fault to the current selection. The fault's magnitude is the one chosen in the menu,
+  /// or else the default.
   mutating func act(_ record: FaultDefinition, with choice: String? = nil) {
     guard record.isApplicable(simulation.settings) else {
       say(.note, "\(record.name.capitalizedFirst) has no effect in this cluster.")
@@ -110,8 +111,8 @@ extension AppReducer {
   }
 
   private mutating func undo() {
-    // In a lesson, undo a wrong key press exactly, so that its side effects, such as a backlog or a
-    // stale replica, disappear too.
+    // In a lesson, undoing a wrong key press restores the exact earlier state. This also removes
+    // the action's side effects, such as a backlog or a stale replica.
     let isExact = context.lesson?.detour != nil
     // Changes made in earlier lesson steps can't be undone.
     let first = context.lesson.flatMap { $0.stage == .done ? nil : $0.start.now } ?? .zero

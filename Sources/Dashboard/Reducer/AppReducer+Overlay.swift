@@ -100,7 +100,7 @@ extension AppReducer {
   private mutating func click(_ event: MouseEvent) {
     let key = context.shown?.key(at: event.point)
     if state.line != nil {
-      // While the input line is open, only the key hints below it can be clicked.
+      // While the input line is open, the only clickable items are the key hints below it.
       if let key, event.y == context.size.height - 1 { handle(key) }
       return
     }

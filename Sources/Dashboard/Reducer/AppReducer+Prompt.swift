@@ -109,7 +109,8 @@ extension AppReducer {
       let choices = Self.choices(line.input.text, simulation, context.lessons)
       if choices.indices.contains(choice) { line.input = InputLine(choices[choice].line + " ") }
       line.choice = nil
-      // If the completed text is not a whole command yet, the line stays open.
+      // Keep the input line open if the text is still not a whole command after the completion is
+      // applied.
       if !isCompleteCommand(line.input.text.trimmed) {
         state.line = line
         return

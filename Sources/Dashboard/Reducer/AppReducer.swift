@@ -44,8 +44,8 @@ public struct AppReducer {
     state.focus = lesson?.isGrowth == true ? .path : .lesson
   }
 
-  /// Call when the learner may begin to act in a growth stage. Selects the bottleneck in the
-  /// diagram, so that the next key changes it.
+  /// Selects the bottleneck in the diagram, so that the next keypress acts on it. Call this when a
+  /// growth stage starts to accept the learner's changes.
   public static func loadHasRisen(_ state: inout AppState, _ simulation: Simulation) {
     state.focus = .path
     switch simulation.bottleneck {
@@ -174,7 +174,8 @@ public struct AppReducer {
 
 // These methods control the speed and position of virtual time.
 extension AppReducer {
-  /// The speeds that + and - step through: doubling from 0.125, plus both limits.
+  /// The speeds that + and - step through. They double from 0.125 to 64, with the minimum (0.1) and
+  /// the maximum (100) at either end.
   static let speeds = [0.1, 0.125, 0.25, 0.5, 1, 2, 4, 8, 16, 32, 64, 100]
 
   private mutating func performTime(_ intent: Intent) {

@@ -43,8 +43,8 @@ struct Dial {
     /// The character to draw for the whole cell on a terminal without Unicode, where braille dots
     /// are unavailable.
     let ascii: Unicode.Scalar
-    /// A character cell can have only one color. If its dots differ in style, it takes the color
-    /// whose dots have the largest total weight.
+    /// The weight of this dot in choosing its cell's color. A character cell can have only one
+    /// color, so it takes the color whose dots have the largest total weight.
     var weight = 1
   }
 

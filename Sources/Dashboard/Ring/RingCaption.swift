@@ -164,8 +164,8 @@ struct RingCaption {
     return caption
   }
 
-  /// Describes a node joining or leaving a cluster that uses replica groups. In such a cluster,
-  /// whole replicas of shards move between nodes.
+  /// Describes how a node is joining or leaving, in a cluster that uses replica groups. In such a
+  /// cluster, each shard replica moves between nodes as a whole.
   private static func reshuffle(_ movement: MovementView, _ scene: Scene) -> RingCaption {
     let node = scene.nodes.first { $0.ringRole == .joining || $0.ringRole == .leaving }
     let what =

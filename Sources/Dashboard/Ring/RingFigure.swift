@@ -36,11 +36,12 @@ struct RingFigure {
     bands = Array(0..<min(count, outer < 26 ? 2 : 3))
   }
 
-  /// Whether the circle is so small that the caption fills its inside. If so, the database key that
-  /// the user is tracking is marked on the circle itself.
+  /// Whether the circle is so small that the caption fills its interior. If so, the database key
+  /// that the user is tracking is marked on the circumference.
   private var isSmall: Bool { outer < 26 }
-  /// The radial distance between the concentric rings that show the locations inside the main
-  /// circle. A character cell has only one color, so two rings must not share a cell.
+  /// The radial distance between the concentric rings inside the main circle. Each of these rings
+  /// represents a location. A character cell has only one color, so two rings must not share a
+  /// cell.
   private var bandStep: Double { isSmall ? 3.3 : 4.4 }
   private var walkRadius: Double { inner - 4 }
   private func radius(ofBand band: Int) -> Double { inner - bandStep * Double(band + 1) + 0.7 }
@@ -76,8 +77,8 @@ struct RingFigure {
     var taken = [dial.cell(position, isSmall ? inner + 0.5 : walkRadius)]
     put("◆", at: taken[0], &canvas)
     for stop in walk where !isDense {
-      // Move the labels that number the key's replicas toward the center if they are too close
-      // together.
+      // The key's replicas are marked with numbered labels. Move a label toward the center if it is
+      // too close to another one.
       let cell = [0, 3, 6].map { dial.cell(stop.position, walkRadius - $0) }.first { cell in
         taken.allSatisfy { $0.y != cell.y || abs($0.x - cell.x) > 1 }
       }

@@ -1,7 +1,7 @@
 import CellUI
 import ClusterSim
 
-/// Decides what stands out in a picture of the key space: dead nodes, keys that move, and the
+/// Decides what to highlight in a diagram of the key space: dead nodes, moving keys and the
 /// selected node.
 struct RingMarks {
   enum Mark { case plain, selected, moved, down }
@@ -37,8 +37,8 @@ struct RingMarks {
     return model.movedShare == 0 && isSelected(arc) ? .selected : .plain
   }
 
-  /// Whether the selected node owns this arc of the ring. With multi-primary replication, it is
-  /// enough that the node is one of the arc's primaries.
+  /// Whether the selected node owns this arc of the ring. With multi-primary replication, each of
+  /// the arc's primaries counts as an owner.
   func isSelected(_ arc: RingModel.Arc) -> Bool {
     guard let selected else { return false }
     return hasLeaders

@@ -19,13 +19,13 @@ struct RingModel {
   /// The assignment of keys to nodes once the rebalance has finished. It equals `current` if no
   /// data is being transferred.
   let target: KeySpace
-  /// The arcs of the ring diagram. They are the key ranges after the rebalance (`target`), split
-  /// further at the range boundaries from before the rebalance.
+  /// The arcs of the ring diagram. They are the key ranges that will apply after the rebalance
+  /// (`target`). Each range is split wherever a range boundary lay before the rebalance.
   let arcs: [Arc]
   /// Each node's share of the key space after the rebalance.
   private(set) var shares: [NodeID: Double] = [:]
-  /// The fraction of the key space that each node gives up in the rebalance. The next property
-  /// holds the fraction that it takes over. A node may do both.
+  /// `given` is the fraction of the key space that each node gives up in the rebalance, and `taken`
+  /// is the fraction that each node takes over. A node may do both.
   private(set) var given: [NodeID: Double] = [:]
   private(set) var taken: [NodeID: Double] = [:]
   /// The share of the key space that changes hands.
@@ -110,8 +110,9 @@ struct RingModel {
     let rank: Int?
   }
 
-  /// The tokens that a key passes, going clockwise, until all its replicas are found. The walk
-  /// skips nodes that were already chosen, and nodes in a failure domain that has enough replicas.
+  /// The tokens that are visited on a clockwise walk from a key's position, until all of the key's
+  /// replicas are found. The walk skips nodes that were already chosen, and nodes in a failure
+  /// domain that has enough replicas.
   func walk(from position: Double) -> [Stop] {
     guard current.form == .ring else { return [] }
     let first = current.index(at: position)

@@ -15,8 +15,8 @@ public enum AppCommand: Equatable, Sendable {
   case seekLive
   /// Rewind to just before this action.
   case revert(UndoRecord)
-  /// Switch to the run's other branch, which was left behind when the user rewound and then took an
-  /// action.
+  /// Switch to the run's other branch. That branch was left behind when the user rewound the run
+  /// and then took an action.
   case switchFork
   /// Store summaries of the run's two branches in `AppState.forks`, and then show the comparison.
   case compareForks

@@ -43,15 +43,15 @@ public struct AppState: Equatable, Sendable {
   /// Whether the run has another timeline (fork) that the user can switch to. The main loop sets
   /// this.
   public var hasOtherFork = false
-  /// Whether a copy of the run is being simulated with the opposite choice between consistency and
-  /// availability. The main loop sets this.
+  /// Whether a fork is being simulated that favors availability instead of consistency, or vice
+  /// versa. The main loop sets this.
   public var hasAlternativeFork = false
   /// Summaries of the run's two timelines (forks). The main loop sets them on `.compareForks`.
   public var forks: [ForkSummary] = []
   /// What the last single step did; set by the main loop, and cleared by the next key.
   public var step: StepView?
 
-  // Open dialogs, the last one on top, and the input line.
+  // `overlays` holds the open dialogs, with the topmost one last. `line` is the input line.
   public var overlays: [Overlay] = []
   public var line: LineEntry?
   public var message: Message?
@@ -68,12 +68,13 @@ public struct AppState: Equatable, Sendable {
   public var engineResults: [Settings.Engine: EngineComparison.Result] = [:]
   /// What each fault would cost; set by the main loop while the menu of faults is open.
   public var faultCosts = FaultCosts()
-  /// What each change to the system would give. The main loop sets it while the list of
-  /// improvements is open, and starts a new study if it is nil.
+  /// The measured effect of each possible change to the system. While the list of improvements is
+  /// open, the main loop updates this value, and starts a new study if the value is nil.
   public var improvements: ImprovementResults?
   /// The user's own cluster, as far as they have described it.
   public var own = UserClusterForm()
-  /// The previous cluster in a few words, if there is one; set by the main loop.
+  /// A short description of the previously open cluster, or nil if there is none. The main loop
+  /// sets this.
   public var previousCluster: String?
 
   /// The keyboard keys that triggered the latest actions, up to `undoLimit` of them. An action has

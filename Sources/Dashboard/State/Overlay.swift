@@ -12,8 +12,8 @@ public struct Overlay: Equatable, Sendable {
   public var row = 0
   /// The first visible line of a list; nil keeps the selected row in the middle.
   var first: Int?
-  /// In the fault menu, how many steps the user has moved the selected fault's magnitude from its
-  /// default.
+  /// In the fault menu, the number of steps by which the user has adjusted the selected fault's
+  /// magnitude. 0 means the default magnitude.
   public var amount = 0
 
   /// The filter's length is limited, because each keystroke searches all rows for all words.
@@ -36,7 +36,7 @@ public struct Overlay: Equatable, Sendable {
     /// The claim from the course review that this page demonstrates, if any.
     var statement: Statement?
     /// Builds the dialog with its current content. The last argument is a closure that lists the
-    /// lessons, and only the lesson menu calls it.
+    /// lessons. Only the lesson menu calls that closure.
     let dialog: @Sendable (Overlay, Scene, () -> [LessonEntry]) -> any Dialog
 
     init(
@@ -95,13 +95,13 @@ public enum Detail: Equatable, Sendable {
 /// A line being typed at the bottom of the screen.
 public struct LineEntry: Equatable, Sendable {
   public enum Purpose: Equatable, Sendable {
-    /// An action, a setting or a command of the program.
+    /// An action, a setting change or a program command.
     case command
     /// A search for a node's name or a database key.
     case search
     /// The name of a database key to follow on the screen.
     case key
-    /// Text that a node's name must contain for the node to be listed.
+    /// The filter text. A node is listed only if its name contains this text.
     case filter
     /// The number that the lesson asks the learner to predict.
     case guess

@@ -79,8 +79,8 @@ struct BtopTheme {
     palette[12] = pick(["download_mid", "cached_mid", "temp_start"], standard[12])
     palette[13] = pick(["hi_fg", "net_box"], standard[13])
     palette[14] = pick(["upload_mid", "cpu_box"], standard[14])
-    // Take the colors for fresh, stale and failed from btop's gradients for low to high load. Those
-    // gradients often run from green to red, but not in every theme.
+    // Take the colors for fresh, stale and failed requests from btop's load gradients. In many
+    // themes, but not all, those gradients run from green (low load) to red (high load).
     let answers = Theme.OutcomeColors(
       fresh: pick(["cpu_start", "free_mid", "free_end"], standard[11]),
       stale: pick(["cpu_mid", "available_mid", "used_mid"], standard[10]),

@@ -108,8 +108,8 @@ struct DocumentModel: DataModel {
     return users.get(user, &cost).posts.map(\.id)
   }
 
-  /// Count the cost of reading every matching document in full, because the index points only to
-  /// whole documents.
+  /// Count the cost of reading each matching document in full, because the index points to
+  /// documents, not to the posts inside them.
   func posts(with tag: Int, _ cost: inout DataModels.Cost) -> [Int] {
     cost.roundTrips += 1
     let posts = users.get(byTag.get(tag, &cost), &cost).flatMap(\.posts)

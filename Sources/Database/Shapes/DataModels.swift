@@ -1,6 +1,6 @@
 /// Compares five data models by storing the same data in each and running the same queries.
 ///
-/// Each model answers only from the records it fetches, and its record stores count every fetch.
+/// A model may answer a query only from the records that it fetches, and every fetch is counted.
 public enum DataModels {
   public enum Query: String, CaseIterable, Sendable {
     case page = "a user's page"
@@ -10,8 +10,8 @@ public enum DataModels {
   }
 
   public struct Answer: Equatable, Sendable {
-    /// The query's result: the sorted IDs of the posts or users found or, for an average, a single
-    /// value in hundredths.
+    /// The query's result, which is the sorted IDs of the posts or users found. For an average, it
+    /// is a single value in hundredths.
     public let found: [Int]
     public let cost: Cost
   }
@@ -56,8 +56,8 @@ public enum DataModels {
 }
 
 extension DataModels {
-  /// Counts the users within `steps` hops of one user, and the friendships that a breadth-first
-  /// search follows to find them. Every user has `friends` random friends.
+  /// Counts the users within `steps` hops of one user. Also counts the friendships that a
+  /// breadth-first search follows to find those users. Every user has `friends` random friends.
   public static func neighborhood(
     steps: Int, users: Int = 1_000_000, friends: Int = 50
   ) -> (found: Int, followed: Int) {

@@ -15,7 +15,7 @@ extension Bench {
     return Outcome(operations: outcome.steps, stateHash: outcome.stateHash.hex)
   }
 
-  /// Compares election times with the published results.
+  /// Compares the measured durations of Raft elections with published results.
   static let elections = Bench(
     name: "elections", sizes: [5], range: 5...5, operations: 40_000
   ) { _, operations, seed throws(Failure) in
@@ -79,8 +79,8 @@ extension Bench {
         + all.map { ("causal_\($0.rawValue)", causal[$0] ?? 0) })
   }
 
-  /// Checks that Raft under random faults is linearizable for each kind of read and loses no
-  /// writes.
+  /// Runs Raft under random faults with each read mode. Checks that the history is linearizable and
+  /// that no writes are lost.
   static func raftVerdict(_ name: String, seeds: Int, movesShards: Bool) -> Bench {
     Bench(name: name, sizes: [seeds], range: 1...1_000_000, operations: nil) {
       size, _, seed throws(Failure) in
@@ -130,9 +130,9 @@ extension Bench {
       for seed in seed..<seed + UInt64(size) {
         var swarm = ShardSwarm(seed: seed, engine: engine)
         swarm.movesShards = operations == nil
-        // Runs alternate by seed between keeping concurrent versions (siblings) and not keeping
-        // them. Give each pair of consecutive seeds the same extra fault, so that the fault is
-        // tested both ways.
+        // Consecutive seeds alternate between keeping and discarding concurrent versions
+        // (siblings). Give each pair of seeds the same extra fault, so that the fault is tested in
+        // both modes.
         let harms = ShardSwarm.ExtraFault.allCases
         if isHarmed { swarm.harm = harms[Int(seed / 2) % harms.count] }
         let run = swarm.play()

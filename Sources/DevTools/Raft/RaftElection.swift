@@ -28,7 +28,7 @@ public struct RaftElection {
     /// The time from the crash or the start until a majority has voted; nil if that took longer
     /// than the limit.
     public var milliseconds: Double?
-    /// How many terms were begun.
+    /// The number of Raft terms that began during the election.
     public var terms = 0
   }
 

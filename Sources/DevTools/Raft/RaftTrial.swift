@@ -18,7 +18,7 @@ public struct RaftTrial {
     public var reads = 0
     /// The number of committed changes to the set of voters.
     public var changes = 0
-    /// The first broken property, with the seed of its trial.
+    /// The first safety property that was violated, with the seed of the trial that violated it.
     public var violation: String?
     public var stateHash = StateHash()
   }
@@ -47,7 +47,7 @@ public struct RaftTrial {
   /// The number of committed changes to the set of voters, as seen by the leaders that made them.
   private(set) var changes = 0
 
-  /// Runs trials until this many steps are done or a property is broken.
+  /// Runs trials until `steps` steps have been taken or a safety property is violated.
   static func run(steps: Int, seed: UInt64, bug: RaftBug?, from first: UInt64 = 0) -> Outcome {
     var outcome = Outcome()
     var number = first
@@ -87,7 +87,8 @@ public struct RaftTrial {
     options.snapshotAfter = stream.chance(1, 2) ? 8 : 1024
     options.batch = 1 + stream.below(8)
     for server in 0..<servers {
-      // The last server runs, but has no vote until it is added.
+      // A server beyond the initial voters runs from the start, but can't vote until it is added to
+      // the group.
       let all = server < voters ? UInt32(1) << UInt32(voters) - 1 : 0
       var node = RaftNode(
         me: UInt8(server), disk: RaftDisk(baseVoters: all), options: options, now: 0,

@@ -1,6 +1,6 @@
 import Platform
 
-/// Runs this program again, for one seed.
+/// Runs a copy of this program in a child process to test one seed.
 enum Child {
   /// Runs the named trial in a child process. Returns what went wrong, or nil.
   static func play(_ trial: String, _ seed: UInt64, _ pressIndices: [Int]?) -> String? {

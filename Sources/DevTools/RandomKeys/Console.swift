@@ -11,7 +11,8 @@ final class Console {
   /// Terminal modes the program has set: 25 is the cursor, 1049 the alternate screen.
   private var modes: [Int: Bool] = [:]
 
-  /// Nil if there is no pseudo-terminal, or no program at `path`.
+  /// Starts the program on a pseudo-terminal. Returns nil if no pseudo-terminal is available or
+  /// there is no program at `path`.
   init?(_ path: String, _ arguments: [String], size: Size) {
     guard let terminal = try? PseudoTerminal() else { return nil }
     self.terminal = terminal
@@ -67,7 +68,8 @@ final class Console {
     }
   }
 
-  /// Whether the program redraws the whole screen on request within two seconds of CPU time.
+  /// Whether the program responds to a redraw request by redrawing the whole screen within two
+  /// seconds of CPU time.
   func responds() -> Bool {
     listen(milliseconds: 0)
     tail = []

@@ -24,8 +24,8 @@ enum KeyTrial {
       case .size(let size): session.resize(size)
       case .bytes: continue
       }
-      // Drawing takes most of the time, so draw only some of the frames. One frame shows the effect
-      // of several keys.
+      // Drawing takes most of the trial's time, so skip some frames. A frame then shows the effect
+      // of several key presses.
       if pressIndices != nil || index % 4 == 0 {
         let grid = session.draw()
         let gap = session.firstGap(grid).map { "a panel is left at \($0.x),\($0.y)" }
@@ -104,8 +104,8 @@ extension Trial {
     ]
   }
 
-  /// Shrinks a failing input by removing key presses for as long as the trial still fails. It
-  /// starts by removing half of them at a time.
+  /// Shrinks a failing input by removing key presses for as long as the trial still fails. The
+  /// first attempts remove half of the key presses at once.
   static func shortest(_ all: [Int], fails: ([Int]) -> Bool) -> [Int] {
     var kept = all
     var chunk = max(1, all.count / 2)

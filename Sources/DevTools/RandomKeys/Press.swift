@@ -24,11 +24,11 @@ extension Press: CustomStringConvertible {
   }
 }
 
-/// Generates random input from one seed, and chooses the scenario to send it to. The input does not
-/// depend on the program's reaction, so any part of it can be replayed alone.
+/// Uses one seed to generate random input and to choose the scenario that receives it. The input
+/// does not depend on how the program reacts, so any part of the input can be replayed on its own.
 struct Monkey {
   let scenario: String
-  /// Settings as `--set` takes them.
+  /// Setting overrides in the syntax of `--set`.
   let changes: [String]
   private(set) var presses: [Press] = []
   private var stream: RandomStream

@@ -214,7 +214,7 @@ extension ConditionParser {
       name: definition.name, of: try subject(definition, arguments, at: token.column))
   }
 
-  /// Maps metric names that users often guess to the correct names.
+  /// Maps incorrect metric names that users often try to the correct names.
   private static let metricGuesses = [
     "latency": ["p50", "p99"], "median": ["p50"], "p50_latency": ["p50"], "p99_latency": ["p99"],
     "latency_p99": ["p99"], "uptime": ["availability"], "success_rate": ["availability"],

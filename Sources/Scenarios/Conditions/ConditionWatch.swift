@@ -17,15 +17,15 @@ public struct ConditionWatch: Equatable, Sendable {
     if !status.holdsNow {
       heldSince = nil
     } else if heldSince.map({ $0 > simulation.now }) ?? true {
-      // Restart the timer for how long the condition has held. This is also needed after a rewind,
-      // which leaves `heldSince` in the future.
+      // Restart the timer that measures how long the condition has held. A rewind also requires a
+      // restart, because it leaves `heldSince` in the future.
       heldSince = simulation.now
     }
     return isMet(at: simulation.now)
   }
 
-  /// The elapsed fraction, from 0 to 1, of the time for which the condition must hold. Nil if the
-  /// condition has no such duration.
+  /// Returns the fraction of the condition's hold duration that has elapsed, from 0 to 1. Nil if
+  /// the condition has no hold duration.
   public func holdProgress(at now: Instant) -> Double? {
     guard condition.holdDuration > .zero else { return nil }
     guard let heldSince else { return 0 }

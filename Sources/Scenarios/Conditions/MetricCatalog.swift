@@ -5,8 +5,8 @@ import Consistency
 public enum MetricWindow: String, CaseIterable, Sendable {
   /// The whole run since its start. This is the default.
   case run
-  /// The time since a fault last began or ended, which is called a phase. An operation counts in
-  /// the phase in which it was invoked.
+  /// The current phase, which began when a fault last started or ended. An operation belongs to the
+  /// phase in which it was invoked.
   case phase
   /// The mean of the half-second samples of the last three seconds.
   case recent
@@ -40,8 +40,8 @@ public struct ConditionMetric: Sendable {
     /// Measured for all servers of a kind, or for one.
     case servers(@Sendable (Simulation, NodeID?) -> Double?)
     case cluster(@Sendable (Simulation) -> Double?)
-    /// A metric of the whole cluster that is measured from the start of the run, or from an earlier
-    /// state of the simulation if one is given.
+    /// A metric of the whole cluster. It is measured from an earlier state of the simulation if one
+    /// is given, and otherwise from the start of the run.
     case since(@Sendable (Simulation, Simulation?) -> Double?)
   }
   /// How a metric is measured over the last three seconds: as the mean of its samples, or from the
@@ -107,7 +107,8 @@ extension ConditionMetric {
 }
 
 extension ConditionMetric {
-  /// Maps each nonstandard word in the metric names that reports use to its standard term.
+  /// Reports use some nonstandard words in their metric names. This table maps each such word to
+  /// the standard term.
   private static let standardWords: [Substring: Substring] = [
     "answer_time": "query_time", "answerable_reads": "readable_keys",
     "answerable_writes": "writable_keys", "answered": "succeeded", "asked": "lookups",

@@ -1,12 +1,12 @@
 import ClusterSim
 
-/// What limits the system: the tier that is busiest working, or the distance between data centers.
-/// A tier whose workers only wait for another tier is not the bottleneck.
+/// What limits the system: either the tier with the highest utilization or the distance between
+/// data centers. A tier whose workers are only waiting for another tier is not the bottleneck.
 public enum Bottleneck: Hashable, Sendable {
   case tier(SystemTier)
   case distance
 
-  /// A machine that works for at least this share of its time is saturated.
+  /// The utilization at or above which a machine counts as saturated.
   public static let saturation = 0.85
 
   /// The bottleneck's name in reports.

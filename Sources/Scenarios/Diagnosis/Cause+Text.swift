@@ -1,7 +1,7 @@
 import ClusterSim
 
 extension Cause.Kind {
-  /// Whether the database chose to reject the request because it could not coordinate.
+  /// Whether the database deliberately rejected the request because it could not coordinate.
   var isRefusal: Bool {
     [.noQuorum, .noReplica, .noLeader, .syncReplica, .falseSuspicion].contains(self)
   }

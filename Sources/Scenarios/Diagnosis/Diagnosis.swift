@@ -4,7 +4,7 @@ import ClusterSim
 /// were counted during the run. Every explanation of failures or stale reads, on screen or in a
 /// report, is based on a diagnosis.
 public struct Diagnosis: Sendable {
-  /// All the failures, or all the stale reads, with one kind of cause.
+  /// A group of failures or of stale reads that all have the same kind of cause.
   public struct Finding: Sendable {
     public let kind: Cause.Kind
     public let count: Int
@@ -15,7 +15,8 @@ public struct Diagnosis: Sendable {
     /// The faults responsible for these requests, most harmful first. The list is empty if all
     /// faults together explain less than half of the requests.
     public let faults: [FaultTimeline]
-    /// How many of these requests failed in a queue that was full of others with this cause.
+    /// The number of these requests that failed in a queue filled by other requests with this
+    /// cause.
     public let queued: Int
   }
 
@@ -30,10 +31,12 @@ public struct Diagnosis: Sendable {
     case neither
   }
 
-  /// Once this share of requests fails, the failures are colored and mentioned in the headline.
+  /// The share of failed requests at which the dashboard starts to color failures and mention them
+  /// in the headline.
   public static let failingThreshold = 0.01
   /// The share of stale reads at which the dashboard starts to color them and mention them in the
-  /// headline. To avoid flicker, it stops only once the share falls below `freshThreshold`.
+  /// headline. To avoid flicker, the dashboard keeps doing so until the share falls below
+  /// `freshThreshold`.
   public static let staleThreshold = 0.03
   public static let freshThreshold = 0.02
 
@@ -117,13 +120,13 @@ public struct Diagnosis: Sendable {
 
   // MARK: Why
 
-  /// The causes of failure that are worth naming. This is the largest cause alone if it explains
-  /// most failures, and otherwise the two largest.
+  /// The causes of failure that are worth naming. If the largest cause explains most failures, it
+  /// is the only one listed. Otherwise the two largest are listed.
   public var mainFailures: [Finding] { isFailing ? Self.leading(failures) : [] }
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
 
-  /// The faults that caused the problems that clients notice. The list is empty if they account for
-  /// less than half of those problems. Faults that only contributed to those problems come last.
+  /// The faults that caused the problems that clients notice. The list is empty if faults account
+  /// for less than half of those problems. Contributing faults come last.
   public var blamedFaults: [FaultTimeline] {
     var noticed = counts.filter { $0.cause.kind.isStale ? isStale : isFailing }
     // Many stale reads that no fault caused must not hide the fault behind the failures.

@@ -72,7 +72,8 @@ struct ActionListReader {
           try reader.require(try fields(item), "after").position,
           "the actions of a session must be in the order they happened")
       }
-      // Don't check the target of a recorded action here, because the replay checks it.
+      // Don't check the target of a recorded action here, because the target is checked during the
+      // replay.
       recorded += try self.actions(in: item, nil).map {
         .init(after: after, done: TimedAction(at: at, action: $0))
       }

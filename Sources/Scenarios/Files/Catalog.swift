@@ -12,8 +12,8 @@ public enum Catalog {
   /// Maps names from earlier releases to their current names.
   private static let renamed = ["partition-cost": "two-coasts"]
 
-  /// Maps each removed lesson to the lesson that now teaches the same material. Their steps differ,
-  /// so progress doesn't carry over.
+  /// Maps each removed lesson to the lesson that now teaches the same material. The two lessons
+  /// have different steps, so the learner's progress doesn't carry over.
   private static let merged = [
     "everybody-signs": "nobody-noticed", "the-late-copy": "my-comment-is-gone",
     "the-fair-porter": "one-slow-counter", "slower-every-day": "by-author",

@@ -1,6 +1,6 @@
 import CEmbedded
 
-/// A text file that is compiled into the program. `CEmbedded/embedded.c` lists them.
+/// A text file that is compiled into the program. `CEmbedded/embedded.c` lists all such files.
 public struct EmbeddedFile: Sendable {
   /// The file's name, without its folder and extension. It is read from a line inside the file,
   /// such as `name: …`.

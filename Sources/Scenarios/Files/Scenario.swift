@@ -13,8 +13,8 @@ public struct Scenario: Equatable, Sendable {
   /// for that long at some point.
   public var objectives: [Condition]
   public var lesson: Lesson?
-  /// The system design review topic that this file defines, if any. The topic's claims are tested
-  /// on clusters like this one.
+  /// The topic of the system design review that this file defines, if any. The topic's claims are
+  /// tested on variants of this scenario's cluster.
   public var review: ReviewTopic?
   /// The on-call exercises that can be played on this cluster.
   public var onCall: OnCall?

@@ -2,14 +2,15 @@ import ClusterSim
 import FileFormats
 
 extension Scenario {
-  /// Reads a scenario from a file's bytes; `file` is how messages name it. Throws `ScenarioError`.
+  /// Reads a scenario from a file's bytes. `file` is the file name to use in messages. Throws
+  /// `ScenarioError`.
   public static func read(_ bytes: [UInt8], file: String) throws(ScenarioError) -> Scenario {
     let root = try YAMLParser.parse(bytes, file: file)
     return try ScenarioReader(reader: FieldReader(file: file)).scenario(root)
   }
 
-  /// Reads the scenario file at `path`. If it is a pipe, waits for a writer. Throws
-  /// `ScenarioError`, also if the file cannot be read.
+  /// Reads the scenario file at `path`. If the file is a pipe, waits for a writer. Throws
+  /// `ScenarioError` if the file is invalid or cannot be read.
   public static func load(path: String) throws(ScenarioError) -> Scenario {
     try read(try FileBytes.read(path, awaitsWriter: true), file: path)
   }
@@ -44,8 +45,8 @@ struct ScenarioReader {
   /// The top-level sections that hold settings, in the order of the catalog.
   static let settingSections = SettingFields.sections.map(\.name)
 
-  /// The YAML fields that override the file's cluster for a single lesson step or a single claim of
-  /// the course review.
+  /// The YAML fields that override the file's cluster, either for one lesson step or for one claim
+  /// in the system design review.
   static let setupFields = FieldTable("`setup`", clusterFields, advice: advice)
 
   private static let clusterFields =
@@ -202,7 +203,7 @@ struct ScenarioReader {
       value: YAMLNode(position: overlay.value.position, content: .mapping(kept + added)))
   }
 
-  /// The fields that only recordings have; nil if there are none.
+  /// Reads the fields that are specific to recordings. Returns nil if the file has none of them.
   private func recording(
     _ fields: FieldReader.Fields, _ entries: [Recording.Entry]
   ) throws(ScenarioError) -> Recording? {

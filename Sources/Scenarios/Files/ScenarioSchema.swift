@@ -95,8 +95,9 @@ public struct ScenarioSchema {
   private static let duration = pattern(
     "([0-9]+([.][0-9]+)? *(\(SimDuration.units.flatMap(\.names).joined(separator: "|"))) *)+")
 
-  /// Returns the schema for a choice among words. It must allow for the editor's YAML parser, which
-  /// reads a choice such as `1.3` as a number and may read `off` as false.
+  /// Returns the schema for a field whose value is one of `words`. The schema must allow for the
+  /// editor's YAML parser, which reads a word such as `1.3` as a number and may read `off` as
+  /// false.
   private static func choice(_ words: [String]) -> Keywords {
     let parsed = words.compactMap { word -> JSONValue? in
       if case .flag(let flag)? = try? SettingKind.flag.parse(word) { return .bool(flag) }

@@ -6,7 +6,7 @@ enum SettingFields {
   /// paths.
   static let sections = groups(below: "")
 
-  /// A field for each setting by its whole path, such as `cache.ttl`.
+  /// One field for each setting, named by the setting's full path, such as `cache.ttl`.
   static let paths = settings(below: "")
 
   /// Returns advice on where to write a setting that the user put in the wrong section or misnamed.

@@ -9,8 +9,8 @@ struct TraceReader {
   let reader: FieldReader
   let cache: Cache
 
-  /// Caches the workload traces of one scenario file, so that all the lesson steps and review
-  /// claims in that file share them.
+  /// Caches the workload traces that one scenario file uses, so that every lesson step and review
+  /// claim in that file can share the same traces.
   final class Cache {
     fileprivate var traces: [Source: KeyTrace] = [:]
     fileprivate(set) var notes: [String] = []

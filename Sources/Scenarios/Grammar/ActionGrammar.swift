@@ -7,7 +7,7 @@ public enum ActionGrammar {
   /// The maximum length of an action's text, in bytes.
   static let textLimit = 512
 
-  /// Maps verbs that users often guess to what they should write instead.
+  /// Maps incorrect verbs that users often try to the correct syntax.
   static let verbGuesses = [
     "crash": "kill", "stop": "kill", "fail": "kill", "down": "kill", "shutdown": "kill",
     "revive": "restart", "start": "restart", "reboot": "restart", "up": "restart",
@@ -97,12 +97,13 @@ extension ActionGrammar {
         var amounts: [Amount] = []
         for amount in record.amounts { amounts.append(try self.amount(or: amount)) }
         return .fault(verb: verb, host: host, amounts: amounts)
-      // An action that a tier declares consists of just a verb, with no arguments.
+      // Any other verb is an action defined by a tier. Such an action has no arguments.
       case let verb: return .tier(verb: verb)
       }
     }
 
-    /// Parses an optional amount of the same kind as `fallback`, which is its default.
+    /// Parses an optional amount of the same kind as `fallback`. Returns `fallback` if no amount is
+    /// given.
     private mutating func amount(or fallback: Amount) throws(LineError) -> Amount {
       switch fallback {
       case .factor(let factor): .factor(try slowFactor(or: factor))
@@ -202,8 +203,8 @@ extension ActionGrammar {
       return PartitionShape.forms(node: name, location: name).first { $0.word == form.word }!.shape
     }
 
-    /// Reads a network partition that is written as the nodes or the location on one side, rather
-    /// than as a named pattern such as `isolate`.
+    /// Reads a network partition that is specified by one of its sides, either a list of nodes or a
+    /// location. Named patterns such as `isolate` are not handled here.
     private mutating func side(from first: ActionWords.Word) throws(LineError) -> PartitionShape {
       var side = [first]
       while let word = words.optional() { side.append(word) }

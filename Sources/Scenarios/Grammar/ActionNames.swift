@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// The names that actions can have as targets.
+/// The names that an action can target.
 public struct ActionNames: Equatable, Sendable {
   /// Storage nodes, in order.
   public var nodes: [String]
@@ -11,7 +11,7 @@ public struct ActionNames: Equatable, Sendable {
   /// The reason why `leader` can't be used as a target, or nil if the cluster has exactly one
   /// leader.
   var whyNoSingleLeader: String?
-  /// How the names of hosts begin that planned `add` actions will create.
+  /// The name prefixes of the hosts that planned `add` actions will create.
   private var plannedPrefixes: Set<String> = []
 
   public init(nodes: [String], hosts: [String], locations: [String], zones: [String] = []) {
@@ -23,8 +23,8 @@ public struct ActionNames: Equatable, Sendable {
 }
 
 extension ActionNames {
-  /// Accepts the names that an `add` action may create. Which of them it does create is known only
-  /// when it runs.
+  /// Accepts every host name that an `add` action could create. The actual names are not known
+  /// until the action runs.
   mutating func expect(_ kind: MachineKind, in location: String?) {
     switch kind {
     case .web: plannedPrefixes.formUnion([kind.hostPrefix, "lb"])

@@ -5,7 +5,7 @@ import ClusterSim
 struct AmountSearch {
   private struct Amount {
     let action: Action
-    /// The tier's machines or workers after the change.
+    /// The number of machines or workers in the tier after the change.
     let size: Double
   }
 
@@ -14,7 +14,8 @@ struct AmountSearch {
   /// The possible amounts, smallest first.
   private let amounts: [Amount]
   private let tier: SystemTier?
-  /// The tier's machines or workers before the change, in the unit of `Amount.size`.
+  /// The number of machines or workers in the tier before the change, in the same unit as
+  /// `Amount.size`.
   private let present: Double
   private var tried: [(index: Int, result: Improvement)] = []
 
@@ -25,7 +26,7 @@ struct AmountSearch {
     let additions = MachineKind.allCases.compactMap { kind -> AmountSearch? in
       let count = machines.count { $0.tier == kind.tier }
       switch kind {
-      // A system without web servers or services would only get more work from them.
+      // Adding web servers or services to a system that has none would only add work.
       case .web, .service: return count == 0 ? nil : Self(adding: kind, to: count, atMost: 64)
       case .cache, .edge: return Self(adding: kind, to: count, atMost: 8)
       case .consumer: return Self(adding: kind, to: max(0, count - 1), atMost: 64)
@@ -33,7 +34,7 @@ struct AmountSearch {
       // Without leaders, a new shard is the same as a new replica: one more node in the ring.
       case .shard where simulation.settings.storage.engine == .leaderless: return nil
       case .shard: return Self(adding: kind, to: groups, atMost: 8)
-      // A session store would also only add work, unless users are tied to their web servers.
+      // A session store would only add work, unless sticky sessions tie users to their web servers.
       case .sessionStore
       where SettingCatalog.find("path.web.sessions")?.get(simulation.settings) != .word("sticky"):
         return nil
@@ -88,12 +89,14 @@ struct AmountSearch {
     let last = points.last!
     let size: Double
     if let enough {
-      // A change that works although the system had no capacity gives no slope to follow.
+      // If the smaller amount gave a capacity of zero, there is no slope to interpolate along, so
+      // use the midpoint.
       let upper = (amounts[enough.index].size, enough.result)
       size = last.1.capacity == 0 ? (last.0 + upper.0) / 2 : Self.size(for: target, last, upper)
       guard size <= amounts[untried.last!].size else { return nil }
     } else if tried.isEmpty {
-      // Large trials are slow, so a tier that may not be the limit starts with a small one.
+      // Trials of large amounts are slow, so start with a small amount if the tier may not be the
+      // bottleneck.
       let maxFactor = relieves(baseline.limit?.bottleneck) && tier != .database ? .infinity : 1.5
       size =
         baseline.capacity == 0 ? 0 : present * min(maxFactor, target / Double(baseline.capacity))
@@ -113,8 +116,9 @@ struct AmountSearch {
     return amounts[untried.first { amounts[$0].size >= size } ?? untried.last!].action
   }
 
-  /// The cheapest amount that reaches the target. Failing that, the cheapest that meets the demand,
-  /// has the capacity for it, or comes close to the largest capacity.
+  /// Returns the result for the cheapest amount that reaches the target. If there is none, returns
+  /// the cheapest that meets the demand, then the cheapest whose capacity alone reaches the target,
+  /// and finally the cheapest that comes close to the highest capacity.
   func best(target: Double) -> Improvement? {
     let results = tried.sorted { $0.index < $1.index }.map(\.result)
     return results.first { $0.reaches(target) } ?? results.first(where: \.meetsDemand)

@@ -4,34 +4,38 @@ import ClusterSim
 struct Capacity {
   /// Requests per second.
   var rate: Double
-  /// What missed the goal just above `rate`. It is nil if the system carried the highest rate that
-  /// was tested, in which case `rate` is extrapolated from the busiest machine's utilization.
+  /// What keeps the system from meeting its goal just above `rate`. It is nil if the system
+  /// sustained the highest tested rate. In that case, `rate` is extrapolated from the busiest
+  /// machine's utilization.
   var limit: CapacityLimit?
 }
 
-/// Finds a system's capacity with load tests, until one rate that it carries and one that it
-/// doesn't are about 5% apart. Each test's utilization or throughput suggests the next rate, so
-/// that three or four tests usually suffice.
+/// Finds a system's capacity by running load tests until a passing rate and a failing rate are
+/// about 5% apart. Each test's utilization or throughput suggests the next rate, so three or four
+/// tests usually suffice.
 ///
-/// Utilization alone would not do. It misses workers that wait for the tier behind them, and it
-/// can't tell how busy a machine may be before its latency breaks the goal.
+/// Utilization alone is not enough. It ignores workers that are waiting for a downstream tier, and
+/// it can't tell how busy a machine can get before its latency exceeds the goal.
 struct CapacitySearch {
   /// The upper limit of the setting `workload.rate`.
   static let maxRate = 1_000_000.0
   private static let resolution = 1.05
 
-  /// The system without a backlog, from which every test starts.
+  /// The starting state for every test: the system with no backlog.
   @OnHeap private var system: Simulation
   private let goal: LoadGoal
-  /// The rates that are worth testing. A system that misses its goal at the lowest has no capacity.
+  /// The rates that are worth testing. A system that misses its goal at the lowest rate has a
+  /// capacity of zero.
   private let range: ClosedRange<Double>
   private var carried: LoadTest.Result?
   private var missed: LoadTest.Result?
-  /// The smallest factor between two tested rates. It grows until the capacity has been passed.
+  /// The minimum ratio between two tested rates. The ratio grows until the tested rates bracket the
+  /// capacity.
   private var step = Self.resolution
-  /// Whether an overloaded system has shown its throughput, which is close to its capacity.
+  /// Whether the throughput has been measured under overload. That throughput is close to the
+  /// system's capacity.
   private var hasSeenThroughput: Bool
-  /// The number of requests that the system's caches need to fill again, or 0 if they are warm.
+  /// The number of requests needed to warm up the system's caches, or 0 if they are already warm.
   private var coldRequests: Int
   private var test: LoadTest?
 
@@ -46,7 +50,8 @@ struct CapacitySearch {
     range = max(1, min(first.rate / 20, 50))...min(Self.maxRate, max(10_000, 3 * first.rate))
     coldRequests = isCold ? 4 * system.settings.cache.capacity : 0
     hasSeenThroughput = !first.holds && !first.window.hasCollapsed
-    // A heavy overload can outlast its cause, so it does not prove that the capacity is lower.
+    // A heavy overload can outlast its cause, so it does not prove that the capacity is below the
+    // tested rate.
     if first.holds { carried = first } else if !first.isClearMiss { missed = first }
     beginTest(at: nextRate(after: first, expected: expected))
   }
@@ -108,7 +113,8 @@ struct CapacitySearch {
     // Interpolate to the rate at which the strain is 1.
     let (below, above) = (1 - carried.verdict.strain, min(3, missed.verdict.strain - 1))
     var limit = missed.limit
-    // Open circuit breakers leave the machines idle, so the load just below shows the bottleneck.
+    // Open circuit breakers leave the machines idle, so take the bottleneck from the test at the
+    // highest rate that passed.
     if case .goal? = limit, let busiest = carried.window.busiest, busiest.utilization > 0.5 {
       limit = .bottleneck(.tier(busiest.tier))
     }

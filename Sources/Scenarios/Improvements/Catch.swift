@@ -7,7 +7,7 @@ public enum Catch: Equatable, Sendable {
   case lostWrites(Int)
   /// Most requests fail for this many seconds while the change is made.
   case downtime(seconds: Int, isRestart: Bool)
-  /// This many more requests fail while the change is made.
+  /// The number of additional requests that fail while the change is being made.
   case failedRequests(Int)
   case staleReads(share: Double)
   /// Writes are acknowledged at once, but reach the database only after this long.
@@ -16,13 +16,14 @@ public enum Catch: Equatable, Sendable {
   case dependence(host: String, failedShare: Double)
   /// A latency, in milliseconds, that is clearly higher than before.
   case slower(metric: String, before: Double, after: Double)
-  /// The system misses its goal at the demand, because of this limit.
+  /// This limit keeps the system from meeting its goal at the required request rate.
   case limited(CapacityLimit)
-  /// The capacity would be enough, but the system doesn't recover while the traffic goes on.
+  /// The system has enough capacity, but doesn't recover from overload while the traffic continues.
   case staysOverloaded
-  /// The system carries the demand, and this limit is the next one that it would reach.
+  /// The system sustains the required request rate. This is the limit that it would reach next.
   case nextLimit(CapacityLimit)
-  /// No limit was reached. This is the busiest tier at the demand.
+  /// No limit was reached. The values are the busiest tier and its utilization at the required
+  /// request rate.
   case utilization(SystemTier, Double)
 
   public var text: String {
@@ -62,7 +63,7 @@ public enum Catch: Equatable, Sendable {
     var catches = outcome.missedObjectives
       .filter { action == nil || !baseline.missedObjectives.contains($0) }
       .map { Catch.missedObjective($0.text) }
-    // A system that loses writes by itself loses more of them in a longer trial.
+    // A system that loses writes even without the change loses more of them in a longer trial.
     if baseline.lostWrites <= 0, outcome.lostWrites > 0 {
       catches.append(.lostWrites(outcome.lostWrites))
     }
@@ -82,7 +83,7 @@ public enum Catch: Equatable, Sendable {
     if outcome.staysOverloaded {
       catches.insert(.staysOverloaded, at: 0)
     } else if !outcome.atDemand.holds, let limit = outcome.capacity.limit {
-      // If the change doesn't help, the reason matters more than its side effects.
+      // If the change doesn't help, the reason why matters more than the change's side effects.
       catches.insert(.limited(limit), at: helps ? catches.count : 0)
     } else if let limit = outcome.capacity.limit {
       catches.append(.nextLimit(limit))
@@ -92,7 +93,8 @@ public enum Catch: Equatable, Sendable {
     return catches
   }
 
-  /// The failures while the change is made, beyond the share that fails anyway.
+  /// Reports the requests that fail while the change is being made, in excess of the share that
+  /// fails without the change.
   private static func disruption(
     _ action: Action, _ outcome: ChangeTrial.Outcome, normalShare: Double
   ) -> Catch? {
@@ -109,7 +111,7 @@ public enum Catch: Equatable, Sendable {
     return extraFailures >= 20 ? .failedRequests(Int(extraFailures)) : nil
   }
 
-  /// Whether more reads are stale than chance explains.
+  /// Whether the increase in stale reads is too large to be due to chance.
   private static func isStaler(_ after: ClientMetrics, than before: ClientMetrics) -> Bool {
     let expected = (before.staleShare ?? 0) * Double(after.readLatency.count)
     return Double(after.stale) >= 1.5 * expected + 3 * expected.squareRoot() + 3

@@ -1,11 +1,12 @@
 import ClusterSim
 
-/// Tries one change in a fork. It runs the fork at the demand until the change has taken effect,
-/// measures what clients get, and then finds the new capacity.
+/// Tries one change in a fork. The trial runs the fork at the required request rate (the demand)
+/// until the change has taken effect. It then measures what clients experience, and finds the new
+/// capacity.
 struct ChangeTrial {
   /// Everything that the trial measured.
   struct Outcome {
-    /// The system at the demand, after the change has taken effect.
+    /// The result of the load test at the required request rate, after the change has taken effect.
     var atDemand: LoadTest.Result
     var capacity = Capacity(rate: 0)
     let monthlyPrice: Int
@@ -13,18 +14,18 @@ struct ChangeTrial {
     let startTime: SimDuration?
     /// How long it took until clients were served within the goal; nil if they never were.
     let timeToGoal: SimDuration?
-    /// The number of requests that finished and that failed, in each second of the change.
+    /// The numbers of finished and failed requests in each second of the change.
     let transition: [(finished: Int, failed: Int)]
     let lostWrites: Int
     /// How long the oldest write in the queue has waited; nil unless writes go through a queue.
     let writeLag: SimDuration?
-    /// The missed objectives, among those that don't limit capacity.
+    /// The objectives that were missed, excluding those that limit capacity.
     let missedObjectives: [Condition]
     /// A machine that the change added, and the share of requests that keep failing if it dies.
     var dependence: (host: String, failedShare: Double)?
 
-    /// Whether the system has the capacity for the demand, but can't recover from its overload
-    /// while the traffic goes on (a metastable failure).
+    /// Whether the system has enough capacity for the demand, but can't recover from overload while
+    /// the traffic continues (a metastable failure).
     var staysOverloaded: Bool { !atDemand.holds && capacity.rate >= atDemand.rate }
   }
 
@@ -35,7 +36,8 @@ struct ChangeTrial {
     /// Traffic is stopped so that an overloaded system can work off its backlog.
     case draining(since: Instant, backlog: Int)
     case searching(CapacitySearch)
-    /// A longer test at the demand, for a system that has hardly any headroom.
+    /// A longer test at the required request rate confirms the result for a system with little
+    /// headroom.
     case confirming(LoadTest)
     case killing(host: String, LoadTest)
     case finished
@@ -43,7 +45,7 @@ struct ChangeTrial {
 
   /// The trial stops waiting for a change after this long.
   private static let maxWait = SimDuration.seconds(120)
-  /// The time that health checks and failovers get to route around a dead machine.
+  /// The time allowed for health checks and failovers to route around a dead machine.
   private static let failoverTime = SimDuration.seconds(5)
 
   let action: Action?
@@ -55,7 +57,7 @@ struct ChangeTrial {
   /// One reading for each second since the change.
   private var readings: [LoadReading]
   private var startTime: SimDuration?
-  /// The system at the start of the measurement at the demand.
+  /// The system's state when the measurement at the required request rate began.
   @OnHeap private var measuredFrom: Simulation
   private var lastStrain = Double.infinity
   private var outcome: Outcome?
@@ -75,7 +77,8 @@ struct ChangeTrial {
 
   /// Simulates about `events` more events. Returns the outcome once everything is measured.
   mutating func advance(events: Int) -> Outcome? {
-    // Moving the stage out keeps its fork uniquely referenced, so running it copies nothing.
+    // Moving the stage out of its property keeps its fork uniquely referenced, so running the fork
+    // triggers no copy-on-write.
     var current = Stage.finished
     swap(&current, &stage)
     switch consume current {
@@ -109,7 +112,8 @@ struct ChangeTrial {
   private var isAddition: Bool { if case .add? = action { true } else { false } }
   private var elapsed: SimDuration { now - readings[0].at }
 
-  /// Runs toward the next whole second since the change. Returns true when it gets there.
+  /// Advances the fork toward the next whole second, counted from the change. Returns true once the
+  /// fork reaches it.
   private mutating func runSecond(_ events: Int) -> Bool {
     guard fork.run(until: now + .seconds(1), events: events) else { return false }
     readings.append(LoadReading(fork.simulation))
@@ -128,7 +132,7 @@ struct ChangeTrial {
       ? .warmingUp(until: now + warmUp) : .changing
   }
 
-  /// The time that new caches need to fill, and that users need to discover a new data center.
+  /// The time needed for new caches to warm up and for users to discover a new data center.
   private var warmUp: SimDuration {
     let settings = fork.simulation.settings
     let fillTime = SimDuration.seconds(
@@ -158,7 +162,7 @@ struct ChangeTrial {
     return .measuring(until: now + LoadTest.length(at: demand))
   }
 
-  /// Whether half of the measurement is enough, because the system is far from its goal.
+  /// Whether the system misses its goal by so much that the measurement can stop halfway.
   private var isClearlyOverloaded: Bool {
     guard now - measuredFrom.now >= LoadTest.length(at: demand) / 2, action != nil else {
       return false
@@ -192,8 +196,8 @@ struct ChangeTrial {
     return .draining(since: now, backlog: readings.last!.backlog)
   }
 
-  /// The acknowledged writes lost since the change, except in conflicts between primaries, which
-  /// happen without any change.
+  /// The number of acknowledged writes lost since the change. Writes lost in conflicts between
+  /// primaries are excluded, because those conflicts also happen without the change.
   private var lostWrites: Int {
     let conflicts = [fork.simulation, fork.start].map { $0.lostWrites.count(.conflict) }
     return fork.outcome.lostWrites - (conflicts[0] - conflicts[1])
@@ -203,7 +207,8 @@ struct ChangeTrial {
     LoadWindow(from: readings[index], to: readings[index + 1])
   }
 
-  /// The first second that is within the goal, and from which on the goal holds overall.
+  /// The time until the first second that meets the goal, provided that the rest of the trial,
+  /// taken as a whole, also meets it.
   private var timeToGoal: SimDuration {
     let measured = readings.firstIndex { $0.at == measuredFrom.now }!
     let first = (0..<measured).first {
@@ -232,7 +237,7 @@ struct ChangeTrial {
         isCold: isCold))
   }
 
-  /// A guess from the baseline's capacity, slightly on the low side.
+  /// A slightly low estimate of the new capacity, based on the baseline's capacity.
   private var expectedCapacity: Double? {
     guard let baseline, baseline.capacity.rate > 0,
       baseline.atDemand.holds == outcome!.atDemand.holds

@@ -1,7 +1,7 @@
 import ClusterSim
 import Formatting
 
-/// One change to a system, with what it measurably gives and costs.
+/// One change to a system, with its measured benefits and costs.
 public struct Improvement: Equatable, Sendable {
   /// The change, or nil for the system as it is.
   public let action: Action?
@@ -10,12 +10,13 @@ public struct Improvement: Equatable, Sendable {
   /// What keeps the capacity from being higher. It is nil if the capacity is beyond the highest
   /// rate that was tested, and was extrapolated from the busiest machine's utilization.
   public let limit: CapacityLimit?
-  /// The requests per second that succeed at the demand. A system can exceed its capacity here, at
-  /// the cost of latency or of a growing backlog.
+  /// The successful requests per second at the required request rate. This can exceed the system's
+  /// capacity, at the cost of higher latency or a growing backlog.
   public let throughput: Int
   /// The extra cost in dollars per month.
   public let price: Int
-  /// Whether the system met its goal at the demand, and kept the objectives that it met before.
+  /// Whether the system met its goal at the required request rate, and still met every objective
+  /// that it met before the change.
   public let meetsDemand: Bool
   /// Whether the change is measurably better than no change.
   public private(set) var helps = false
@@ -25,7 +26,7 @@ public struct Improvement: Equatable, Sendable {
   public private(set) var catches: [Catch] = []
   public let isOverBudget: Bool
   let missedObjectives: Int
-  /// How far the system is from its goal at the demand.
+  /// How far the system is from its goal at the required request rate.
   let strain: Double
 
   init(
@@ -35,7 +36,7 @@ public struct Improvement: Equatable, Sendable {
     self.action = action
     let holds = outcome.atDemand.holds
     let rounded = Self.rounded(outcome.capacity.rate)
-    // Rounding must not move a capacity to the other side of the demand.
+    // Rounding must not change whether the capacity meets the demand.
     let needed = Int(demand.rounded(.up))
     capacity = outcome.capacity.rate >= demand ? max(rounded, needed) : min(rounded, needed - 1)
     throughput = Self.rounded(outcome.atDemand.window.throughput)
@@ -55,7 +56,8 @@ public struct Improvement: Equatable, Sendable {
     catches = Catch.all(of: action, outcome, against: baseline, helps: helps)
   }
 
-  /// Capacities that differ by less than this factor are the same within the measurement's error.
+  /// Capacities that differ by less than this factor are considered equal, because the difference
+  /// is within the measurement error.
   private static let minGain = 1.08
 
   func carriesMore(than other: Improvement) -> Bool {

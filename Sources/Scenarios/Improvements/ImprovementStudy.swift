@@ -5,22 +5,22 @@ import ClusterSim
 public struct ImprovementStudy {
   /// The most copies of the run that a study keeps at once.
   public static let maxForks = 4
-  /// A count or size is chosen to carry this multiple of the demand, so that the system doesn't
-  /// meet its goal only by luck.
+  /// Machine counts and sizes are chosen to sustain this multiple of the demand, so that the system
+  /// doesn't meet its goal only by luck.
   private static let headroom = 1.05
-  /// If the system already carries the demand, counts and sizes aim at this multiple of its
-  /// capacity.
+  /// If the system already meets the demand, machine counts and sizes are chosen to reach this
+  /// multiple of its current capacity.
   private static let growth = 1.25
 
   /// The request rate that the system should carry.
   public let demand: Double
   public let goal: LoadGoal
-  /// What limits the system at the demand; nil if nothing does.
+  /// What limits the system at the required request rate, or nil if nothing does.
   public private(set) var bottleneck: Bottleneck?
   /// The system as it is. It is measured first.
   public private(set) var baseline: Improvement?
-  /// The changes measured so far. The cheapest that meets the demand is first, and those that don't
-  /// meet it follow by capacity.
+  /// The changes measured so far. The cheapest change that meets the demand comes first. Changes
+  /// that don't meet the demand come last, ordered by capacity.
   public private(set) var changes: [Improvement] = []
 
   @OnHeap private var system: Simulation
@@ -42,7 +42,8 @@ public struct ImprovementStudy {
   ) {
     var fork = Fork(simulation, isObserved: true)
     var rate = simulation.rampTarget ?? simulation.settings.workload.rate
-    // A burst would end in the middle of a measurement, so its traffic becomes the lasting rate.
+    // A burst would end in the middle of a measurement, so the study uses the burst's rate as the
+    // steady request rate.
     for fault in simulation.faults where fault.isActive {
       guard case .burst(let factor, _) = fault.action else { continue }
       try? fork.apply(.heal(fault: fault.number))
@@ -57,7 +58,7 @@ public struct ImprovementStudy {
       actions?.map(AmountSearch.init(only:))
       ?? AmountSearch.all(for: simulation, bottleneck: bottleneck)
     searchCount = pending.count
-    // Without an action there is nothing that the cluster could reject.
+    // This can't throw, because the baseline trial has no action for the cluster to reject.
     trial = try! ChangeTrial(fork.simulation, nil, demand: self.demand, goal: goal, baseline: nil)
   }
 
@@ -66,15 +67,15 @@ public struct ImprovementStudy {
     baseline == nil ? 0 : 1 - Double(pending.count) / Double(searchCount + 1)
   }
 
-  /// The changes and the baseline in one ranking. If the system already meets the demand, no change
-  /// is the cheapest way to meet it.
+  /// The changes and the baseline in one ranking. If the system already meets the demand, the
+  /// baseline is the cheapest option.
   public var ranking: [Improvement] {
     guard let baseline else { return [] }
     return baseline.meetsDemand && baseline.missedObjectives == 0
       ? [baseline] + changes : changes + [baseline]
   }
 
-  /// Simulates about `events` more events. Returns false if everything had been measured already.
+  /// Simulates about `events` more events. Returns false if there was nothing left to measure.
   public mutating func advance(events: Int = Fork.slice) -> Bool {
     guard trial != nil else { return beginNextTrial() }
     guard let outcome = trial!.advance(events: events) else { return true }

@@ -4,7 +4,8 @@ import Formatting
 /// Defines what it means for a system to carry a load: enough requests succeed, they are fast
 /// enough, and no backlog keeps growing.
 public struct LoadGoal: Sendable {
-  /// The part of the goal that a system came closest to missing, or missed by the most.
+  /// The result for the part of the goal on which the system did worst, whether or not it missed
+  /// that part.
   struct Verdict {
     enum Part {
       case clause(Condition.Clause, measured: Double)
@@ -12,7 +13,7 @@ public struct LoadGoal: Sendable {
     }
 
     let part: Part
-    /// The measured value as a multiple of its limit. The goal holds up to 1.
+    /// The measured value as a multiple of its limit. The goal is met if this value is at most 1.
     let strain: Double
 
     var holds: Bool { strain <= 1 }
@@ -78,7 +79,7 @@ public struct LoadGoal: Sendable {
     clauses.allSatisfy { verdict(of: $0, on: window)?.holds ?? true }
   }
 
-  /// Returns nil if no request that the clause is about has finished.
+  /// Returns nil if none of the requests covered by the clause have finished.
   private func verdict(of clause: Condition.Clause, on window: LoadWindow) -> Verdict? {
     guard case .measured(let name, .part(let location, _)) = clause.metric,
       case .clients(let measure, _)? = MetricCatalog.find(name)?.source,

@@ -10,7 +10,7 @@ struct LoadTest {
     /// What keeps the system from carrying the load; nil if the goal holds.
     let limit: CapacityLimit?
 
-    /// Judges the time from `start` to the present of `simulation`.
+    /// Evaluates the period from `start` to the simulation's current time.
     init(_ simulation: Simulation, since start: LoadReading, rate: Double, goal: LoadGoal) {
       self.rate = rate
       window = LoadWindow(from: start, to: LoadReading(simulation))
@@ -23,7 +23,7 @@ struct LoadTest {
     var isClearMiss: Bool { verdict.strain > 3.5 }
   }
 
-  /// How long queues get to reach their steady length before a measurement begins.
+  /// The time allowed for queues to reach a steady length before a measurement begins.
   static func leadIn(at rate: Double) -> SimDuration {
     .seconds(min(10, max(1, 1200 / max(1, rate))))
   }
@@ -37,7 +37,7 @@ struct LoadTest {
   private let rate: Double
   private let goal: LoadGoal
   private let start: Instant
-  /// The times at which the test is judged. It ends before the last one if the verdict is clear.
+  /// The times at which the test is evaluated. The test ends early if the verdict is clear.
   private var checks: ArraySlice<Instant>
   private var first: LoadReading?
 
@@ -83,7 +83,8 @@ extension Fork {
 public enum CapacityLimit: Equatable, Sendable {
   case bottleneck(Bottleneck)
   case replicaLag, queueBacklog
-  /// The goal is missed although nothing is saturated. The value describes the miss.
+  /// The system misses its goal although nothing is saturated. The string describes how the goal
+  /// was missed.
   case goal(String)
 
   fileprivate init(_ verdict: LoadGoal.Verdict, _ window: LoadWindow, _ simulation: Simulation) {

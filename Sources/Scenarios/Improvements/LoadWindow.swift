@@ -25,7 +25,7 @@ struct LoadReading {
   init(_ simulation: Simulation) {
     at = simulation.now
     clients = simulation.metrics.locations
-    // A queue that only runs its own jobs is equally busy at any request rate.
+    // A queue that runs only background jobs is equally busy at any request rate.
     let queuesWrites = simulation.writeBacklog != nil
     machines = simulation.machines.filter { $0.tier != .queue || queuesWrites }
     hints = simulation.hintsWaiting
@@ -57,7 +57,7 @@ struct LoadWindow {
   struct Growth {
     /// The growth, as a share of everything that was added to the queue.
     var share = 0.0
-    /// The growth, as a multiple of what chance alone can cause in a stable queue.
+    /// The growth, as a multiple of the random variation expected in a stable queue.
     var strain = 0.0
 
     init() {}
@@ -71,11 +71,11 @@ struct LoadWindow {
   let length: SimDuration
   let byLocation: [ClientMetrics]
   let clients: ClientMetrics
-  /// The machine whose workers worked for the largest share of the window.
+  /// The tier and utilization of the busiest machine during the window.
   let busiest: (tier: SystemTier, utilization: Double)?
   /// The growth in the number of requests that wait for a response.
   let inFlight: Growth
-  /// The growth of the replication lag of the replica that fell behind fastest.
+  /// The growth in replication lag, for the replica that fell behind fastest.
   let replicaLag: Growth
   let queueBacklog: Growth
 
@@ -123,7 +123,8 @@ struct LoadWindow {
   {
     guard let start, let end else { return Growth() }
     let added = max(0, end.added - start.added)
-    // A replica that is too far behind loads a snapshot, which resets its lag without curing it.
+    // A replica that is too far behind loads a snapshot. That resets its lag but doesn't fix the
+    // cause.
     let growth =
       start.isLoadingSnapshot ? max(added / 4, end.size - start.size) : end.size - start.size
     return Growth(by: growth, added: added, noise: Double(added).squareRoot())

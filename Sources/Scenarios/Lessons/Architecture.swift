@@ -35,8 +35,8 @@ public struct Architecture {
     Set(tiers.filter { $0.tier != .cdn }.flatMap(\.machines).map(\.location)).count
   }
 
-  /// Searches for the system's weakest point. It tries the death of one machine of each tier, and
-  /// the outage of the first data center if there is another one.
+  /// Searches for the system's weakest point. The study tries killing one machine in each tier. If
+  /// there are several data centers, it also tries an outage of the first one.
   public func riskStudy(of simulation: Simulation) -> RiskStudy {
     let leaders = simulation.leaders
     let kills = tiers.compactMap { tier -> Action? in
@@ -56,7 +56,7 @@ public struct Architecture {
       + "\(NumberFormat.dollars(simulation.monthlyPrice)) a month."
   }
 
-  /// Names a failure with the tier that it strikes: `kill lb1 (load balancer)`.
+  /// Names a failure and the tier that it affects, such as `kill lb1 (load balancer)`.
   public func title(of risk: Risk) -> String {
     let tier = tiers.first { $0.machines.contains { $0.name == risk.action.host } }
     return risk.text + (tier.map { " (\($0.tier.title))" } ?? "")
@@ -73,8 +73,8 @@ public struct Architecture {
     }
   }
 
-  /// One row for each tier whose machines differ. A new data center repeats every tier, so it is
-  /// reported as a single row.
+  /// Returns one row for each tier whose machines have changed since `earlier`. A new data center
+  /// duplicates every tier, so it is reported as a single row.
   public func changes(since earlier: Architecture) -> [StageReport.Row] {
     guard dataCenterCount == earlier.dataCenterCount else {
       return [
@@ -90,7 +90,7 @@ public struct Architecture {
 }
 
 extension Risk.Cost {
-  /// The share of the requests in the observation period that fail because of the failure.
+  /// The share of requests in the observation period that fail because of the injected fault.
   public var failedShare: Double { Double(max(0, loss.failed)) / Double(max(1, clients.total)) }
 }
 

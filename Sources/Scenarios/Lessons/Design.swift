@@ -23,8 +23,8 @@ public struct Design: Equatable, Sendable {
     public let price: Double
   }
 
-  /// An example solution to a design exercise, which is expected either to meet the goals or to
-  /// miss them. It has one value for each design decision, in order.
+  /// An example solution to a design exercise, with one value for each design decision, in order.
+  /// Some examples are expected to meet the goals, and others are expected to miss them.
   public struct Trial: Equatable, Sendable {
     public let name: String
     public let values: [String]
@@ -38,8 +38,8 @@ public struct Design: Equatable, Sendable {
   public let length: SimDuration
   public let trials: [Trial]
 
-  /// For each design decision, the index of its initial value. Server counts and decisions that
-  /// cost money start at their first value, and the others start at their middle value.
+  /// The index of each design decision's initial value. A decision starts at its first value if it
+  /// is a server count or costs money. Other decisions start at their middle value.
   public var initialChoice: [Int] {
     parts.map { $0.price > 0 || $0.targets.contains(.servers) ? 0 : $0.values.count / 2 }
   }
@@ -140,7 +140,7 @@ private func text(_ value: Double, _ decimals: Int) -> String {
   NumberFormat.fixed(value, decimals)
 }
 
-/// Reads the `design` of a step.
+/// Reads the `design` field of a lesson step.
 struct DesignReader {
   let reader: FieldReader
 

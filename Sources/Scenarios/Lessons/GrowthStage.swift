@@ -27,7 +27,8 @@ public struct GrowthStage: Equatable, Sendable {
   }
 }
 
-/// Says why one kind of change helps. It is shown after a stage in which the learner made it.
+/// Explains why one kind of change helps. The text is shown after a stage in which the learner made
+/// that kind of change.
 public struct ChangeExplanation: Equatable, Sendable {
   enum Change: Equatable, Sendable {
     case resize
@@ -79,7 +80,8 @@ extension LessonReader {
       budget: try reader.integer(fields, "budget") ?? 0)
   }
 
-  /// Reads a mapping from `resize` or a kind of machine to the text that explains that change.
+  /// Reads a mapping in which each key is `resize` or a kind of machine, and each value explains
+  /// that change.
   func explanations(_ node: YAMLNode) throws(ScenarioError) -> [ChangeExplanation] {
     try reader.entries(node, "`explain`", example: "cache").map { entry throws(ScenarioError) in
       let kind = MachineKind(rawValue: entry.key)
@@ -94,7 +96,7 @@ extension LessonReader {
     }
   }
 
-  /// The values of the field `bottleneck`, which lists the choices of a prediction.
+  /// The allowed values of the `bottleneck` field. That field lists the choices for a prediction.
   static let bottlenecks: [(id: String, bottleneck: Bottleneck?)] =
     (SystemTier.allCases.map(Bottleneck.tier) + [.distance]).map { ($0.id, $0) } + [("none", nil)]
 

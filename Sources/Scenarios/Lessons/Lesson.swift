@@ -32,8 +32,8 @@ public struct Lesson: Equatable, Sendable {
     /// A hint, which is shown only on request.
     public let hint: String
     public let conclude: LessonText
-    /// The actions that the learner is meant to take, timed from the start of the step. The
-    /// lesson's automated test performs them, and so does skipping the step.
+    /// The actions that the learner is meant to take, timed from the start of the step. They are
+    /// also performed by the lesson's automated test, and when the learner skips the step.
     public let act: [TimedAction]
     /// Wrong approaches that a learner might try. The lesson's automated test checks that none of
     /// them reaches the step's goals.

@@ -4,8 +4,8 @@ import ClusterSim
 struct LessonChanges {
   /// The settings whose values differ from those at the start of the step.
   private(set) var settings: [Action] = []
-  /// The faults that began during the step and are still active, and the faults that the learner
-  /// ended.
+  /// The faults that began during the step and are still active. The next property holds the faults
+  /// that the learner ended.
   private(set) var begun: [Action] = []
   private(set) var ended: [Action] = []
   /// All other lasting changes, such as an added node.
@@ -53,12 +53,12 @@ struct LessonChanges {
 }
 
 extension Lesson.Step {
-  /// Whether only the step's own actions lead to the result that its conclusion explains.
+  /// Whether the step's conclusion holds only if the learner takes exactly the step's own actions.
   private var isScripted: Bool { predict != nil && design == nil && growth == nil && !isUnguided }
 
-  /// Returns the first traffic burst, hot key or cache flush that the learner caused although the
-  /// lesson step doesn't ask for it. These faults end by themselves, but may leave servers
-  /// permanently overloaded.
+  /// Returns the first transient fault that the learner caused without being asked to by the lesson
+  /// step. Such a fault is a traffic burst, a hot key or a cache flush. It ends by itself, but may
+  /// leave servers permanently overloaded.
   func disturbance(from start: Instant, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     return simulation.faults.first { fault in
@@ -70,8 +70,8 @@ extension Lesson.Step {
   /// Whether the learner has performed at least one of the actions that the lesson step asks for.
   func isBegun(_ changes: LessonChanges, in simulation: Simulation) -> Bool {
     let asked = act.map(\.action)
-    // The learner may step a setting through intermediate values. Ignore those, and count only the
-    // value that the lesson step asks for.
+    // The learner may pass through intermediate values while changing a setting. Ignore those, and
+    // count only the value that the lesson step asks for.
     return changes.settings.contains { change in
       asked.contains {
         guard case .set(let path, let value) = $0, case .set(path, _) = change,

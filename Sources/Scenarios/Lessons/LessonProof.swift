@@ -7,8 +7,8 @@ import ClusterSim
 /// it produces the same metrics as the intended action, because the step's conclusion explains
 /// those metrics.
 public struct LessonProof: Equatable, Sendable {
-  /// A metric that a step's texts refer to, measured at the end of the step, with one value per
-  /// seed.
+  /// The values of one metric at the end of a lesson step, one per seed. The metric is one that the
+  /// step's text refers to.
   public struct Measure: Equatable, Sendable {
     public let metric: Metric
     public private(set) var values: [Double]
@@ -41,19 +41,20 @@ public struct LessonProof: Equatable, Sendable {
   public internal(set) var trials = 0
   /// One line per problem found.
   public internal(set) var problems: [String] = []
-  /// One warning for each of the lesson's prediction questions that teaches little.
+  /// One warning for each prediction question in the lesson that is unlikely to teach the learner
+  /// anything.
   public internal(set) var warnings: [String] = []
   public var holds: Bool { problems.isEmpty }
 
   public static let seeds: [UInt64] = [1, 2, 3, 4, 5]
   /// How long quick and slow learners think before they act.
   static let thinkTimes = [SimDuration.zero, .seconds(40)]
-  /// The lesson's wrong approaches (bypasses) are tried on only this many seeds, because one that
-  /// works on one seed usually works on all. A growth stage tries them on every seed, because a
-  /// system near its capacity can pass by chance.
+  /// The number of seeds on which a lesson's wrong approaches (bypasses) are tried. A few are
+  /// enough, because a bypass that works on one seed usually works on all. A growth stage tries its
+  /// bypasses on every seed, because a system near its capacity can pass by chance.
   static let bypassSeedCount = 2
-  /// The interval between updates of the runner, which matches a dashboard at ten frames per
-  /// second.
+  /// The interval between updates of the lesson runner. It matches a dashboard that draws ten
+  /// frames per second.
   public static let frame = SimDuration.milliseconds(100)
   /// The longest time that the intended actions may take to reach a step's goals.
   public static let stepTimeout = SimDuration.seconds(120)
@@ -113,8 +114,8 @@ public struct LessonProof: Equatable, Sendable {
               correctChoices: runner.correctChoices(in: simulation)))
         }
         if seedIndex < Self.bypassSeedCount || step.growth != nil {
-          // Skip the test of doing nothing on the first seed, because `tryThinkTimes` already
-          // covers it.
+          // Don't test a learner who does nothing on the first seed, because `tryThinkTimes`
+          // already covers that case.
           let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "nothing done", actions: [])]
           for bypass in nothing + step.bypasses {
             var (runner, simulation) = before
@@ -297,9 +298,9 @@ extension LessonProof {
     }
   }
 
-  /// Tests a learner who makes the step's setting changes too late, once during the faults and once
-  /// after them. The step may then remain unfinished, but it must not finish with a different
-  /// result.
+  /// Tests a learner who makes the step's setting changes too late. One trial makes them during the
+  /// faults, and another makes them afterward. The step may then remain unfinished, but it must not
+  /// finish with a different result.
   mutating func tryLateSettings(_ stepStart: StepStart) {
     guard let act = stepStart.runner.step?.act else { return }
     let settings = act.filter(\.action.isSetting)
@@ -323,7 +324,8 @@ extension LessonProof {
     }
   }
 
-  /// Tries each wrong action, both instead of the intended actions and two seconds before them.
+  /// Tries each wrong action in two ways: in place of the intended actions, and two seconds before
+  /// the intended actions.
   mutating func tryWrongActions(_ stepStart: StepStart) {
     guard let step = stepStart.runner.step else { return }
     let delay = SimDuration.seconds(2)
@@ -353,8 +355,8 @@ extension LessonProof {
     }
   }
 
-  /// Reports a problem if this test run reached the goal, but with different metrics or a different
-  /// correct answer than the intended actions produce.
+  /// Reports a problem if this test run reached the goal with a different result than the intended
+  /// actions give. The result consists of the metrics and the correct answer.
   private mutating func compare(
     _ runner: LessonRunner, _ simulation: Simulation, _ stepStart: StepStart, _ what: String
   ) {
@@ -376,7 +378,8 @@ extension LessonProof {
     }
   }
 
-  /// Warns about a prediction that is always correct, never correct, or decided by chance.
+  /// Warns about a numeric prediction question if every answer is correct, no answer is correct,
+  /// the slider starts on the correct answer, or chance decides whether an answer is correct.
   mutating func checkPrediction(_ stepStart: StepStart) {
     guard let predict = stepStart.runner.step?.predict,
       case .number(let metric, let tolerance, let maximum) = predict.kind,

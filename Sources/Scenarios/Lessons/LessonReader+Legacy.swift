@@ -67,8 +67,8 @@ extension LessonReader {
     guard !items.isEmpty else {
       throw reader.fail(node.position, "a lesson needs at least one step")
     }
-    // If the lesson has exactly as many distinct action times as steps, assign the actions at each
-    // time to the corresponding step.
+    // If the number of distinct action times equals the number of lesson steps, give the first step
+    // the actions at the first time, and so on.
     var times: [Instant] = []
     for action in proof.actions where times.last != action.at { times.append(action.at) }
     var steps: [Lesson.Step] = []
@@ -113,7 +113,8 @@ extension LessonReader {
     }
   }
 
-  /// Reads a text literally, because the legacy format gave braces no meaning in this field.
+  /// Reads text without substituting metrics, because in the legacy format, braces have no special
+  /// meaning in this field.
   private func plain(_ node: YAMLNode, _ what: String) throws(ScenarioError) -> LessonText {
     LessonText(parts: [.text(try reader.text(node, what, limit: 400))])
   }

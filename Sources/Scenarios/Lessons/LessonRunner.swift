@@ -26,7 +26,7 @@ public struct PredictionScore: Equatable, Sendable {
 /// A lesson in progress. It is updated after every frame and checks only the current state.
 public struct LessonRunner {
   public enum Stage: Equatable, Sendable {
-    /// A question is open, and the simulation is paused.
+    /// A question is awaiting the learner's answer, and the simulation is paused.
     case asking
     /// The load of a growth stage rises, and the learner may not change anything yet.
     case watching
@@ -42,11 +42,11 @@ public struct LessonRunner {
     public let holds: Bool
   }
 
-  /// A change that the learner made although the lesson step doesn't ask for it. The step can't be
+  /// A change that the learner made without being asked to by the lesson step. The step can't be
   /// finished until the change is undone.
   public enum Detour: Equatable, Sendable {
     case did(Action)
-    /// The learner ended a fault that should have lasted.
+    /// The learner ended a fault that should have stayed active.
     case ended(Action)
   }
 
@@ -84,12 +84,12 @@ public struct LessonRunner {
   /// Describes the missed goals and when they were first missed.
   public private(set) var failureSummary = ""
   private var firstMissAt: Instant?
-  /// The copies of the simulation in which an on-call exercise runs without the learner, for
-  /// comparison.
+  /// Copies of the simulation that run the on-call exercise without the learner's actions. The
+  /// learner's result is compared with theirs.
   @OnHeap private var forks: NightForks? = nil
   /// In a growth stage, the prediction's result. It is known as soon as the learner may act.
   public private(set) var earlyScore: PredictionScore?
-  /// In a growth stage, the time since the start of the step up to which the load has been applied.
+  /// How much of a growth stage's load has been applied, as a time since the start of the step.
   private var loadedThrough: SimDuration?
   /// In a growth stage, the simulation's state at `heldSince`.
   @OnHeap private var settled: Simulation? = nil
@@ -105,12 +105,12 @@ public struct LessonRunner {
   public var step: Lesson.Step? {
     lesson.steps.indices.contains(stepIndex) ? lesson.steps[stepIndex] : nil
   }
-  /// Whether the learner is now looking for the problem alone, without undo.
+  /// Whether the learner is currently diagnosing the problem without help and without undo.
   public var isUnguided: Bool { stage == .acting && step?.isUnguided == true }
   /// Whether the clock is stopped. It stops while a question is open, and while the learner reads
   /// the conclusion, so that the conclusion's metrics match the screen.
   public var isPaused: Bool { stage == .asking || stage == .concluding }
-  /// Whether the current step's goals are still to be reached while time runs.
+  /// Whether the simulation is running and the current step's goals have not been reached yet.
   public var isRunning: Bool { stage == .watching || stage == .acting }
   /// The most that the system may cost in this step, in dollars per month; nil if there is no limit.
   public var budget: Int? { step?.growth?.budget }
@@ -120,7 +120,8 @@ public struct LessonRunner {
   public var stepsDone: Int { results.count }
   public var isComplete: Bool { results.count == lesson.steps.count }
 
-  /// The text with the current values of its metrics, counted since the learner acted.
+  /// Returns the text with its metrics' current values filled in. The metrics are measured from the
+  /// learner's first action.
   public func text(_ text: LessonText, in simulation: Simulation) -> String {
     text.text(in: simulation, since: since)
   }
@@ -170,8 +171,8 @@ public struct LessonRunner {
     }
   }
 
-  /// The elapsed fraction, from 0 to 1, of the time for which the goals must hold. Nil if the step
-  /// has no such duration.
+  /// Returns the fraction of the step's hold duration that has elapsed, from 0 to 1. Nil if the
+  /// step's goals don't have to hold for any length of time.
   public func holdProgress(at now: Instant) -> Double? {
     guard let step, step.holdDuration > .zero else { return nil }
     guard let heldSince else { return 0 }
@@ -247,7 +248,8 @@ public struct LessonRunner {
     // If the learner has rewound to before their first action, measure from the start of the step
     // again.
     if since.now > simulation.now { since = start }
-    // Legacy lessons don't say what each step asks for, so no action counts as unrequested in them.
+    // Legacy lessons don't specify which actions a step asks for, so they never treat an action as
+    // a deviation.
     var isOnTrack = true
     if lesson.proof == nil {
       let changes = LessonChanges(from: start, to: simulation)
@@ -323,7 +325,8 @@ public struct LessonRunner {
       best: OnCall.clientImpact(forks.best))
   }
 
-  /// Continues after the conclusion. Returns the next step's cluster if it has its own.
+  /// Moves on from the current step's conclusion. If the next step defines its own cluster, returns
+  /// that cluster.
   public mutating func next(in simulation: Simulation) throws(ActionError) -> Simulation? {
     guard stage == .concluding else { return nil }
     if hasFailed {

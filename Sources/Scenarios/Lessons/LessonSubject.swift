@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// The system that a lesson step is about when it is not about the database, such as a queue, a
+/// The subject of a lesson step, if that is a system other than the database, such as a queue, a
 /// bank or a feed. The screen shows that system's metrics in place of the request outcomes.
 public struct LessonSubject: Sendable {
   public struct Value: Sendable {
@@ -31,9 +31,9 @@ public struct LessonSubject: Sendable {
     self.main = main
   }
 
-  /// Picks the system, such as a queue or a bank, that a lesson step is about. It prefers the first
-  /// system whose main metric the step mentions. Failing that, it picks the first system whose tier
-  /// the step mentions.
+  /// Picks the system that a lesson step is about, such as a queue or a bank. If the step mentions
+  /// a system's main metric, the first such system is picked. Otherwise, the first system whose
+  /// tier is mentioned is picked.
   public static func of(_ step: Lesson.Step) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames

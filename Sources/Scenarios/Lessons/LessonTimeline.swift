@@ -10,7 +10,7 @@ public struct LessonTimeline: Sendable {
   }
   private var samples: [Sample] = []
 
-  /// Starts with the outcomes that the simulation still has.
+  /// Creates a timeline from the request outcomes that the simulation has not yet discarded.
   init(_ simulation: Simulation) {
     let record = simulation.metrics.outcomes
     for slice in stride(from: 0, to: record.current, by: 4) {

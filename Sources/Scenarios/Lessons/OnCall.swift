@@ -7,7 +7,7 @@ public struct OnCall: Equatable, Sendable {
   /// An incident that can occur in an on-call exercise. In its texts, HOST is replaced by the
   /// server that the exercise picks.
   public struct Incident: Equatable, Sendable {
-    /// What happened, which is revealed at the end of the on-call exercise.
+    /// A description of what happened. It is revealed at the end of the on-call exercise.
     public let what: String
     public let fault: String
     /// The actions that make up the best known response to the incident.

@@ -1,7 +1,7 @@
 import ClusterSim
 import Formatting
 
-/// What the learner's changes in one growth stage bought, and what they cost.
+/// The benefits and costs of the learner's changes in one growth stage.
 public struct StageReport: Equatable, Sendable {
   /// One measurement, formatted, before and after the changes.
   public struct Row: Equatable, Sendable {
@@ -18,7 +18,8 @@ public struct StageReport: Equatable, Sendable {
   public let price: Int
   /// The request rate that the system serves, per second.
   public let rate: Double
-  /// Why the changes helped. The change that the lesson lists last comes first.
+  /// Explanations of why the changes helped, in the reverse of the order in which the lesson lists
+  /// them.
   public let explanations: [String]
 
   /// - Parameters:
@@ -54,7 +55,7 @@ public struct StageReport: Equatable, Sendable {
     service = rows.filter { $0.before != $0.after }
     (priceBefore, price) = (before.monthlyPrice, after.monthlyPrice)
     rate = after.settings.workload.rate
-    // An addition that the learner has since removed again needs no explanation.
+    // If the learner added a machine and then removed it, the addition needs no explanation.
     var changes = after.actionLog.dropFirst(before.actionLog.count).compactMap {
       done -> ChangeExplanation.Change? in
       guard case .add(let kind, _, _) = done.action,
@@ -76,7 +77,7 @@ public struct StageReport: Equatable, Sendable {
 }
 
 extension MachineKind {
-  /// A tier that grows when a machine of this kind is added.
+  /// The tier that grows when a machine of this kind is added.
   fileprivate var reportedTier: SystemTier {
     switch self {
     case .web: .web

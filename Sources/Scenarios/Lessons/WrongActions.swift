@@ -1,8 +1,7 @@
 import ClusterSim
 
-/// The actions that learners might try even though a lesson step doesn't ask for them. These are
-/// the actions of the keyboard shortcuts in the footer, and of the shortcuts that other lessons
-/// teach.
+/// Actions that a learner might try even though the lesson step doesn't ask for them. They come
+/// from the keyboard shortcuts shown in the footer and from the shortcuts that other lessons teach.
 enum WrongActions {
   struct Press: Equatable {
     let name: String

@@ -1,7 +1,7 @@
 import Formatting
 
-/// Turns the Markdown that the manual uses into plain text: headings, paragraphs, lists, fenced
-/// code, links and tables of two columns. Only code can be wider than 78 columns.
+/// Converts the manual's Markdown to plain text. It supports headings, paragraphs, lists, fenced
+/// code, links and two-column tables. Only code may be wider than 78 columns.
 enum MarkdownText {
   private static let width = 78
 

@@ -1,13 +1,13 @@
 import ClusterSim
 
-/// A change to the cluster that might help against one of its failures.
+/// A change that might make the cluster more resilient to one of the tested failures.
 public struct ClusterAdvice: Equatable, Sendable {
   public let title: String
   /// A description of any cost of the change that the measurements don't show, or an empty string
   /// if there is none.
   public let price: String
   public let cluster: UserCluster
-  /// The failure that the change is meant to help with, as measured without the change.
+  /// The failure that the change is meant to mitigate, as measured before the change.
   public let against: MeasuredRisk
 
   /// The changes worth trying, given what was measured. The most urgent come first.
@@ -75,8 +75,9 @@ public struct ClusterAdvice: Equatable, Sendable {
     return ("LOCAL_QUORUM, 3 replicas per data center", disk + "stale reads", changed)
   }
 
-  /// Proposes a third data center, so that no data center has half of the failover votes. It
-  /// spreads the voters over the three sites or, if the product has no separate voters, the nodes.
+  /// Proposes a third data center, so that no data center has half of the failover votes. The
+  /// voters are spread over the three data centers. If the product has no separate voters, the
+  /// nodes are spread instead.
   private static func thirdLocation(_ cluster: UserCluster) -> Change? {
     let names = cluster.locations.map(\.name)
     guard names.count == 2, cluster.product.decider != .nobody,

@@ -1,11 +1,13 @@
 import ClusterSim
 
-/// What is known about individual nodes and shards beyond the number of nodes per data center.
+/// Details of the cluster's individual nodes and shards, in addition to the number of nodes per
+/// data center.
 struct ClusterLayout: Equatable, Sendable {
   struct Node: Equatable, Sendable {
     /// What the product calls the node, such as its address.
     var label = ""
-    /// The node's rack or machine. It is set only if other nodes share it or it has its own name.
+    /// The rack or machine that the node runs on. It is set only if the node shares that rack or
+    /// machine with other nodes, or if the rack or machine has its own name.
     var zone: String?
     var weight = 1
   }
@@ -20,9 +22,9 @@ extension UserCluster {
   /// The most shards that a simulation can have.
   static let maxShards = 64
 
-  /// The number of racks in each data center, or nil if the form should not ask for it. The form
-  /// asks only if the product places replicas by rack and the user has not pasted output that shows
-  /// the racks.
+  /// The number of racks in each data center, or nil if the form should not ask for that number.
+  /// The form asks only if the product places replicas by rack and the pasted output, if any,
+  /// doesn't show the racks.
   public var askedRacks: Int? {
     product.reads[0].id == "local_one" && layout.nodes.isEmpty ? racks ?? 1 : nil
   }
@@ -43,9 +45,9 @@ extension UserCluster {
     return nodes
   }
 
-  /// The number of shards. If the user gave no number, there is one shard per node, and each node
-  /// leads one. Redis Cluster is the exception, because there each node belongs to exactly one
-  /// shard.
+  /// The number of shards. If the user gave no number, there are as many shards as nodes, and each
+  /// node leads one shard. Redis Cluster is the exception, because each of its nodes belongs to
+  /// exactly one shard.
   var shardCount: Int {
     if product.isFullyReplicated { return 1 }
     if !layout.shards.isEmpty { return layout.shards.count }

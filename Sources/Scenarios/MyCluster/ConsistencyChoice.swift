@@ -32,7 +32,8 @@ public struct ConsistencyChoice: Equatable, Sendable {
 
   var isAsynchronous: Bool { settings.contains { $0 == ("replication.mode", "async") } }
 
-  /// How many replicas must respond; nil if that depends on where they are.
+  /// The number of replicas that must respond, or nil if that number depends on the replicas'
+  /// locations.
   func needed(of replicas: Int) -> Int? { count(replicas) }
 
   /// What a request waits for, given the replication factor.
@@ -81,7 +82,7 @@ public struct ConsistencyChoice: Equatable, Sendable {
     .init("\(count)", "storage.\(access == .read ? "r" : "w")=\(count)") { _ in count }
   }
 
-  /// The choice that `text` names, in any case and with `-` or `_`.
+  /// Finds the choice named `text`. The match ignores case and treats `-` and `_` as equal.
   static func find(_ text: String, among choices: [ConsistencyChoice]) -> ConsistencyChoice? {
     let word = text.lowercased().replacing("-", with: "_")
     return choices.first { $0.id.replacing("-", with: "_") == word }

@@ -7,13 +7,13 @@ public struct Product: Equatable, Sendable {
   public let name: String
   public let kind: Kind
   let aliases: [String]
-  /// The command that shows where the product's nodes are.
+  /// The command that lists the product's nodes and their locations.
   public let nodesFrom: String
   /// Where the user can look up the replication factor in this product. Nil if every node stores
   /// all keys.
   private let replicasSource: String?
-  /// The product's name for a voter that stores no data, and the number of such voters to assume.
-  /// Nil if the product has none.
+  /// What the product calls a voter that stores no data, and how many such voters to assume. Nil if
+  /// the product has no such voters.
   public let voters: Voters?
   /// The product's consistency levels. The first level in each list is the default.
   public private(set) var reads: [ConsistencyChoice] = []
@@ -25,7 +25,7 @@ public struct Product: Equatable, Sendable {
   let testedVersion: String?
   /// How the real product differs from the model.
   public let differences: String
-  /// The command name of a fault that doesn't apply to this product and is therefore not tried.
+  /// The action verb of a fault that doesn't apply to this product. That fault is not tested.
   let skippedFault: String?
   let settings: [Setting]
 

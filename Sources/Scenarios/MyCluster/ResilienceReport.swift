@@ -1,9 +1,9 @@
 import ClusterSim
 import Formatting
 
-/// Puts what was measured about the user's cluster into words.
+/// Describes the results of testing the user's cluster in plain language.
 public struct ResilienceReport: Sendable {
-  /// The worst of the failures of one kind.
+  /// One row of the report, which shows the worst failure of a given kind.
   public struct Row: Sendable {
     public let title: String
     public let worst: MeasuredRisk
@@ -125,8 +125,8 @@ public struct ResilienceReport: Sendable {
       isBad: !lasting.isEmpty || worst.cost.loss.writes > 0)
   }
 
-  /// Describes the failure that loses the most writes, if it loses far more writes than losing a
-  /// single machine does.
+  /// Describes the failure that loses the most writes. Nil unless it loses more than twice as many
+  /// writes as the loss of a single machine does.
   private var dataLoss: Sentence? {
     let usual = results.risks.filter(\.isLoss).map(\.cost.loss.writes).max() ?? 0
     guard let worst = results.risks.max(by: { $0.cost.loss.writes < $1.cost.loss.writes }),
@@ -150,7 +150,7 @@ public struct ResilienceReport: Sendable {
 
   // MARK: Rules
 
-  /// Describes the failure that was measured, and the cluster's rules that are relevant to it.
+  /// Describes the measured failure and the rules of the cluster that are relevant to that failure.
   public func explanation(_ row: Row) -> String {
     let (product, replicas) = (cluster.product, cluster.replicationFactor)
     var parts = [
@@ -184,8 +184,8 @@ extension UserCluster {
     racks == nil && product.engine != .leaderless ? "machine" : "rack"
   }
 
-  /// Returns how many of the votes in a failover are cast from this data center. Returns nil if the
-  /// number differs from key to key.
+  /// Returns the number of failover votes that this data center holds, and the total number of
+  /// votes. Returns nil if the number differs from key to key.
   public func votes(in location: String) -> (there: Int, all: Int)? {
     let nodes = nodes.map(\.location)
     let separate = voters.flatMap { repeatElement($0.name, count: $0.nodes) }

@@ -2,8 +2,8 @@ import ClusterSim
 
 /// A failure of the user's cluster, and what it cost.
 public struct MeasuredRisk: Equatable, Sendable {
-  /// The role of the machine or place that a failure hits. The case `node` is for nodes that have
-  /// no single role, either because the store is leaderless or because every node leads some
+  /// The role of the machine or location that fails. The case `node` is for nodes that have no
+  /// single role, either because the database is leaderless or because every node leads some
   /// shards.
   enum Subject: Sendable { case leader, follower, node, voter, zone, dataCenter, other }
 
@@ -31,7 +31,7 @@ public struct MeasuredRisk: Equatable, Sendable {
 
 /// The results of testing the user's cluster so far.
 public struct ResilienceResults: Equatable, Sendable {
-  /// A change that, according to the measurements, helps against the failure that it targets.
+  /// A change that was measured to mitigate the failure that it targets.
   public struct Advice: Equatable, Sendable {
     public let advice: ClusterAdvice
     /// The cost of the same failure after the change.
@@ -46,7 +46,7 @@ public struct ResilienceResults: Equatable, Sendable {
   /// The median latency of a write in the healthy cluster, in milliseconds.
   public var writeLatency: Double?
   public var risks: [MeasuredRisk] = []
-  /// How many failures are tried.
+  /// The number of failures to test.
   public var count = 0
   /// Whether failures are tried on only some of the nodes.
   public var isSampled: Bool { cluster.nodeCount > RiskStudy.maxNodesTried }

@@ -173,8 +173,8 @@ extension UserCluster {
     answeredQuestions.append(.write)
   }
 
-  /// For each name that some product uses for a consistency level, the IDs of the levels that the
-  /// name may mean.
+  /// Maps each product-specific name for a consistency level to the IDs of the levels that it may
+  /// refer to.
   private static let levelAliases = [
     "-1": ["all"], "secondary": ["nearest", "any"], "secondarypreferred": ["nearest"],
     "replica": ["any"], "any": ["any", "nearest"], "primary": ["primary", "leader"],

@@ -60,8 +60,8 @@ public struct UserCluster: Equatable, Sendable {
   var overrides: [Product.Setting] = []
   var pasteNotes: [String] = []
 
-  // The replication factor that the user chose. This and the following choices are nil as long as
-  // the product's default applies.
+  // The replication factor that the user chose. This property and the following ones are nil if the
+  // user kept the product's default.
   var chosenReplicas: Replicas?
   var chosenRead: ConsistencyChoice?
   var chosenWrite: ConsistencyChoice?
@@ -104,8 +104,8 @@ public struct UserCluster: Equatable, Sendable {
 
   public var write: ConsistencyChoice {
     get {
-      // MongoDB's default write concern is w:1 if the replica set depends on arbiters so much that
-      // one dead node could block majority writes.
+      // MongoDB's default write concern is w:1 if, because the replica set has arbiters, one dead
+      // node could block majority writes.
       let reliesOnArbiters =
         product.decider == .members && voterCount > 0
         && nodeCount <= (nodeCount + voterCount) / 2 + 1
@@ -123,8 +123,8 @@ public struct UserCluster: Equatable, Sendable {
     return ConsistencyChoice.find("one", among: choices) ?? choices[0]
   }
 
-  /// The voters that run on their own hosts, by location. Such a location may have no storage
-  /// nodes.
+  /// The voters that run on their own hosts, by location. A location that has voters need not have
+  /// any storage nodes.
   public var voters: [Location] {
     get { chosenVoters ?? spreadVoters(product.voters?.defaultCount ?? 0) }
     set { chosenVoters = newValue }

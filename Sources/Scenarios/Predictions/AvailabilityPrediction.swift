@@ -2,7 +2,7 @@ import ClusterSim
 import Consistency
 import Formatting
 
-/// Predicts read and write availability with the binomial distribution.
+/// Predicts read and write availability using the binomial distribution.
 enum AvailabilityPrediction {
   static func of(_ simulation: Simulation) -> [Prediction] {
     let storage = simulation.settings.storage

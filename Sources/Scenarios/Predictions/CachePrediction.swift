@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// Predicts the hit ratios of the cache servers by Che's approximation.
+/// Predicts the hit ratios of the cache servers using Che's approximation.
 enum CachePrediction {
   /// Only this many cache servers get a prediction.
   private static let maxServers = 8

@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// Predicts how long a stopped node stays unsuspected, for the current failure detector.
+/// Predicts how long the current failure detector takes to suspect a stopped node.
 enum DetectionPrediction {
   static func of(_ simulation: Simulation) -> Prediction? {
     let settings = simulation.settings.membership
@@ -68,8 +68,8 @@ enum DetectionPrediction {
     let interval = settings.gossipInterval.seconds
     let peersPerRound = Double(min(settings.fanout, nodes - 1))
     // On average, a node's last heartbeat is half a gossip interval old when the node stops.
-    // Several peers received that heartbeat directly. The first of them to check its timeout does
-    // so after interval / (peersPerRound + 1) on average.
+    // Several peers received that heartbeat directly. The first of those peers checks for a timeout
+    // after an average of interval / (peersPerRound + 1).
     let between =
       interval / (peersPerRound + 1) - interval / 2
       + GossipPrediction.oneWay(simulation.storageNodes, simulation)

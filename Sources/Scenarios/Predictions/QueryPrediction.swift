@@ -1,8 +1,8 @@
 import ClusterSim
 import Formatting
 
-/// Predicts the tail latency and availability of scatter-gather queries, assuming that subqueries
-/// are slow and fail independently.
+/// Predicts the tail latency and availability of scatter-gather queries. It assumes that each
+/// subquery's delays and failures are independent of the others'.
 enum QueryPrediction {
   static func of(_ simulation: Simulation) -> [Prediction] {
     let metrics = simulation.queryMetrics

@@ -49,8 +49,8 @@ enum QueuePrediction {
         + "The jobs of one request don't arrive independently of each other.")
   }
 
-  /// Whether two mean service times are similar. Very different means give a mixed distribution,
-  /// which has longer waits than an exponential one.
+  /// Whether two mean service times are similar. If they are very different, service times follow a
+  /// mixture distribution, which causes longer waits than an exponential distribution does.
   private static func areSimilar(_ one: Double, _ other: Double) -> Bool {
     max(one, other) <= 2 * min(one, other)
   }

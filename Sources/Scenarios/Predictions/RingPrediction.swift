@@ -1,7 +1,8 @@
 import ClusterSim
 import Formatting
 
-/// Predicts how unevenly the nodes share the ring, by the Beta distribution of their shares.
+/// Predicts how unevenly the ring is divided among the nodes, using the Beta distribution of their
+/// shares.
 enum RingPrediction {
   static func of(_ simulation: Simulation) -> Prediction? {
     let members = simulation.storageNodes.map { simulation.host($0) }.filter {

@@ -1,10 +1,10 @@
 import ClusterSim
 import Formatting
 
-/// Predicts stale reads by probabilistically bounded staleness.
+/// Predicts stale reads using probabilistically bounded staleness (PBS).
 enum StalenessPrediction {
-  /// This many trials give two significant digits for a share of a few percent. The sampled delays
-  /// are no more precise than that.
+  /// The number of trials. It is enough to estimate a share of a few percent to two significant
+  /// digits. More trials would not help, because the sampled delays are no more precise than that.
   private static let trials = 4000
 
   static func of(_ simulation: Simulation) -> Prediction {

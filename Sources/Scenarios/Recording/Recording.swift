@@ -3,9 +3,8 @@ import ClusterSim
 /// The actions of a session and its final state. Together with the scenario, this reproduces the
 /// run exactly, event for event.
 public struct Recording: Equatable, Sendable {
-  /// A recorded action, with the exact number of simulation events that came before it. The
-  /// action's time alone would not tell whether it came before or after other events with the same
-  /// time.
+  /// A recorded action, with the exact number of simulation events that preceded it. The timestamp
+  /// alone would not order the action among events that have the same timestamp.
   public struct Entry: Equatable, Sendable {
     public var after: Int
     public var done: TimedAction
@@ -74,8 +73,8 @@ extension Recording {
       self.precision = precision
     }
 
-    /// The end of a recording. It has a precision of 1ms, because files round a zero-length session
-    /// up to 1ms.
+    /// Returns the moment at which a recording ends. Its precision is 1ms, because a zero-length
+    /// session is saved as 1ms long.
     public static func end(_ time: Instant, after events: Int) -> Moment {
       Moment(time, after: events, precision: .milliseconds(1))
     }
@@ -85,8 +84,8 @@ extension Recording {
         || (simulation.now > time - precision && simulation.eventsProcessed > events)
     }
 
-    /// The time up to which all events are certain to come before this moment, whatever the event
-    /// count is.
+    /// The latest time at which every event is certain to precede this moment, regardless of the
+    /// event count.
     public var settled: Instant { time - precision }
 
     /// The number of events still to process before this moment.

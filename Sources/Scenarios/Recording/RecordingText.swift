@@ -1,8 +1,8 @@
 import ClusterSim
 import FileFormats
 
-/// Writes a session as a scenario file. It has only what differs from the defaults, so that it can
-/// be pasted into an issue.
+/// Writes a session as a scenario file. The file contains only values that differ from the
+/// defaults, so it is short enough to paste into an issue.
 public enum RecordingText {
   /// The maximum number of actions in a file, including planned ones.
   public static let maxActions = ActionListReader.actionLimit

@@ -7,7 +7,8 @@ public struct ReplayReport {
   private let run: ScenarioRun
   private let build: String
 
-  /// A report of a finished run of a recording; `build` names the program that replayed it.
+  /// Creates a report for a finished replay of a recording. `build` identifies the build of the
+  /// program that replayed it.
   public init(_ run: ScenarioRun, build: String) {
     self.run = run
     self.build = build

@@ -47,8 +47,8 @@ extension JSONValue {
 }
 
 extension MetricText {
-  /// Adds an OpenMetrics metric family for each metric, with one sample for each of the given
-  /// objects (owners) that has a value for it.
+  /// Adds one OpenMetrics family per metric. The family has one sample for each of the given
+  /// objects (owners). An object that has no value for the metric is skipped.
   mutating func add<Owner>(
     _ definitions: [MetricDefinition<Owner>], prefix: String = "",
     _ owners: [(labels: [(String, String)], owner: Owner)]

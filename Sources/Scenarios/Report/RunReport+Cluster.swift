@@ -11,7 +11,7 @@ extension RunReport {
       ])
   }
 
-  /// The best possible and the predicted hit ratios for a cache server's latest requests.
+  /// The optimal hit ratio and the predicted hit ratios for a cache server's most recent requests.
   private static func outlook(
     ofCache index: Int, _ simulation: Simulation
   ) -> [(String, JSONValue)] {

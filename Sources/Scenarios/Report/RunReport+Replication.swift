@@ -2,7 +2,8 @@ import ClusterSim
 import FileFormats
 
 extension RunReport {
-  /// The report's replication field, which is present only if the engine ships a log.
+  /// The report's `replication` field, which is present only if the engine replicates by log
+  /// shipping.
   static func replication(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard let metrics = simulation.replicationMetrics else { return [] }
     return [
@@ -64,8 +65,8 @@ extension RunReport {
 
   /// Returns the timing of a failover, measured from the fault. `detection_s` is the time until a
   /// replica first asks for a promotion. `promotion_s` is the time until the new primary accepts
-  /// requests. `redirect_s` is the time until every node that the new primary can reach sends its
-  /// requests there.
+  /// requests. `redirect_s` is the time until all nodes reachable from the new primary send their
+  /// requests to it.
   private static func failover(_ failover: Failover, _ simulation: Simulation) -> JSONValue {
     func seconds(_ span: SimDuration?) -> JSONValue { .number(span?.seconds) }
     return .object([
@@ -82,8 +83,9 @@ extension RunReport {
     ])
   }
 
-  /// The timing of a server that joined a running group: `copied_s` until it had the snapshot, and
-  /// `counts_s` until it had caught up and counted as a member.
+  /// Returns the timing of a server that joined a running group. `copied_s` is the time until the
+  /// server had received the snapshot. `counts_s` is the time until it had caught up and counted as
+  /// a member.
   private static func arrival(_ arrival: ReplicaArrival, _ simulation: Simulation) -> JSONValue {
     func after(_ moment: Instant?) -> JSONValue {
       .number(moment.map { ($0 - arrival.began).seconds })

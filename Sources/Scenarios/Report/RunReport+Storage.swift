@@ -28,7 +28,8 @@ extension RunReport {
     ])
   }
 
-  /// The acknowledged writes that are permanently lost, by cause, with details of the most recent.
+  /// The number of acknowledged writes that are permanently lost, by cause, with details of the
+  /// most recent losses.
   static func lostWrites(_ simulation: Simulation) -> JSONValue {
     let lost = simulation.lostWrites
     return .object([
@@ -72,11 +73,11 @@ extension RunReport {
   }
 }
 
-// Measures the "else" half of PACELC (Abadi, 2012): the latency that the settings cost when there
-// is no partition.
+// Measures the "else" half of PACELC (Abadi, 2012): the latency that the consistency settings add
+// when there is no partition.
 extension RunReport {
-  /// The latency that consistency cost each location before the first fault, or null if the metrics
-  /// for that period have been discarded.
+  /// The latency that consistency added in each location before the first fault. It is null if the
+  /// metrics for that period have been discarded.
   static func pacelc(_ simulation: Simulation) -> JSONValue {
     guard let before = simulation.metrics.phases.first, before.label == "before" else {
       return .null
@@ -91,8 +92,8 @@ extension RunReport {
       })
   }
 
-  /// The latencies of the requests that the database served, measured both to completion and to the
-  /// first replica's response. `waited_mean` is the mean difference between the two.
+  /// Two latencies for the requests that the database served: the time to completion, and the time
+  /// to the first replica's response. `waited_mean` is the mean difference between the two.
   static func cost(_ cost: ConsistencyCost) -> JSONValue {
     .object([("read", latencies(cost.reads)), ("write", latencies(cost.writes))])
   }

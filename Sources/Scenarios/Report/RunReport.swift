@@ -58,8 +58,8 @@ public enum RunReport {
         + sharding(simulation) + history(simulation))
   }
 
-  /// Returns the report field that counts the hints and repairs missing from the exported history.
-  /// These counts plus the ones in the history equal the totals in the report's `repair` field. The
+  /// Returns the report field that counts the hints and repairs that the exported history omits.
+  /// Adding these counts to the history's own gives the totals in the report's `repair` field. This
   /// field is present only if a history is exported.
   private static func history(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard let untold = simulation.unrecordedRepairs else { return [] }

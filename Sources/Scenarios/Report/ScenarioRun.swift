@@ -16,7 +16,7 @@ public struct ScenarioRun {
   private var position = 0
   /// Recorded actions that the cluster refused in this run.
   public private(set) var refused: [String] = []
-  /// The event count at which a recording ends; nil if the run has a given length.
+  /// The event count at which the recording ends, or nil if the run has a fixed duration instead.
   private let lastEvent: Int?
   private let lateActionsWarning: String?
 
@@ -85,15 +85,17 @@ public struct ScenarioRun {
   public struct ObjectiveOutcome: Sendable {
     public let condition: Condition
     /// Whether the objective was met, or nil if that is unknown. An objective must hold at the end
-    /// or, if it has a `for`, for that long at some point.
+    /// of the run. An objective with `for DURATION` must instead hold for that duration at some
+    /// point.
     public let isMet: Bool?
     public let status: ConditionStatus
     /// If the run ended too early to check the objective, a message that says so.
     public let notCheckedReason: String?
   }
 
-  /// The result of each objective. An objective counts as missed only if the run lasted for the
-  /// scenario's whole duration and at least as long as the objective's `for`.
+  /// The result of each objective. An objective can count as missed only if the run was long
+  /// enough. The run must cover both the scenario's whole duration and the objective's `for`
+  /// duration.
   public var objectives: [ObjectiveOutcome] {
     watches.indices.map { index in
       let condition = watches[index].condition
@@ -153,7 +155,8 @@ public struct AnswerableShares: Sendable, Equatable {
   /// The sums of the sampled shares, indexed by the phase of the run and then by location. A new
   /// phase starts when a setting changes, or when a period with active faults begins or ends.
   private var sums: [[Sum]] = []
-  /// The latest shares by location, cached until the cluster state that they depend on changes.
+  /// The most recently computed shares, by location. They are cached until the relevant cluster
+  /// state changes.
   private var latest: [Share] = []
   private var standing: Simulation.AvailabilityInputs?
 

@@ -2,8 +2,9 @@ import ClusterSim
 import FileFormats
 import Formatting
 
-/// Compares any number of runs of one seed, with one row per metric and one column per variant. The
-/// text form has the main client metrics, and the JSON form has every metric of every run.
+/// Compares any number of runs that use the same seed, with one row per metric and one column per
+/// variant. The text form has the main client metrics, and the JSON form has every metric of every
+/// run.
 public struct VariantTable {
   private let varied: [String]
   private let common: [String]
@@ -155,8 +156,9 @@ public struct VariantTable {
 
   // MARK: Output formats
 
-  /// The table as text. The column headings are the varied values if the table then fits in 80
-  /// columns. Otherwise they are letters, with a legend above the table.
+  /// The table as text. Each column is headed by its variant's setting values, provided that the
+  /// table still fits in 80 characters. Otherwise the headings are letters, with a legend above the
+  /// table.
   public var text: String {
     var lines = [title + ":"]
     if !common.isEmpty { lines.append("  all with \(common.joined(separator: " "))") }

@@ -135,8 +135,8 @@ struct ReviewReader {
     return try reader.entries(node, "`\(name)`", example: example)
   }
 
-  /// Reads a list of lesson IDs. The list may also be a mapping from each ID to a sentence that
-  /// introduces the next lesson.
+  /// Reads the lesson IDs of a tour. They are written either as a list, or as a mapping from each
+  /// ID to a sentence that introduces the next lesson.
   private func tour(_ node: YAMLNode) throws(ScenarioError) -> [ReviewTopic.Stop] {
     if case .sequence = node.content {
       return try reader.list(node, "tour", limit: 64).map { item throws(ScenarioError) in
@@ -271,9 +271,9 @@ struct ReviewReader {
     return (Sanitized.line(entries[0].key), metric.sinceStart)
   }
 
-  /// Reads one of the clusters that a claim compares. Its definition may have settings by path, a
-  /// `cluster` section as in a scenario, and actions under `do`. The paths of the settings are
-  /// appended to `paths`.
+  /// Reads one of the clusters that a claim compares. The cluster's definition may contain settings
+  /// keyed by path, a `cluster` section like a scenario's, and actions under `do`. The settings'
+  /// paths are appended to `paths`.
   private func side(
     _ entry: YAMLNode.Entry, _ common: ClusterConfiguration, _ setup: [YAMLNode],
     always: YAMLNode?, paths: inout [String]
@@ -311,8 +311,8 @@ struct ReviewReader {
 }
 
 extension Metric {
-  /// This metric, restricted to the period during which a course review claim is measured. A metric
-  /// that can't be restricted to a period is returned unchanged.
+  /// This metric, restricted to the measurement period of a claim's experiment. A metric that can't
+  /// be restricted to a period is returned unchanged.
   fileprivate var sinceStart: Metric {
     guard case .measured(let name, .part(let part, .run)) = self,
       MetricCatalog.find(name)?.supportsInterval == true

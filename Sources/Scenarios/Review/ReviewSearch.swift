@@ -6,7 +6,8 @@ public struct ReviewSearch: Sendable {
   /// The query and each of its words, normalized, with a space at both ends.
   private let phrase: [UInt8]
   private let words: [[UInt8]]
-  /// Whether incomplete words, and words that are scattered over a text, count as a match.
+  /// Whether to accept loose matches, in which the query's words are incomplete or are not adjacent
+  /// in the text.
   private var isLoose = true
 
   private static let space = UInt8(ascii: " ")
@@ -133,8 +134,8 @@ public struct ReviewSearch: Sendable {
   }
 
   /// Returns the matching items, best first, with ties in their original order. An item is left out
-  /// if its score is less than an eighth of the best score or of `reference`, because such an item
-  /// merely mentions the query's words.
+  /// if it scores less than an eighth of the best score, or less than an eighth of `reference`.
+  /// Such an item merely mentions the query's words.
   public func best<Item>(_ items: [Item], reference: Int = 0, _ fields: (Item) -> [Field]) -> [Item]
   {
     let scores = items.map { score(fields($0)) }

@@ -13,7 +13,8 @@ public struct ReviewTopic: Equatable, Sendable {
   /// is not a learning path.
   public internal(set) var path: String?
   public internal(set) var lessons: [LessonCard] = []
-  /// Lessons from other topics that this topic lists, in place of lessons of its own.
+  /// Lessons borrowed from other topics. If there are any, this topic lists them instead of its own
+  /// lessons.
   public internal(set) var tour: [Stop] = []
   /// The paragraphs shown at the end of the learning path, below the learner's results.
   public internal(set) var summary: [String] = []
@@ -38,12 +39,11 @@ public struct ReviewTopic: Equatable, Sendable {
   public var lessonIDs: [String] { tour.isEmpty ? lessons.map(\.id) : tour.map(\.lesson) }
 }
 
-/// The texts about a lesson that the menu and the lesson's last page show.
+/// The text that is shown about a lesson in the menu and on the lesson's last page.
 public struct LessonCard: Equatable, Sendable {
   public let id: String
-  /// The technical term that the lesson teaches. In a lesson where the learner diagnoses an
-  /// incident, the term is the answer, so it stays hidden until the learner has solved the
-  /// incident.
+  /// The technical term that the lesson teaches. If the learner has to diagnose an incident, the
+  /// term would give away the answer, so it stays hidden until the incident is solved.
   public let term: String
   /// A short description that the menu shows in place of the lesson's `about` text.
   public let teaser: String?
@@ -87,8 +87,9 @@ public struct Term: Equatable, Sendable {
     see.map { lesson == nil ? "clustertop \($0)" : "clustertop lesson \($0)" }
   }
 
-  /// Returns a sentence that tells the user to go to `place` to see this glossary term in action.
-  /// If the term is not simulated, the sentence says so and offers `place` as the closest example.
+  /// Returns a sentence that refers the user to `place` for a demonstration of this glossary term.
+  /// If the simulator does not model the term, the sentence says so and offers `place` as the
+  /// closest example.
   public func pointer(to place: String?) -> String? {
     if isSimulated { return place.map { "See: \($0)" } }
     return "Not simulated here." + (place.map { " Nearest: \($0)" } ?? "")

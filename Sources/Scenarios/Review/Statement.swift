@@ -38,8 +38,8 @@ public struct Statement: Equatable, Sendable {
     /// The clusters to compare. The claim is verified on the first and the last, and the others are
     /// only for exploring.
     public let sides: [Side]
-    /// The index of the compared cluster that should have the larger value, which is either the
-    /// first or the last one. Nil if the values must be equal.
+    /// The index of the cluster whose value should be larger, according to the claim. This is
+    /// either the first or the last cluster. Nil if the values should be equal.
     public let larger: Int?
     /// A second metric that shows the other side of the trade-off.
     public let secondary: SecondaryMetric?
@@ -48,13 +48,12 @@ public struct Statement: Equatable, Sendable {
     public let length: SimDuration
     /// All differences between the first and the last of the compared clusters.
     public let differences: [Difference]
-    /// The names of the differences that the claim explicitly declares between its compared
-    /// clusters.
+    /// The names of the differences between the clusters that are explicitly declared in the claim.
     let declared: [String]
 
-    /// The names of the differences between the compared clusters that the claim does not declare.
-    /// If the clusters differ in only one way, that difference is what the claim is about, so it
-    /// needs no declaration.
+    /// The names of the cluster differences that are not declared in the claim. If the clusters
+    /// differ in only one way, that difference is the subject of the claim, so it need not be
+    /// declared.
     public var undeclared: [String] {
       differences.count > 1 ? differences.map(\.name).filter { !declared.contains($0) } : []
     }

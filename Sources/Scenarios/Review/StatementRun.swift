@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Measures one of the clusters that are compared to check a course review claim. The measurement
-/// advances one time interval at a time.
+/// Measures one cluster in the experiment that verifies a system design claim. The measurement
+/// advances one time slice at a time.
 public struct StatementRun {
   public struct Result: Equatable, Sendable {
     public fileprivate(set) var value: Double?

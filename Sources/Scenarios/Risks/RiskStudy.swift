@@ -27,8 +27,8 @@ public struct Risk: Equatable, Sendable {
   public struct Cost: Equatable, Sendable {
     /// The client outcomes during the observation period that follows the failure.
     public let clients: Outcomes
-    /// The harm to clients beyond that in a run without the failure. Failed requests and stale
-    /// reads are counted during a fixed observation period after the failure. Lost writes are
+    /// The additional harm to clients, compared with a run without the failure. Failed requests and
+    /// stale reads are counted during a fixed observation period after the failure. Lost writes are
     /// counted until the cluster has stabilized.
     public fileprivate(set) var loss: Loss
     /// The number of reads in `loss.stale` that returned a value overwritten more than 100ms
@@ -46,8 +46,8 @@ public struct Risk: Equatable, Sendable {
     /// The objectives that don't hold at the end of the observation period after the failure.
     public let missedObjectives: [Condition]
 
-    /// How long it takes until clients are served as before, with the failure still in place. It is
-    /// zero if they never notice, and nil if requests keep failing.
+    /// The time until service returns to normal while the failure is still in effect. It is zero if
+    /// clients never notice the failure, and nil if requests keep failing.
     public var recoveryTime: SimDuration? { settlement.recoveryTime }
 
     /// A description of whether and when service recovers from the failure, such as `back after
@@ -71,8 +71,8 @@ public struct Risk: Equatable, Sendable {
     public func summary(isShort: Bool = false) -> String {
       guard loss.writes > 0 else { return recovery }
       let lost = "\(counted(loss.writes, isShort ? "write" : "acknowledged write")) lost"
-      // In the short form, put the lost writes first if the description of the recovery is long, so
-      // that they are not pushed off the screen.
+      // In the short form, put the lost writes first if the recovery text is long. Otherwise the
+      // lost writes could be pushed off the screen.
       return isShort && recovery.count > 22 ? "\(lost), \(recovery)" : "\(recovery), \(lost)"
     }
 
@@ -85,8 +85,8 @@ public struct Risk: Equatable, Sendable {
 }
 
 /// Answers the question "What would hurt most?". For each single failure, it runs a copy of the
-/// cluster with that failure and compares it with a copy without any. The scenario's scheduled
-/// actions are skipped in both copies. The work is done in small increments.
+/// cluster with that failure and compares the result with a failure-free copy. Both copies skip the
+/// scenario's scheduled actions. The work is done in small increments.
 public struct RiskStudy {
   /// The measurement of one risk.
   private struct Trial {
@@ -107,11 +107,11 @@ public struct RiskStudy {
   /// The length of the observation period after each failure, as used by the dashboard and the
   /// commands.
   public static let span = SimDuration.seconds(20)
-  /// The largest cluster in which reports try each fault on every node. In larger clusters, they
-  /// try it on only a few nodes.
+  /// The maximum cluster size at which reports try each fault on every node. In larger clusters,
+  /// each fault is tried on only a few nodes.
   public static let maxNodesTried = 20
-  /// If a cluster fails at least this share of its requests without any fault, it has a problem
-  /// that is worth reporting by itself.
+  /// If at least this share of requests fails even without a fault, the cluster has a problem that
+  /// is worth reporting separately.
   public static let notableFailedShare = 0.001
 
   /// The number of nodes per location on which a report tries each fault.
@@ -128,9 +128,9 @@ public struct RiskStudy {
   /// until that run has reached the end of the period.
   public private(set) var baselineClients: Outcomes?
   private var normalShares: [Double] = []
-  /// The number of lost writes over time in the run without a failure. It is recorded at the end of
-  /// the observation period, and again at each later time at which a run with a failure could be
-  /// declared stable.
+  /// The number of lost writes over time in the baseline run, which has no failure. The first count
+  /// is taken at the end of the observation period. Later counts are taken at every time at which
+  /// another run could be declared stable.
   private var baselineLostWrites: [(at: Instant, count: Int)] = []
 
   /// - Parameters:
@@ -189,7 +189,7 @@ public struct RiskStudy {
     1 - Double(pending.count + (trial == nil ? 0 : 1)) / Double(max(1, risks.count))
   }
 
-  /// Simulates about `events` more events. Returns false if everything had been measured already.
+  /// Simulates about `events` more events. Returns false if there was nothing left to measure.
   public mutating func advance(events: Int = Fork.slice) -> Bool {
     guard let baselineClients else {
       guard advanceBaseline(to: end, events) else { return true }

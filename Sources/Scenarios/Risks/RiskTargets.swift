@@ -32,8 +32,8 @@ struct RiskTargets {
   /// Returns one risk for each possible target of the fault, using the fault's default magnitude.
   func risks(of record: FaultDefinition) -> [Risk] {
     let amount = record.choices.isEmpty ? "" : record.choices[record.defaultChoice]
-    // The hosts that vote on failovers exchange no simulated messages, so killing them is the only
-    // fault that affects them.
+    // The hosts that vote on failovers exchange no simulated messages, so `kill` is the only fault
+    // that affects them.
     let skipped = record.verb == "kill" ? [] : simulation.configuration.voters.map(\.name)
     return targets(of: record).filter { !skipped.contains($0.words) }.compactMap { target in
       let text = [record.verb, target.words, amount].filter { !$0.isEmpty }.joined(separator: " ")

@@ -6,10 +6,10 @@ enum StudentT {
   /// The 97.5% quantile t for the given degrees of freedom, so that 95% of the distribution lies
   /// between -t and t.
   ///
-  /// It is found by bisection over the finite series for whole degrees of freedom (Abramowitz and
-  /// Stegun, Handbook of Mathematical Functions, 26.7.3 and 26.7.4). Beyond 2000 degrees it uses
-  /// the first terms of the expansion around the normal quantile (26.7.5), which agree to 1e-9
-  /// there.
+  /// The quantile is found by bisection, using the finite series for integer degrees of freedom
+  /// (Abramowitz and Stegun, Handbook of Mathematical Functions, 26.7.3 and 26.7.4). Above 2,000
+  /// degrees of freedom, the first terms of the expansion around the normal quantile (26.7.5) are
+  /// used instead. At that point the two methods agree to within 1e-9.
   static func quantile975(_ degrees: Int) -> Double {
     precondition(degrees > 0)
     if degrees > 2000 {
@@ -27,7 +27,7 @@ enum StudentT {
     return (low + high) / 2
   }
 
-  /// The share of the distribution within plus and minus `t`.
+  /// The share of the distribution that lies between `-t` and `t`.
   static func inside(_ t: Double, _ degrees: Int) -> Double {
     let angle = atan(t / Double(degrees).squareRoot())
     let (sine, cosine) = (sin(angle), cos(angle))

@@ -12,7 +12,8 @@ public struct SweepMerge {
     let number: Int
   }
   private var runs: [Run] = []
-  /// The file of each shard, by its number minus one; nil if it was not added yet.
+  /// The file name of each shard, indexed by the shard's number minus one. An entry is nil if that
+  /// shard has not been added yet.
   private var shards: [String?] = []
   private var identity: JSONValue?
   private var total = 0

@@ -68,7 +68,7 @@ public struct SweepPlan: Sendable {
     for settings in combinations {
       let varied = try planned.applying(
         overrides: settings.map { "\($0.path)=\($0.value)" }, option: "--vary")
-      // Reject a cluster that cannot be built before any run begins.
+      // Before any run begins, check that the cluster can be built.
       do { _ = try Simulation(varied.configuration) } catch {
         throw ScenarioError(file: scenario.name, message: error.message)
       }
@@ -133,8 +133,8 @@ public struct SweepLine: Sendable {
   public let seed: UInt64
   public let settings: [(path: String, value: String)]
   public let stateHash: String
-  /// True if every objective was met, and false if any was missed. Nil if the run ended before some
-  /// could be checked and the rest were met.
+  /// True if every objective was met, and false if any was missed. Nil if none was missed but the
+  /// run ended before all could be checked.
   public let holds: Bool?
   public let metrics: [(path: String, value: Double?)]
 

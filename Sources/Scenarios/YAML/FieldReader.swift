@@ -5,7 +5,7 @@ import FileFormats
 struct FieldReader {
   let file: String
 
-  /// The fields of a mapping whose names are all known.
+  /// The fields of a mapping in which every field name is known.
   struct Fields {
     let position: TextPosition
     let entries: [YAMLNode.Entry]
@@ -65,8 +65,8 @@ struct FieldReader {
     if Int(key) != nil { return "'\(key)' is not a field; write decimals with a point, as in 0.5" }
     let (what, word) = ("field of \(table.what)", Sanitized.line(key))
     if let advice = table.advice(word) { return "unknown \(what) '\(word)'; \(advice)" }
-    // Omit fields with dotted names from the list, because they can also be written inside their
-    // group.
+    // Omit dotted field names from the list of known fields, because each such field can also be
+    // written nested inside its group.
     let names = table.fields.map(\.name).filter { !$0.contains(".") }
     return Nearest.message(
       what, word, among: table.fields.flatMap { [$0.name] + $0.aliases },

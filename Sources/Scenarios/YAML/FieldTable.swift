@@ -3,7 +3,7 @@ import ClusterSim
 /// The fields that a mapping in a file may have. `FieldReader` accepts exactly these, and
 /// `ScenarioSchema` describes them to editors.
 struct FieldTable: Sendable {
-  /// How messages name the mapping, such as `a step`.
+  /// The phrase that error messages use for the mapping, such as `a step`.
   let what: String
   let fields: [Field]
   /// Returns a suggested replacement for an unknown field name, or nil if there is none.

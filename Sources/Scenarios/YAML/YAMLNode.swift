@@ -22,7 +22,7 @@ package struct YAMLNode: Equatable, Sendable {
     package let value: YAMLNode
   }
 
-  /// How messages name the kind of value that was found.
+  /// The phrase that error messages use for this kind of value.
   var kind: String {
     switch content {
     case .scalar: isEmpty ? "nothing" : "a single value"

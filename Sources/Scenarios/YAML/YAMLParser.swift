@@ -9,8 +9,8 @@ package struct YAMLParser {
   /// The position of the end of the text. It is needed because libyaml reports an error at the end
   /// of the text as being one line further down.
   private let end: TextPosition
-  /// The position of the first no-break space. Text copied from a web page often has them, and YAML
-  /// does not treat them as whitespace.
+  /// The position of the first no-break space. Text copied from a web page often contains such
+  /// spaces, and YAML does not treat them as whitespace.
   private let noBreakSpace: TextPosition?
   private var nodes = 0
   /// Whether the file belongs to another program. Such files may use anchors, aliases and tags.

@@ -4,8 +4,8 @@ struct CacheServer {
   var store = CacheStore()
   var dirty = WriteBuffer()
   var window = RequestWindow()
-  /// For each key, the handle of the database fetch in flight that later cache misses may share, or
-  /// `.max` if there is none.
+  /// For each key, the handle of its in-flight database fetch, or `.max` if there is none. Later
+  /// cache misses on the key may share that fetch.
   private var leaders: ContiguousArray<UInt64> = []
 
   /// The number of cache misses that shared a database fetch already in flight.

@@ -39,8 +39,8 @@ struct RequestWindow {
       if !seen[Int(key)] { keys.append(key) }
       seen[Int(key)] = true
     }
-    // Add the artificial warm-up requests in reverse order. The last key warmed up always stays in
-    // the cache, so it should be the key that the real requests need first.
+    // Add the artificial warm-up requests in reverse order. The key of the last warm-up request
+    // always stays in the cache, so it should be the key that the real requests need first.
     for key in keys.reversed() { append(key) }
     for offset in ring.indices { append(ring[(next + offset) % ring.count] >> 1) }
     return BeladyOptimum(trace).replay(capacity: capacity)

@@ -68,8 +68,8 @@ extension Clients {
     }
   }
 
-  /// The position of a version in the order of its key's versions. Nil with vector versions,
-  /// which have no total order, and for a write that is only in the message queue so far.
+  /// Returns a version's position among the versions of its key. Returns nil for vector versions,
+  /// which have no total order, and for a write that has only reached the message queue.
   func historyVersion(_ found: Versioned, of operation: Operation, _ world: inout World) -> Int64? {
     switch world.settings.storage.versions {
     case .lastWriteWins where operation.kind == .write && found.version == .none: nil

@@ -315,8 +315,8 @@ extension Clients {
       write, key: operation.key, invoked: operation.invoked, at: world.now.nanoseconds)
     {
     case .latest: break
-    // With a replicated log, all writes are ordered. A write that a later write replaced before its
-    // acknowledgment arrived is therefore not lost.
+    // A replicated log orders all writes. A write therefore does not count as lost if a later write
+    // replaced it before the client received the acknowledgment.
     case .discarded where world.hasGroups: break
     case .discarded:
       world.metrics.discarded(location: Int(operation.location), phase: operation.phase)
@@ -444,9 +444,9 @@ extension Clients {
         key: operation.key, entry: entry))
   }
 
-  /// Whether a cache caused a stale read. This is true if the response was a cache hit, if it came
-  /// from a shared database fetch that may have begun before the read, or if only a cache server
-  /// had acknowledged the latest write.
+  /// Whether a cache caused a stale read. This is true in three cases. The response was a cache
+  /// hit. Or it came from a shared database fetch that may have begun before the read. Or the
+  /// latest write had been acknowledged by a cache server but not by the database.
   func isCausedByCache(_ operation: Operation, _ message: Message, _ world: inout World) -> Bool {
     message.hit || message.shared || world.hosts[Int(operation.frontier.node)].kind == .cache
   }

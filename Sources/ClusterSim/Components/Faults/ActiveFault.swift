@@ -23,8 +23,9 @@ struct ActiveFault {
   }
   var timeline: FaultTimeline
   private(set) var effect: Effect
-  /// Where to resume checking whether all nodes have detected the fault. It is the index of the
-  /// last pair of nodes in which one had not yet noticed that the other is unreachable.
+  /// The index of the pair of nodes at which to resume checking whether all nodes have detected the
+  /// fault. At the last check, one node of this pair had not yet noticed that the other is
+  /// unreachable.
   var undecided = 0
   /// How the fault affects requests, if its effect is `degraded`.
   private let degradation: Cause.Kind?

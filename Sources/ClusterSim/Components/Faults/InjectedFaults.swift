@@ -6,15 +6,15 @@ struct InjectedFaults {
   var falseSuspicions = 0
   var activeFaults: [ActiveFault] = []
   var endedFaults: [ActiveFault] = []
-  /// The restarts of machines for a resize, which are recorded only to explain failures.
+  /// The machine restarts caused by resizes. They are recorded only to explain failed requests.
   var restarts: [ActiveFault] = []
   var nextFault = 1
   /// Planned actions that could not be applied, oldest first.
   var refusedActions: [RefusedAction] = []
   /// The number of the scenario's scheduled actions whose time has come.
   var plannedDone = 0
-  /// True in a fork (a copy of the run), which replays the actions that it is given and skips the
-  /// scenario's planned actions.
+  /// True in a fork (a copy of the run). A fork replays only the actions passed to it, and skips
+  /// the scenario's planned actions.
   var ignoresPlan = false
   var recoveryCheckArmed = false
   /// The key whose replicas were most recently found to differ. The next check for differing
@@ -40,8 +40,8 @@ public struct RefusedAction: Sendable, Equatable {
 // Watches the nodes' membership views, and updates each fault's timeline, the event log and the
 // count of false suspicions.
 extension InjectedFaults {
-  /// Processes changes in which nodes this node believes alive, suspect or dead. Only two events
-  /// are logged: when the first node changes its belief, and when all nodes agree.
+  /// Handles changes in a node's beliefs about other nodes (alive, suspect or dead). Only two
+  /// events are logged: when the first node changes its belief, and when all nodes agree.
   mutating func observe(_ changes: [BeliefChange], by node: NodeID, _ world: inout World) {
     for change in changes {
       world.census.note(change)
@@ -124,16 +124,16 @@ extension InjectedFaults {
     return world.census.believingDead(subject) > otherObservers(than: observer, of: subject, &world)
   }
 
-  /// Whether the fault is fully detected: each running node has declared dead every node that the
-  /// fault makes unreachable for it. A half-and-half partition separates O(n²) pairs of nodes, so
-  /// the search starts at the pair that failed this check last time.
+  /// Whether the fault is fully detected. That is the case once each running node has declared dead
+  /// all the nodes that it cannot reach because of the fault. A partition into two halves separates
+  /// O(n²) pairs of nodes, so the search starts at the pair that failed this check last time.
   private mutating func agreed(_ fault: Int, _ world: inout World) -> Bool {
     let hiding = activeFaults[fault]
     let subjects = hiding.down ?? world.storageNodes
     let (rows, count) = (world.storageNodes.count, subjects.count)
     var pair = hiding.undecided % (rows * count)
-    // The search over pairs of nodes may start in the middle of one node's pairs, so visit that
-    // node again at the end.
+    // The search goes through all pairs of nodes, one observing node at a time. It may start
+    // partway through the first observer's pairs, so visit that observer again at the end.
     for _ in 0...rows {
       let observer = world.storageNodes[pair / count]
       let end = (pair / count + 1) * count

@@ -147,8 +147,8 @@ extension Detectors {
     }
   }
 
-  /// Replies to another node's question about a suspected node. The reply has the heartbeat counter
-  /// and incarnation that this node knows for the suspect.
+  /// Replies when another node asks about a node that it suspects. The reply carries the suspect's
+  /// heartbeat counter and incarnation, as far as the replying node knows them.
   mutating func handleConfirmRequest(_ message: Message, _ world: inout World) {
     guard world.members[Int(message.to)] != nil, world.settings.membership.detector != .swim else {
       return

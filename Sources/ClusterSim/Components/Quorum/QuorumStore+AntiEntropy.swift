@@ -212,8 +212,8 @@ extension QuorumStore {
 
   // MARK: Keys
 
-  /// Takes the next Merkle tree leaves that differ and sends this node's versions of their keys,
-  /// within the rate limit. Runs on the node that started the anti-entropy exchange.
+  /// Sends this node's versions of the keys in the next differing Merkle tree leaves, within the
+  /// rate limit. Runs on the node that started the anti-entropy exchange.
   private mutating func requestKeys(_ handle: UInt64, _ world: inout World) {
     let budget = max(
       1, world.settings.storage.antiEntropyRate * Int(Self.keyPeriod) / 1_000_000_000)

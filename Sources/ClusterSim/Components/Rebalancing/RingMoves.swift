@@ -7,7 +7,7 @@ struct RingMoves {
   /// The number of scheduled events that will make nodes drop the keys they no longer own.
   var cleanupsArmed = 0
   var waitingMoves: [Movement.Change] = []
-  /// The nodes that `add` has ordered, which join the ring once they have started.
+  /// The nodes requested by `add` actions. Each one joins the ring once it has started.
   var startingNodes: [NodeID] = []
   /// The most recently finished rebalance of the ring. It is kept only for display.
   var lastRebalance: Rebalance?

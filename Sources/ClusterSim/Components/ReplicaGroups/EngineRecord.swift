@@ -18,8 +18,8 @@ public struct EngineRecord: Sendable {
   /// are joined into one sentence for display.
   public let does: String
   public let then: String
-  /// Returns whether a read can miss the latest write with the given settings. Returns nil if that
-  /// can happen only after a failover.
+  /// Returns whether a read can be stale with the given settings. Returns nil if reads can be stale
+  /// only after a failover.
   public let allowsStaleReads: @Sendable (Settings) -> Bool?
   /// Whether both sides of a partition may accept writes.
   public let bothSidesWrite: @Sendable (Settings) -> Bool

@@ -8,8 +8,8 @@ public struct ReplicaArrival: Sendable, Equatable {
   /// The time at which the server had received the whole snapshot. From then on, the server follows
   /// the log.
   public internal(set) var copiedAt: Instant?
-  /// The time at which the new server caught up and began to count toward majorities and
-  /// acknowledgments.
+  /// The time at which the new server caught up. From then on, the server counts toward majorities
+  /// and toward the acknowledgments that a write needs.
   public internal(set) var countsAt: Instant?
   /// The number of keys, and the bytes of their values, that the server received in snapshots.
   public internal(set) var keys = 0
@@ -21,7 +21,7 @@ public struct ReplicaArrival: Sendable, Equatable {
   static let maxHistory = 64
 }
 
-/// The time between two steps of a change to the groups, in nanoseconds.
+/// The interval between steps of a change to the replica groups, in nanoseconds.
 let reshufflePeriod: Int64 = 50_000_000
 
 // Adds and removes nodes while clients keep writing. The simulated operator who makes these changes
@@ -95,8 +95,8 @@ extension GroupEngine {
     return step
   }
 
-  /// The group's first unused slot. Once all have been used, this is the slot of the oldest retired
-  /// server that no member remembers.
+  /// Returns the group's first unused slot. If every slot has been used, returns the slot of the
+  /// oldest retired server that no member still refers to.
   private func freeSlot(in group: Int, _ servers: GroupServers) -> Int? {
     let all = servers.groups[group]
     guard all.count == RaftNode.maxServers else { return all.count }
@@ -105,8 +105,8 @@ extension GroupEngine {
       .min().map { servers[$0].slot }
   }
 
-  /// The reason why the groups cannot take the servers that `layout` adds and `extra` more each, or
-  /// nil if they can.
+  /// Returns an error if a group has too few slots for the servers that `layout` adds plus `extra`
+  /// more. Returns nil if every group has enough.
   func slotLimitError(_ layout: [[NodeID]], extra: Int, _ servers: GroupServers) -> String? {
     // Every engine stores sets of servers as fixed-size bit sets, which limits the number of
     // servers in a group.
@@ -119,7 +119,7 @@ extension GroupEngine {
       guard Self.reusesSlots else {
         return "a \(Self.record.name) group can have at most \(limit) servers over its lifetime"
       }
-      // The members of a group may remember two of their former leaders indefinitely.
+      // Reserve two slots, because a group's members may refer to two former leaders indefinitely.
       if servers.present(group).count + added > limit - 2 {
         return "a group that has replaced servers can have at most \(limit - 2) at a time"
       }

@@ -1,19 +1,19 @@
-/// The state that the groups should reach after the `add` and `remove` actions so far. Each action
-/// only edits `layout`, so a later action can extend or take back an unfinished one.
+/// The target state of the replica groups, given the `add` and `remove` actions so far. Each action
+/// only edits `layout`, so a later action can extend or undo an unfinished one.
 struct GroupScaling {
   /// The hosts that each group should have, oldest first. A new group's first host is its primary.
   var layout: [[NodeID]]
-  /// Whether the number of groups has changed and their keys are not yet spread evenly.
+  /// Whether the keys still need rebalancing after a change in the number of groups.
   var needsBalancing = false
   /// New machines that do not accept requests yet.
   var joining: [NodeID] = []
-  /// Machines that leave the cluster once they have no server.
+  /// The machines that will leave the cluster once they no longer host a server.
   var leaving: [NodeID] = []
   /// The servers that are being added to running groups.
   var additions: [GroupReshuffle.Step] = []
   /// The servers whose removal has begun.
   var removals: [Int] = []
-  /// When the last shard move ended, if keys are balanced.
+  /// When the last shard move ended, or nil while the keys are still being rebalanced.
   var balancedAt: Instant?
 }
 
@@ -25,8 +25,8 @@ extension GroupServers {
   }
 }
 
-// Compares the groups with the wanted layout 20 times a second, and takes every step toward it that
-// is safe. Like a join, this is done by an operator who accesses the servers directly.
+// Compares the replica groups with the target layout 20 times a second, and takes every safe step
+// toward that layout. As with a join, this models an operator who accesses the servers directly.
 extension GroupEngine {
   mutating func continueScaling(_ servers: inout GroupServers, _ world: inout World) {
     addHosts(forHosts: world.hosts.count, servers)
@@ -69,7 +69,7 @@ extension GroupEngine {
     }
     for host in missing where world.hasStarted(host) {
       var step = GroupReshuffle.Step(group: group, from: nil, to: host)
-      // A server that lost its vote in a failover is added again.
+      // If a server lost its vote in a failover, add it back to the group in its existing slot.
       if let server = servers.server(of: group, on: host) {
         if scaling.removals.contains(server) { continue }
         step.slot = servers[server].slot
@@ -78,7 +78,7 @@ extension GroupEngine {
         scaling.additions.append(step)
       }
     }
-    // A member stays until the servers that may be replacing it have its data.
+    // A member is not removed until its possible replacements have its data.
     let isGrowing = !missing.isEmpty || scaling.additions.contains { $0.group == group }
     scaling.removals += servers.present(group).filter {
       !hosts.contains(servers[$0].host) && !scaling.removals.contains($0)
@@ -100,7 +100,8 @@ extension GroupEngine {
 
   // MARK: Groups
 
-  /// Creates each wanted group, without keys, once all of its machines are running.
+  /// Creates each missing group of the target layout once all of the group's machines are running.
+  /// A new group has no keys.
   private mutating func createGroups(_ servers: inout GroupServers, _ world: inout World) {
     for hosts in servers.scaling!.layout.dropFirst(servers.groups.count) {
       guard hosts.allSatisfy({ world.hasStarted($0) }) else { return }
@@ -138,7 +139,7 @@ extension GroupEngine {
     }
     let balancedAt = servers.scaling!.balancedAt ?? world.now
     servers.scaling!.balancedAt = balancedAt
-    // An empty group stays until the requests that it has served or refused are over.
+    // An empty group is not removed until the requests that it served or rejected have finished.
     guard servers.groups.count == wanted || world.now - balancedAt > world.settings.client.timeout
     else { return }
     while servers.groups.count > wanted { dropLastGroup(&servers, &world) }
@@ -161,7 +162,7 @@ extension GroupEngine {
 
   // MARK: Machines
 
-  /// Lets clients use the new machines whose servers all count.
+  /// Lets clients use each new machine once all of its servers are full members of their groups.
   private func admitMachines(_ servers: inout GroupServers, _ world: inout World) {
     for node in servers.scaling!.joining {
       let own = servers.on(node)

@@ -147,7 +147,8 @@ extension GroupEngine {
     case .copy(let cursor, let since, let settles):
       let to = leader(
         of: move.target, knownTo: directoryOwner, attempt: servers.moves.attempt, &servers, &world)
-      // Larger batches keep up the rate of an `add` or `remove` over a long round trip.
+      // During an `add` or `remove`, larger batches maintain the transfer rate when the round trip
+      // is long.
       let (maxKeys, batchesPerSecond) = servers.scaling == nil ? (64, 20) : (512, 5)
       let limit = min(maxKeys, max(1, move.rate / batchesPerSecond))
       sendToLeader(

@@ -113,7 +113,7 @@ extension GroupServers {
     let stream = snapshots[handle]
     snapshots[handle].sentAt = world.now.nanoseconds
     snapshots[handle].lastSentAt = world.now.nanoseconds
-    // A clone keeps its rate over a long round trip by sending larger chunks.
+    // When the round trip is long, a clone sends larger chunks to maintain its transfer rate.
     let waited = stream.lastSentAt.map { min(chunkTimeout, world.now.nanoseconds - $0) }
     let (rate, span) =
       !isScaled

@@ -27,7 +27,7 @@ protocol GroupEngine: SendableMetatype {
   mutating func serve(
     _ request: GroupServers.Pending, _ write: Versioned, _ servers: inout GroupServers,
     _ world: inout World)
-  /// Whether the replica group can serve a request using only the servers on one given side of a
+  /// Whether the replica group can serve a request using only its servers on the given side of a
   /// network partition.
   func canServe(
     _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ servers: GroupServers,
@@ -57,7 +57,7 @@ protocol GroupEngine: SendableMetatype {
   mutating func advance(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle.Step?
-  /// Takes the next safe step in removing a server that is not replaced. Returns true once the
+  /// Takes the next safe step in removing a server that has no replacement. Returns true once the
   /// server is retired.
   mutating func remove(_ server: Int, _ servers: inout GroupServers, _ world: inout World) -> Bool
 
@@ -71,7 +71,8 @@ protocol GroupEngine: SendableMetatype {
   ) -> Bool
   func mix(into hash: inout StateHash)
 
-  // The protocol requirements below have default implementations, for engines that don't need them.
+  // The protocol requirements below have default implementations, so an engine can omit the ones
+  // that it doesn't need.
 
   // MARK: Leader discovery
 
@@ -87,7 +88,7 @@ protocol GroupEngine: SendableMetatype {
 
   // MARK: Members
 
-  /// Makes exactly those servers count that the group's leader regards as voters.
+  /// Updates which of the group's servers count as voters, to match the leader's view.
   func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World)
   /// Whether a new server can take the slot of one that left. If not, a group can have only 16
   /// servers over its lifetime.

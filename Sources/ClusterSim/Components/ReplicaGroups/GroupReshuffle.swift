@@ -14,15 +14,15 @@ struct GroupReshuffle {
     let to: NodeID
     /// The new server's index within its replica group, or nil until the server has been added.
     var slot: Int?
-    /// Since when the new server has had its snapshot and has been receiving the log.
+    /// The time at which the new server had loaded its snapshot and began to receive the log.
     private var followsSince: Instant?
 
     init(group: Int, from: NodeID?, to: NodeID) {
       (self.group, self.from, self.to) = (group, from, to)
     }
 
-    /// Whether the new server has been following the log for so long that it should count even
-    /// though it lags. It may never catch up if writes arrive faster than it can replay them.
+    /// Whether the new server has followed the log long enough to count as a full member despite
+    /// its lag. It may never catch up if writes arrive faster than it can replay them.
     mutating func isOverdue(isFollowing: Bool, at now: Instant) -> Bool {
       followsSince = isFollowing ? followsSince ?? now : nil
       return followsSince.map { now - $0 >= .seconds(4) } ?? false
@@ -79,7 +79,8 @@ struct GroupReshuffle {
     return steps
   }
 
-  /// Finds a new node for each of the leaver's servers, if there is one outside the group.
+  /// For each server on the leaving node, finds a new node outside that server's group, if there is
+  /// one.
   static func leaving(
     _ leaver: NodeID, _ before: [[NodeID]], _ nodes: [NodeID], _ running: NodeSet,
     _ domains: [Int]

@@ -13,9 +13,9 @@ struct GroupServers {
     var counts = true
     /// Whether the server has left its group permanently.
     var isRetired = false
-    /// The number of the disk sync interval in which the server last wrote to its disk.
-    /// `syncedLast` holds the server's log position at the start of that interval. This is used
-    /// only when `storage.fsync` is off.
+    /// The sequence number of the interval between disk syncs during which the server last wrote to
+    /// its disk. `syncedLast` holds the server's log position at the start of that interval. Both
+    /// are used only when `storage.fsync` is off.
     var interval: Int64 = -1
     var syncedLast: UInt64 = 0
   }
@@ -50,8 +50,9 @@ struct GroupServers {
   /// The `add` and `remove` actions under way; nil if there are none. They never overlap with a
   /// join or leave.
   var scaling: GroupScaling?
-  /// Whether `add`, `remove` or `resize` has been used on the groups. From then on, reads prefer
-  /// nearby replicas and avoid lagging ones. Other runs route as their recordings expect.
+  /// Whether `add`, `remove` or `resize` has been used on the groups. If so, reads prefer nearby
+  /// replicas and avoid lagging ones. Otherwise, reads keep the routing that recorded runs depend
+  /// on.
   var isScaled = false
   /// The number of servers that were added to or removed from a running group.
   var memberChanges = 0

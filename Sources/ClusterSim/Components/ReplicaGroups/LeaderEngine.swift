@@ -42,8 +42,8 @@ struct KnownMembers {
   let learners: UInt32
   /// Whether the last membership change has been replicated to a majority.
   let areSettled: Bool
-  /// Whether a majority has an entry from this leader. Until then, a change that an earlier leader
-  /// began may still take effect.
+  /// Whether a majority has stored an entry from this leader. Until then, a membership change begun
+  /// by an earlier leader may still take effect.
   let areFinal: Bool
   /// Whether the leader is transferring its leadership.
   let hasSuccessor: Bool
@@ -69,8 +69,8 @@ extension LeaderEngine {
     if known.areSettled, known.areFinal { servers.setVoters(known.voters, of: group) }
   }
 
-  /// Advances one step of a membership change. Returns nil once a majority has the log entries that
-  /// add the new server and remove the old one.
+  /// Advances one step of a membership change. Returns nil once the log entries that add the new
+  /// server and remove the old one are replicated to a majority.
   mutating func advance(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle.Step? {
@@ -87,13 +87,14 @@ extension LeaderEngine {
       var step = step
       var isReady = isLearner && hasCaughtUp(newcomer, with: leader, &servers, &world)
       if isLearner, !isReady, servers.scaling != nil {
-        // A distant server always lacks the entries that are on their way to it.
+        // A distant server always lags by at least the entries that are in flight to it.
         let follows = isFollowing(newcomer, leader, &servers, &world)
         isReady =
           step.isOverdue(isFollowing: follows, at: world.now)
           || follows && backlog?.age.map { $0 < .milliseconds(500) } ?? false
       }
-      // The new server may be promoted to voter before its own log shows that promotion.
+      // The leader may promote the new server to voter before the new server's own log records the
+      // promotion.
       if newcomer == leader || isReady {
         change(to: known.voters | 1 << UInt32(slot), by: leader, &servers, &world)
       } else if !isLearner {
@@ -153,7 +154,7 @@ extension LeaderEngine {
   }
 
   /// Begins to transfer the leadership of every group that a host leads, before the host restarts.
-  /// Returns false if the host leads no group that another server could take over.
+  /// Returns false if there is no leadership that another server could take over.
   mutating func stepDown(_ host: NodeID, _ servers: inout GroupServers, _ world: inout World)
     -> Bool
   {
@@ -188,7 +189,8 @@ extension LeaderEngine {
 }
 
 extension GroupServers {
-  /// Makes exactly the servers in the bit mask `voters` count.
+  /// Marks the servers in the bit mask `voters` as voters, and the group's other servers as
+  /// non-voters.
   fileprivate mutating func setVoters(_ voters: UInt32, of group: Int) {
     for server in present(group) {
       self[server].counts = voters >> UInt32(self[server].slot) & 1 == 1

@@ -42,9 +42,9 @@ struct ReplicaGroups {
     }
   }
 
-  /// Whether a replica group can serve a request using only the servers on one given side of a
-  /// network partition. This method is not inlined, because the caller would then copy the whole
-  /// `World`.
+  /// Whether a replica group can serve a request using only its servers on the given side of a
+  /// network partition. This method is not inlined, because inlining would make the caller copy the
+  /// whole `World`.
   @inline(never)
   func canServe(
     _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ settings: Settings.Replication
@@ -72,8 +72,9 @@ struct ReplicaGroups {
 
 extension ReplicaGroups {
   /// Returns the node to which a client sends a request when `client.routing` is `direct`. The
-  /// client picks the newest leader of the key's replica group, among the nodes that it can connect
-  /// to. If the request needs no leader, the client picks the next node that it can connect to.
+  /// client considers only nodes that accept its connection. Of those, it picks the newest leader
+  /// of the key's replica group. If the request needs no leader, the client picks the next of those
+  /// nodes in turn.
   @inline(never)
   func directTarget(
     _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World

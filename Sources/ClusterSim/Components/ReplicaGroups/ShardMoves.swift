@@ -25,9 +25,9 @@ struct ShardMoves {
 
   var payloads = SharedSlab<ShardMessage>()
   var pendingReplies = Slab<PendingReply>()
-  /// The shard move messages that primaries are holding back until their log entries are safe from
-  /// failover. There is at most one per request and server. The node that owns the shard directory
-  /// retries its requests, but has only one outstanding at a time.
+  /// The messages about a shard move that primaries are holding back until no failover can lose the
+  /// corresponding log entries. Each server holds at most one message per request. The node that
+  /// owns the shard directory retries its requests, but has only one request outstanding at a time.
   var secures: [Secured] = []
   var current: ShardMove?
   /// The first key number assigned after the shard move began. Keys with this number or a higher

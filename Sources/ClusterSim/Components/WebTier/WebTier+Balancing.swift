@@ -48,7 +48,8 @@ extension WebTier {
     for request: Message, in location: Int, _ world: inout World
   ) -> Int? {
     guard !balancers[location].pool.healthy.isEmpty else {
-      // Requests that were on their way when the location's last server was removed still reach it.
+      // Requests that were in flight when the location's last web server was removed still arrive
+      // at the location.
       guard !world.isOpen(location) else { return nil }
       return balancers[location].servers.lastIndex {
         world.hosts[$0.host.index].phase == .draining && world.hosts[$0.host.index].isRunning

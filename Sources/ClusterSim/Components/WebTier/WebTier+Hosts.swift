@@ -55,8 +55,8 @@ extension WebTier {
     return host
   }
 
-  /// Registers a web server with its load balancer for as long as it is serving. The first server
-  /// switches the web tier on, and the last one switches it off.
+  /// Keeps a web server registered with its load balancer while the server is serving. Registering
+  /// the first server enables the web tier, and deregistering the last one disables it.
   mutating func updateRotation(of host: NodeID, _ world: inout World) {
     let index = world.hosts[host.index].webIndex
     balancers[Int(servers[index].location)].setRegistered(
@@ -72,7 +72,8 @@ extension WebTier {
     }
   }
 
-  /// Whether a web server has no request, and its load balancer expects no response from it.
+  /// Whether a web server has no requests in progress and its load balancer is not waiting for a
+  /// response from it.
   func isIdle(_ index: Int) -> Bool {
     servers[index].present == 0
       && balancers[Int(servers[index].location)].pool.inFlight[servers[index].poolIndex] == 0

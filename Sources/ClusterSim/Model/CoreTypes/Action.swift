@@ -57,7 +57,7 @@ public enum Action: Hashable, Sendable {
   case resize(host: String, size: MachineSize)
   /// An action that only a certain tier offers, such as `purge-queue`.
   case tier(verb: String)
-  /// Moves `workload.rate` in a straight line to `rate`, where it stays.
+  /// Changes `workload.rate` linearly until it reaches `rate`, and then leaves it there.
   case ramp(rate: Double, length: SimDuration)
   // Changes a setting. The cases after this one perform a single read or write.
   case set(path: String, value: String)

@@ -41,8 +41,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     /// The latest acknowledged write was still waiting in the message queue.
     case queue
     /// The replicas that served the read did not have the latest write. This cause also applies to
-    /// a cached value if the database replica that it came from was already stale, or if a
-    /// partition keeps that replica stale.
+    /// a cached value in two cases: the value was already stale when the database returned it, or a
+    /// partition keeps the database from returning a newer value.
     case replica
     /// Last-write-wins discarded the latest write, because the clock of the node that coordinated
     /// the write was skewed.
@@ -78,8 +78,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   public var host: NodeID? { hostNumber == .max ? nil : NodeID(hostNumber) }
   /// The `FaultTimeline.number` of the fault or planned restart responsible, or nil if there is none.
   public var fault: Int? { faultNumber == 0 ? nil : Int(faultNumber) }
-  /// The number of a second fault without which the request would probably have succeeded, such as
-  /// the loss of a cache that would have served it.
+  /// The number of a second fault that contributed to the failure, such as the loss of a cache that
+  /// would have served the request. Without that fault, the request would probably have succeeded.
   public var contributingFault: Int? { contributorNumber == 0 ? nil : Int(contributorNumber) }
 
   /// Returns a cause with the same host and faults but a different kind.
@@ -89,8 +89,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     return cause
   }
 
-  /// Returns this cause with a contributing fault. The cause is unchanged unless it already blames
-  /// a different fault.
+  /// Returns this cause with `other` as its contributing fault. Returns the cause unchanged if
+  /// `other` is nil, if the cause blames no fault, or if it already blames `other`.
   func with(contributingFault other: Int?) -> Cause {
     guard let other, let fault, other != fault else { return self }
     var cause = self

@@ -6,7 +6,7 @@
 /// collisions. The assigned numbers do not depend on the hash.
 public struct KeyInterner {
   private var bytes: ContiguousArray<UInt8> = []
-  /// Where each text ends in `bytes`.
+  /// The offset in `bytes` at which each string ends.
   private var ends: ContiguousArray<Int> = []
   private var hashes: ContiguousArray<UInt32> = []
   /// The hash table. Each entry holds a string's number plus 1, or 0 if the entry is free. The
@@ -15,10 +15,10 @@ public struct KeyInterner {
 
   public init() {}
 
-  /// The number of distinct texts.
+  /// The number of distinct strings.
   public var count: Int { ends.count }
 
-  /// The total length of the distinct texts.
+  /// The total length of the distinct strings, in bytes.
   public var byteCount: Int { bytes.count }
 
   /// Returns the number assigned to a string. A new string gets the next unused number.
@@ -41,7 +41,7 @@ public struct KeyInterner {
     return number
   }
 
-  /// The bytes of a text, valid during the call.
+  /// Calls a closure with a string's bytes, which are valid only during the call.
   public func withBytes<Result>(
     of number: UInt32, _ body: (UnsafeRawBufferPointer) -> Result
   ) -> Result {

@@ -41,7 +41,8 @@ enum MessageKind: UInt8 {
   /// A message between the hosts of a `Tier`. The message's `other` field identifies the tier, and
   /// its `slot` field holds the tier's own message type.
   case tier
-  /// A job that a replica gives to its own workers: replaying one write. It is never sent.
+  /// A job that replays one write on a replica's own workers. This message is never sent over the
+  /// network.
   case logReplay
 }
 
@@ -191,11 +192,13 @@ extension Message {
   var waited: Int64? { handle > 0 ? Int64(truncatingIfNeeded: handle) - 1 : nil }
   /// The handle of the web server's record for the request that it is working on.
   var call: UInt64 { handle }
-  /// In the successful reply to a write: whether the write is only in the message queue so far.
+  /// Whether the write has only reached the message queue so far. This applies to the successful
+  /// reply to a write.
   var isQueued: Bool { entry.version == .none }
-  /// In a client's request to the web tier: whether it reads a static file.
+  /// Whether the request reads a static file. This applies to a client's request to the web tier.
   var isStatic: Bool { shared }
-  /// In a client's request that has not reached a load balancer yet: the location that DNS chose.
+  /// The location that DNS chose. This applies to a client's request until it reaches a load
+  /// balancer.
   var origin: Int? {
     get { slot == 0 ? nil : Int(slot) - 1 }
     set { slot = newValue.map { UInt8($0 + 1) } ?? 0 }

@@ -139,8 +139,8 @@ public struct FaultTimeline: Sendable {
   /// The number of acknowledged writes that the run had lost by the time the cluster recovered from
   /// the fault.
   public internal(set) var lostWrites = 0
-  /// The number of keys whose last write on one side of this partition was overwritten when the
-  /// partition healed.
+  /// The number of keys that lost a write when this partition healed, because the last write on one
+  /// side of the partition was overwritten.
   public internal(set) var overwrittenWrites = 0
   /// The number of times during the fault that a host was suspected although it was up and
   /// reachable.

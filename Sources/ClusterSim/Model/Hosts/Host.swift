@@ -16,7 +16,7 @@ struct Host {
   /// The machine's size. On a cache server, it scales the number of objects that fit.
   var workerCount = MachineSize.small.workers
 
-  /// What `add` calls a host like this one, or nil if such hosts can't be added.
+  /// The kind of machine that `add` uses for this host, or nil if such hosts can't be added.
   var machineKind: MachineKind?
   var phase = MachinePhase.serving
   let name: String
@@ -27,7 +27,8 @@ struct Host {
   var webIndex = 0
   /// The tier that the host belongs to, if its kind is `tier`.
   var tier: UInt16 = 0
-  /// The host's index in its tier's own tables. For a cache server, the index in its location.
+  /// The host's index in its tier's own tables. For a cache server, this is its index among its
+  /// location's cache servers.
   var tierIndex = 0
   var ringRole: RingRole
   /// Whether the node has handed over its keys and left the hash ring. Such a node may still have
@@ -81,7 +82,8 @@ struct Host {
   /// Utilization over roughly the last three seconds. It can exceed 1, because all of a job's work
   /// is counted when the job begins.
   var sustainedUtilization = 0.0
-  /// The nanoseconds of work that the host's workers had begun when metrics were last sampled.
+  /// The total work that the host's workers had started as of the last metrics sample, in
+  /// nanoseconds.
   var sampledWork: Int64 = 0
   /// When the work accepted by `World.spend` will be done, in nanoseconds.
   var busyUntil: Int64 = 0
@@ -100,8 +102,8 @@ struct Host {
 
   var isRunning: Bool { state == .up }
 
-  /// The reason why the host is unavailable, which keeps most faults from being injected into it.
-  /// Nil if the host is up or frozen.
+  /// An error message that says why the host is unavailable, or nil if the host is up or frozen.
+  /// Most faults cannot be injected into an unavailable host.
   var whyUnavailable: String? {
     switch state {
     case .up, .frozen: nil

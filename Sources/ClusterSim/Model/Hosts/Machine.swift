@@ -32,7 +32,8 @@ public enum MachineKind: String, CaseIterable, Sendable {
     }
   }
 
-  /// How the names of new machines begin. A data center's machines have their own kinds' names.
+  /// The name prefix for new machines of this kind. Each machine in a new data center uses the
+  /// prefix of its own kind.
   public var hostPrefix: String {
     switch self {
     case .web, .service, .edge: rawValue

@@ -182,8 +182,8 @@ extension ClusterPlacement {
   private func changed(
     _ rules: Rules, keys: KeyTable, ring: HashRing, _ change: (KeyRanges) -> KeyRanges
   ) -> ClusterPlacement {
-    // Recompute the key ranges if they still divide the keys evenly, as they did at the start. Keep
-    // them if any range has been split since.
+    // Recompute the key ranges if they are still the initial, even division of the keys. Keep the
+    // existing ranges if any of them has been split.
     let kept = ranges.flatMap { $0.isDivided ? nil : change($0) }
     if rules.depth == self.rules.depth && rules.spread == self.rules.spread
       && rules.replicasPerLocation == self.rules.replicasPerLocation

@@ -32,9 +32,9 @@ struct GroupShards: Equatable {
     /// this replica group has applied.
     var move: UInt32
     var step: Step
-    /// The number of the shard move that brought the shard to this replica group, or 0 if the shard
-    /// has never moved. Each group numbers its own log, so this number is needed to rank versions
-    /// written after a move above those written before it.
+    /// The number of the move that brought the shard to this replica group, or 0 if the shard has
+    /// never moved. Log positions in different groups are not comparable. This number makes
+    /// versions written after a move rank above those written before it.
     var generation: UInt32
 
     func isLater(than other: Entry) -> Bool {
@@ -44,8 +44,9 @@ struct GroupShards: Equatable {
 
   /// The shard with which the group began, or nil for a group that was added later and began empty.
   let firstShard: Int?
-  /// The entries that record each shard's state, oldest first. Besides each shard's latest entry,
-  /// an older entry is kept as long as it still applies to a shard that was split off.
+  /// The entries that record each shard's state, oldest first. The latest entry of each shard is
+  /// always kept. An older entry is kept as long as it still applies to a child shard that was
+  /// split off.
   private(set) var entries: [Entry] = []
   /// The highest shard number that any entry has referred to.
   private(set) var maxShard = -1
@@ -123,7 +124,8 @@ struct GroupShards: Equatable {
     maxShard = max(maxShard, after.shard)
     let next = entries.firstIndex { $0.shard == after.shard && $0.isLater(than: after) }
     entries.insert(after, at: next ?? entries.endIndex)
-    // Drop a shard state entry once every shard that it applies to has a later entry.
+    // Drop an entry once it is superseded, that is, once every shard that it applies to has a later
+    // entry.
     var limit: Int?
     for index in entries.indices.reversed() where entries[index].shard == after.shard {
       let first = min(entries[index].known, parents.count)

@@ -18,7 +18,7 @@ public struct KeySpace: Sendable {
     public let share: Double
     /// The range's replicas, in preference order.
     public let replicas: [NodeID]
-    /// The number of one of the workload's keys in this range, or nil if it has none.
+    /// The ID of one workload key in this range, or nil if the range contains no workload key.
     public internal(set) var key: Int?
     /// The indices of the shard and of its group, from 0. Nil with the leaderless engine.
     public internal(set) var shard: (index: Int, group: Int)?

@@ -15,8 +15,8 @@ struct ShardDirectory: Equatable, Sendable {
   }
 
   let sharding: Settings.Sharding
-  /// The number of groups at the start. Keys are hashed modulo this number for the whole run, so
-  /// that a new group moves only the keys that it takes over.
+  /// The initial number of groups. Keys are hashed modulo this number for the whole run, so that
+  /// adding a group moves only the keys that the group takes over.
   let parts: Int
   var groups: Int
   private(set) var epoch = 1

@@ -8,8 +8,8 @@ extension ShardedKeys {
     let target: Int
   }
 
-  /// Returns the next move toward an even spread of the keys over the first `groups` groups, or nil
-  /// if they are within 2% of it. Any other group gives away all of its shards.
+  /// Returns the next move that spreads the keys more evenly over the first `groups` groups, or nil
+  /// if the spread is within 2% of even. The remaining groups give away all of their shards.
   func nextTransfer(toBalance groups: Int) -> Transfer? {
     let sizes = sizes
     var held = [Int](repeating: 0, count: directory.groups)

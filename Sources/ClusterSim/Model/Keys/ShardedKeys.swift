@@ -2,7 +2,8 @@
 /// shard directory, but a node may hold a stale copy.
 struct ShardedKeys {
   private(set) var directory: ShardDirectory
-  /// The directory that every host knows, and the latest one that each has received (nil if none).
+  /// The shard directory that is known to every host, and the latest directory that each host has
+  /// received (nil if it has received none).
   private var first: ShardDirectory
   private(set) var routes: ContiguousArray<ShardDirectory?> = []
   /// Each key's shard, indexed by key number.
@@ -43,7 +44,8 @@ struct ShardedKeys {
     node.index < routes.count ? routes[node.index] ?? first : first
   }
 
-  /// Delivers a directory to a node, which keeps it only if it is newer than its own.
+  /// Delivers a shard directory to a node. The node keeps the received directory only if it is
+  /// newer than the node's current one.
   mutating func deliver(_ node: NodeID, _ received: ShardDirectory) {
     while routes.count <= node.index { routes.append(nil) }
     if received.epoch > route(of: node).epoch { routes[node.index] = received }
@@ -70,8 +72,8 @@ struct ShardedKeys {
     return sizes
   }
 
-  /// Moves the last `count` keys of a shard, by default half of them, into a new shard and returns
-  /// its number. Returns nil if either part would be empty.
+  /// Moves the last `count` keys of a shard into a new shard, and returns the new shard's number.
+  /// By default, half of the keys move. Returns nil if either shard would be empty.
   mutating func split(_ shard: Int, count: Int? = nil, _ keys: KeyTable) -> Int? {
     let own = self.keys(of: shard, keys)
     let kept = count.map { own.count - $0 } ?? own.count / 2
@@ -143,8 +145,8 @@ struct ShardedKeys {
 
 extension Settings {
   /// Places the initial servers of every replica group on the nodes, round-robin. If a node gets no
-  /// server, one server is moved to it from the busiest node that has several. As long as there are
-  /// enough servers, no node stays empty.
+  /// server, it takes one from the busiest of the nodes that have more than one. As long as there
+  /// are enough servers, no node stays empty.
   func placeShards(
     among nodes: [NodeID], _ domains: ContiguousArray<FailureDomain>, _ locations: [String]
   ) -> [[NodeID]] {

@@ -36,7 +36,7 @@ public struct ClientMetrics: Sendable {
   public internal(set) var begun = 0
   /// The number of operations that could have been served when they were invoked, because enough of
   /// the key's replicas were really reachable from the client's location. With a sloppy quorum, any
-  /// nodes count as replicas.
+  /// node can stand in for a replica.
   public internal(set) var servable = 0
   public internal(set) var ok = 0
   /// Failed operations that definitely had no effect.
@@ -52,7 +52,8 @@ public struct ClientMetrics: Sendable {
   public internal(set) var staleFromCache = 0
   public internal(set) var staleFromQueue = 0
   public internal(set) var staleFromQuorum = 0
-  /// Stale reads of a value that had been overwritten more than 100ms before the read began.
+  /// The number of reads that were stale by more than 100ms. Staleness is the time between the
+  /// overwriting of the returned value and the start of the read.
   public internal(set) var staleBeyondGrace = 0
   /// The staleness of stale reads: the time from when the returned value was overwritten to when
   /// the read began.
@@ -105,8 +106,8 @@ public struct Phase: Sendable {
   public let from: Instant
   public internal(set) var to: Instant?
   /// The name of this phase of the run: `before`, `during` or `after` a fault. From the second
-  /// fault on, a number is added (`during 2`). If a setting change started the phase, the name is
-  /// that change (`storage.r 1`).
+  /// fault on, the name includes a number, as in `during 2`. If a setting change started the phase,
+  /// the phase is named after that change, as in `storage.r 1`.
   public internal(set) var label: String
   var isChange = false
   /// The client metrics of each location.

@@ -11,8 +11,8 @@ public enum MetricUnit: Sendable, Equatable {
 }
 
 /// Defines a metric of `Owner`, which may be the cluster, a group of clients, some servers or a
-/// tier. One definition adds it to `run --format json`, `compare`, the metrics file, conditions and
-/// `clustertop explain`.
+/// tier. This one definition makes the metric available in `run --format json`, `compare`, the
+/// metrics file, conditions and `clustertop explain`.
 public struct MetricDefinition<Owner>: Sendable {
   /// The name used in conditions.
   public let name: String

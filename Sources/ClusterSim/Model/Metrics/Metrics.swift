@@ -29,8 +29,8 @@ public struct Metrics: Sendable {
   private(set) var servedByCaches = 0
   /// The time in nanoseconds at which the settings, the ring or the faults last changed.
   var steadyStart: Int64 = 0
-  /// The operations that were in flight when the settings, the hash ring or the faults last
-  /// changed.
+  /// The operations that were already in flight at the last change to the settings, the hash ring
+  /// or the faults.
   private(set) var startedEarlier = StartedEarlier()
   /// Recent client outcomes, in fixed time slices.
   public private(set) var outcomes: OutcomeRecord
@@ -68,7 +68,7 @@ public struct Metrics: Sendable {
     current = Phase(from: .zero, label: "before", locations: count)
   }
 
-  /// Begins to count for one more location, which has no requests in the past.
+  /// Starts collecting metrics for a new location. Its history shows no requests.
   mutating func addLocation() {
     past.append(ClientMetrics())
     windows.append(Window())
@@ -101,7 +101,7 @@ public struct Metrics: Sendable {
   /// Operations that have ended since the start.
   public var operations: Int { counted(\.operations) }
 
-  /// Returns the total of one counter over all locations since the start of the run.
+  /// Returns one counter's total since the start of the run, summed over all locations.
   package func counted(_ count: KeyPath<ClientMetrics, Int>) -> Int {
     past.indices.reduce(0) {
       $0 + past[$1][keyPath: count] + current.locations[$1][keyPath: count]

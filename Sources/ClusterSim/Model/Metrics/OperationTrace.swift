@@ -72,8 +72,8 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var coordinatedAt: Int64 = 0
   /// When the coordinator replied; 0 if it has not.
   public internal(set) var repliedAt: Int64 = 0
-  /// For a stale read, the number of nanoseconds from when the value was overwritten to when the
-  /// read began. `versionsBehind` counts the versions acknowledged since that value.
+  /// For a stale read, the time in nanoseconds between the overwriting of the value and the start
+  /// of the read. `versionsBehind` counts the newer versions that had been acknowledged.
   public internal(set) var staleBy: Int64 = -1
   public internal(set) var process: UInt32
   public internal(set) var key: UInt32

@@ -2,17 +2,18 @@
 public struct Outcomes: Equatable, Sendable {
   /// Reads that returned the latest value, and acknowledged writes.
   public internal(set) var fresh = 0
-  /// Reads of a value that a completed write had already replaced when they began.
+  /// The number of stale reads. A read is stale if a completed write had already replaced the
+  /// returned value when the read began.
   public internal(set) var stale = 0
-  /// The number of stale reads that returned a value that had been overwritten more than `grace`
-  /// before the read began.
+  /// The number of reads that were stale by more than `grace`. Staleness is the time between the
+  /// overwriting of the returned value and the start of the read.
   public internal(set) var staleBeyondGrace = 0
   public internal(set) var failed = 0
   /// Successful reads, whether fresh or stale.
   public internal(set) var reads = 0
   /// Successful operations that took longer than `slowAfter`.
   public internal(set) var slow = 0
-  /// The number of retries, which are the attempts that follow an operation's first.
+  /// The number of retries. Every attempt after an operation's first attempt is a retry.
   public internal(set) var retries = 0
 
   /// The grace period: the `old_reads` and `old_share` metrics ignore reads that are stale by no

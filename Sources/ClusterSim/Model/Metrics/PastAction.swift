@@ -4,7 +4,7 @@ public struct PastAction: Sendable {
   public let at: Instant
   /// Whether the action was scheduled by the scenario. If false, the user took the action.
   public let isPlanned: Bool
-  /// All locations' outcomes from the start of the run until the action.
+  /// The request outcomes in all locations, from the start of the run until the action.
   public let before: Outcomes
   /// The number of keys whose replicas had diverged, and the number of writes that nodes had
   /// missed, just before the action.
@@ -12,7 +12,7 @@ public struct PastAction: Sendable {
   public let pendingHints: Int
   /// The number of acknowledged writes that had been lost before the action.
   public let lostWrites: Int
-  /// The total of `Simulation.lostWork` before the action, which also counts what tiers have lost.
+  /// The total of `Simulation.lostWork` before the action. The total includes work lost by tiers.
   public let lostWork: Int
   /// The number of key replicas that had been moved before this action because nodes joined or
   /// left.

@@ -6,7 +6,8 @@ public struct QueryMetrics: Sendable, Equatable {
   /// The subqueries of finished queries, and how many of them succeeded.
   public internal(set) var parts = 0
   public internal(set) var partsOk = 0
-  /// Totals over successful queries: messages between hosts, and groups contacted.
+  /// The total number of messages between hosts for all successful queries. `groups` is the total
+  /// number of groups that those queries contacted.
   public internal(set) var hops = 0
   public internal(set) var groups = 0
   public internal(set) var latency = LatencyHistogram()

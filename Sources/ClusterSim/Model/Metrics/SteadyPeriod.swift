@@ -82,13 +82,13 @@ public struct LatencyTotals: Sendable, Equatable {
 public struct QueueView: Sendable, Equatable {
   /// Jobs started per second.
   public let rate: Double
-  /// The mean service time and the mean queueing time, in milliseconds. The wait is the mean queue
-  /// length divided by the rate (Little's law).
+  /// The mean service time and the mean queueing time, in milliseconds. The queueing time is the
+  /// mean queue length divided by the rate (Little's law).
   public let service: Double
   public let wait: Double
   public let servers: Int
   /// The maximum queue length.
   public let maxLength: Int
-  /// Mean share of the servers that are busy.
+  /// The mean share of the node's workers that are busy.
   public var utilization: Double { rate * service / 1000 / Double(servers) }
 }

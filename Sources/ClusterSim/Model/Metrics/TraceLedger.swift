@@ -4,7 +4,7 @@
 /// An operation is written to the history, and its trace removed, a fixed delay after it ends. The
 /// oldest operation held here therefore began at most that delay plus the client timeout ago.
 struct TraceLedger: Sendable {
-  /// A record that one server of a replica group has received a write.
+  /// Records that one server in a replica group has received a write.
   struct ReplicaAck: Sendable {
     var node: NodeID
     /// Virtual time in nanoseconds.

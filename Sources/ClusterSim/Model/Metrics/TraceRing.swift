@@ -8,8 +8,8 @@ public struct TraceRing: Sendable {
   private static let chunk = TraceChunk.size
 
   private var chunks: ContiguousArray<TraceChunk> = []
-  /// For each chunk of traces, a pointer to its memory if no copy of this `TraceRing` shares the
-  /// chunk. Otherwise nil.
+  /// A pointer to each chunk of traces. The pointer is nil if the chunk may be shared with a copy
+  /// of this `TraceRing`.
   private var owned: ContiguousArray<TraceChunk.Cells?> = []
   /// The number of operations started.
   public private(set) var count: UInt64 = 0
@@ -52,7 +52,7 @@ public struct TraceRing: Sendable {
     }
   }
 
-  /// The traces of a chunk, for writing; a shared chunk is copied first.
+  /// Returns a chunk's traces so that the caller can modify them. A shared chunk is copied first.
   @inline(__always)
   private mutating func cells(_ chunk: Int) -> UnsafeMutablePointer<OperationTrace> {
     owned[chunk]?.first ?? ownCopy(of: chunk)
@@ -72,7 +72,7 @@ public struct TraceRing: Sendable {
     chunks[Self.chunk(number, capacity)].cells.first[Self.offset(number)]
   }
 
-  /// The trace of this number, if it is kept.
+  /// Returns the trace with this number, or nil if the trace is not stored.
   public func trace(_ number: UInt64) -> OperationTrace? {
     if isHeld(number) { return held(number) }
     return notable.lazy.joined().first { $0.number == number }
@@ -96,7 +96,7 @@ public struct TraceRing: Sendable {
     trace(Self.number(number)).map { steps(of: $0) } ?? []
   }
 
-  /// Failed, slow and stale operations, newest first, at most `limit`.
+  /// Returns the traces of up to `limit` failed, slow or stale operations, newest first.
   public func notableTraces(limit: Int) -> [OperationTrace] {
     var found: [OperationTrace] = []
     var number = count
@@ -181,7 +181,7 @@ public struct TraceRing: Sendable {
     body(&trace.pointee)
   }
 
-  /// Steps kept per trace, on average.
+  /// The average number of steps that are kept for each trace.
   private static var stepsPerTrace: Int { 4 }
 
   /// The bit position of the attempt number in an attempt ID. The lower bits hold the trace's
@@ -325,7 +325,7 @@ public struct TraceRing: Sendable {
     change(attemptID) { $0.replicas[Int(index)].repaired = true }
   }
 
-  /// Records that a server of a group has the write.
+  /// Records that a server in a replica group has received the write.
   @inline(never)
   mutating func replicated(_ attemptID: UInt64, by node: NodeID, at now: Int64) {
     let attempt = UInt8(truncatingIfNeeded: attemptID >> Self.attemptShift)

@@ -2,8 +2,7 @@
 /// not the leader. These are the events for which the trace has no dedicated field.
 public struct TraceStep: Sendable, Equatable {
   public enum Kind: Equatable, Sendable {
-    /// The attempt that was sent to the host `to` failed for this reason, and the client will try
-    /// again.
+    /// The attempt was sent to the host `to` and failed for this reason. The client will try again.
     case failed(FailureReason)
     /// The client retried the request, sending it to the host `to`.
     case retried
@@ -24,7 +23,8 @@ public struct TraceStep: Sendable, Equatable {
     case noWebServer
     /// The web server rejected the request because its queue was full.
     case queueFull
-    /// A web server's worker started on the request after it waited this many nanoseconds.
+    /// A worker on the web server started to process the request. The request had waited for this
+    /// many nanoseconds.
     case begun(waited: Int64)
     /// The web server worked on the request for this many nanoseconds and then called the host
     /// `to`. The time is 0 if this is the web server's second call for the request.

@@ -9,7 +9,8 @@ struct StreamOrder {
   private var table: ContiguousArray<Int64> = []
   private var recent = Arrivals()
   /// The older of two tables that hold each connection's last arrival time. The table is dropped
-  /// once all its messages have arrived, since they can no longer delay later messages.
+  /// once all its messages have arrived, because those messages can then no longer delay later
+  /// ones.
   private var older = Arrivals()
 
   private struct Arrivals {

@@ -48,7 +48,8 @@ struct Coordination {
   private(set) var remote: UInt32 = 0
   /// Whether the response has been sent to the requester.
   var replied = false
-  /// The server that the request was last forwarded to or rejected by; `.max` for none.
+  /// The last server that the request was forwarded to or that rejected the request, or `.max` if
+  /// there is none.
   var suspect = UInt16.max
 
   init(
@@ -154,7 +155,7 @@ struct Coordination {
     return true
   }
 
-  /// Handles a read's reply; the latest version wins.
+  /// Handles a replica's reply to a read, keeping the latest version seen.
   @inline(__always)
   mutating func receive(_ found: Versioned, from index: Int) -> Bool {
     if writesBack { return entry.version <= found.version && acknowledge(index) }

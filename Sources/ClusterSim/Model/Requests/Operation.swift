@@ -9,7 +9,7 @@ struct Operation {
   let process: UInt32
   let key: UInt32
   let invoked: Int64
-  /// The newest acknowledged version when a read was invoked.
+  /// For a read, the newest version that had been acknowledged when the read began.
   let frontier: Version
   /// With vector clocks, the set of versions that had been acknowledged when the read was invoked.
   let acknowledgedSet: UInt32
@@ -79,7 +79,7 @@ struct CacheFetch {
   let client: UInt16
   let operation: UInt64
   let key: UInt32
-  /// The node that was asked, or `.max` for a flush.
+  /// The node that coordinates the database request, or `.max` for a flush.
   let coordinator: UInt16
   /// The cache server's epoch when the fetch began; a restart invalidates the fetch.
   let epoch: UInt32
@@ -104,8 +104,8 @@ struct ClientGroup {
   var lastPong: ContiguousArray<Int64> = []
   /// Whether each host responded within `client.down_after`.
   var isUp: ContiguousArray<Bool> = []
-  /// The coordinators to use: the location's own reachable storage nodes, or else any reachable
-  /// ones.
+  /// The nodes that clients use as coordinators. These are the reachable storage nodes in the
+  /// clients' location. If there are none, reachable storage nodes in other locations are used.
   var coordinators: ContiguousArray<UInt16> = []
   private var nextCoordinator = 0
   /// The logical client processes (as in Jepsen) that have no operation in progress. The most
@@ -136,8 +136,9 @@ struct ClientGroup {
     return coordinators[nextCoordinator]
   }
 
-  /// The next coordinator other than `last`, which has just failed. Falls back to another location,
-  /// and to `last` itself if no other coordinator is reachable.
+  /// Returns the next coordinator other than `last`, which has just failed. If necessary, it picks
+  /// a coordinator in another location. It returns `last` only if no other coordinator is
+  /// reachable.
   mutating func chooseCoordinator(excluding last: UInt16, elsewhere: [NodeID]) -> UInt16? {
     for _ in coordinators.indices {
       if let next = chooseCoordinator(), next != last { return next }

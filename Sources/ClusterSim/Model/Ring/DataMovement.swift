@@ -1,6 +1,6 @@
-/// What a change of the ring does to one key.
+/// How a change to the hash ring affects one key's replicas.
 struct DataMovement: Equatable, Sendable {
-  /// The key's index in the list of keys for which the old and new rings were compared.
+  /// The key's index in the list of keys that was used to compare the old and new rings.
   var key: Int
   /// The old replicas, in order. Any of them may send the key.
   var from: [NodeID]

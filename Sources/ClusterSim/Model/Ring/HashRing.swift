@@ -26,7 +26,8 @@ public struct HashRing: Equatable, Sendable {
   private let wantedDepth: Int
   /// Which failure domains the replicas are spread over.
   private let spread: Spread
-  /// How many replicas each location holds; empty if not configured.
+  /// The number of replicas in each location, or an empty array if those numbers are not
+  /// configured.
   private let replicasPerLocation: [Int]
   /// The failure domains, indexed by node number.
   let domains: ContiguousArray<FailureDomain>
@@ -190,7 +191,7 @@ public struct HashRing: Equatable, Sendable {
 
 // MARK: Changes
 extension HashRing {
-  /// The ring with one more node; its tokens are merged in, the others stay where they are.
+  /// Returns the ring with a node added. The existing nodes' tokens do not move.
   func adding(_ member: Member) -> HashRing {
     precondition(!members.contains { $0.node == member.node }, "the node is on the ring already")
     var added = (0..<max(0, member.virtualNodes)).map {

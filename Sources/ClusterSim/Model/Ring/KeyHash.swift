@@ -1,4 +1,5 @@
-/// How twemproxy hashes a key to find its server: the `hash` and `hash_tag` of its configuration.
+/// Describes how twemproxy hashes a key to find the key's server. It corresponds to twemproxy's
+/// `hash` and `hash_tag` options.
 public struct KeyHash: Equatable, Sendable {
   public enum Function: String, CaseIterable, Sendable {
     case md5, crc16, crc32, crc32a

@@ -32,7 +32,8 @@ struct KeyRanges: Equatable, Sendable {
     return ranges
   }
 
-  /// A single range on the first node that holds every key, as in a new table.
+  /// Returns the ranges of a new table: a single range that holds every key and belongs to the
+  /// first node.
   static func one(over nodes: [UInt16]) -> KeyRanges {
     KeyRanges(starts: [""], owners: [nodes[0]], members: nodes, isDivided: false)
   }

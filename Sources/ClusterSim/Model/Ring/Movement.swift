@@ -4,7 +4,8 @@ struct Movement {
   enum Change: Sendable {
     case join(NodeID)
     case leave(NodeID)
-    /// The placement scheme or the spread of replicas over failure domains was changed.
+    /// The placement scheme has changed, or the rule for spreading replicas over failure domains
+    /// has changed.
     case rearrange
     /// The key range with the most keys is split.
     case reshard
@@ -24,8 +25,8 @@ struct Movement {
 
 /// The progress of a data move, for the screen.
 public struct MovementView: Sendable, Equatable {
-  /// The number of key replicas to move, and how many have arrived. Engines with replica groups
-  /// count servers instead of keys.
+  /// The number of key replicas to move, and the number that have arrived. If the storage engine
+  /// uses replica groups, these numbers count servers instead of keys.
   public let total: Int
   public let done: Int
 }

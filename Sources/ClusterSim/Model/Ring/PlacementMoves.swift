@@ -1,4 +1,5 @@
-/// How keys move from one list of nodes to another; nodes are matched by name.
+/// Describes how keys move when one list of nodes is replaced by another. Nodes in the two lists
+/// are matched by name.
 public struct PlacementMoves: Sendable {
   /// The number of keys compared, and the number whose owner changed.
   public private(set) var keys = 0
@@ -28,7 +29,7 @@ public struct PlacementMoves: Sendable {
     self.stays = stays
   }
 
-  /// Counts one key.
+  /// Adds one key to the counts, given the nodes that store it before and after the change.
   public mutating func record(_ old: [Int], _ new: [Int]) {
     keys += 1
     replicas += new.count
@@ -53,9 +54,9 @@ public struct PlacementMoves: Sendable {
     let before = new.nodes.map { oldIndices[$0.name] ?? -1 }
     switch new.scheme {
     case .ring, .ketama, .rendezvous, .maglev:
-      // A node that stays keeps the same ring points, although it may gain or lose some. So even if
-      // a key's nearest point exists in only one of the two rings, the same node may own the key in
-      // the other ring.
+      // A node that is in both rings may gain or lose ring points, but its other points don't move.
+      // So even if a key's nearest point exists in only one ring, the same node may own the key in
+      // both rings.
       var (common, same) = (0, 0.0)
       for (index, node) in new.nodes.enumerated() where before[index] >= 0 {
         let (was, now) = (old.nodes[before[index]].weight, node.weight)

@@ -7,7 +7,7 @@
 /// parts. Real names fill that space very unevenly, which is why range-partitioned stores split
 /// their ranges as they grow.
 struct RangePlacement: PlacementTable {
-  /// Where the range of each node except the first begins.
+  /// The key name at which each node's range begins. The first node's range is omitted.
   private let bounds: [[UInt8]]
   let shares: [Double]
 

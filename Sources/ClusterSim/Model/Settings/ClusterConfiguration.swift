@@ -117,7 +117,8 @@ extension ClusterConfiguration {
     return indices.enumerated().map { ("v\($0 + 1)", $1) }
   }
 
-  /// Why `shards` doesn't fit the nodes or the settings; nil if it does.
+  /// An explanation of how `shards` conflicts with the nodes or the settings, or nil if there is no
+  /// conflict.
   public var shardProblem: String? {
     guard !shards.isEmpty else { return nil }
     let (names, storage) = (nodes.map(\.name), settings.storage)

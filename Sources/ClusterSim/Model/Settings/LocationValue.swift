@@ -46,8 +46,8 @@ extension SettingKind {
 }
 
 extension ClusterConfiguration {
-  /// The first invalid setting among those that depend on locations or on their nodes, given as the
-  /// setting's path and a description of the problem. Nil if all are valid.
+  /// The first invalid setting that depends on the locations or their nodes. The result holds the
+  /// setting's path and a description of the problem. It is nil if all such settings are valid.
   public var locationProblem: (path: String, text: String)? {
     let names = locations.map(\.name)
     for pair in settings.network.pairs {

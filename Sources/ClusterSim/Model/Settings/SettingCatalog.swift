@@ -4,8 +4,8 @@ public struct SettingDefinition: Sendable {
   public let path: String
   public let kind: SettingKind
   public let meaning: String
-  /// Whether the setting can be changed while the cluster is running. For example, the settings for
-  /// the key space and the ring tokens cannot.
+  /// Whether the setting can be changed while the cluster is running. For example, the key space
+  /// and the ring tokens cannot be changed during a run.
   public let live: Bool
   public let get: @Sendable (Settings) -> SettingValue
   let put: @Sendable (inout Settings, SettingValue) -> Void
@@ -346,7 +346,7 @@ extension SettingCatalog {
     "storage.n": ["storage.replication_factor"]
   ]
 
-  /// Common guesses that are rejected, each with the settings to suggest instead.
+  /// Wrong setting names that users often try, each with the settings to suggest instead.
   private static let guesses: [(words: [String], paths: [String])] = [
     (["replicas", "copies", "factor", "rf"], ["storage.n"]),
     (["read_quorum"], ["storage.r"]), (["write_quorum"], ["storage.w"]),
@@ -569,7 +569,8 @@ extension SettingCatalog {
 }
 
 extension Settings {
-  /// Why the settings for groups and keys contradict each other; nil if they do not.
+  /// An explanation of the conflict between the replica group settings and the key settings, or nil
+  /// if there is no conflict.
   var shardContradiction: String? {
     if workload.families, workload.keys < KeyFamily.allCases.count {
       return "workload.families needs workload.keys of at least \(KeyFamily.allCases.count)"

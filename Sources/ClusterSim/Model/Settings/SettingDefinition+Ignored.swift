@@ -1,4 +1,4 @@
-/// A condition for a setting to have any effect.
+/// A condition that must hold for a setting to have any effect.
 private enum SettingRequirement {
   /// Another setting has one of these values, in text form.
   case setting(String, [String])
@@ -181,7 +181,8 @@ extension Settings.Engine {
 }
 
 extension Settings {
-  /// Why these settings do not work with the storage engine; nil if they do.
+  /// An explanation of why these settings are incompatible with the storage engine, or nil if they
+  /// are compatible.
   var engineContradiction: String? {
     if let problem = shardContradiction { return problem }
     if storage.versions == .vector, !storage.engine.uses("storage.versions") {

@@ -61,7 +61,8 @@ public enum SettingValue: Equatable, Sendable {
   }
 }
 
-/// Why a text is not a valid value for a setting; `message` says what would be valid.
+/// The error for text that is not a valid value for a setting. `message` says which values are
+/// valid.
 public struct SettingError: Error, Equatable, Sendable {
   public let message: String
   public init(_ message: String) { self.message = message }

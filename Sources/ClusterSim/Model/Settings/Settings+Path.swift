@@ -5,12 +5,14 @@ extension Settings {
     /// Web servers per location. With 0 there is no web tier, and clients use the cache and
     /// database directly.
     public var servers = 0
-    /// How many locations have servers at the start, counted from the first; 0 means all of them.
+    /// The number of locations that have servers at the start, beginning with the first location. A
+    /// value of 0 means all locations.
     public var dataCenters = 0
-    /// Requests that a web server handles at once. Each occupies a worker until its response is
-    /// sent.
+    /// The number of requests that a web server can handle at once. Each request occupies a worker
+    /// until its response is sent.
     public var workers = 32
-    /// Requests that may wait for a worker; further ones are rejected as overloaded.
+    /// The maximum number of requests that may wait for a worker. Further requests are rejected
+    /// because the server is overloaded.
     public var queue = 128
     /// The time a worker spends on a request before it calls the cache or database.
     public var service = Distribution.exponential(.milliseconds(2))

@@ -32,7 +32,8 @@ public struct Settings: Equatable, Sendable {
     public var cloneRate = 2500
     /// The replication factor (N). A read waits for R replies, and a write for W acknowledgments.
     public var n = 3
-    /// How many of the N replicas each location holds; empty if the ring alone decides.
+    /// How many of the N replicas each location holds. If this is empty, the hash ring places
+    /// replicas without a fixed count per location.
     public var replicasPerLocation: [LocationValue<Int>] = []
     public var r = 2
     public var w = 2
@@ -84,9 +85,9 @@ public struct Settings: Equatable, Sendable {
     case lastWriteWins = "last-write-wins"
     case vector
   }
-  /// When siblings (concurrent versions) are merged. With one option, a client that reads siblings
-  /// immediately writes back a merged value. With the other, the siblings remain until a client
-  /// that has read them all writes the key.
+  /// Determines when siblings (concurrent versions) are merged. With `client`, a client that reads
+  /// siblings immediately writes back a merged value. With `union`, the siblings remain until a
+  /// client has read them all and then writes the key.
   public enum Merge: String, CaseIterable, Sendable { case client, union }
   public enum Targets: String, CaseIterable, Sendable { case all, quorum }
 
@@ -117,12 +118,13 @@ public struct Settings: Equatable, Sendable {
     public var service = Distribution.constant(.microseconds(50))
     public var workers = 256
     public var mode = CacheMode.readThrough
-    /// Cache servers per location. Each location has its own hash ring of them.
+    /// The number of cache servers per location. Each location's cache servers form a separate hash
+    /// ring.
     public var servers = 1
     /// The maximum number of requests in flight per cache server, as a multiple of the average in
     /// its location. Further requests go to the next server on the hash ring. 0 means no limit.
     public var bound = 0.0
-    /// An object's TTL is shortened at random by up to this share.
+    /// Each object's TTL is shortened by a random amount, up to this share of the TTL.
     public var ttlJitter = 0.0
     /// Allows only one fetch per key at a time; other misses wait for its result.
     public var coalesce = false
@@ -192,8 +194,8 @@ public struct Settings: Equatable, Sendable {
     /// model. The next setting is the length of a pause that this model always tolerates.
     public var phiMinDeviation = SimDuration.milliseconds(100)
     public var phiPause = SimDuration.seconds(3)
-    /// How long a node must have been paused itself before the phi detector distrusts its own
-    /// timing. After such a pause, the node suspends failure detection for this length of time.
+    /// A node that has been paused for longer than this cannot trust its phi detector's timing. The
+    /// node therefore suspends failure detection for this length of time after it resumes.
     public var phiLocalPause = SimDuration.seconds(5)
   }
 
@@ -247,11 +249,12 @@ public struct Settings: Equatable, Sendable {
   public enum Transport: String, CaseIterable, Sendable { case tcp, udp }
 
   public struct Host: Equatable, Sendable {
-    /// The number of workers that serve reads and writes as a replica. The next setting is the
-    /// number of workers that coordinate requests.
+    /// The number of workers that a node uses to serve reads and writes as a replica. The next
+    /// setting is the number of workers that it uses to coordinate requests.
     public var workers = 8
     public var coordinators = 128
-    /// Requests that may wait for a worker; further ones are rejected as overloaded.
+    /// The maximum number of requests that may wait for a worker. Further requests are rejected
+    /// because the node is overloaded.
     public var queue = 512
     public var readService = Distribution.exponential(.microseconds(400))
     public var writeService = Distribution.exponential(.microseconds(500))
@@ -289,7 +292,8 @@ public struct Settings: Equatable, Sendable {
     /// The extra operations per second that misbehaving ("greedy") clients send on top of `rate`.
     /// Each location has one such client.
     public var greedyRate = 0.0
-    /// The share of the request rate (`rate`) that is split among the locations whose weight is 0.
+    /// The share of `rate` that comes from locations whose weight is 0. Those locations split this
+    /// share among them.
     public var remoteShare = 0.0
     public var readShare = 0.9
     public var keys = 1000

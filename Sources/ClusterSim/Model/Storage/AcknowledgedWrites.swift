@@ -14,9 +14,9 @@ struct AcknowledgedWrites {
     var ordinal: UInt32
     /// Whether the write has been counted as permanently lost.
     var isLost = false
-    /// The time in nanoseconds at which this write was overtaken, meaning that a later write with
-    /// an older timestamp was acknowledged. The later write began after this one was acknowledged,
-    /// so every client considers this one replaced.
+    /// The time in nanoseconds at which this write was overtaken. A write is overtaken when a later
+    /// write with an older timestamp is acknowledged. The later write began after this write was
+    /// acknowledged, so every client expects the later write to have replaced this one.
     var overtakenAt = Int64.max
     var version: Version { write.version }
   }
@@ -37,7 +37,7 @@ struct AcknowledgedWrites {
     return advances[slot(index, counts[index] - 1)].version
   }
 
-  /// What became of a write that was acknowledged.
+  /// The outcome of an acknowledged write.
   enum Outcome {
     case latest
     /// The write is discarded, because a concurrent write with a newer version was acknowledged
@@ -83,8 +83,8 @@ struct AcknowledgedWrites {
     return .latest
   }
 
-  /// Returns the version with which the write of the value in `found` was acknowledged. If that
-  /// acknowledgment is no longer on record, returns the version in `found`.
+  /// Finds the acknowledged write that stored the value in `found`, and returns that write's
+  /// version. If the acknowledgment is no longer on record, returns the version in `found`.
   func acknowledgedVersion(_ found: Versioned, key: UInt32) -> Version {
     guard found.version > .initial else { return found.version }
     var version = found.version

@@ -57,7 +57,7 @@ struct DivergentWrites {
     return keys
   }
 
-  /// Drops each write that could have been seen by the writer of a newer version.
+  /// Drops a write if the writer of a newer version could have seen it.
   private static func dropKnownWrites(_ writes: inout [Write], _ network: Network) {
     let all = writes
     writes.removeAll { write in

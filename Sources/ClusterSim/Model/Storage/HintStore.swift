@@ -62,7 +62,8 @@ struct HintStore {
     isBlocked = false
   }
 
-  /// The newest version of a key among the hints kept since the store was last empty.
+  /// Returns the key's newest version among all hints that were added since the hint store was last
+  /// empty.
   @inline(__always)
   func latest(_ key: UInt32) -> Versioned { latest.get(key) }
 
@@ -79,16 +80,16 @@ struct HintStore {
     }
   }
 
-  /// Call this when no hint's target node was reachable, so that later checks can skip scanning the
-  /// hints.
+  /// Call this when none of the hints' target nodes is reachable, so that later checks don't have
+  /// to scan the hints.
   mutating func block() { isBlocked = true }
 
-  /// Call this when a node that has hints waiting may be reachable again.
+  /// Call this when the target node of a waiting hint may have become reachable again.
   mutating func unblock() { isBlocked = false }
 
-  /// Whether the hint store has nothing to do. It has work if any hint can be sent, has an
-  /// acknowledgment that is overdue at `now`, or was stored before `time` and has therefore
-  /// expired.
+  /// Whether the hint store has nothing to do. It has work if a hint can be sent, if an
+  /// acknowledgment is overdue at `now`, or if a hint has expired. A hint has expired if it was
+  /// stored before `time`.
   @inline(__always)
   func isIdle(since time: Int64, now: Int64) -> Bool {
     isBlocked && oldest >= time && firstDue > now
@@ -240,7 +241,7 @@ struct HintStore {
     return lost
   }
 
-  /// Sets the newest version of a key again, after hints were lost.
+  /// Restores the record of a key's latest hinted version after some hints were lost.
   mutating func setLatest(_ entry: Versioned, of key: UInt32) { latest.replace(entry, at: key) }
 
   func visitLatest(_ body: (Versioned) -> Void) { latest.visit { body($1) } }

@@ -1,6 +1,6 @@
-/// The older part of the history of acknowledged writes. It holds writes that raised their key's
-/// latest version, apart from each key's latest two, which are in `AcknowledgedWrites`. The oldest
-/// entries are dropped first.
+/// The older part of the history of acknowledged writes. It holds only writes that raised their
+/// key's latest version. The two most recent such writes of each key are in `AcknowledgedWrites`
+/// instead. The oldest entries are dropped first.
 ///
 /// Without this history, a read that is a hundred versions behind would seem only two versions
 /// behind, and only two of a hundred lost writes would be found.
@@ -10,7 +10,7 @@
 struct OlderAdvances {
   private struct Entry {
     var advance: AcknowledgedWrites.Advance
-    /// The number of the same key's previous entry; 0 for none.
+    /// The number of the previous history entry for the same key, or 0 if there is none.
     var previous: UInt64
   }
   private static var chunkSize: UInt64 { 1024 }
@@ -21,7 +21,7 @@ struct OlderAdvances {
   private var chunks: ContiguousArray<ContiguousArray<Entry>> = []
   /// For each key, the number of its most recent history entry, or 0 if it has none.
   private var last: ContiguousArray<UInt64> = []
-  /// Entries ever appended; their numbers start at 1.
+  /// The number of entries appended so far. Entries are numbered from 1.
   private var count: UInt64 = 0
 
   mutating func append(_ advance: AcknowledgedWrites.Advance, key index: Int) {

@@ -12,15 +12,16 @@ package enum PlantedBug: CaseIterable {
   case acknowledgesEarly
   /// A hint is replayed to a node other than the one that missed the write.
   case hintToWrongNode
-  /// A hint is forgotten when it is sent, not when it has arrived.
+  /// A hint is deleted as soon as it is sent, instead of after it has arrived.
   case hintForgottenWhenSent
   /// Anti-entropy sends the older of two versions, and the replica keeps it.
   case antiEntropySendsOlder
-  /// Replicas compare a version's coordinator before its time.
+  /// When replicas order two versions, they compare the coordinators first and the timestamps
+  /// second.
   case comparesNodeFirst
   /// Of two versions with the same time, each replica keeps the one that arrived first.
   case tieByArrival
-  /// A write through the cache leaves the stale object in the cache.
+  /// A write-through leaves the stale object in the cache.
   case cacheKeepsOverwritten
   /// Reads do not write back even though `storage.read_write_back` is on.
   case omitsWriteBack
@@ -36,7 +37,7 @@ package enum PlantedBug: CaseIterable {
   /// A moving shard's new replica group starts serving it as soon as the first batch of keys has
   /// arrived.
   case ownsBeforeCopied
-  /// A primary acknowledges a step of a shard move that a failover could still undo.
+  /// A primary acknowledges a shard move's step while a failover could still undo that step.
   case stepNotSecured
 
   package static let ofMoves: [PlantedBug] = [

@@ -1,8 +1,8 @@
-/// The writes that went through the message queue, from the time they were queued until shortly
-/// after the database stored them.
+/// Tracks each write that goes through the message queue, from when it is queued until shortly
+/// after the database stores it.
 ///
-/// Such a write is acknowledged before it has a version, so `AcknowledgedWrites` can't tell that a
-/// read has missed it. This record covers the time in between.
+/// A queued write is acknowledged before it has a version, so `AcknowledgedWrites` can't detect
+/// that a read has missed it. This record covers the time until the write has a version.
 struct QueuedWrites {
   struct Write {
     let key: UInt32
@@ -11,14 +11,15 @@ struct QueuedWrites {
     var storage: Storage?
   }
 
-  /// The client's receipt of the queue's acknowledgment. `at` is in nanoseconds.
+  /// Records when the client received the queue's acknowledgment. `at` is in nanoseconds.
   struct Acknowledgment {
     let at: Int64
     let location: UInt8
     let phase: UInt32
   }
 
-  /// The database write that a consumer began at `began` and finished at `at`, in nanoseconds.
+  /// A consumer's write to the database. `began` and `at` are its start and end times, in
+  /// nanoseconds.
   struct Storage {
     let version: Version
     let consumer: NodeID
@@ -76,8 +77,8 @@ struct QueuedWrites {
     }
   }
 
-  /// Finds the writes that a read has missed because they were acknowledged, but not yet stored,
-  /// when the read began. Returns their number, and when the oldest was acknowledged.
+  /// Finds the writes that a read missed because they were acknowledged but not yet stored when the
+  /// read began. Returns how many there are, and when the oldest was acknowledged.
   func missed(by read: Operation, found: Versioned) -> (since: Int64, count: Int)? {
     guard let writes = byKey[read.key] else { return nil }
     var (since, count) = (Int64.max, 0)

@@ -15,8 +15,8 @@ struct ReplicaStore {
   /// The number of stored keys.
   private(set) var count = 0
 
-  /// The store switches to the sparse list when the array has this many slots per stored key. It
-  /// switches back to the array at half that ratio.
+  /// The store switches from the dense array to the sparse list when the array has this many slots
+  /// per stored key. It switches back when the array would need only half as many slots per key.
   private static var maxSlotsPerKey: Int { 16 }
 
   @inline(__always)
@@ -93,7 +93,7 @@ struct ReplicaStore {
 
 // MARK: The list
 extension ReplicaStore {
-  /// The index of the key in the list, or where it would be.
+  /// Returns the key's index in the sorted list, or the index at which the key would be inserted.
   private func itemIndex(_ key: UInt32) -> Int {
     var low = 0
     var high = items.count

@@ -53,7 +53,8 @@ struct SiblingTable {
 
   func size(_ set: UInt32) -> Int { ids(set).count }
 
-  /// Whether a version in the set has this value. A write that was sent again has several versions.
+  /// Whether any version in the sibling set has this value. Several versions can have the same
+  /// value if a write was resent.
   func holds(_ set: UInt32, value: UInt64) -> Bool {
     ids(set).contains { siblings[Int($0)]!.write.value == value }
   }
@@ -112,8 +113,9 @@ struct SiblingTable {
   /// Merges two sets of siblings, dropping each version that a member of the other set replaces.
   ///
   /// A version that has itself been replaced does not replace others. This matters when clocks are
-  /// truncated. Given three successive versions, the third may then have no record of the first,
-  /// and the result must not depend on whether this replica ever saw the second.
+  /// truncated, because the third of three successive versions may then have no record of the
+  /// first. The result of the merge must not depend on whether this replica ever saw the second
+  /// version.
   mutating func join(_ left: UInt32, _ right: UInt32) -> UInt32 {
     if left == right || right == 0 { return left }
     if left == 0 { return right }

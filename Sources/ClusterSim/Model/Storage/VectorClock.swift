@@ -67,8 +67,8 @@ public struct VectorClock: Equatable, Sendable {
     closeGap(node)
   }
 
-  /// Advances a node's counter over its out-of-order writes (dots) once no earlier write is
-  /// missing, and removes those dots.
+  /// Advances a node's counter to include its out-of-order writes (dots) once no earlier write is
+  /// missing. Those dots are then removed.
   private mutating func closeGap(_ node: NodeID) {
     while let index = dots.firstIndex(where: { $0.node == node }),
       dots[index].counter <= counter(of: node) + 1

@@ -1,4 +1,4 @@
-/// A change of one node's belief about another.
+/// A change in whether one node believes that another is alive, suspect or dead.
 struct BeliefChange {
   let subject: NodeID
   let from: Belief
@@ -44,7 +44,7 @@ struct BeliefCensus {
     add(table, 1)
   }
 
-  /// Removes the beliefs of a member that has stopped running.
+  /// Removes a stopped member's beliefs about other hosts from the counts.
   mutating func leave(_ table: MembershipTable, now: Int64) {
     memberNanoseconds = memberTime(now: now)
     countedTo = now

@@ -138,9 +138,9 @@ struct HeartbeatGossip {
     return Array(candidates.prefix(count))
   }
 
-  /// The peer count above which a node draws the peers to ask about a suspect one by one, instead
-  /// of shuffling the whole list. With 5,000 nodes, shuffling on every suspicion took two thirds of
-  /// the run time.
+  /// The largest number of peers for which a node shuffles its whole peer list to choose whom to
+  /// ask about a suspect. With more peers, it draws random peers one at a time. With 5,000 nodes,
+  /// shuffling on every suspicion took two thirds of the run time.
   private static var drawingLimit: Int { 256 }
 
   /// Randomly picks the peers to ask about a suspected node, in a bounded number of attempts.

@@ -13,7 +13,7 @@ struct Member {
 
   var incarnation: UInt32 { table.incarnation }
 
-  /// The bytes that a copy of the simulation needs for this member's tables.
+  /// The number of bytes that this member's tables add to each copy of the simulation.
   var bytes: Int { table.bytes + phi.bytes }
 
   mutating func learn(_ node: NodeID, memberList: MemberList, now: Int64) {

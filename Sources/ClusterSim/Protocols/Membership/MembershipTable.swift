@@ -20,7 +20,7 @@ struct MembershipTable {
   /// This node's current incarnation number. The node's own entry in the table holds the
   /// incarnation that it last gossiped.
   var incarnation: UInt32
-  /// The numbers of peers that are believed dead and that are suspected.
+  /// The number of peers that are believed dead, and the number that are suspected.
   private(set) var deadCount = 0
   private(set) var suspectCount = 0
   /// Members that have left since the table was created.
@@ -79,7 +79,8 @@ struct MembershipTable {
   /// The number of known nodes, including this one.
   var knownCount: Int { memberList.nodes.count + leftCount }
 
-  /// Adds a member on an operator's command. It is believed alive until shown otherwise.
+  /// Adds a member in response to an operator's command. The member is initially believed to be
+  /// alive.
   mutating func learn(_ node: NodeID, memberList: MemberList, now: Int64) {
     self.memberList = memberList
     if columns.isEmpty { return }
@@ -296,8 +297,8 @@ struct MembershipTable {
   /// peers, or if heartbeats are not counted.
   var oldestRise: Int64? { columns.isEmpty ? nil : columns.oldestRise(except: me.index) }
 
-  /// The bytes that a copy of the simulation needs for this table. The member list is shared, so it
-  /// is not counted.
+  /// The number of bytes that this table adds to each copy of the simulation. The member list is
+  /// shared, so it is not counted.
   var bytes: Int { columns.bytes + opinions.bytes }
 }
 

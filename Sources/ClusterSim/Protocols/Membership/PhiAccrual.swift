@@ -32,7 +32,7 @@ struct PhiAccrual {
     arrivals.gaps(node.index)
   }
 
-  /// The bytes that a copy of the simulation needs for this detector.
+  /// The number of bytes that this detector adds to each copy of the simulation.
   var bytes: Int { arrivals.bytes }
 
   /// The suspicion level of `node` after `silence` nanoseconds without a heartbeat.

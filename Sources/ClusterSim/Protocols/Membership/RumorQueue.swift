@@ -26,8 +26,8 @@ struct RumorQueue {
   private struct Item {
     let about: NodeID
     let from: NodeID
-    /// The sort key; lower is sent first. The top 8 bits are the send count and the rest is the
-    /// age.
+    /// The sort key. Rumors with lower keys are sent first. The top 8 bits hold the number of times
+    /// that the rumor has been sent, and the remaining bits hold its age.
     var order: UInt32
 
     static let sentOnce: UInt32 = 1 << 24

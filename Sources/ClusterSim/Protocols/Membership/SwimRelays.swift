@@ -10,8 +10,8 @@ struct SwimRelays {
   private var waiting: ContiguousArray<Relay> = []
   private var last: UInt32 = 0
 
-  /// Registers a ping sent on behalf of the member that started the probe in `packet`, and returns
-  /// the ping's number.
+  /// Records an indirect ping and returns the ping's number. The ping is sent on behalf of the
+  /// member that started the probe in `packet`.
   mutating func begin(_ packet: SwimPacket) -> UInt32 {
     last &+= 1
     waiting.append(

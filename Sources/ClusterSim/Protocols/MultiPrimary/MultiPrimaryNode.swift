@@ -159,8 +159,8 @@ struct MultiPrimaryNode {
     if options.shipDelay == 0 { fire(now: entry.writtenAt, &effects) }
   }
 
-  /// Appends writes that this primary received only through a snapshot to its own log, because
-  /// other primaries may lack those writes too.
+  /// Appends writes to this primary's own log after it has received them only through a snapshot.
+  /// Other primaries may lack those writes too.
   mutating func relay(_ entries: [PeerEntry]) { disk.entries.append(contentsOf: entries) }
 
   private mutating func ship(to slot: Int, beats: Bool, _ effects: inout [PeerEffect]) {
@@ -209,15 +209,16 @@ struct MultiPrimaryNode {
       }
       send(isGap ? .behind : .received, to: from, after: disk.received[from], [], &effects)
     case .received:
-      // A delayed reply that was sent before the snapshot arrived must not count as acknowledging
-      // the snapshot.
+      // Ignore a delayed reply that the peer sent before it received the snapshot. Such a reply
+      // must not count as an acknowledgment of the snapshot.
       if message.position >= match[from] { snapshotTargets &= ~(1 << UInt32(from)) }
       match[from] = max(match[from], message.position)
       next[from] = max(next[from], message.position + 1)
       trim()
     case .behind:
-      // Don't start another snapshot if one is in flight, because it already has what the peer
-      // lacks. A snapshot that restarted on every heartbeat would never finish.
+      // Don't start another snapshot while one is in flight, because the snapshot in flight already
+      // contains the data that the peer lacks. A snapshot that restarted on every heartbeat would
+      // never finish.
       if snapshotTargets >> UInt32(from) & 1 == 1, snapshotBeatsLeft[from] > 0 { return }
       snapshotTargets &= ~(1 << UInt32(from))
       match[from] = message.position

@@ -5,7 +5,8 @@ struct PrimaryReplicaMessage {
     /// A `ship` message carries log entries, and an empty one serves as a heartbeat. `shipped`,
     /// `behind` and `refused` are the replies to `ship`.
     case ship, shipped, behind, refused
-    /// All keys of the group as of a position, for a replica that cannot catch up from its own log.
+    /// A snapshot of all the group's keys as of one log position. It is sent to a replica that
+    /// cannot catch up from the log.
     case snapshot
     /// `vote` starts an election by asking each server for its last log position. `voteReply` may
     /// grant a vote.

@@ -1,4 +1,4 @@
-// The primary changes by an election, by a manual promotion, or by a handover.
+// Replaces the primary through an election, a manual promotion or a handover.
 extension PrimaryReplicaNode {
   mutating func receive(
     _ message: PrimaryReplicaMessage, now: Int64, dead: UInt32,

@@ -55,8 +55,8 @@ extension PrimaryReplicaNode {
     return count > slots.nonzeroBitCount / 2
   }
 
-  /// Returns the last log position that has reached a majority of the servers in the bit mask
-  /// `slots`.
+  /// Returns the last log position that a majority of the given servers have received. `slots` is a
+  /// bit mask of those servers.
   func position(ofMajorityOf slots: UInt32) -> UInt64 {
     var positions: [UInt64] = []
     Self.each(slots) { positions.append($0 == Int(me) ? last : progress[$0].match) }

@@ -168,8 +168,8 @@ extension PrimaryReplicaNode {
     return floor
   }
 
-  /// The last position that enough replicas have. During a membership change, the outgoing voters
-  /// count as well.
+  /// The last log position that enough replicas have acknowledged. During a membership change, the
+  /// previous set of voters is taken into account too.
   private var acknowledged: UInt64 {
     switch options.mode {
     case .async: return last
@@ -287,7 +287,7 @@ extension PrimaryReplicaNode {
   }
 }
 
-// How many replicas a write needs.
+// Determines how many replicas must acknowledge a write.
 extension PrimaryReplicaNode {
   /// The number of servers that must acknowledge a write in majority mode. Arbiters increase the
   /// size of a majority but never acknowledge writes.

@@ -30,7 +30,8 @@ struct PrimaryReplicaNode {
     var next: UInt64 = 1
     /// The last position that the other server has acknowledged.
     var match: UInt64 = 0
-    /// The earliest log position that counts toward the limit on entries in flight to this server.
+    /// The first log position that counts as in flight to this server, for the purpose of limiting
+    /// the number of entries in flight.
     var start: UInt64 = 0
     /// The send time of the latest acknowledged message.
     var ackedAt = Int64.min
@@ -91,17 +92,18 @@ struct PrimaryReplicaNode {
   /// Whether the caller is currently replaying the next log entry, which `unreplayed` returns.
   var isReplaying = false
   /// `released` is the last log position that may be sent to replicas. `commit` is the last
-  /// position with as many acknowledgments as the replication mode requires.
+  /// position that has all the acknowledgments that the replication mode requires.
   var released: UInt64 = 0
   var commit: UInt64 = 0
   /// The position of this server's first entry as primary. Requests wait until it is committed.
   var promotedAt: UInt64 = 0
   var ledSince = Int64.min
-  /// When startup after a promotion ends, or `.max` if the server is not starting up.
+  /// The time at which a newly promoted server finishes starting up, or `.max` if the server is not
+  /// starting up.
   var startDue = Int64.max
   var isReady = false
-  /// Whether the hosts that vote on failovers have fenced this server, which forbids it to serve
-  /// requests. See `VoterState`.
+  /// Whether this server has been fenced by the hosts that vote on failovers. A fenced server must
+  /// not serve requests. See `VoterState`.
   var isFenced = false
   /// Whether the primary waits for replicas to acknowledge writes. It is false while
   /// semi-synchronous replication has fallen back to asynchronous.
@@ -202,8 +204,8 @@ struct PrimaryReplicaNode {
     role == .primary && isReady && !isFenced && (!options.fencing || holdsLease(now: now))
   }
 
-  /// Whether the primary holds a lease. It does if a majority has acknowledged messages that it
-  /// sent within the last lease period.
+  /// Whether the primary holds a lease. It does if a majority of the servers have acknowledged a
+  /// message that the primary sent within the last lease period.
   func holdsLease(now: Int64) -> Bool {
     var count = 0
     Self.each(voters) { slot in
@@ -223,8 +225,8 @@ struct PrimaryReplicaNode {
 
   // MARK: Time
 
-  /// Runs the timers that are due. `dead` is a bit mask of the group's servers that this server's
-  /// host believes dead.
+  /// Runs the timers that are due. `dead` is a bit mask of the servers in the group that are dead
+  /// according to the local host's failure detector.
   mutating func fire(now: Int64, dead: UInt32, _ effects: inout [PrimaryReplicaEffect]) {
     switch role {
     case .primary: tickPrimary(now, &effects)

@@ -120,15 +120,15 @@ struct ReplicationLog {
     }
   }
 
-  /// At most `limit` entries from `position` to `end`.
+  /// Returns up to `limit` entries, starting at `position` and going no further than `end`.
   func slice(from position: UInt64, to end: UInt64, limit: Int) -> [LogRecord] {
     guard position <= end else { return [] }
     let start = Int(position - base - 1)
     return Array(entries[start..<min(Int(end - base), limit > count ? count : start + limit)])
   }
 
-  /// Drops the oldest entries, at most up to `position`, once the log has more than twice `keeping`
-  /// entries.
+  /// Trims the log once it has more than twice `keeping` entries. The oldest entries are dropped,
+  /// but entries after `position` are always kept.
   mutating func trim(to position: UInt64, keeping: Int) {
     guard entries.count > 2 * keeping else { return }
     let end = min(position, last - UInt64(keeping))
@@ -138,7 +138,7 @@ struct ReplicationLog {
     while holdings.count > 1, holdings[1].from <= base { holdings.removeFirst() }
   }
 
-  /// Drops everything after `position`, which had not reached the disk.
+  /// Drops the entries after `position`, because they had not been synced to disk.
   mutating func truncate(after position: UInt64) {
     guard position < last else { return }
     entries.removeLast(Int(last - max(base, position)))
@@ -176,7 +176,7 @@ struct ReplicationLog {
   }
 }
 
-// A group's shards are derived from its log, like its membership.
+// Derives a replica group's shards from the group's log, in the same way as its membership.
 extension ReplicationLog {
   /// The group's shards as of the latest entry, whether or not that entry is replicated.
   var shards: GroupShards { holdings[holdings.count - 1].shards }
@@ -186,12 +186,12 @@ extension ReplicationLog {
     (holdings.last { $0.from <= position } ?? holdings[0]).shards
   }
 
-  /// The state of a shard, as of the newest entry or of a position.
+  /// Returns the state of a shard as of `position`, or as of the newest entry if `position` is nil.
   func holding(of shard: Int, at position: UInt64? = nil) -> GroupShards.Entry {
     (position.map { shards(at: $0) } ?? shards).entry(of: shard, parents: parents)
   }
 
-  /// The position at which the shards last changed.
+  /// The log position of the latest change to the group's shards.
   var shardsChangedAt: UInt64 { holdings[holdings.count - 1].from }
 
   /// Whether this step of a shard move would change anything if it were applied now.
@@ -227,7 +227,7 @@ extension LogRecord {
       tag: UInt64(entry.version.time))
   }
 
-  /// The version and value of the moved key that an `adopt` log entry carries.
+  /// For an `adopt` log entry, the version and value of the moved key.
   var adopted: Versioned {
     Versioned(version: Version(time: Int64(tag), node: coordinator), value: value)
   }

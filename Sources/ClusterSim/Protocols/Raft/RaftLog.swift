@@ -53,7 +53,7 @@ struct RaftLog {
 
   subscript(index: UInt64) -> RaftEntry { entries[Int(index - base - 1)] }
 
-  /// The term of an index from `base` to `lastIndex`.
+  /// Returns the term of the entry at `index`, which must be between `base` and `lastIndex`.
   func term(at index: UInt64) -> UInt32 {
     index == base ? baseTerm : entries[Int(index - base - 1)].term
   }
@@ -109,8 +109,8 @@ struct RaftLog {
   }
 }
 
-/// The state that a Raft server persists before it responds (dissertation, figure 3.1), and its
-/// snapshot.
+/// The persistent state of a Raft server, including its snapshot. The server must persist this
+/// state before it responds (Ongaro's dissertation, figure 3.1).
 struct RaftDisk {
   var term: UInt32 = 0
   /// The server that this server voted for in `term`, as an index within the Raft group.

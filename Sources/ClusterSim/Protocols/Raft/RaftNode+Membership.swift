@@ -1,6 +1,7 @@
 // Raft's membership changes, one server at a time (Ongaro's dissertation, chapter 4).
 extension RaftNode {
-  /// Whether the current voters are committed, so that no change is under way.
+  /// Whether the log entry that set the current voters is committed. If it is, no membership change
+  /// is in progress.
   var votersAreCommitted: Bool {
     (disk.log.voters(upTo: commit) ?? disk.baseVoters) == voters
   }
@@ -25,7 +26,8 @@ extension RaftNode {
     return true
   }
 
-  /// Whether a learner has everything that is committed, so that adding it causes no pause (4.2.1).
+  /// Whether a learner has received all committed entries. If it has, making it a voter won't pause
+  /// the group (Ongaro's dissertation, section 4.2.1).
   func isCaughtUp(_ slot: Int) -> Bool {
     isLearner(slot) && !progress[slot].probing && progress[slot].match >= commit
   }

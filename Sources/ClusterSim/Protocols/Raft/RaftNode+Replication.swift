@@ -181,7 +181,8 @@ extension RaftNode {
     }
   }
 
-  /// Commits the latest entry from the current term that a majority has (3.6.2).
+  /// Commits the latest entry that is from the current term and is stored on a majority of the
+  /// servers (Ongaro's dissertation, section 3.6.2).
   mutating func advanceCommit(_ effects: inout [RaftEffect]) {
     var index = disk.log.lastIndex
     while index > commit {
@@ -210,8 +211,8 @@ extension RaftNode {
     if applied - disk.log.base >= UInt64(options.snapshotAfter) { compact() }
   }
 
-  /// Applies a log entry to the part of the replicated state that the Raft node keeps itself, which
-  /// is the record of recent writes and the list of shards.
+  /// Applies a log entry to the replicated state that the Raft node maintains itself. That state
+  /// consists of the record of recent writes and the list of shards.
   @inline(__always)
   private mutating func apply(_ entry: inout RaftEntry) {
     switch entry.kind {

@@ -1,6 +1,7 @@
 // Client and operator requests to a Raft leader (Ongaro's dissertation, sections 3.10 and 6.4).
 extension RaftNode {
-  /// Appends a command. Returns its index, or nil if this server does not lead or is handing over.
+  /// Appends a command to the log and returns its index. Returns nil if this server is not the
+  /// leader or is transferring leadership.
   mutating func propose(
     _ kind: RaftEntry.Kind, host: UInt16 = 0, key: UInt32 = 0, shard: UInt16 = 0,
     known: UInt16 = 0, value: UInt64 = 0, tag: UInt64 = 0, now: Int64,
@@ -15,7 +16,8 @@ extension RaftNode {
     return disk.log.lastIndex
   }
 
-  /// Appends several commands at once; false if this server does not lead or is handing over.
+  /// Appends several commands to the log at once. Returns false if this server is not the leader or
+  /// is transferring leadership.
   mutating func propose(
     all entries: [RaftEntry], now: Int64, _ effects: inout [RaftEffect]
   ) -> Bool {
@@ -39,8 +41,8 @@ extension RaftNode {
     advanceCommit(&effects)
   }
 
-  /// Transfers leadership to another voter once its log is complete (3.10). Proposals are rejected
-  /// until then.
+  /// Transfers leadership to another voter once that voter has the whole log (Ongaro's
+  /// dissertation, section 3.10). Proposals are rejected until then.
   mutating func transfer(to slot: UInt8, now: Int64, _ effects: inout [RaftEffect]) -> Bool {
     guard role == .leader, slot != me, voters >> UInt32(slot) & 1 == 1 else { return false }
     successor = slot
@@ -78,8 +80,8 @@ extension RaftNode {
     return true
   }
 
-  /// Whether the lease is valid. After a majority has heard from this leader, no other server can
-  /// be elected for the shortest election timeout.
+  /// Whether the leader's lease is valid. Once a majority has heard from this leader, no other
+  /// server can be elected until the shortest election timeout has passed.
   private func holdsLease(_ now: Int64) -> Bool {
     guard !leaseVoid else { return false }
     let length = options.electionMin / 1000 * options.leaseThousandths
@@ -87,7 +89,7 @@ extension RaftNode {
   }
 
   /// Lets waiting reads proceed once a majority has confirmed that this server is still the leader.
-  /// Reads that arrived after that confirmation round began start the next round.
+  /// If any reads arrived after that confirmation round began, a new round is started for them.
   mutating func confirmReads(_ now: Int64, _ effects: inout [RaftEffect]) {
     while role == .leader, let first = reads.first {
       let wanted = first.round

@@ -24,8 +24,8 @@ struct RaftWrites {
       number: UInt32(truncatingIfNeeded: number), key: key, time: time)
   }
 
-  /// Records a write that another group applied, unless that would overwrite the record of a newer
-  /// write.
+  /// Records a write that another replica group applied. The write is skipped if its record would
+  /// overwrite the record of a newer write.
   mutating func recall(_ number: UInt64, key: UInt32, time: UInt64) {
     if !slots.isEmpty, UInt64(slots[Int(number % UInt64(Self.window))].number) > number { return }
     note(number, key: key, time: time)

@@ -7,7 +7,8 @@ enum ShardMessage {
   case order(ShardCopyRequest)
   case batch(CopyBatch)
   case answer(ShardMove.Answer)
-  /// The server does not lead the group. `leader` is the leader that it knows of, or `.max`.
+  /// The server is not the group's leader. `leader` is the server that it believes to be the
+  /// leader, or `.max` if it knows of none.
   case refusal(request: UInt64, group: Int, leader: UInt16)
 }
 
@@ -33,7 +34,7 @@ struct ShardCopyRequest {
   let shard: Int
   let source: Int
   let target: Int
-  /// The leader of the shard's new group, as far as the node that owns the shard directory knows.
+  /// The leader of the shard's new group, according to the node that owns the shard directory.
   let to: UInt16
   let cursor: UInt32
   let limit: Int

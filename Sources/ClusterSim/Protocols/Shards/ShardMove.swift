@@ -42,7 +42,7 @@ struct ShardMove {
   let shard: Int
   let source: Int
   let target: Int
-  /// Keys per second during the copy.
+  /// The rate at which keys are copied, in keys per second.
   var rate: Int
   /// After this many nanoseconds without progress, the move is canceled if that is still possible.
   var stallTimeout: Int64
@@ -53,7 +53,7 @@ struct ShardMove {
   /// The ID of the current request; replies to any other are ignored. The top half is the move's
   /// number, so a late reply from an earlier move never matches.
   private(set) var request: UInt64
-  /// When the next batch, or the retry of the last request, is due.
+  /// The time at which to send the next batch of keys or to retry the last request.
   private(set) var due: Int64
   private(set) var cursor: UInt32 = 0
   /// The last log index that the source group had applied when the shard's copy began. Keys written

@@ -5,8 +5,8 @@ struct Inquiry {
   let kind: Operation.Kind
   /// When the request began, in nanoseconds.
   var since: Int64
-  /// A number used to choose among equally likely causes, so that each cause is blamed for its
-  /// share of the requests.
+  /// A number that selects one of several equally likely causes, so that failed requests are spread
+  /// evenly over those causes.
   var turn: UInt64
   /// Faults that began after this time, in nanoseconds, are ignored.
   var until = Int64.max
@@ -15,7 +15,8 @@ struct Inquiry {
     options.isEmpty ? nil : options[Int(turn % UInt64(options.count))]
   }
 
-  /// The same request with a `turn` whose choices are independent of this one's.
+  /// Returns the same inquiry with a different `turn`, so that its choices are independent of this
+  /// inquiry's choices.
   var reshuffled: Inquiry {
     var other = self
     other.turn = ((turn &+ 1) &* 0x9E37_79B9_7F4A_7C15) >> 32
@@ -192,8 +193,8 @@ extension Simulation {
     return Cause(.noServer, host: server, fault: fault)
   }
 
-  /// Finds a second fault that exposed the request to `cause`, by removing a cache that would have
-  /// served it or a server that could have taken the faulty one's place.
+  /// Finds a second fault that exposed the request to `cause`. Such a fault took out either a cache
+  /// that would have served the request or a server that could have replaced the faulty one.
   private mutating func contributingFault(to cause: Cause, of operation: Operation) -> Int? {
     guard let fault = cause.fault, let host = cause.host else { return nil }
     let others = faults(since: world.now.nanoseconds).filter { $0.timeline.number != fault }
@@ -220,7 +221,8 @@ extension Simulation {
         others.first { $0.obstacle(from: client, to: host) == .packetLoss }?
           .timeline.number)
     case .unresponsive, .slow, .packetLoss, .overloaded:
-      // Examining one peer at random blames its fault in proportion to the peers that are gone.
+      // Check one peer at random, so that the chance of blaming a peer's fault is proportional to
+      // the share of peers that are unavailable.
       if let peer = inquiry.reshuffled.pick(peers(of: host, key: operation.key)),
         let obstacle = obstacle(from: client, to: peer, inquiry), obstacle.isBlocking
       {
@@ -268,7 +270,8 @@ extension Simulation {
       ?? inquiry.pick(found)
   }
 
-  /// The fault, active or just ended, that explains why `sender` still avoids `host`.
+  /// Returns the fault that explains why `sender` still avoids `host`. The fault may be active or
+  /// may have just ended.
   mutating func recentObstacle(from sender: NodeID, to host: NodeID) -> Cause? {
     let since = (world.now - .seconds(10)).nanoseconds
     let found = faults(since: since).compactMap { fault in
@@ -279,7 +282,8 @@ extension Simulation {
     return found.first(where: \.isBlocking) ?? found.first { !$0.kind.isStale }
   }
 
-  /// What keeps `host` from serving `sender` promptly: a fault, or its own saturated workers.
+  /// Finds what prevents `host` from serving `sender` promptly. The cause is either a fault or
+  /// saturation of the host's workers.
   mutating func trouble(from sender: NodeID, to host: NodeID, _ inquiry: Inquiry) -> Cause? {
     let obstacle = obstacle(from: sender, to: host, inquiry)
     return obstacle?.isBlocking != true && isSaturated(host)
@@ -287,7 +291,8 @@ extension Simulation {
   }
 
   /// Returns the faults and planned restarts that have been active at any point after `since`, a
-  /// time in nanoseconds. Active faults come first, oldest first, and then the ended ones likewise.
+  /// time in nanoseconds. Active faults come before ended ones, and each group is ordered oldest
+  /// first.
   mutating func faults(since: Int64) -> [ActiveFault] {
     func isRecent(_ fault: ActiveFault) -> Bool {
       fault.timeline.endedAt?.nanoseconds ?? .max >= since

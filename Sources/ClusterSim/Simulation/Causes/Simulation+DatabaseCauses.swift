@@ -1,4 +1,5 @@
-// Why the database did not serve a request that had reached its coordinator.
+// Determines why the database failed to serve a request after the request had reached its
+// coordinator.
 extension Simulation {
   /// - Parameters:
   ///   - target: The server that the coordinator forwarded the request to, if known.
@@ -77,8 +78,8 @@ extension Simulation {
 
   // MARK: Replica groups
 
-  /// Returns the server that the request's coordinator believes must serve the request. Returns nil
-  /// if any server can serve it.
+  /// Returns the server that must serve the request, according to the request's coordinator.
+  /// Returns nil if any server can serve it.
   private mutating func leader(for inquiry: Inquiry, at coordinator: NodeID) -> NodeID? {
     let group = world.shardGroup(of: inquiry.key)
     if let engine = groups.engine as? PrimaryReplicaEngine {
@@ -144,8 +145,8 @@ extension Simulation {
           && world.now - $0.from > .seconds(2)
       }
     var fault = recentObstacle(from: coordinator, to: leader)?.fault
-    // A Raft follower that hears no heartbeats can depose its leader, and any follower can be a
-    // former leader that some nodes still address.
+    // A Raft follower that receives no heartbeats can depose its leader. Also, any follower may be
+    // a former leader to which some nodes still send requests.
     for follower in followers where (isRaft || !isSteady) && fault == nil {
       fault = recentObstacle(from: leader, to: follower)?.fault
     }
@@ -213,8 +214,8 @@ extension Simulation {
     return cause.with(.noQuorum).with(contributingFault: other?.fault)
   }
 
-  /// Returns a false suspicion as the cause if the observing node has marked any of these nodes as
-  /// down although that node is working.
+  /// Checks whether the observing node has marked any of these nodes as down even though that node
+  /// is working. If so, returns that false suspicion as the cause.
   private mutating func falseSuspicion(of nodes: [NodeID], by observer: NodeID) -> Cause? {
     guard let table = world.members[observer.index]?.table,
       let node = nodes.first(where: { !table.isNotDead($0) })

@@ -70,8 +70,8 @@ extension Simulation {
     return causes.count * 2 > waits.count ? own.with(.distance) : own
   }
 
-  /// Returns why the consumers fall behind the message queue: they are down, the database holds up
-  /// the oldest write, or there are too few of them.
+  /// Returns why the message queue's consumers are falling behind: they are down, the database is
+  /// delaying the oldest write, or there are too few consumers.
   private mutating func consumerBacklog(at host: NodeID, since: Int64, turn: UInt64) -> Cause? {
     guard let queue = messageQueue, let key = queue.oldestWrite?.key else { return nil }
     let inquiry = Inquiry(key: key, kind: .write, since: since, turn: turn)
@@ -96,10 +96,11 @@ extension Simulation {
       ?? overload(of: consumer, inquiry)
   }
 
-  /// The cause of a stale read that missed a write that had been queued at `since`, in nanoseconds.
+  /// Returns the cause of a stale read that missed a queued write. `since` is when the write was
+  /// queued, in nanoseconds.
   mutating func queueLagCause(since: Int64) -> Cause {
     let queue = world.writeQueue!.host
-    // Writes wait in the queue for a moment without any fault.
+    // Even without a fault, writes wait briefly in the queue.
     guard world.now.nanoseconds - since > Outcomes.grace.nanoseconds else {
       return Cause(.queue, host: queue)
     }

@@ -1,5 +1,6 @@
-// A machine that restarts for a resize is as unavailable as a killed one, so requests can be blamed
-// on the restart in the same way as on a fault. It is not a fault otherwise: nothing can heal it.
+// A machine that restarts for a resize is as unavailable as a killed one, so failed requests can be
+// blamed on the restart as they would be on a fault. In other respects a restart is not a fault,
+// and it can't be healed.
 extension Simulation {
   /// The planned restarts of machines, oldest first. Their numbers are negative, so that they can't
   /// be mistaken for faults.

@@ -1,5 +1,6 @@
 extension StaleRead {
-  /// Whether the missed write is older at `time` than replicas and caches lag without any fault.
+  /// Whether, at `time`, the missed write is older than the normal lag of healthy replicas and
+  /// caches.
   fileprivate func isLong(at time: Int64) -> Bool { time - since > Outcomes.grace.nanoseconds }
 }
 
@@ -9,7 +10,8 @@ extension Simulation {
     let faults = faults(since: read.since)
     let cause = staleCause(of: operation, read, faults)
     guard cause.fault == nil, !read.isLong(at: operation.invoked) else { return cause }
-    // The read raced with a recent write. The more often a key is written, the more reads do that.
+    // The read raced with a recent write. Such races are more common for keys that are written
+    // often.
     let load = faults.last {
       switch $0.timeline.action {
       case .burst(let factor, _): factor > 1
@@ -55,7 +57,8 @@ extension Simulation {
       let cause = replicaCause(of: operation, read, faults)
       if cause.fault != nil { return cause }
     }
-    // A fault can make a cache stale only by holding up the message that would have updated it.
+    // A fault can make a cache stale only by delaying the message that would have updated the
+    // cache.
     let isUpdated =
       kind == .cdn
       ? world.settings.tiers.cdn.mode == .push
@@ -114,7 +117,8 @@ extension Simulation {
     }
   }
 
-  /// Blames the fault that kept the write from one of the key's replicas, if there is one.
+  /// Blames the fault that prevented the write from reaching one of the key's replicas, if there is
+  /// such a fault.
   private mutating func replicaCause(
     of operation: Operation, _ read: StaleRead, _ faults: [ActiveFault]
   )

@@ -53,7 +53,8 @@ struct ForecastSampler {
     return table.isEmpty ? 0 : table[stream.below(table.count)]
   }
 
-  /// Picks a client location by weight, and one of the coordinators that its clients use.
+  /// Picks a random client location, according to the locations' weights. Then picks one of the
+  /// coordinators that the clients in that location use.
   mutating func coordinator(_ simulation: Simulation) -> (Int, NodeID) {
     var remaining = stream.unit() * simulation.world.clients.reduce(0) { $0 + $1.weight }
     var location = 0

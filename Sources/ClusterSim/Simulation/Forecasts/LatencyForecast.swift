@@ -87,9 +87,9 @@ extension ForecastSampler {
       return (location, first, nil)
     }
     guard writeBackQuorum > 1 else { return (location, first, 0) }
-    // Assume that the read's R responses are one fresh replica short of the quorum needed to skip
-    // the write-back. The value is then written to all other replicas. Each of those counts toward
-    // the quorum once its acknowledgment or its read response arrives.
+    // Assume that the read finds too few fresh replicas to skip the write-back: at most one fewer
+    // than the write quorum. The value is then written to all other replicas. Each of those
+    // replicas counts toward the quorum once its acknowledgment or its read response arrives.
     let current = min(needed, writeBackQuorum - 1)
     let end = answers[needed - 1].at
     let ackTimes = answers.indices.dropFirst(current).map { index in

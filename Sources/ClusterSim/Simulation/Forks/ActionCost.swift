@@ -21,11 +21,12 @@ public struct ActionCost: Sendable {
 
   private var differenceNoise = Noise()
   private var baselineNoise = Noise()
-  /// The action's recent harm to clients, as an exponentially decaying measure in which older
-  /// seconds count less.
+  /// A measure of the action's recent harm to clients. It decays exponentially, so older harm
+  /// counts less.
   private var recent = 0.0
 
-  /// What the comparison with the baseline run shows for one kind of harm in `loss`.
+  /// The result of comparing the run with its baseline (a copy without the action), for one kind of
+  /// harm in `loss`.
   public enum Finding: Equatable, Sendable {
     /// The runs with and without the action differ by a few requests at most.
     case none
@@ -66,8 +67,8 @@ public struct ActionCost: Sendable {
     let (cost, baseline) = (loss[keyPath: metric], baselineLoss[keyPath: metric])
     guard abs(cost) > Self.noiseThreshold else { return .none }
     // Use the smaller of two estimates of the noise, because either can be too high. The first
-    // estimate mistakes a short spike of harm for noise. The second mistakes load changes that both
-    // runs share for noise.
+    // estimate treats a short spike of harm as noise. The second treats a load change as noise,
+    // even if it happens in both runs.
     let measured = min(
       differenceNoise.standardError(metric), 2.0.squareRoot() * baselineNoise.standardError(metric))
     let counted = (2 * Double(baseline)).squareRoot()

@@ -11,8 +11,9 @@ public struct Counterfactuals {
     var baseline: Fork?
     /// The total harm to clients in the main run just before the action.
     let lossBefore: Loss
-    /// The main run's total harm to clients at each moment that the baseline has not reached yet.
-    /// The baseline is the copy of the run without the action, and it may lag behind.
+    /// Samples of the total harm to clients in the main run, kept until the baseline reaches each
+    /// sample's time. The baseline is the copy of the run without the action, and it may lag behind
+    /// the main run.
     var pending: [(at: Instant, loss: Loss)] = []
   }
 
@@ -22,8 +23,8 @@ public struct Counterfactuals {
   /// The sorted times of the planned actions, computed on first use.
   private var planned: [Instant]?
 
-  /// A copy of the run that includes the latest action, but from then on makes the opposite choice
-  /// between consistency and availability.
+  /// A copy of the run that includes the latest action. After that action, the copy reverses the
+  /// main run's trade-off between consistency and availability.
   private var oppositeCAPFork: Fork?
   public private(set) var recovery = Recovery()
   public private(set) var past = ChartBackfill()

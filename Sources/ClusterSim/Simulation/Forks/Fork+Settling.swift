@@ -1,4 +1,4 @@
-/// Whether and when service returns to normal while a failure is still active.
+/// Describes whether and when service returns to normal while the fault is still active.
 public struct Settlement: Equatable, Sendable {
   /// How long each location's clients were disrupted. The value is zero if they were unaffected,
   /// and nil if they are still disrupted.
@@ -34,7 +34,7 @@ extension Fork {
     disruptions.map(\.total).map { Double($0.disrupted) / Double(max(1, $0.sent)) }
   }
 
-  /// The client outcomes so far, in which requests that are stalled right now count as failed.
+  /// The request outcomes so far, with currently stalled requests counted as failures.
   public var clientsCountingStalls: Outcomes {
     var clients = outcome.clients
     clients.failed += stalledOperations.count { $0.invoked >= start.now.nanoseconds }

@@ -69,8 +69,8 @@ public struct Fork {
     try apply(.set(path: path, value: value))
   }
 
-  /// Resets this copy of the run to its starting state, which frees its memory. Running it again
-  /// repeats its actions.
+  /// Resets this copy of the run to its starting state, to free memory. If the copy runs again, it
+  /// applies the same actions again.
   mutating func rewind() {
     simulation = start
     appliedSteps = 0
@@ -121,7 +121,8 @@ public struct ForkOutcome: Equatable, Sendable {
 }
 
 extension Simulation {
-  /// The memory limit, in bytes, for all the copies of the run that answer one what-if question.
+  /// The limit in bytes on the total memory of the forks (copies of the run) that are used to
+  /// answer one what-if question.
   static let forkMemoryLimit = 100 << 20
 
   /// Whether this many copies of the cluster fit in memory. The dashboard checks this before it

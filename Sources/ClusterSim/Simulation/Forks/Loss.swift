@@ -9,8 +9,8 @@ public struct Loss: Equatable, Sendable {
   public var writes = 0
   /// Responses that took longer than 100ms.
   public var slow = 0
-  /// The number of keys for which healing a partition overwrote the last write made on one side of
-  /// that partition.
+  /// The number of keys that lost a write when a partition healed. For each such key, the last
+  /// write on one side of the partition was overwritten.
   public var overwritten = 0
 
   public init(failed: Int = 0, stale: Int = 0, writes: Int = 0, slow: Int = 0, overwritten: Int = 0)

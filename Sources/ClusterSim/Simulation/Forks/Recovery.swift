@@ -59,10 +59,10 @@ public struct Recovery {
   }
 }
 
-/// Simulated request outcomes that fill the chart for the time before the run began, so that the
-/// chart never starts empty. They come from an identical cluster to which no actions are applied.
+/// Simulated request outcomes for the period before the run began. They fill the chart so that it
+/// never starts empty. They come from an identical cluster in which no actions are applied.
 public struct ChartBackfill {
-  /// The length of the period before the start of the run that is filled in on the chart.
+  /// How far the chart's simulated history extends before the start of the run.
   public static let span = SimDuration.seconds(30)
   /// The outcomes of the `span` before the start of the run, or nil until they are computed.
   public private(set) var outcomes: OutcomeRecord?

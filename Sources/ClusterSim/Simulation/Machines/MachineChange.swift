@@ -6,7 +6,8 @@ struct MachineChange {
     case awaitingData
     /// The machine finishes its requests, and then leaves.
     case draining
-    /// A resize waits for the previous one in its tier, so that only one machine is down at a time.
+    /// The resize waits for the previous resize in the same tier, so that only one machine is down
+    /// at a time.
     case awaitingTurn(MachineSize)
     /// A database node passes the leadership of its groups to other nodes.
     case steppingDown(MachineSize)
@@ -23,14 +24,15 @@ struct MachineChange {
 
   /// How long a machine takes to boot.
   static let startUpTime = SimDuration.seconds(5)
-  /// A machine drains for at least the lower bound, because requests may still be on their way to
-  /// it. At the upper bound it stops even if it has work left.
+  /// The minimum and maximum time for draining a machine. The minimum lets in-flight requests
+  /// arrive. At the maximum, the machine stops even if it has work left.
   static let drainTime = SimDuration.seconds(1)...SimDuration.seconds(30)
   /// A database node restarts after this long even if no other node has taken over from it.
   static let stepDownTimeout = SimDuration.seconds(5)
-  /// A rebooted database node serves after this long even if it still lags.
+  /// A rebooted database node resumes serving requests after this long, even if it still lags.
   static let catchUpTimeout = SimDuration.seconds(20)
-  /// The longest that a change waits for the database, which may be stalled by a fault.
+  /// The maximum time that a machine change waits for the database. A fault may have stalled the
+  /// database.
   static let databaseTimeout = SimDuration.seconds(120)
 
   /// Whether the change keeps other machines of the tier from restarting.

@@ -24,7 +24,8 @@ extension Simulation {
       }
     }
     guard !world.staying(.web, in: location).isEmpty else { return false }
-    // A load balancer that was killed on its own closes its data center until it is replaced.
+    // If only the load balancer was killed, its data center is closed until the load balancer is
+    // replaced.
     let balancer = world.balancerHosts[location]
     let host = world.hosts[balancer.index]
     return host.state != .killed || host.phase != .serving || isInOutage(balancer)
@@ -67,7 +68,8 @@ extension Simulation {
     }
   }
 
-  /// Drains a data center's machines. Nil means the last location that has a data center.
+  /// Drains a data center's machines. If `named` is nil, drains the last location that has a data
+  /// center.
   mutating func removeDataCenter(_ named: Int?) throws(ActionError) {
     let open = world.clients.indices.filter(hasDataCenter)
     if let named, !open.contains(named) {

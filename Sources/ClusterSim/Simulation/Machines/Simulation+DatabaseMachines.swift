@@ -1,8 +1,8 @@
 import Formatting
 
 // Decides where `add` and `remove` put the database's servers. With replica groups, each action
-// edits the wanted layout, and `GroupEngine+Scaling.swift` then moves the data. A leaderless ring
-// has no separate replicas or shards, so both words stand for one node.
+// edits the target layout, and `GroupEngine+Scaling.swift` then moves the data. A leaderless ring
+// has no separate replicas or shards, so `replica` and `shard` both mean one node.
 extension Simulation {
   /// Whether a database node is still starting, or data is being copied to or from one.
   var isDatabaseChanging: Bool {
@@ -12,7 +12,8 @@ extension Simulation {
 
   // MARK: Adding
 
-  /// Gives every group `count` more servers, on machines that hold as many groups as the others do.
+  /// Adds `count` servers to every group. Each new machine hosts as many groups as an existing
+  /// machine does.
   mutating func addReplicas(_ count: Int, in location: Int?) throws(ActionError) {
     guard world.hasGroups else { return try addRingNodes(count, in: location) }
     var layout = try editableLayout()
@@ -35,8 +36,8 @@ extension Simulation {
     }
   }
 
-  /// Adds groups on machines of their own, in the same locations and zones as the first group's.
-  /// `location` is where their primaries go.
+  /// Adds groups on dedicated machines, in the same locations and zones as the first group's
+  /// machines. The new primaries are placed in `location`.
   mutating func addShards(_ count: Int, in location: Int?) throws(ActionError) {
     guard world.hasGroups else { return try addRingNodes(count, in: location) }
     var layout = try editableLayout()
@@ -79,7 +80,7 @@ extension Simulation {
     let count = min(world.settings.storage.n, locations.count { $0 == locations[0] }) - 1
     // Raft serves no reads from followers, and two voters would need each other for every write.
     guard count > 0 || world.settings.storage.engine != .raft else { return }
-    // A ring that ignores locations would leave some keys without a replica in the new one.
+    // A ring that ignores locations would leave some keys without a replica in the new location.
     if !world.hasGroups, world.settings.storage.n > 1, world.settings.ring.spread != .location {
       world.settings.ring.spread = .location
       beginChange(.rearrange)
@@ -102,7 +103,8 @@ extension Simulation {
     }
   }
 
-  /// Of the locations that have any of these nodes, the one with the fewest per user.
+  /// Returns the location with the fewest of these nodes per user. Locations with none of the nodes
+  /// are ignored.
   private func neediestLocation(among nodes: [NodeID]) -> Int {
     let locations = nodes.map { Int(world.hosts[$0.index].location) }
     func need(_ location: Int) -> Double {
@@ -111,7 +113,8 @@ extension Simulation {
     return locations.max { need($0) < need($1) }!
   }
 
-  /// Returns a running node without data in the location, or else starts a new machine there.
+  /// Returns a running node in the location that holds no data. If there is none, starts a new
+  /// machine there.
   private mutating func obtainNode(
     in location: Int, zone: UInt16?, besides layout: [[NodeID]]
   ) throws(ActionError) -> NodeID {
@@ -142,8 +145,9 @@ extension Simulation {
 
   // MARK: Removing
 
-  /// Removes a node together with its replica, as the inverse of `add replica` or `add shard`. A
-  /// node that holds several groups hands them to other nodes instead, if there are enough.
+  /// Removes a node together with its replica, as the inverse of `add replica` or `add shard`. If
+  /// the node hosts several groups, its replicas move to other nodes instead, provided that there
+  /// are enough nodes.
   mutating func removeNode(_ node: NodeID) throws(ActionError) {
     let name = world.name(node)
     guard stayingNodes.contains(node) else { throw ActionError("\(name) is already leaving") }
@@ -195,8 +199,9 @@ extension Simulation {
     try setLayout(layout, removing: nodes)
   }
 
-  /// Takes nodes out of the layout. Their servers move to other nodes if `keepingReplicas` is set
-  /// and there is room, or if a group would otherwise have no server.
+  /// Takes nodes out of the layout. Their servers move to other nodes in two cases:
+  /// `keepingReplicas` is set and the other nodes have room, or a group would otherwise have no
+  /// server.
   private func vacate(
     _ nodes: [NodeID], keepingReplicas: Bool, in layout: inout [[NodeID]]
   ) throws(ActionError) {
@@ -271,14 +276,14 @@ extension Simulation {
     if let owner = world.directoryOwner, !world.hosts[owner.index].isRunning {
       return "\(world.name(owner)) owns the shard directory and is not running; recover it first"
     }
-    // The margin covers the moves that are already planned.
+    // Using only half of the move limit leaves room for the moves that are already planned.
     guard sharded.directory.shards.indices.allSatisfy({ sharded.generation(of: $0) < maxMoves / 2 })
     else { return "the keys have moved too often to move again; start a new run" }
     return nil
   }
 
-  /// Starts changing the groups to this layout. `nodes` leave the cluster, and so do all others
-  /// that the change leaves without a server.
+  /// Starts moving the groups to this layout. The nodes in `nodes` leave the cluster, as does any
+  /// other node that ends up without a server.
   private mutating func setLayout(
     _ layout: [[NodeID]], removing nodes: [NodeID] = []
   ) throws(ActionError) {
@@ -305,7 +310,8 @@ extension Simulation {
     updateSettings(for: layout)
   }
 
-  /// Throws if taking servers out of a group would stop it, or would have to wait for a repair.
+  /// Throws if removing servers would make a group unavailable, or if the removal would have to
+  /// wait for a repair.
   private func checkRemovals(from before: [[NodeID]], to layout: [[NodeID]]) throws(ActionError) {
     let settings = world.settings
     for (group, hosts) in zip(groups.servers.groups.indices, before) {

@@ -1,7 +1,8 @@
 // The life cycle that machines of all tiers share: they start, serve, restart, drain and leave.
 extension Simulation {
-  /// Connects a host that was added during the run. It is on the same side of a partition as
-  /// `neighbor`, which defaults to its location's clients, and has the size of the newest machine of its kind.
+  /// Connects a host that was added during the run. In a network partition, the host is on the same
+  /// side as `neighbor`, which defaults to the clients in the host's location. The host gets the
+  /// same size as the newest machine of its kind.
   mutating func admit(_ host: NodeID, beside neighbor: NodeID? = nil) {
     let neighbor = neighbor ?? world.clientHosts[Int(world.hosts[host.index].location)]
     world.network.admit(host, beside: neighbor)
@@ -41,7 +42,8 @@ extension Simulation {
     }
   }
 
-  /// Takes every step of a machine's change that is due. Runs with each sample.
+  /// Advances each machine's change through the steps that are due. Called whenever metrics are
+  /// sampled.
   mutating func advanceMachines() {
     for host in machineChanges.map(\.host) {
       if let change = machineChanges.first(where: { $0.host == host }) { advance(change) }
@@ -139,7 +141,8 @@ extension Simulation {
 
   private func hasDrained(_ id: NodeID, after elapsed: SimDuration) -> Bool {
     let host = world.hosts[id.index]
-    // The last consumer stays until the queue is empty, because the queue's jobs leave with it.
+    // The last consumer stays until the queue is empty, because removing that consumer also removes
+    // the queue and its jobs.
     let isNeeded = host.machineKind == .consumer && world.staying(.consumer).isEmpty
     guard host.state != .killed, isNeeded || elapsed < MachineChange.drainTime.upperBound else {
       return true
@@ -154,8 +157,8 @@ extension Simulation {
     }
   }
 
-  /// Stops a machine for good. A location's load balancer leaves with its last web server, and the
-  /// message queue with its last consumer.
+  /// Stops a machine permanently. Removing a location's last web server also removes its load
+  /// balancer. Removing the last consumer also removes the message queue.
   mutating func leave(_ host: NodeID) {
     endChange(of: host)
     if world.hosts[host.index].state != .killed { stop(host) }
@@ -203,13 +206,13 @@ extension Simulation {
     }
   }
 
-  /// The number of workers that all machines of a kind have, or nil if they differ.
+  /// Returns the worker count shared by all machines of a kind, or nil if their counts differ.
   private func commonWorkerCount(_ kind: MachineKind) -> Int? {
     let counts = Set(world.machines(kind).map { world.hosts[$0.index].workerCount })
     return counts.count == 1 ? counts.first : nil
   }
 
-  /// Gives every machine of a kind this many workers at once, as a changed setting does.
+  /// Immediately sets the worker count of every machine of a kind, as changing the setting does.
   mutating func setWorkerCount(_ count: Int, of kind: MachineKind) {
     for host in world.machines(kind) { world.hosts[host.index].workerCount = count }
   }

@@ -2,7 +2,7 @@
 extension Simulation {
   private static let maxLocations = 8
 
-  /// The name that `add data-center` gives to a new location if the action has none.
+  /// Returns the name for a new location when `add data-center` does not specify one.
   public static func newLocationName(after names: [String]) -> String {
     let directions = ["west", "east", "north", "south"]
     return (directions + (1...names.count + 1).map { "dc\($0)" }).first { !names.contains($0) }!
@@ -50,7 +50,8 @@ extension Simulation {
     return location
   }
 
-  /// Gives a new location as many users as the average one has. The total traffic stays the same.
+  /// Gives a new location the average number of users per location. The total traffic stays the
+  /// same.
   mutating func moveUsers(to location: Int) {
     let weights = world.locations.map(\.weight).filter { $0 > 0 }
     world.locations[location].weight = weights.reduce(0, +) / Double(weights.count)

@@ -2,7 +2,7 @@ import Formatting
 
 // The actions `add`, `remove` and `resize`.
 extension Simulation {
-  /// Logs the action and makes a change of several steps, all of which are undone if one throws.
+  /// Logs the action and applies a multi-step change. If any step throws, all steps are undone.
   mutating func atomically(
     _ action: Action, _ source: LogEntry.Kind, _ change: (inout Self) throws(ActionError) -> Void
   ) throws(ActionError) {
@@ -44,7 +44,7 @@ extension Simulation {
     }
     var count = count
     if kind == .cache, !world.settings.cache.enabled, !world.serving(.cache).isEmpty {
-      // A disabled cache keeps its servers, so those are the first to start.
+      // A disabled cache keeps its servers, so start those before adding new ones.
       for host in world.serving(.cache) {
         caches.loseCache(world.hosts[host.index].cacheIndex, &world)
         begin(.starting, at: host)
@@ -54,7 +54,7 @@ extension Simulation {
     let candidates = location.map { [$0] } ?? usualLocations(of: kind)
     // A tier that is switched on starts in every location that needs it.
     if world.staying(kind).isEmpty { count *= candidates.count }
-    // The default number of web workers is more than the largest size has.
+    // The default number of web workers exceeds the worker count of the largest machine size.
     if kind == .web, world.webServers.isEmpty,
       world.settings.path.workers == Settings().path.workers
     {
@@ -86,7 +86,7 @@ extension Simulation {
       kind == .edge ? $0 == location : world.servingLocations[$0] == location
     }.reduce(0) { $0 + world.clients[$1].weight }
     let count = world.staying(kind, in: location).count
-    // A location without users gets its first machine, so that it is ready for them, but no more.
+    // A location without users gets only one machine, so that it is ready if users arrive.
     return count == 0 ? 0 : users > 0 ? Double(count) / users : .infinity
   }
 
@@ -131,7 +131,8 @@ extension Simulation {
     bringBack(world.balancerHosts[location])
   }
 
-  /// Boots a load balancer or a message queue again if it left with its last machine.
+  /// Restarts a load balancer or message queue that was removed along with its last web server or
+  /// consumer.
   private mutating func bringBack(_ host: NodeID) {
     guard world.hosts[host.index].state == .left else { return }
     world.hosts[host.index].phase = .serving
@@ -202,7 +203,8 @@ extension Simulation {
     let tier = SystemTier(rawValue: name) ?? MachineKind(rawValue: name)?.tier
     let hosts: [NodeID]
     if let tier, world.hostID(named: name).flatMap({ world.hosts[$0.index].machineKind }) == nil {
-      // The oldest database node is usually the primary. Restarting it last saves failovers.
+      // The oldest database node is usually the primary. Restarting it last reduces the number of
+      // failovers.
       hosts = machines.filter { $0.tier == tier && $0.phase != .draining }.map(\.id).reversed()
       guard !hosts.isEmpty else { throw ActionError("there is no \(name) to resize") }
     } else {

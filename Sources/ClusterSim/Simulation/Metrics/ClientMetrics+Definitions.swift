@@ -47,7 +47,7 @@ extension ClientMetrics {
     ]
     + MetricDefinition.latencies(
       "staleness.", ["p50", "p99", "max"], key: "staleness_ms",
-      "how long a stale read's value had already been replaced", \.staleness)
+      "time since a stale read's value was replaced", \.staleness)
     + [
       .count(
         "conflicts", "acknowledged writes discarded in favor of a concurrent write", \.conflicts)

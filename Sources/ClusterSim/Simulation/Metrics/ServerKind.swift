@@ -1,4 +1,5 @@
-/// A kind of server and its metrics, which can be read for one server or for all of that kind.
+/// A kind of server and its metrics. The metrics can be read for a single server or for all servers
+/// of that kind.
 public struct ServerKind: Sendable {
   /// The prefix of these metrics' names in conditions, such as `cache` in `cache.hits`.
   public let name: String
@@ -157,7 +158,7 @@ public struct ServerKind: Sendable {
     ])
 }
 
-/// One server, or several of a kind.
+/// One or more servers of the same kind.
 public struct Servers {
   let simulation: Simulation
   let hosts: [NodeID]

@@ -3,8 +3,8 @@ public struct CacheOutlook: Sendable {
   /// The number of recent requests (at most 20,000). `hits` counts the hits among them.
   public let requests: Int
   public let hits: Int
-  /// The most hits that any eviction policy could have had on the recent requests, if nothing
-  /// expired or was invalidated.
+  /// The maximum number of hits that any eviction policy could have achieved on the recent
+  /// requests, assuming no expiration or invalidation.
   public let optimalHits: Int
   /// The LRU hit ratio that Che's approximation predicts for the current key distribution and
   /// capacity, if nothing expires or is dropped.

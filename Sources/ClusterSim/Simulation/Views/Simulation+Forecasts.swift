@@ -134,7 +134,8 @@ extension Simulation {
     return share
   }
 
-  /// The mean one-way delay in seconds between two ring members, counting 0 from a node to itself.
+  /// The mean one-way delay in seconds between two members of the hash ring. The delay from a node
+  /// to itself counts as 0.
   private var meanNodeDelay: Double {
     let nodes = world.storageNodes.filter { world.hosts[$0.index].ringRole == .member }
     guard !nodes.isEmpty else { return 0 }
@@ -200,7 +201,7 @@ extension Simulation {
       delays: DelaySamples.Leg.allCases.map { sampler.mean($0) })
   }
 
-  /// The most popular key's share of the requests.
+  /// The share of requests that go to the most popular key.
   public var hottestShare: Double {
     (0..<clients.sampler.count).reduce(0) { max($0, clients.sampler.probability(of: $1)) }
   }

@@ -65,7 +65,8 @@ public struct ReplicationMetrics: Sendable, Equatable {
   /// The number of groups in split brain, where several servers accept requests.
   public let split: Int
   public let promotions: Int
-  /// Promotions aborted because a member still heard from the primary or too few members responded.
+  /// The number of promotions that were aborted, either because a member was still in contact with
+  /// the primary or because too few members responded.
   public let abortedPromotions: Int
   public let forwarded: Int
   public let snapshotsSent: Int
@@ -217,8 +218,8 @@ extension Simulation {
     groups.servers.groups.indices.reduce(0) { $0 + unservedWrites(ofGroup: $1) }
   }
 
-  /// Returns the number of one replica group's acknowledged writes that its current primary lacks
-  /// but another server still has.
+  /// Returns the number of acknowledged writes that are missing from this replica group's current
+  /// primary but still exist on another server.
   public func unservedWrites(ofGroup group: Int) -> Int {
     guard let engine = groups.engine as? PrimaryReplicaEngine else { return 0 }
     return engine.missingAcknowledgements(
@@ -250,6 +251,6 @@ extension Simulation {
 }
 
 extension Simulation {
-  /// The nodes that currently believe that they lead a group.
+  /// The nodes that currently consider themselves the leader of a replica group.
   public var leaders: [NodeID] { leaderships.filter { $0.until == nil }.map(\.host) }
 }

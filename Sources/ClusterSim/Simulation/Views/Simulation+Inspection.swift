@@ -61,7 +61,7 @@ extension Simulation {
   /// A counter that increases whenever a hot key is split into subkeys or one of the subkeys
   /// becomes readable.
   public var splitRevision: Int { clients.splitRevision }
-  /// Keys sent in snapshot transfers. `copiedBytes` is their size.
+  /// The number of keys sent in snapshot transfers. `copiedBytes` is their total size.
   public var copiedKeys: Int { groups.servers.snapshotKeys }
   public var copiedBytes: Int { groups.servers.snapshotBytes }
   /// Servers added to running groups, oldest first; the last 64 are kept.
@@ -70,7 +70,7 @@ extension Simulation {
   public var bytesMoved: Int { world.bytesMoved }
   /// The last 64 actions, oldest first.
   public var pastActions: [PastAction] { injected.pastActions }
-  /// The number of planned actions whose time has been reached.
+  /// The number of planned actions that have come due so far.
   public var plannedDone: Int { injected.plannedDone }
   public var actionLog: [TimedAction] { injected.actionLog }
   public var falseSuspicions: Int { injected.falseSuspicions }

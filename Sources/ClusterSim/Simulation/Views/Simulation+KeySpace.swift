@@ -28,7 +28,8 @@ extension Simulation {
     }
   }
 
-  /// The key space that the target placement would have with another `ring.vnodes`.
+  /// Returns the key ranges that the target placement would have if `ring.vnodes` were set to
+  /// `tokensPerNode`.
   public func keySpace(tokensPerNode: Int) -> KeySpace {
     ringSpace(targetPlacement.ring(tokensPerNode: tokensPerNode), .ring)
   }

@@ -1,4 +1,4 @@
-// The links between locations, and which keys clients can use across them.
+// Describes the links between locations, and which keys are available to clients over those links.
 extension Simulation {
   /// The links from the nodes of location `from` to those of location `to`, by their indices.
   public func links(from: Int, to: Int) -> LinksView {

@@ -1,10 +1,11 @@
-/// One machine of the system: its job, size, price and load.
+/// One machine in the system, with its role, size, price and load.
 public struct MachineView: Sendable, Equatable {
   public enum Phase: Sendable {
     /// The machine is booting or receiving its data, and serves no requests yet.
     case starting
     case serving
-    /// The machine gets no new requests, and leaves when it has finished the ones it has.
+    /// The machine receives no new requests, and leaves the cluster once it has finished its
+    /// current requests.
     case draining
     /// The machine is being resized, and serves no requests until it has booted again.
     case restarting
@@ -18,12 +19,13 @@ public struct MachineView: Sendable, Equatable {
   public let location: Int
   /// The number of workers that determines the machine's size and price.
   public let workers: Int
-  /// How many jobs the machine works on at once. Its utilization is `work` per second over this.
+  /// The number of jobs that the machine can run at once. Its utilization is `work` per second
+  /// divided by this number.
   public let concurrency: Int
   public let phase: Phase
   /// The fraction of the last second that the workers spent working rather than waiting.
   public let utilization: Double
-  /// The total time that the workers have worked.
+  /// The total time that the machine's workers have spent processing requests.
   public let work: SimDuration
 
   /// The machine's size, or nil if the scenario sets a number of workers that matches no standard

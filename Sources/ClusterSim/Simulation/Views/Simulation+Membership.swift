@@ -64,8 +64,9 @@ extension Simulation {
     RumorQueue.limit(mult: world.settings.membership.rumorMult, members: members)
   }
 
-  /// Returns the weight that the first heartbeat interval still has in the phi detector's mean once
-  /// `gaps` intervals have been recorded. `window` is the size of the detector's window.
+  /// Returns how much weight the first heartbeat interval still has in the phi detector's mean
+  /// interval after `gaps` intervals have been recorded. `window` is the size of the detector's
+  /// window.
   public static func weightOfFirstGap(of gaps: Double, window: Int) -> Double {
     let half = (Double(window) + 1) / 2
     if gaps <= half { return 1 / max(1, gaps) }

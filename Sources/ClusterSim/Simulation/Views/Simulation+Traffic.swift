@@ -3,8 +3,8 @@ extension Simulation {
   /// just been switched on.
   public func traffic(at tier: SystemTier) -> TierTraffic? { trafficHistory.rates(of: tier) }
 
-  /// The fraction of roughly the last three seconds that a host's workers spent working. Unlike
-  /// `HostView.utilization`, it is steady enough to compare hosts by.
+  /// The fraction of time that a host's workers were busy over roughly the last three seconds.
+  /// Unlike `HostView.utilization`, this value is steady enough for comparing hosts.
   public func sustainedUtilization(of host: NodeID) -> Double {
     min(1, world.hosts[host.index].sustainedUtilization)
   }

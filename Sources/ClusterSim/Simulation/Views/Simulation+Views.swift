@@ -1,5 +1,5 @@
-/// The current state of the one-way links from the storage nodes of one location to those of
-/// another location, or of the same location.
+/// The current state of the one-way links from one location's storage nodes to another location's
+/// storage nodes. The two locations may be the same.
 public struct LinksView: Sendable, Equatable {
   /// The number of ordered pairs of nodes.
   public let pairs: Int
@@ -185,7 +185,7 @@ extension Simulation {
     return replicas.contains { world.hosts[$0.index].store.get(key) != firstEntry }
   }
 
-  /// Counts the messages in flight one by one, to check the running count.
+  /// Counts the messages in flight from scratch, to verify the count that is updated incrementally.
   public func countMessagesInFlight() -> Int {
     var count = 0
     world.queue.forEachSorted { if $0.kind == .deliver { count += 1 } }
@@ -205,7 +205,7 @@ extension Simulation {
     world.settings.workload.families ? clients.queries.families[family.rawValue] : nil
   }
 
-  /// The operations of the client that `workload.greedy_rate` adds.
+  /// The metrics of the greedy client, which sends the extra load set by `workload.greedy_rate`.
   public var greedyMetrics: FamilyMetrics { clients.queries.greedy }
 
   /// Handles a query at its coordinator. Each subquery is queued like an ordinary request.

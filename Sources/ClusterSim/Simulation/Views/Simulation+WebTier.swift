@@ -10,8 +10,8 @@ public struct WebServerView: Sendable {
   public let inService: Int
   public let working: Int
   public let queued: Int
-  /// The mean share of workers that held a request, over the run. `workingShare` counts only those
-  /// that were processing rather than waiting.
+  /// The mean share of workers that were occupied by a request, over the whole run. `workingShare`
+  /// counts only the workers that were processing a request rather than waiting.
   public let utilization: Double
   public let workingShare: Double
   // The number of requests that reached this web server. This counter and the following ones cover
@@ -21,7 +21,8 @@ public struct WebServerView: Sendable {
   public let succeeded: Int
   public let failed: Int
   public let lost: Int
-  /// Time spent in the queue. `responses` is the time from arrival to response.
+  /// A histogram of the time that requests spent in the queue. `responses` is a histogram of the
+  /// time from a request's arrival to its response.
   public let waits: LatencyHistogram
   public let responses: LatencyHistogram
   /// The responses per second in the last sampling interval. `p99` is their 99th percentile latency
@@ -65,8 +66,8 @@ public struct BalancerView: Sendable {
 
 /// The terms of Little's law, L = lambda W, for the requests that a tier admitted.
 public struct TierView: Sendable, Equatable {
-  /// The mean number of requests in the tier. `rate` is completions per second, and `residenceTime`
-  /// is in seconds.
+  /// `present` is the mean number of requests in the tier. `rate` is in completions per second, and
+  /// `residenceTime` is in seconds.
   public let present: Double
   public let rate: Double
   public let residenceTime: Double
@@ -76,7 +77,7 @@ public struct TierView: Sendable, Equatable {
 extension Simulation {
   public var hasWebTier: Bool { world.webServers.contains { world.hosts[$0.index].state != .left } }
 
-  /// Servers that are not storage nodes and have not left.
+  /// The servers still in the system, excluding storage nodes.
   public var otherServers: [NodeID] {
     let all = [
       world.cacheServers, world.balancerHosts, world.webServers, world.tierHosts, world.voterHosts,
@@ -124,7 +125,8 @@ extension Simulation {
       used: balancer.pool.healthy.count, servers: balancer.servers.count(where: \.isRegistered))
   }
 
-  /// The indexes in `webServers` of a location's servers that have not left.
+  /// Returns the indexes in `webServers` of a location's servers, excluding those that have left
+  /// the system.
   public func webServers(ofLocation location: Int) -> [Int] {
     world.machines(.web, in: location).map { world.hosts[$0.index].webIndex }
   }
@@ -145,8 +147,8 @@ extension Simulation {
       residenceTime: residenceTime / Double(ended) / 1e9)
   }
 
-  /// Returns statistics of a web server's worker queue since the settings, the ring or the faults
-  /// last changed, or nil if no request has started.
+  /// Returns statistics for a web server's worker queue. They cover the time since the last change
+  /// to the settings, the ring or the faults. Returns nil if no request has started.
   public func queueStats(ofWeb index: Int) -> QueueView? {
     webTier.servers[index].queueStats(
       until: world.now.nanoseconds, servers: world.hosts[webServers[index].index].workerCount,

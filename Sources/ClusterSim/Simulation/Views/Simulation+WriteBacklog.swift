@@ -1,4 +1,4 @@
-/// The acknowledged writes that wait in the message queue for the database.
+/// The acknowledged writes that are waiting in the message queue to be stored in the database.
 public struct WriteBacklog: Sendable, Equatable {
   public let count: Int
   /// How long the oldest write has waited, which is how far the database lags behind the clients.

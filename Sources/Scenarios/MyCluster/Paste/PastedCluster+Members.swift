@@ -134,8 +134,8 @@ extension PastedCluster {
       throw PasteError(
         message: "the row with the titles is missing; paste all of `patronictl list`")
     }
-    // The output may list several clusters, either as separate tables or, as with Citus groups,
-    // distinguished by a column.
+    // The output may list several clusters. They appear either in separate tables or, like Citus
+    // groups, in one table with a column that identifies the cluster.
     let all = zip(table.rows, table.repetitions).filter { !table.cell($0.0, "member").isEmpty }
     let groups = all.map { row, repetition in
       "\(names.dropFirst(repetition).first ?? "") \(table.cell(row, "cluster")) \(table.cell(row, "group"))"
@@ -150,8 +150,8 @@ extension PastedCluster {
     let own = zip(all, groups).filter { $1 == first }.map(\.0)
     let firstTable = own.filter { $0.1 == own[0].1 }.map(\.0)
     let rows = own.map(\.0)
-    // Put the synchronous standby right after the leader, which is its position in a simulated
-    // group.
+    // Put the synchronous standby right after the leader, because that is where a simulated group
+    // expects it.
     let members = (rows.filter(isSynchronous) + rows.filter { !isSynchronous($0) }).map { row in
       let (name, address) = (table.cell(row, "member"), table.cell(row, "host"))
       let isMasked = firstTable.count { table.cell($0, "member") == name } > 1

@@ -60,8 +60,7 @@ extension PastedCluster {
         current = dataCenters.firstIndex { $0.name == name }!
       }
       guard let row = Row(line), !dataCenters.isEmpty || row.rack != nil else {
-        // If one table has identical rows, they are different nodes whose addresses the user has
-        // masked.
+        // Identical rows within one table are different nodes whose addresses the user has masked.
         if !dataCenters.isEmpty, dataCenterName(line) != nil || line.contains("Address") {
           earlierRows = dataCenters[current].rows
         }

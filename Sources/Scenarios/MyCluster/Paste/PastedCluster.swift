@@ -6,7 +6,8 @@ import Formatting
 public struct PastedCluster: Equatable, Sendable {
   /// The id of a product.
   public var product: String
-  /// The data centers, if the output names any. `layout.nodes` is in their order.
+  /// The data centers, if the output names any. The nodes in `layout.nodes` are sorted by data
+  /// center in this same order.
   var locations: [UserCluster.Location] = []
   var layout = ClusterLayout()
   var replicas: UserCluster.Replicas?

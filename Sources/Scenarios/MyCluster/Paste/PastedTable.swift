@@ -2,7 +2,7 @@
 struct PastedTable {
   private let titles: [String]
   let rows: [[String]]
-  /// The number of rows that have more or fewer cells than there are titles.
+  /// The number of rows whose cell count differs from the number of column titles.
   let unreadableRows: Int
   /// For each row, the number of repeated header rows above it.
   let repetitions: [Int]

@@ -42,8 +42,7 @@ extension MultiPrimaryEngine {
         writtenAt: world.now.nanoseconds, coordinator: coordinator))
   }
 
-  /// Whether this write is a retry whose earlier attempt has already been overwritten by a writer
-  /// that had seen it.
+  /// Whether this write is a retry of a value that another writer has already seen and overwritten.
   private func wasReplaced(_ written: PeerEntry, _ group: Int) -> Bool {
     outlived.contains(written.entry.value)
       || open[group].contains {
@@ -101,8 +100,8 @@ extension MultiPrimaryEngine {
     for group in servers.groups.indices { settle(group, &servers, &world) }
   }
 
-  /// Classifies each write that the audit still tracks as either replaced or lost. A write is gone
-  /// for good once every primary has received it and no primary stores it anymore.
+  /// Classifies the writes that the audit still tracks as either replaced or lost. A write has
+  /// disappeared permanently once every primary has received it and no primary stores it anymore.
   private mutating func settle(_ group: Int, _ servers: inout GroupServers, _ world: inout World) {
     let present = servers.present(group)
     var left = ContiguousArray<OpenWrite>()

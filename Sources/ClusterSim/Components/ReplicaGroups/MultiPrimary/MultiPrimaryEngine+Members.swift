@@ -84,8 +84,9 @@ extension MultiPrimaryEngine {
     }
   }
 
-  /// How far a primary is behind the others' logs: the number of missing entries and the age of the
-  /// oldest. If that entry has been trimmed, the oldest one that is left stands in for it.
+  /// Returns how far a primary lags behind the other primaries' logs: the number of missing entries
+  /// and the age of the oldest one. If that entry has been trimmed, the age of the oldest remaining
+  /// entry is used.
   func lag(of server: Int, at now: Instant, _ servers: GroupServers) -> (
     entries: Int, age: SimDuration?
   ) {

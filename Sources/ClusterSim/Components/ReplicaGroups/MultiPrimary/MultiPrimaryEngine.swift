@@ -1,8 +1,8 @@
 /// The engine `multi-primary`: every server is a primary.
 struct MultiPrimaryEngine: GroupEngine {
   /// A write that is tracked to find out whether it gets lost. The write counts as deliberately
-  /// replaced if a later write of its key reaches a primary that is storing it. Otherwise it counts
-  /// as lost once no primary stores it.
+  /// replaced if a primary receives a later write of the same key while it still stores this write.
+  /// Otherwise the write counts as lost once no primary stores it.
   struct OpenWrite {
     var key: UInt32
     var entry: Versioned

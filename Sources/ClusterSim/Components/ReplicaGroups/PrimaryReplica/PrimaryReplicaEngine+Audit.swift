@@ -12,9 +12,9 @@ extension PrimaryReplicaEngine {
   ) {
     let logPosition = LogPosition(time: write.version.time)
     let shard = Int(world.sharded!.shardOfKey[Int(operation.key)])
-    // A node with an outdated shard directory may send requests to the replica group that a shard
-    // is moving to. That group may serve the requests even before the current directory lists it as
-    // the shard's owner.
+    // A node with an outdated shard directory may send requests to the target group of a shard
+    // move. That replica group may serve the requests even before the current directory lists the
+    // group as the shard's owner.
     let isMovingIn = Int(logPosition.generation) > world.sharded!.generation(of: shard)
     let group =
       isMovingIn
@@ -92,9 +92,10 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Moves the tracking of a shard's acknowledged writes to the shard's new replica group. Called
-  /// when the shard has moved with all the data of the old group's latest primary. The writes are
-  /// then tracked at the log entry that made the new group the owner.
+  /// Hands the audit of a shard's acknowledged writes over to the shard's new replica group. Called
+  /// once the shard has moved, taking along all of its data from the old group's latest primary.
+  /// From then on, the audit tracks those writes at the position of the log entry that made the new
+  /// group the owner.
   mutating func handOver(
     shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
     _ world: inout World

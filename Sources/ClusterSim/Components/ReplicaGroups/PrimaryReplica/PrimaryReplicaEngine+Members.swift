@@ -40,8 +40,8 @@ extension PrimaryReplicaEngine {
       areFinal: node.membershipIsSettled, hasSuccessor: node.successor != nil)
   }
 
-  /// Besides its peers, a server refers to the authors of the timelines that it may still replay.
-  /// Slot 0 is reserved for the first primary, to which `replication.fail_back` returns.
+  /// A server refers to the slots of its peers, and of the primaries whose timelines it may still
+  /// replay. Slot 0 is reserved for the first primary, to which `replication.fail_back` returns.
   func slots(knownTo server: Int) -> UInt32 {
     let node = nodes[server]
     let current = node.disk.log.timeline(at: node.applied + 1)

@@ -104,8 +104,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Returns the version of a log entry, which is the same on every server. The version combines
-  /// the entry's log position with the host of the primary that started the entry's timeline.
+  /// Returns the version of a log entry, which is the same on every server. The version has two
+  /// parts: the entry's log position, and a host. The host is that of the primary whose promotion
+  /// started the entry's timeline.
   func logged(
     _ entry: LogRecord, at position: UInt64, _ server: Int, _ servers: GroupServers
   ) -> Versioned {

@@ -43,7 +43,7 @@ extension PrimaryReplicaEngine {
       let common =
         isDivergent ? log.end(of: node.disk.log.lastTimeline, upTo: node.last) : node.applied
       var lag = node.lag(from: min(common, node.applied), behind: log, at: world.now)
-      // A new server has not been behind for longer than it has existed.
+      // A new server's lag can't exceed the time since the server was added.
       if node.disk.isBlank, !server.counts,
         let arrival = servers.arrivals.last(where: { $0.group == group && $0.host == server.host })
       {

@@ -1,11 +1,12 @@
-/// The state of the hosts that vote on failovers. It is used when `replication.decider` says that
-/// these voters decide failovers, rather than a group's own replicas.
+/// The state of the voters, which are the hosts that vote on failovers. It is used when
+/// `replication.decider` leaves failover decisions to the voters instead of to a group's own
+/// replicas.
 ///
 /// The voters' messages are not simulated. Instead, the simulation checks twice a second which
 /// servers are in contact with which voters. Two hosts are in contact if both are running and no
 /// partition separates them.
 struct VoterState {
-  /// For each replica group, the server that the hosts voting on failovers regard as the primary.
+  /// For each replica group, the server that is the primary according to the failover voters.
   var primaries: [Int] = []
   /// For each replica group, a bit mask of the servers that are known to have every synchronously
   /// acknowledged write.
@@ -18,7 +19,8 @@ struct VoterState {
 // Implements failover, fencing and in-sync replica sets for clusters in which a majority of voting
 // hosts makes these decisions.
 extension PrimaryReplicaEngine {
-  /// Tells the failover voters, if there are any, of a new group whose first server is its primary.
+  /// Tells the failover voters, if there are any, about a new group. The group's first server is
+  /// its primary.
   mutating func tellVoters(ofGroup members: [Int], _ settings: Settings.Replication) {
     guard voterState != nil else { return }
     let inSync = UInt32(1) << min(members.count, settings.maxInSync) - 1
@@ -131,7 +133,7 @@ extension PrimaryReplicaEngine {
     let (host, isBlank) = (servers[primary].host, nodes[primary].disk.isBlank)
     let present = servers.present(group)
     let hasData = present.contains { !nodes[$0].disk.isBlank }
-    // A primary that restarts before it was replaced continues as the primary.
+    // If a primary restarts before a failover replaces it, it remains the primary.
     if world.hosts[host.index].state == .up, nodes[primary].role == .replica, !isBlank || !hasData,
       let resumesAt = nodes[primary].resumesAt, resumesAt <= world.clock(of: host),
       isBlank || !settings.fencing || silence(of: primary, at: now) == .zero

@@ -26,8 +26,8 @@ extension RaftEngine {
       areFinal: node.hasCommittedInTerm, hasSuccessor: node.successor != nil)
   }
 
-  /// Besides its peers, a server refers to the voters that return if its uncommitted entries are
-  /// overwritten.
+  /// A server refers to the slots of its peers, and of former voters that would be restored if its
+  /// uncommitted entries were overwritten.
   func slots(knownTo server: Int) -> UInt32 {
     let node = nodes[server]
     return node.peers | (node.disk.log.voters(upTo: node.commit) ?? node.disk.baseVoters)
@@ -141,8 +141,9 @@ extension RaftEngine {
     _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     let running = servers.running(group, &world)
-    // A replica group cannot elect a leader unless a majority of its servers is running. Another
-    // fault is to blame for that, not the fault whose recovery is being checked.
+    // A replica group cannot elect a leader unless a majority of its servers is running. If the
+    // group lacks a majority, the cause is another fault, not the fault whose recovery is being
+    // checked.
     guard running.count > servers.hosts(ofGroup: group).count / 2 else { return true }
     let leaders = running.filter { nodes[$0].role == .leader }
     guard let leader = leaders.max(by: { nodes[$0].term < nodes[$1].term }) else { return false }

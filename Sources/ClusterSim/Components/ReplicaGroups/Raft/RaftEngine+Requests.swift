@@ -42,8 +42,8 @@ extension RaftEngine {
       if hint != .max { target = NodeID(hint) }
     }
     if let target, table.isNotDead(target) { return target }
-    // The group's server on this node knows of no leader, so send the request to that server only
-    // on the first attempt.
+    // This node's own server in the group knows of no leader. So consider that server as a target
+    // only for the first attempt.
     let usable = servers.hosts(ofGroup: group).filter {
       table.isNotDead($0) && ($0 != node || attempt == 0)
     }

@@ -34,8 +34,8 @@ extension RaftEngine {
   func refusal(of request: GroupServers.Pending, _ world: inout World) -> GroupRefusal {
     switch shardEntry(of: request.key, request.server, &world).ownership {
     case .away: .moved
-    // A write that is refused although the group owns the shard was proposed with an outdated shard
-    // directory. Such a write may be retried.
+    // If the group owns the shard and still refuses a write, the write was proposed with an
+    // outdated shard directory. Such a write may be retried.
     case .frozen, .receiving, .owned: request.isRead ? .notLeader : .frozen
     }
   }
@@ -176,8 +176,9 @@ extension RaftEngine {
   // MARK: Keys
 
   /// Sends the next keys of a moving shard from its old replica group to its new one. A server
-  /// replies only if it has applied the log entry that starts the move. To miss no write, the final
-  /// keys must come from a server that has already stopped accepting writes to the shard.
+  /// replies only if it has applied the log entry that starts the move. The final keys must come
+  /// from a server that has already stopped accepting writes to the shard, so that no write is
+  /// missed.
   mutating func serve(
     _ order: ShardCopyRequest, at host: NodeID, directoryOwner: UInt16,
     _ servers: inout GroupServers,
@@ -259,8 +260,8 @@ extension RaftEngine {
     if node.role == .leader {
       let held = node.shards.entry(of: batch.shard, parents: node.parents)
       guard held.ownership == .receiving, held.move == batch.move else { return }
-      // A large batch can take longer to commit than its sender waits before a retry. Logging it
-      // again would make the next batch slower still.
+      // A large batch may still be uncommitted when its sender retries. Appending the batch to the
+      // log again would delay the next batch even more.
       var isInLog = false
       servers.moves.pendingReplies.visit {
         if $1.server == server, $1.answer.request == batch.answer.request { isInLog = true }

@@ -28,7 +28,8 @@ struct RaftEngine: LeaderEngine {
 
   /// The number of servers with which the first group began.
   let size: Int
-  /// For each group, a bit mask of its first servers. It is cleared when one of their slots is reused.
+  /// For each group, a bit mask of the slots of its initial servers. The mask is cleared when one
+  /// of those slots is reused.
   var initialVoters: [UInt32] = []
   var groups: Int { initialVoters.count }
 
