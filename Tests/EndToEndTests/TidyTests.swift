@@ -189,7 +189,10 @@ struct TidyTests {
     var typesUsed: Set<Substring> {
       var found: Set<Substring> = []
       for line in lines where !line.trimmed.hasPrefix("//") {
-        var rest = line[...]
+        // A word in a string literal is text, unless the line interpolates values.
+        let parts = line.split(separator: "\"", omittingEmptySubsequences: false)
+        let code = stride(from: 0, to: parts.count, by: 2).map { parts[$0] }.joined(separator: " ")
+        var rest = line.contains("\\(") ? line[...] : code[...]
         var before: Character = " "
         while let first = rest.first {
           guard first.isLetter || first == "_" else {
