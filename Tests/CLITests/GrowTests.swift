@@ -1,0 +1,116 @@
+import CellUI
+import ClusterSim
+import Scenarios
+import Testing
+
+@testable import CLI
+@testable import Dashboard
+
+/// Plays `clustertop grow` by keys alone, on a screen of 80x24.
+@Suite struct GrowTests {
+  private struct Player {
+    var dashboard: HeadlessDashboard
+
+    init() throws {
+      dashboard = try HeadlessDashboard("grow", [], size: Size(width: 80, height: 24))
+      dashboard.startLesson("grow")
+    }
+
+    mutating func shows(_ text: String) -> Bool { dashboard.draw().text.contains(text) }
+
+    mutating func press(_ keys: String) throws {
+      for word in keys.split(separator: " ") { dashboard.press(try #require(Key(String(word)))) }
+    }
+
+    mutating func wait(for text: String) throws {
+      for _ in 0..<60 where !shows(text) { dashboard.advance(.seconds(1)) }
+      let screen = dashboard.draw().text
+      try #require(screen.contains(text), "\(screen)")
+    }
+
+    /// Moves the selection to the box in which `A` adds this kind of machine, and presses `A`.
+    mutating func add(_ noun: String) throws {
+      for _ in 0..<16 { dashboard.press(.left) }
+      for _ in 0..<16 where !shows("A add a \(noun)") { dashboard.press(.right) }
+      try press("A")
+    }
+
+    /// Checks that the lesson's text fits, so that none of its lines is dropped or clipped.
+    func expectTextFits() throws {
+      let (simulation, runner) = (dashboard.simulation, try #require(dashboard.lesson))
+      for hintStep in [nil, runner.stepIndex] {
+        var state = AppState()
+        state.hintStep = hintStep
+        let text = LessonLines(Scene(simulation, state, lesson: runner), runner, width: 36, rows: 8)
+        for column in [text.first, text.second] {
+          let lines = column.map(\.text.text).filter { !$0.isEmpty }
+          #expect(lines.count <= 8 && lines.allSatisfy { $0.count <= 36 }, "\(lines)")
+        }
+      }
+    }
+  }
+
+  @Test func oneRun_goesThroughEveryStage_andEndsWithItsWeakestPoint() throws {
+    let web = "web server"
+    let stages: [(answer: String, additions: [String])] = [
+      ("2", []), ("2", [web, web]), ("3", ["replica", "replica", web, web]),
+      ("2", ["session store", web, web, web, web]), ("3", ["cache"]), ("2", ["CDN edge"]),
+      ("3", ["queue consumer"]), ("3", ["shard"]), ("3", ["data center"]),
+    ]
+    var player = try Player()
+    for (answer, additions) in stages {
+      try player.expectTextFits()
+      try player.press("\(answer) Enter")
+      try player.wait(for: "Your goal")
+      try player.expectTextFits()
+      if additions.isEmpty { try player.press(">") }
+      for noun in additions { try player.add(noun) }
+      try player.wait(for: "Enter continue")
+      try player.expectTextFits()
+      if additions == ["data center"] {
+        let screen = player.dashboard.draw().text
+        #expect(screen.contains("1 → 2") && screen.contains("p50 in west"), "\(screen)")
+      }
+      try player.press("Enter")
+    }
+    player.dashboard.settle()
+    let screen = player.dashboard.draw().text
+    for text in ["serves 2,400 req/s", "9 of 9 predictions right", "Weakest point", "% fail"] {
+      #expect(screen.contains(text), "\(screen)")
+    }
+  }
+
+  @Test func changes_areRefusedBeforeTheLoadHasRisen_andTrafficCantBeLowered() throws {
+    var player = try Player()
+    let price = player.dashboard.simulation.monthlyPrice
+    try player.press("A I Enter A I")
+    #expect(player.dashboard.simulation.monthlyPrice == price && !player.dashboard.showsDialog)
+    try player.wait(for: "Your goal")
+    try player.press("(")
+    player.dashboard.advance(.seconds(3))
+    #expect(player.dashboard.simulation.settings.workload.rate == 100)
+  }
+
+  @Test func overspending_canBeUndone() throws {
+    var player = try Player()
+    try player.press("Enter")
+    try player.wait(for: "Your goal")
+    try player.add("replica")
+    try player.wait(for: "over budget")
+    try player.press("u")
+    try player.add("web server")
+    try player.wait(for: "1 small → 2 small")
+  }
+
+  /// Two more large web servers, as the second stage's solution adds them, exceed its budget.
+  @Test func skipping_continuesWithTheLessonsSystem_ifTheSolutionDoesNotFit() throws {
+    var player = try Player()
+    try player.press("Enter")
+    try player.wait(for: "Your goal")
+    try player.press("> >")
+    try player.wait(for: "1 small → 1 large")
+    try player.press("Enter n")
+    let screen = player.dashboard.draw().text
+    #expect(screen.contains("stage 3 of 9") && screen.contains("own architecture"), "\(screen)")
+  }
+}
