@@ -53,7 +53,8 @@ struct CostTrial {
     return nil
   }
 
-  /// Runs until `end`. Along the way, it applies only the actions that come before `limit`.
+  /// Runs the simulation until `end` and injects `actions` at their times. It stops injecting at
+  /// the first action whose time is `limit`.
   private static func replay(
     _ actions: inout ArraySlice<TimedAction>, in simulation: inout Simulation, until end: Instant,
     before limit: Instant? = nil

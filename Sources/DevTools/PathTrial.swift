@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Checks the request path against known results, using about 100,000 requests. The tests use fewer
-/// requests.
+/// Compares a simulated tier, such as DNS or the services, with a result known from theory. It uses
+/// about 100,000 requests, which is more than the unit tests use.
 struct PathTrial: Sendable {
   let name: String
   private let expected: Double
@@ -10,7 +10,7 @@ struct PathTrial: Sendable {
 
   /// Describes how the measured result differs from the known one, or returns nil if they agree.
   func difference() -> String? {
-    guard let measured = try? measure() else { return "\(name): its own settings are refused" }
+    guard let measured = try? measure() else { return "\(name): the trial's settings are invalid" }
     return abs(measured - expected) <= within ? nil : "\(name): \(measured) instead of \(expected)"
   }
 

@@ -2,8 +2,8 @@ import ClusterSim
 import Consistency
 
 /// Runs the Raft groups of a whole cluster under random faults and checks the clients' history at
-/// the end: it must be linearizable for every kind of read. Anything may break except disks, which
-/// Raft relies on, and the rate of clocks if reads use a lease.
+/// the end: it must be linearizable for every kind of read. Disks never fail, because Raft relies
+/// on them. If reads use a lease, clocks never drift.
 ///
 ///     Trials raft
 ///     Trials raft-shards     # the same while shards are split and moved
@@ -16,7 +16,7 @@ public struct RaftVerdictTrial {
   public private(set) var lostWrites = 0
   public private(set) var elections = 0
   public private(set) var memberChanges = 0
-  /// Shard moves that completed, and those that were cancelled.
+  /// The number of shard moves that completed, and the number that were canceled.
   public private(set) var shardsMoved = 0
   public private(set) var movesUndone = 0
   /// Whether a shard move was still in progress after all faults had ended.

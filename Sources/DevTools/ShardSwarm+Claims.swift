@@ -1,31 +1,31 @@
 import ClusterSim
 import Consistency
 
-// What must hold for a run whose shards move. These claims were written before the mechanism.
+// The guarantees that are checked in every run in which shards move:
 //
 // - The directory names one group for every shard, and its epoch counts every split and every move.
 // - Two groups never serve a shard at the same time.
-// - Every move completes or is cancelled once the faults are over, and then every shard is served.
+// - Every move completes or is canceled once the faults are over, and then every shard is served.
 // - In the end all replicas of a key are equal, and the message counts add up.
-// - With Raft, or `sync` and fencing, the history is linearizable and no acknowledged write is lost.
-//   With `semi-sync` and fencing, none is lost unless it stopped waiting for a replica, or an operator
-//   chose the replica to promote.
+// - With Raft, or `sync` and fencing, the history is linearizable and no acknowledged write is
+//   lost. With `semi-sync` and fencing, none is lost unless the primary stopped waiting for a
+//   replica, or an operator chose the replica to promote.
 // - In every mode, an acknowledged write that is newer than the final value of its key is reported
 //   as lost, and the final value never is. Only writes that were not shipped yet can be lost.
 // - With several primaries, the newest acknowledged version of every key survives. If siblings are
 //   kept, so does every version that nothing replaced. A version can only lose to a concurrent
 //   write.
 //
-// An extra fault removes some claims, but never that moves end, that one group serves, or that
-// replicas are equal. With a single primary, any extra fault but clock skew removes all claims
-// about individual writes: a datagram that arrives twice is written twice, and a replica promoted
-// by hand may have missed many writes. With several primaries:
+// A run may have an `ExtraFault`, which voids some guarantees. Moves must still end, only one group
+// may serve a shard, and replicas must become equal. With a single primary, any extra fault except
+// clock skew voids all guarantees about individual writes: a datagram that arrives twice is written
+// twice, and a replica promoted by hand may have missed many writes. With several primaries:
 //
 // - Datagrams: a repeated write may replace a newer one, which is then reported as lost.
 // - Wrong clocks: a write may lose to one that it should have replaced, and is reported. Siblings
 //   are never lost.
-// - Wiped or unsynced disks: acknowledged writes are lost. If all their replicas were on such disks,
-//   nothing is left to report them by.
+// - Wiped or unsynced disks: acknowledged writes are lost. If all their replicas were on such
+//   disks, the loss leaves no trace and can't be reported.
 extension ShardSwarm {
   func checkClaims(_ sim: inout Simulation, _ outcome: inout Outcome) {
     func claim(_ holds: Bool, _ text: String) { if !holds { outcome.violations.append(text) } }
@@ -47,7 +47,7 @@ extension ShardSwarm {
     let (epoch, splits) = (sim.directoryEpoch ?? 0, sim.shardSplits)
     claim(
       moves.first?.number ?? 1 > 1 || epoch == 1 + splits + outcome.shardsMoved,
-      "epoch \(epoch) after \(splits) cuts, \(outcome.shardsMoved) moves")
+      "epoch \(epoch) after \(splits) splits, \(outcome.shardsMoved) moves")
     claim(sim.messagesBalance, "messages do not add up")
     claim(sim.divergentKeys() == 0, "\(sim.divergentKeys()) keys differ")
     claim(sim.unservedShards.isEmpty, "nobody serves \(sim.unservedShards)")
@@ -62,7 +62,7 @@ extension ShardSwarm {
         outcome.log.append("violation of \(violation.key)")
         outcome.log += violation.operations.map { "\($0)" }
       }
-    } catch { claim(false, "the history is no history: \(error)") }
+    } catch { claim(false, "the history is invalid: \(error)") }
   }
 
   private var keepsDisks: Bool { harm != .unsynced && harm != .wiped }
@@ -89,7 +89,7 @@ extension ShardSwarm {
     }
     if promise.engine == .multiPrimary {
       let known = causes.reduce(0) { $0 + sim.lostWrites.count($1) }
-      claim(lost == known, "lost by something else than \(causes)")
+      claim(lost == known, "writes lost to a cause other than \(causes)")
       claim(
         !keepsDisks || sim.multiPrimaryMetrics!.open <= sim.settings.workload.keys,
         "writes are not settled")

@@ -1,10 +1,10 @@
 import ClusterSim
 import Consistency
 
-/// One random run in which shards are split and moved while nodes are killed, isolated and slowed,
-/// join and leave. Then everything is healed, writes stop, and the cluster settles. Every choice
-/// comes from the seed. Disks are kept and synced, streams neither lose nor duplicate messages, and
-/// clocks are right, unless `harm` says otherwise.
+/// One random run in which shards are split and moved while nodes are killed, isolated, slowed,
+/// added and removed. Then everything is healed, writes stop, and the cluster settles. Every choice
+/// comes from the seed. Unless `harm` is set, disks lose no data, connections neither lose nor
+/// duplicate messages, and clocks are correct.
 ///
 /// `ShardSwarm+Claims` lists what must hold for each run.
 ///
@@ -23,7 +23,7 @@ public struct ShardSwarm {
   /// A kind of fault that a run may have in addition to the ordinary faults. A run has at most one
   /// such kind, because each kind invalidates different guarantees.
   public enum ExtraFault: UInt8, CaseIterable, Sendable {
-    /// Datagrams instead of streams: messages are lost, delayed or duplicated.
+    /// The network uses UDP instead of TCP, so messages may be lost, delayed or duplicated.
     case datagrams
     /// `storage.fsync` is off: a killed node loses its latest writes.
     case unsynced
@@ -57,8 +57,8 @@ public struct ShardSwarm {
   public let seed: UInt64
   var stream: RandomStream
   var promise: Promise
-  /// Whether shards move. Turning this off changes nothing else, which isolates the effect of the
-  /// moves.
+  /// Whether shards move during the run. With false, the run has the same faults and no moves,
+  /// which shows whether the moves cause a violation.
   public var movesShards = true
   /// Whether replicas and shards are added and removed, instead of shards being moved one by one.
   public var scales = false
@@ -272,7 +272,7 @@ public struct ShardSwarm {
     case 14: return .partition(.bridge(node: node))
     case 15: return .lossy(host: node, share: 0.3)
     case 16: return .delay(host: node, by: .milliseconds(Int64(20 + stream.below(400))))
-    // Remove a node only if fencing is on. Without fencing, a node that is removed while
+    // Add and remove nodes only if fencing is on. Without fencing, a node that is removed while
     // unreachable never learns of its removal and keeps serving.
     case 17 where promise.isFenced:
       return .join(node: "m\(sim.storageNodes.count)", location: "east", weight: 1)

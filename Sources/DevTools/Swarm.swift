@@ -239,7 +239,8 @@ public struct Swarm {
   /// reading every key.
   private mutating func converge(_ sim: inout Simulation) {
     var waited = 0.0
-    // Streams may still hold messages that were sent during a partition: wait until they time out.
+    // TCP connections may still hold messages that were sent during a partition, so wait until the
+    // connections time out.
     let streams = sim.settings.network.streamTimeout.seconds + 2
     while waited < streams || (waited < Self.livenessTimeout && !isQuiet(sim)) {
       sim.run(until: sim.now + .seconds(2))
@@ -256,8 +257,8 @@ public struct Swarm {
       set("storage.r", "\(min(sim.settings.storage.n, live.count))", &sim)
       readEveryKey(&sim, live)
     }
-    // Restart the convergence timer, because the wait above may have used up the time limit. More
-    // time is needed, because the cluster has not recovered from a fault until the replicas agree.
+    // Restart the time limit, because the wait above may have used it up and the replicas still
+    // need time to converge.
     waited = 0
     while waited < Self.livenessTimeout, !(isQuiet(sim) && sim.divergentKeys() == 0) {
       sim.run(until: sim.now + .seconds(1))
@@ -298,7 +299,7 @@ public struct Swarm {
     claim(sim.messagesBalance, "messages do not add up")
     claim(total.begun == total.operations, "operations never ended")
     claim(
-      total.retries == 0 || sim.configuration.settings.client.retries > 0, "retries unasked for")
+      total.retries == 0 || sim.configuration.settings.client.retries > 0, "unexpected retries")
     claim(
       total.failures.reduce(0, +) == total.fail + total.info, "failures without a reason")
     claim(sim.faults.allSatisfy { $0.recovered != nil }, "not recovered")

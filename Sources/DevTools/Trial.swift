@@ -56,7 +56,8 @@ struct Trial: Sendable {
   }
 
   private static let zones = Trial(
-    name: "zones", about: "histories that zones decide, against the search", seeds: 100_000
+    name: "zones", about: "the fast linearizability check agrees with the full search",
+    seeds: 100_000
   ) { seed in
     let trial = ZoneTrial(seed: seed)
     return Outcome(
@@ -155,7 +156,7 @@ extension Trial {
 
 extension Trial {
   private static let path = Trial(
-    name: "path", about: "the request path against known results; each seed is one of them",
+    name: "path", about: "the request path against known results, one per seed",
     seeds: UInt64(PathTrial.all.count)
   ) { seed in
     let count = UInt64(PathTrial.all.count)
@@ -165,5 +166,5 @@ extension Trial {
 }
 
 extension Trial.Outcome {
-  static let invalid = Trial.Outcome(violations: ["its own settings are refused"])
+  static let invalid = Trial.Outcome(violations: ["the trial's settings are invalid"])
 }

@@ -69,7 +69,7 @@ public struct VerdictTrial {
     }
     for (name, answer) in answers
     where fields.first(where: { $0.key == name })?.value != .string(answer.rawValue) {
-      return "\(name): another answer in the report than \(answer)"
+      return "\(name): the report's answer is not \(answer)"
     }
     return nil
   }
@@ -94,11 +94,11 @@ public struct VerdictTrial {
     if (own.keysChecked, own.keysViolated, own.operations)
       != (checked.keysChecked, checked.keysViolated, checked.operations)
     {
-      return "keys or operations are counted otherwise"
+      return "the counts of keys or operations differ"
     }
-    if own.keysUnknown != checked.keysUnknown { return "other keys are unknown" }
+    if own.keysUnknown != checked.keysUnknown { return "the keys with an unknown verdict differ" }
     if own.violations.map(\.key) != checked.violations.map(\.key) {
-      return "other keys are violated, or in another order"
+      return "the violated keys, or their order, differ"
     }
     for guarantee in SessionGuarantee.allCases where own[guarantee] != checked[guarantee] {
       return "\(guarantee.title): run \(own[guarantee]), check \(checked[guarantee])"
@@ -107,7 +107,7 @@ public struct VerdictTrial {
       return "causal: run \(own.causal), check \(checked.causal)"
     }
     if own.causalViolation != checked.causalViolation {
-      return "causality is broken by other operations: run \(own.causalViolation?.pattern ?? "-"), "
+      return "the causal violations differ: run \(own.causalViolation?.pattern ?? "-"), "
         + "check \(checked.causalViolation?.pattern ?? "-")"
     }
     return nil

@@ -10,8 +10,8 @@
 /// the client receives the write's acknowledgment.
 public struct WARSRun {
   public let delays: ReplicaDelays
-  /// The number of successful reads for each tested delay after the write's commit. `stale` counts
-  /// how many of those reads were stale.
+  /// For each tested delay between a write and its read, the number of reads. `stale` counts how
+  /// many of those reads were stale.
   public private(set) var reads: [Int]
   public private(set) var stale: [Int]
   /// The latency of each operation, in nanoseconds.

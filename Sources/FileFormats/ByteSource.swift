@@ -29,7 +29,7 @@ public struct ByteSource: ~Copyable {
   /// The maximum compression ratio. Even repetitive logs stay below it. Without this limit, a file
   /// of a few kilobytes could keep the program busy for hours.
   private static let maxRatio = 500
-  /// Any file may decompress to this many bytes, whatever its compression ratio.
+  /// The decompressed size in bytes up to which the compression ratio is not limited.
   private static let alwaysAllowedBytes = 64 << 20
 
   /// Creates a source that reads from `file` and closes the file when done.
@@ -44,8 +44,9 @@ public struct ByteSource: ~Copyable {
     start = status?.kind == .regular ? file.position : nil
   }
 
-  /// - Parameter awaitsWriter: if `path` is a pipe, waits for a writer. Only for a path that the
-  ///   user typed: pipes found in a file or folder read as empty instead of blocking forever.
+  /// - Parameter awaitsWriter: whether to wait for a writer if `path` is a pipe. Pass true only for
+  ///   a path that the user typed. With false, a pipe without a writer reads as empty instead of
+  ///   blocking forever.
   public init(path: String, awaitsWriter: Bool) throws(ReadError) {
     try self.init(
       Self.call { () throws(SystemError) in try .open(reading: path, awaitsWriter: awaitsWriter) })
@@ -105,7 +106,7 @@ public struct ByteSource: ~Copyable {
     do { return try body() } catch { throw ReadError(error) }
   }
 
-  /// Appends the file's next bytes to the input. Returns false at its end.
+  /// Appends the file's next bytes to the input buffer. Returns false at the end of the file.
   private mutating func fill() throws(ReadError) -> Bool {
     // Check for a stop signal here. Padding and skippable frames in a compressed file produce no
     // output, so the caller can't check for a signal while they are being read.

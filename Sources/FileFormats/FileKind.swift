@@ -13,8 +13,8 @@ public enum FileKind {
     return start.prefix(32).contains(0) ? "is a binary file; expected text" : nil
   }
 
-  /// The offset of a file's text, which is after its byte order mark if it has one. Throws if the
-  /// file is not text in UTF-8.
+  /// Returns the offset at which a file's text begins: 3 if it has a byte order mark, and otherwise
+  /// 0. Throws if the file is not UTF-8 text.
   public static func textStart(_ start: some Collection<UInt8>) throws(ReadError) -> Int {
     if let problem = problem(start) { throw ReadError(problem, line: 1) }
     return start.starts(with: [0xef, 0xbb, 0xbf]) ? 3 : 0

@@ -188,8 +188,8 @@ extension KeyLayout {
     }
   }
 
-  /// Returns whether the first line is a header in one of two special cases: the table has a single
-  /// column, or the table has no rows.
+  /// Returns whether the first line is a header, in a file where no column separator was detected.
+  /// Such a file is a table with a single column or with no rows.
   private static func isHeader(_ lines: [ArraySlice<UInt8>]) -> Bool {
     let key = Array("key".utf8)
     func isKey(_ text: some Collection<UInt8>) -> Bool { text.map { $0 | 0x20 } == key }

@@ -12,7 +12,7 @@ public struct KeyReader: ~Copyable {
   private let columnOption: String
   private let maxLines: Int
   private let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 18, alignment: 16)
-  /// The layout is nil until the first lines have been read.
+  /// Where the keys are on each line. Nil until the first lines have been read.
   private var layout: KeyLayout?
   /// The line terminator: a line feed, or a carriage return in classic Mac OS files.
   private var lineEnd = UInt8(ascii: "\n")
@@ -23,7 +23,7 @@ public struct KeyReader: ~Copyable {
     /// The current batch of lines, as ranges of the buffer.
     var lines: ContiguousArray<Range<Int>> = []
     var linesBefore = 0
-    /// The bytes after the batch, which are the start of the next line.
+    /// The bytes in the buffer after the last complete line. They are the start of the next line.
     var rest = 0..<0
     var newBytes = 0..<0
     var isAtEnd = false

@@ -10,7 +10,8 @@ extension YAMLText {
     return isWord ? value(name) : quoted(name)
   }
 
-  /// A value as a scalar. Unlike `scalar`, this leaves numbers and booleans without quotes.
+  /// Returns a value as a YAML scalar, quoted if necessary. Unlike `scalar`, this leaves numbers
+  /// and booleans without quotes.
   public static func value(_ text: String) -> String {
     let isPlain =
       text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || " %+-._".contains($0)) }

@@ -6,7 +6,7 @@ import Scenarios
 // These benchmarks also check correctness properties. Each one fails at the first property that
 // does not hold.
 extension Bench {
-  /// Benchmarks the steps of small Raft groups under random faults.
+  /// Measures how fast small Raft groups process messages and timers under random faults.
   static let raft = Bench(
     name: "raft", sizes: [6], range: 6...6, operations: 10_000_000
   ) { _, operations, seed throws(Failure) in
@@ -119,8 +119,8 @@ extension Bench {
     }
   }
 
-  /// Creates a benchmark that moves shards under random faults. If `--operations` is given, the
-  /// shards don't move.
+  /// Creates a benchmark that moves shards under random faults. As a control, passing
+  /// `--operations` runs the same faults without moving any shard.
   static func shards(_ name: String, _ engine: Settings.Engine, isHarmed: Bool) -> Bench {
     Bench(name: name, sizes: [300], range: 1...1_000_000, operations: nil) {
       size, operations, seed throws(Failure) in

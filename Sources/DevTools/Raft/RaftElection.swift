@@ -69,7 +69,8 @@ public struct RaftElection {
     }
   }
 
-  /// Picks the time at which the old leader dies. Its last heartbeats were sent at time 0.
+  /// Returns the random time at which the old leader dies, in nanoseconds. The leader sent its last
+  /// heartbeats at time 0.
   private mutating func crash() -> Int64 {
     guard conditions.afterCrash else { return 0 }
     for server in nodes.indices {

@@ -5,14 +5,15 @@
 ///
 ///     Trials raft-elections
 ///
-/// The set-up of figure 16 is the paper's (section 9.3): five servers with logs of different
-/// lengths, so that two of the four that survive cannot be elected; one last broadcast of
-/// heartbeats that reaches all at once; and a crash at a random moment of the heartbeat interval,
-/// which is half of the shortest timeout. The paper gives no distribution for its "round trip plus
-/// disk write of roughly 15 ms", and the figures depend on it far more than on the mean. Assumed
-/// here: a network of 0.2 ms one way, and two writes of 7.3 ms on average, exponentially
-/// distributed. That gives the published median. The worst case and the shortest timeouts come out
-/// up to 1.6 times as long, and are only checked to within a factor of two.
+/// The setup for figure 16 follows section 9.3 of the paper. Five servers have logs of different
+/// lengths, so that two of the four survivors cannot be elected. The leader's last heartbeats reach
+/// all servers at once. It then crashes at a random moment of the heartbeat interval, which is half
+/// of the shortest timeout. The paper gives no distribution for its "round trip plus disk write of
+/// roughly 15 ms", and the results depend far more on that distribution than on its mean. This
+/// study assumes a one-way latency of 0.2ms and two exponentially distributed disk writes with a
+/// mean of 7.3ms. That gives the published median. The worst case and the elections with the
+/// shortest timeouts take up to 1.6 times as long as published, and are only checked to within a
+/// factor of two.
 public struct RaftElectionStudy {
   /// A measured value and the expected one.
   public struct Check: Sendable {
@@ -57,7 +58,8 @@ public struct RaftElectionStudy {
     return first / (1 - splitShare(servers: n, alive: s, latency: l)) + l
   }
 
-  /// An election with timeouts of 1s to 2s, a constant latency and fresh timers.
+  /// Returns the conditions for an election with timeouts of 1s to 2s and a constant latency, in
+  /// which all timers start at once.
   private static func plain(_ servers: Int, _ alive: Int, _ latency: Double)
     -> RaftElection.Conditions
   {
@@ -104,7 +106,8 @@ public struct RaftElectionStudy {
     }
   }
 
-  /// Elections with a one-way latency of 30 to 40ms and timeouts of 300 to 600ms.
+  /// Checks election times in a wide-area network, with a one-way latency of 30 to 40ms and
+  /// timeouts of 300 to 600ms.
   private func wideArea() -> [Check] {
     [(5, 429.0, 1010.0), (4, 469, 1403), (3, 619, 2655)].flatMap { alive, mean, late in
       var conditions = RaftElection.Conditions()

@@ -1,11 +1,12 @@
 @testable import ClusterSim
 
-/// A small group under random faults: messages are lost, duplicated, reordered and blocked; servers
-/// crash and restart from disk; leadership is handed over, servers join and leave, logs are
-/// compacted. Timers never fire early and often late. `RaftInvariants` checks every step.
+/// Tests a small Raft group under random faults. Messages are lost, duplicated, reordered and
+/// blocked. Servers crash and restart from disk. Leadership is transferred, servers join and leave,
+/// and logs are compacted. Timers often fire late, but never early. `RaftInvariants` checks every
+/// step.
 ///
-/// In every fourth trial an operator keeps changing the voters: new servers learn the log and get a
-/// vote, and others are removed.
+/// In every fourth trial an operator keeps changing the voters: new servers catch up as learners
+/// and then become voters, and other servers are removed.
 ///
 ///     Trials raft-steps
 public struct RaftTrial {
@@ -35,7 +36,7 @@ public struct RaftTrial {
   var stream: RandomStream
   var invariants: RaftInvariants
   var effects: [RaftEffect] = []
-  /// For each sender, the receivers that it cannot reach.
+  /// For each sender, a bit mask of the receivers that it cannot reach.
   private var blockedLinks: [UInt32]
   private var lossPercent: Int
   private var nextTag: UInt64 = 0

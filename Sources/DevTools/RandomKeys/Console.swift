@@ -1,14 +1,15 @@
 import CellUI
 import Platform
 
-/// The built program on a pseudo-terminal, as a user would run it.
+/// Runs the `clustertop` executable on a pseudo-terminal, as a user would run it.
 final class Console {
   private let terminal: PseudoTerminal
   private let process: ChildProcess
   private let before: [UInt8]
   /// The last part of the program's output.
   private var tail: [UInt8] = []
-  /// Terminal modes the program has set: 25 is the cursor, 1049 the alternate screen.
+  /// The terminal modes that the program has set, by number. Mode 25 shows the cursor, and mode
+  /// 1049 selects the alternate screen.
   private var modes: [Int: Bool] = [:]
 
   /// Starts the program on a pseudo-terminal. Returns nil if no pseudo-terminal is available or
@@ -78,8 +79,8 @@ final class Console {
       send([0x0c])
       listen(milliseconds: 50)
       if wrote("\u{1b}[2J") || wrote("\u{1b}[J") { return true }
-      // Wait first, because earlier input may have left the program in the middle of a bracketed
-      // paste. A paste ends after 200ms without input.
+      // Wait before asking again, because earlier input may have left the program in the middle of
+      // a bracketed paste. A paste ends after 200ms without input.
       listen(milliseconds: 250)
       if process.cpuSeconds - begin.1 > 2 || Clock.wallMilliseconds - begin.0 > 30_000 {
         return false

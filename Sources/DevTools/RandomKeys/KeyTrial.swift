@@ -8,7 +8,8 @@ import Platform
 /// seconds, the terminal must show each frame as it was drawn, and no panel may draw outside
 /// its bounds.
 enum KeyTrial {
-  /// What went wrong; nil after a good run. A trap ends the process.
+  /// Sends the random input to the dashboard. Returns a description of the first problem, or nil if
+  /// there was none. A crash in the dashboard ends this process.
   ///
   /// - Parameter pressIndices: indices of the presses to play; nil for all.
   static func play(_ monkey: Monkey, only pressIndices: [Int]? = nil) -> String? {

@@ -33,7 +33,6 @@ struct Monkey {
   private(set) var presses: [Press] = []
   private var stream: RandomStream
 
-  static let smallest = Size(width: 1, height: 1)
   static let largest = Size(width: 400, height: 120)
 
   init(seed: UInt64, presses count: Int) {

@@ -5,7 +5,8 @@ import Platform
 /// Sends random input to the built program on a terminal. The program must neither crash nor hang,
 /// and it must restore the terminal.
 enum TerminalTrial {
-  /// What went wrong; nil after a good run.
+  /// Sends the random input to the program. Returns a description of the first problem, or nil if
+  /// there was none.
   static func play(_ monkey: Monkey, only pressIndices: [Int]? = nil) -> String? {
     let arguments = [monkey.scenario] + monkey.changes.flatMap { ["--set", $0] }
     guard let program, var console = Console(program, arguments, size: Size(width: 80, height: 24))
@@ -35,7 +36,7 @@ enum TerminalTrial {
     return console.end(by: signals[monkey.presses.count % signals.count])
   }
 
-  /// The `clustertop` program next to this one, or next to the tests.
+  /// The path of the `clustertop` executable in the folder of this program or of the test bundle.
   private static let program: String? = {
     let own = FileSystem.linkTarget(CurrentProcess.executable) ?? ""
     return ([own] + CommandLine.arguments).compactMap { path in
@@ -73,7 +74,7 @@ enum TerminalTrial {
 
 extension Trial {
   static let terminal = Trial(
-    name: "terminal", about: "the same, and broken bytes, against the built program on a terminal",
+    name: "terminal", about: "random keys and invalid bytes against the program on a terminal",
     seeds: 50
   ) { seed in
     let monkey = Monkey(seed: seed, presses: 300 + Int(seed % 6))

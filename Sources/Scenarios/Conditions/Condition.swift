@@ -64,9 +64,9 @@ public struct ConditionStatus: Equatable, Sendable {
 }
 
 extension Condition {
-  /// Evaluates the condition now. A clause whose metric has no value is false. `start` is the
-  /// simulation's state when the current lesson step began, for metrics that use the `step` time
-  /// window.
+  /// Evaluates the condition now. A clause whose metric has no value is false. Metrics with the
+  /// `step` time window are measured from `start`, which is the simulation's state when the current
+  /// lesson step began.
   public func status(
     in simulation: Simulation, since start: Simulation? = nil
   ) -> ConditionStatus {

@@ -8,7 +8,7 @@ extension Condition {
 
   /// Parses a condition. If `names` is given, every location and host must be in it.
   ///
-  /// Throws `LineProblem` with the column of the error and what was expected.
+  /// Throws `LineError` with the column of the error and what was expected.
   public static func parse(
     _ text: String, names: ActionNames? = nil
   ) throws(LineError) -> Condition {
@@ -112,7 +112,7 @@ struct ConditionParser {
     if let sign {
       let token = try expect("true or false")
       guard sign == .equal || sign == .notEqual else {
-        throw unexpected(token, "comparable like this; '\(metric.text)' is a yes-or-no metric")
+        throw unexpected(token, "valid here; compare '\(metric.text)' with = or !=")
       }
       guard case .flag(let value)? = try? SettingKind.flag.parse(token.text) else {
         throw unexpected(token, "true or false")

@@ -17,8 +17,7 @@ public struct ConditionWatch: Equatable, Sendable {
     if !status.holdsNow {
       heldSince = nil
     } else if heldSince.map({ $0 > simulation.now }) ?? true {
-      // Restart the timer that measures how long the condition has held. A rewind also requires a
-      // restart, because it leaves `heldSince` in the future.
+      // The condition has just become true, or a rewind has left `heldSince` in the future.
       heldSince = simulation.now
     }
     return isMet(at: simulation.now)

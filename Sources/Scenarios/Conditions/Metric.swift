@@ -1,8 +1,8 @@
 import ClusterSim
 import Formatting
 
-/// A reference to a metric or a setting in a condition. It also says what the metric is measured
-/// for, such as a location or a host.
+/// A metric or a setting, as a condition names it. A metric includes what it is measured for, such
+/// as a location or a host.
 public enum Metric: Equatable, Sendable {
   case measured(name: String, of: Subject)
   case setting(path: String)
@@ -57,7 +57,7 @@ public enum Metric: Equatable, Sendable {
     }
   }
 
-  /// The canonical text.
+  /// The metric as it is written in a condition, such as `availability(west, phase)`.
   public var text: String {
     switch self {
     case .setting(let path): return "settings.\(path)"

@@ -10,9 +10,8 @@ public enum MetricWindow: String, CaseIterable, Sendable {
   case phase
   /// The mean of the half-second samples of the last three seconds.
   case recent
-  /// The time since the current lesson step began or, outside lessons, since the start of the run.
-  /// The name `step` is not reserved, because this time window was added later and older files may
-  /// have a location with that name.
+  /// The time since the current lesson step began. Outside lessons, it is the whole run. A location
+  /// may also be named `step`, because such files existed before this time window did.
   case step
 
   /// Whether `name` is reserved for a time window, so that no location may use it.
@@ -31,13 +30,13 @@ public struct ConditionMetric: Sendable {
   var isCounter = false
 
   enum Source: Sendable {
-    /// Measured at the clients of all locations, or of one.
+    /// The metric is measured at the clients of one location or of all locations.
     case clients(@Sendable (ClientMetrics) -> Double?, recent: Recent?)
-    /// Measured for one location.
+    /// The metric is measured for one location.
     case location(@Sendable (Simulation, Int) -> Double?)
-    /// Measured for a pair of hosts.
+    /// The metric is measured for a pair of hosts.
     case pair(@Sendable (Simulation, NodeID, NodeID) -> Double?)
-    /// Measured for all servers of a kind, or for one.
+    /// The metric is measured for one server or for all servers of one kind.
     case servers(@Sendable (Simulation, NodeID?) -> Double?)
     case cluster(@Sendable (Simulation) -> Double?)
     /// A metric of the whole cluster. It is measured from an earlier state of the simulation if one
@@ -51,8 +50,8 @@ public struct ConditionMetric: Sendable {
     case outcomes(@Sendable (Outcomes) -> Double?)
   }
 
-  /// The noun for the part of the cluster that the metric can be restricted to, or nil if the
-  /// metric always covers the whole cluster.
+  /// The kind of argument that restricts the metric: "location" or "host". Nil if the metric always
+  /// covers the whole cluster.
   var part: String? {
     switch source {
     case .clients, .location: "location"
@@ -107,8 +106,8 @@ extension ConditionMetric {
 }
 
 extension ConditionMetric {
-  /// Reports use some nonstandard words in their metric names. This table maps each such word to
-  /// the standard term.
+  /// Maps each nonstandard word in the reports' metric names to the standard term, which the manual
+  /// uses.
   private static let standardWords: [Substring: Substring] = [
     "answer_time": "query_time", "answerable_reads": "readable_keys",
     "answerable_writes": "writable_keys", "answered": "succeeded", "asked": "lookups",
@@ -216,7 +215,9 @@ public enum MetricCatalog {
         verdict(guarantee.rawValue, "the session guarantee \"\(guarantee.title)\" has held") {
           $0.answer(guarantee)
         },
-        violations(guarantee.rawValue, "operations that violated it") { $0.breaches(guarantee) },
+        violations(guarantee.rawValue, "operations that violated this guarantee") {
+          $0.breaches(guarantee)
+        },
       ]
     }
 

@@ -14,8 +14,9 @@ struct ActionListReader {
   static let actionLimit = 4000
 
   static let plannedFields = table(at: "when it happens, such as `at: 20s`", isRequired: true)
-  /// The fields of an action whose time is relative to a step.
-  static let stepFields = table(at: "the time of the action, since the start", isRequired: false)
+  /// The YAML fields of an action that is timed from the start of a lesson step.
+  static let stepFields = table(
+    at: "when it happens, counted from the step's start", isRequired: false)
 
   private static func table(at help: String, isRequired: Bool) -> FieldTable {
     let verbs = FaultCatalog.all.map { record in
@@ -94,7 +95,7 @@ struct ActionListReader {
     return (actions, recorded)
   }
 
-  /// The names that can be used once these actions have happened.
+  /// Returns `names` plus the names of the hosts and locations that `actions` create.
   static func names(_ names: ActionNames, after actions: some Sequence<TimedAction>) -> ActionNames
   {
     var names = names
@@ -117,7 +118,7 @@ struct ActionListReader {
     return .zero + (try reader.span(node, "at", .zero...Scenario.maxDuration))
   }
 
-  /// The actions of one entry. An entry whose value is a list has several actions.
+  /// Reads one entry of the action list. An entry such as `kill: [n1, n2]` gives several actions.
   private func actions(in item: YAMLNode, _ names: ActionNames?) throws(ScenarioError) -> [Action] {
     let parts = try fields(item).entries.filter { $0.key != "at" && $0.key != "after" }
     guard let part = parts.first else {
@@ -165,8 +166,8 @@ struct ActionListReader {
     if record?.takesList == true, words.count > 1, let names, words.allSatisfy(names.hosts.contains)
     {
       throw reader.fail(
-        value.position, "write several as a list: `\(part.key): [\(words.joined(separator: ", "))]`"
-      )
+        value.position,
+        "write the hosts as a list: `\(part.key): [\(words.joined(separator: ", "))]`")
     }
     // The field's name is the verb, and the field's value is the rest of the action.
     let verb = record == nil ? "" : part.key + " "
@@ -209,7 +210,6 @@ struct ActionListReader {
 }
 
 extension FaultDefinition {
-  /// Whether this action accepts a list of targets, meaning that the action is applied to each of
-  /// them.
+  /// Whether a scenario file may give this action a list of targets, as in `kill: [n1, n2]`.
   fileprivate var takesList: Bool { [.host, .node, .newNode, .location].contains(target) }
 }

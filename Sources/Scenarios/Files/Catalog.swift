@@ -23,12 +23,13 @@ public enum Catalog {
   /// The current name of a built-in scenario or lesson that may have been renamed.
   public static func currentName(_ name: String) -> String { renamed[name] ?? name }
 
-  /// The current built-in scenario or lesson that `name` opens. The name may come from any release.
+  /// Returns the name of the built-in scenario or lesson that `name` opens today. `name` may belong
+  /// to one that has since been renamed or merged into another.
   public static func canonicalName(_ name: String) -> String { merged[name] ?? currentName(name) }
 
   /// A built-in scenario or lesson; nil if there is none with that name.
   ///
-  /// Throws `ScenarioError` if the built-in file is broken, which a test rules out.
+  /// Throws `ScenarioError` if the built-in file is invalid. A test ensures that all are valid.
   public static func builtIn(_ name: String) throws(ScenarioError) -> Scenario? {
     guard let bytes = bytes(of: name) else { return nil }
     return try Scenario.read(bytes, file: "built-in:\(name)")
@@ -90,14 +91,15 @@ public enum Catalog {
       }
     }
     if let scenario = try builtIn(name) { return scenario }
-    // The name looks like a path but no such file exists, so try to load it in order to report the
-    // system's error.
+    // The name looks like a path, but no such file exists. Try to load it anyway, so that the user
+    // sees the operating system's error.
     if isPath { return try Scenario.load(path: name) }
     throw ScenarioError(
       file: name, message: Nearest.message("scenario", Sanitized.line(name), among: names))
   }
 
-  /// `$XDG_CONFIG_HOME/clustertop`, or `.config/clustertop` in the home folder; nil without either.
+  /// Returns `$XDG_CONFIG_HOME/clustertop`, or else `~/.config/clustertop`. Returns nil if neither
+  /// `XDG_CONFIG_HOME` nor `HOME` is set.
   public static func configurationFolder() -> String? {
     Environment.xdgFolder("XDG_CONFIG_HOME", fallback: ".config").map { $0 + "/clustertop" }
   }

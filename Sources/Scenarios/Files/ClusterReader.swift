@@ -141,7 +141,7 @@ struct ClusterReader {
   private func checkNotReserved(_ name: String, at position: TextPosition) throws(ScenarioError) {
     if MetricWindow.reserves(name) {
       throw reader.fail(
-        position, "'\(name)' has a meaning in conditions; give the location another name")
+        position, "'\(name)' is reserved for conditions; give the location another name")
     }
   }
 
@@ -194,7 +194,7 @@ struct ClusterReader {
   }
 
   /// Reads a zone's name. A zone belongs to one location and cannot share a name with a location,
-  /// because `outage` accepts both.
+  /// because the `outage` action accepts the names of both.
   private func zone(
     _ node: YAMLNode, in location: String, _ cluster: ClusterConfiguration
   ) throws(ScenarioError) -> String {

@@ -10,7 +10,7 @@ public struct EmbeddedFile: Sendable {
   public static let scenarios = split(embedded_scenarios())
   public static let lessons = split(embedded_lessons())
   public static let reviewTopics = split(embedded_review_topics())
-  /// In a base16 scheme, `name` is the title and `slug` is the file's name.
+  /// A base16 theme file has its title under `name`, so its file name is read from `slug`.
   public static let themes = split(embedded_themes(), namePrefix: "slug: \"")
   public static let manualPages = split(embedded_manual_pages(), namePrefix: "<!-- explain ")
   public static let products = split(embedded_products())[0]

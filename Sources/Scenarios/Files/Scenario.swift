@@ -13,8 +13,8 @@ public struct Scenario: Equatable, Sendable {
   /// for that long at some point.
   public var objectives: [Condition]
   public var lesson: Lesson?
-  /// The topic of the system design review that this file defines, if any. The topic's claims are
-  /// tested on variants of this scenario's cluster.
+  /// The topic of the learning menu that this file defines, if any. The topic's claims about system
+  /// design are tested on variants of this scenario's cluster.
   public var review: ReviewTopic?
   /// The on-call exercises that can be played on this cluster.
   public var onCall: OnCall?
@@ -68,9 +68,9 @@ public struct Scenario: Equatable, Sendable {
     return scenario
   }
 
-  /// Renames the cache servers in the scenario's scheduled faults after the number of cache servers
-  /// has changed. This is needed because a location's only cache server is named `c-east`, but the
-  /// first of several is `c-east-1`.
+  /// Updates the cache server names in the scheduled actions after the number of cache servers has
+  /// changed. A location's only cache server is named `c-east`, but the first of several is
+  /// `c-east-1`.
   private mutating func renameCaches(from previousCount: Int) {
     let serverCount = configuration.settings.cache.servers
     for location in configuration.locations.map(\.name) {

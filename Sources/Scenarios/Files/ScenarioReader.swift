@@ -16,7 +16,7 @@ extension Scenario {
   }
 }
 
-/// Turns the tree of a scenario file into typed values, checking every field.
+/// Converts the parsed YAML of a scenario file into typed values, and validates every field.
 struct ScenarioReader {
   let reader: FieldReader
 
@@ -42,7 +42,7 @@ struct ScenarioReader {
       Field("build", .text, "in a recording: the build that recorded it"),
     ], advice: advice)
 
-  /// The top-level sections that hold settings, in the order of the catalog.
+  /// The top-level YAML sections that hold settings, in the order of `SettingCatalog`.
   static let settingSections = SettingFields.sections.map(\.name)
 
   /// The YAML fields that override the file's cluster, either for one lesson step or for one claim
@@ -81,8 +81,8 @@ struct ScenarioReader {
     var cluster = try self.cluster(fields)
     let start = ActionNames(of: cluster)
     var actions = ActionListReader(reader: reader)
-    // Don't check names in a recording. If a planned action's target did not exist in the recorded
-    // run, the action also does nothing in the replay.
+    // Don't check host names in a recording. An action on a missing host did nothing in the
+    // recorded run, and it will do nothing in the replay.
     actions.checksNames = fields.node("state_hash") == nil
     var recorded: [Recording.Entry] = []
     if let node = fields.node("actions") {

@@ -7,7 +7,8 @@ import FileFormats
 public struct ScenarioSchema {
   private typealias Keywords = [(String, JSONValue)]
 
-  /// The schema of each `FieldTable`, stored once even if the table is used in several places.
+  /// The schema's named definitions. Each `FieldTable` has one, even if it is used in several
+  /// places.
   private var definitions: [(name: String, schema: JSONValue)] = []
 
   public static var json: JSONValue {

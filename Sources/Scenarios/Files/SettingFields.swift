@@ -9,7 +9,7 @@ enum SettingFields {
   /// One field for each setting, named by the setting's full path, such as `cache.ttl`.
   static let paths = settings(below: "")
 
-  /// Returns advice on where to write a setting that the user put in the wrong section or misnamed.
+  /// Returns advice on how to write a setting that is misnamed or in the wrong section.
   static func advice(for path: String) -> String? {
     let meant =
       SettingCatalog.find(path).map { [$0.standardPath] } ?? SettingCatalog.meant(by: path)
@@ -33,8 +33,8 @@ enum SettingFields {
 
   private static let defaults = Settings()
 
-  /// The fields for the groups of settings below `prefix`. A three-part path can be written as
-  /// `web.servers: 3`, or as `servers: 3` inside `web`.
+  /// Returns one field for each group of settings whose paths begin with `prefix`. Groups may nest:
+  /// inside the section `path`, both `web.servers: 3` and `web: {servers: 3}` are valid.
   private static func groups(below prefix: String) -> [Field] {
     var names: [Substring] = []
     for setting in SettingCatalog.all where setting.path.hasPrefix(prefix) {

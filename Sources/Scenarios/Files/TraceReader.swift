@@ -9,8 +9,8 @@ struct TraceReader {
   let reader: FieldReader
   let cache: Cache
 
-  /// Caches the workload traces that one scenario file uses, so that every lesson step and review
-  /// claim in that file can share the same traces.
+  /// Holds the traces that a scenario file uses, so that each trace is read only once, even if the
+  /// file defines several clusters.
   final class Cache {
     fileprivate var traces: [Source: KeyTrace] = [:]
     fileprivate(set) var notes: [String] = []
@@ -31,13 +31,13 @@ struct TraceReader {
   /// memory.
   static let maxLines = 50_000_000
   static let maxKeyBytes = 256
-  /// The limit on the total length of the distinct keys.
+  /// The limit on the total length of a trace's distinct keys, in bytes.
   static let maxNameBytes = 64 << 20
 
-  /// Reads the trace that the settings name; nil if keys are random. A relative path starts at the
-  /// scenario's folder.
+  /// Reads the trace file that `workload.trace` names. Returns nil if the scenario has no trace. A
+  /// relative path starts at the scenario's folder.
   ///
-  /// - Parameter settings: the values of the file by their whole paths.
+  /// - Parameter settings: the scenario's settings, each keyed by its full dotted path.
   ///
   /// Throws `ScenarioError` with the position in the scenario or in the trace.
   func trace(_ settings: [YAMLNode.Entry]) throws(ScenarioError) -> KeyTrace? {

@@ -53,7 +53,8 @@ extension ActionGrammar {
     var words: ActionWords
     let names: ActionNames?
     let verb: String
-    /// The separator to print after an action's verb when an error message suggests a correction.
+    /// The text after the verb in a suggested correction: ":" in a YAML file, and empty at the
+    /// prompt.
     let colon: String
 
     mutating func action(_ record: FaultDefinition) throws(LineError) -> Action {
@@ -97,7 +98,7 @@ extension ActionGrammar {
         var amounts: [Amount] = []
         for amount in record.amounts { amounts.append(try self.amount(or: amount)) }
         return .fault(verb: verb, host: host, amounts: amounts)
-      // Any other verb is an action defined by a tier. Such an action has no arguments.
+      // Any other verb belongs to a tier of the request path, such as DNS, and takes no arguments.
       case let verb: return .tier(verb: verb)
       }
     }
@@ -203,8 +204,8 @@ extension ActionGrammar {
       return PartitionShape.forms(node: name, location: name).first { $0.word == form.word }!.shape
     }
 
-    /// Reads a network partition that is specified by one of its sides, either a list of nodes or a
-    /// location. Named patterns such as `isolate` are not handled here.
+    /// Reads a network partition that is given as one of its sides: a list of nodes, or a location.
+    /// Named shapes such as `isolate` are not handled here.
     private mutating func side(from first: ActionWords.Word) throws(LineError) -> PartitionShape {
       var side = [first]
       while let word = words.optional() { side.append(word) }

@@ -2,9 +2,9 @@ import ClusterSim
 
 /// The names that an action can target.
 public struct ActionNames: Equatable, Sendable {
-  /// Storage nodes, in order.
+  /// The names of the storage nodes, in order.
   public var nodes: [String]
-  /// Storage nodes, cache servers, load balancers and web servers.
+  /// The names of all hosts, including storage nodes, cache servers and web servers.
   public var hosts: [String]
   public var locations: [String]
   public var zones: [String]
@@ -23,8 +23,8 @@ public struct ActionNames: Equatable, Sendable {
 }
 
 extension ActionNames {
-  /// Accepts every host name that an `add` action could create. The actual names are not known
-  /// until the action runs.
+  /// Makes every host name that an `add` action could create a valid target. The actual names are
+  /// not known until the action runs.
   mutating func expect(_ kind: MachineKind, in location: String?) {
     switch kind {
     case .web: plannedPrefixes.formUnion([kind.hostPrefix, "lb"])
@@ -58,7 +58,7 @@ extension ActionNames {
     whyNoSingleLeader = simulation.settings.whyNoSingleLeader
   }
 
-  /// The names that a cluster begins with.
+  /// Collects the host, location and zone names that a cluster has at the start of a run.
   public init(of configuration: ClusterConfiguration) {
     let nodes = configuration.nodes.map(\.name)
     let locations = configuration.locations.map(\.name)

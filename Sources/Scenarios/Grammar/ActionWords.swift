@@ -35,8 +35,6 @@ struct ActionWords {
   /// The next word's text, without consuming it.
   var peek: String? { position < words.count ? words[position].text : nil }
 
-  var isAtEnd: Bool { position == words.count }
-
   /// Consumes the next word. Throws if there is none; `what` names the missing word in the error.
   mutating func next(_ what: String) throws(LineError) -> Word {
     guard let word = optional() else {

@@ -30,7 +30,7 @@ public struct Architecture {
     }.filter { !$0.machines.isEmpty }
   }
 
-  /// A location that has only CDN edges is not a data center.
+  /// The number of data centers. A location that has only CDN edges doesn't count.
   public var dataCenterCount: Int {
     Set(tiers.filter { $0.tier != .cdn }.flatMap(\.machines).map(\.location)).count
   }
@@ -49,7 +49,7 @@ public struct Architecture {
     return RiskStudy(simulation, actions: kills + (dataCenterCount > 1 ? [outage] : []))
   }
 
-  /// One sentence with the traffic, the number of machines and the price.
+  /// Returns a sentence that gives the system's request rate, number of machines and monthly price.
   public func summary(of simulation: Simulation) -> String {
     "Your system serves \(NumberFormat.rate(simulation.settings.workload.rate)) on "
       + "\(counted(tiers.flatMap(\.machines).count, "machine")), for "
@@ -95,7 +95,7 @@ extension Risk.Cost {
 }
 
 extension Risk {
-  /// The measured risks, most harmful first.
+  /// Returns the failures whose cost has been measured, the most harmful first.
   public static func ranked(_ risks: [Risk]) -> [(risk: Risk, cost: Cost)] {
     risks.compactMap { risk in risk.cost.map { (risk: risk, cost: $0) } }
       .sorted { $0.cost.harm > $1.cost.harm }

@@ -9,7 +9,7 @@ public struct Design: Equatable, Sendable {
   /// settings, and the learner's chosen value is applied to all of them.
   public struct Part: Equatable, Sendable {
     public enum Target: Equatable, Sendable {
-      /// The number of servers in each location.
+      /// The decision sets the number of servers in each location.
       case servers
       case setting(String)
       /// The inputs of the back-of-the-envelope load estimate: the number of users, the requests
@@ -38,8 +38,8 @@ public struct Design: Equatable, Sendable {
   public let length: SimDuration
   public let trials: [Trial]
 
-  /// The index of each design decision's initial value. A decision starts at its first value if it
-  /// is a server count or costs money. Other decisions start at their middle value.
+  /// For each design decision, the index of the value that is selected at the start. Server counts
+  /// and options with a price start at their first value. All others start at their middle value.
   public var initialChoice: [Int] {
     parts.map { $0.price > 0 || $0.targets.contains(.servers) ? 0 : $0.values.count / 2 }
   }
@@ -75,7 +75,8 @@ public struct Design: Equatable, Sendable {
     return maxed != values && isAffordable(maxed, locations: locations) ? maxed : nil
   }
 
-  /// The chosen cluster. Throws `SettingError` if a setting rejects its value.
+  /// Returns `base` with the learner's chosen values applied. Throws `SettingError` if a value is
+  /// invalid for its setting.
   public func cluster(
     _ values: [String], from base: ClusterConfiguration
   ) throws(SettingError) -> ClusterConfiguration {
@@ -182,7 +183,7 @@ struct DesignReader {
       for entry in try reader.entries(node, "`\(name)`", example: "4 servers") {
         let values = try words(entry.value)
         guard values.count == parts.count else {
-          throw reader.fail(entry.value.position, "a value for each of the \(parts.count) parts")
+          throw reader.fail(entry.value.position, "expected \(parts.count) values, one per part")
         }
         trials.append(.init(name: Sanitized.line(entry.key), values: values, wins: wins))
       }

@@ -9,13 +9,15 @@ public struct GrowthStage: Equatable, Sendable {
   let load: [TimedAction]
   /// The interval at which `load` repeats; nil if it is applied once.
   public let period: SimDuration?
-  /// How long the system runs unchanged under the new load before the prediction is scored.
+  /// How long the learner must watch the system under the new load before changing it. The
+  /// learner's prediction is scored at the end of this time.
   public let watchDuration: SimDuration
   /// The most that the whole system may cost, in dollars per month.
   public let budget: Int
 
-  /// The actions that fall due after `earlier` and no later than `elapsed`. Both are times since
-  /// the start of the step, and a nil `earlier` includes the start itself.
+  /// Returns the load actions that are due after `earlier` and no later than `elapsed`. Both times
+  /// are measured from the start of the lesson step. If `earlier` is nil, actions at the very start
+  /// are included.
   func load(after earlier: SimDuration?, through elapsed: SimDuration) -> [Action] {
     let (from, through) = (earlier?.nanoseconds ?? -1, elapsed.nanoseconds)
     let period = period?.nanoseconds ?? .max
@@ -39,11 +41,12 @@ public struct ChangeExplanation: Equatable, Sendable {
 }
 
 extension Lesson {
-  /// Whether the learner grows one system through the steps of this lesson.
+  /// Whether this lesson has steps in which the load rises and the learner must scale the system.
   public var isGrowth: Bool { steps.contains { $0.growth != nil } }
 }
 
-// Reads the fields that only lessons with growth stages have.
+// Reads the YAML fields for growth stages: lesson steps in which the load rises and the learner
+// must scale the system.
 extension LessonReader {
   static let stageFields = FieldTable(
     "`stage`",
@@ -68,7 +71,7 @@ extension LessonReader {
     if let node = fields.node("every") {
       let every = try reader.span(node, "every", spans)
       guard load.allSatisfy({ $0.at - .zero < every }) else {
-        throw reader.fail(node.position, "`every` must be later than the last action of `load`")
+        throw reader.fail(node.position, "`every` must exceed the last `at` time in `load`")
       }
       period = every
     }
@@ -96,7 +99,8 @@ extension LessonReader {
     }
   }
 
-  /// The allowed values of the `bottleneck` field. That field lists the choices for a prediction.
+  /// The bottlenecks that a lesson's multiple-choice question may offer as answers, by their IDs in
+  /// YAML.
   static let bottlenecks: [(id: String, bottleneck: Bottleneck?)] =
     (SystemTier.allCases.map(Bottleneck.tier) + [.distance]).map { ($0.id, $0) } + [("none", nil)]
 

@@ -4,8 +4,7 @@ public enum Instrument: String, CaseIterable, Sendable {
 }
 
 extension LessonRunner {
-  /// The dashboard panel that the current step teaches, or else the one that the whole lesson
-  /// teaches.
+  /// The dashboard panel to keep on screen. The current step's choice overrides the lesson's.
   public var instrument: Instrument? {
     (step ?? lesson.steps.last)?.instrument ?? lesson.instrument
   }

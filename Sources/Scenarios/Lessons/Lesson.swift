@@ -11,7 +11,8 @@ public struct Lesson: Equatable, Sendable {
   public let steps: [Step]
   /// The dashboard panel that the lesson teaches.
   public var instrument: Instrument?
-  /// Why each kind of change helps, for the lesson's growth stages.
+  /// Texts that explain why each way of scaling helps, such as adding a cache. They are shown after
+  /// the learner has made such a change.
   public var explanations: [ChangeExplanation] = []
   /// The automated test for the whole lesson. It is set only for lessons in the legacy format,
   /// where a single test covers all steps.
@@ -20,7 +21,8 @@ public struct Lesson: Equatable, Sendable {
   public struct Step: Equatable, Sendable {
     /// The instructions for the learner, in two or three short sentences.
     public let say: LessonText
-    /// The cluster that the step begins with; nil keeps the current one.
+    /// The new cluster that this lesson step starts. If nil, the step continues with the current
+    /// cluster.
     public let cluster: ClusterConfiguration?
     /// The question asked before the learner acts. The simulation is paused until it is answered.
     public let predict: Prediction?
@@ -44,11 +46,11 @@ public struct Lesson: Equatable, Sendable {
     /// Whether the learner must find out what is wrong without any help. If so, undo and heal are
     /// disabled.
     public var isUnguided = false
-    /// The on-call exercise that this step plays, if it is one.
+    /// The on-call exercise that this step consists of, or nil for an ordinary step.
     public var night: Night?
-    /// A dashboard panel that this step teaches in place of the lesson's own panel.
+    /// The dashboard panel to keep on screen during this step. It overrides the lesson's panel.
     public var instrument: Instrument?
-    /// The load and the budget, if the learner grows the system in this step.
+    /// The added load and the budget, if the learner must scale the system in this step.
     public var growth: GrowthStage?
   }
 
@@ -58,7 +60,8 @@ public struct Lesson: Equatable, Sendable {
     public let condition: Condition
   }
 
-  /// A setting and its possible values, in order.
+  /// A setting that the learner can change in a lesson step, and the values to choose from, in
+  /// order.
   public struct Control: Equatable, Sendable {
     public let path: String
     public let values: [String]
@@ -66,7 +69,8 @@ public struct Lesson: Equatable, Sendable {
     public var name: String?
   }
 
-  /// A question whose answer is compared with the measurement once the goal is reached.
+  /// A question that the learner answers before acting. The answer is compared with the measured
+  /// result once the step's goals are reached.
   public struct Prediction: Equatable, Sendable {
     public let ask: LessonText
     public let kind: Kind

@@ -4,9 +4,9 @@ import ClusterSim
 struct LessonChanges {
   /// The settings whose values differ from those at the start of the step.
   private(set) var settings: [Action] = []
-  /// The faults that began during the step and are still active. The next property holds the faults
-  /// that the learner ended.
+  /// The faults that began during the lesson step and are still active.
   private(set) var begun: [Action] = []
+  /// The faults that were active at the start of the lesson step and have since been repaired.
   private(set) var ended: [Action] = []
   /// All other lasting changes, such as an added node.
   private(set) var others: [Action] = []
@@ -53,12 +53,12 @@ struct LessonChanges {
 }
 
 extension Lesson.Step {
-  /// Whether the step's conclusion holds only if the learner takes exactly the step's own actions.
+  /// Whether the learner must take exactly the actions that the lesson step asks for. With other
+  /// actions, the step's conclusion might be false.
   private var isScripted: Bool { predict != nil && design == nil && growth == nil && !isUnguided }
 
-  /// Returns the first transient fault that the learner caused without being asked to by the lesson
-  /// step. Such a fault is a traffic burst, a hot key or a cache flush. It ends by itself, but may
-  /// leave servers permanently overloaded.
+  /// Returns the first traffic burst, hot key or cache flush that the lesson step didn't ask for.
+  /// Such a fault ends by itself, but may leave servers permanently overloaded.
   func disturbance(from start: Instant, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     return simulation.faults.first { fault in
@@ -86,8 +86,8 @@ extension Lesson.Step {
       || !changes.ended.isEmpty && asked.contains(where: \.endsFaults)
   }
 
-  /// The servers that the lesson step's goals mention by name. If the step asks for an action on
-  /// one of these, the same action on another server doesn't count.
+  /// The servers that the lesson step's goals mention by name. An action that the step asks for on
+  /// such a server doesn't count if the learner applies it to another server.
   private var namedHosts: [String] {
     goals.flatMap { $0.condition.alternatives.joined() }.compactMap { clause in
       if case .measured(_, .part(let part?, _)) = clause.metric { part } else { nil }

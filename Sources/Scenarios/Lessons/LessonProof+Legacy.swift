@@ -8,7 +8,7 @@ extension LessonProof {
     _ scenario: Scenario, _ lesson: Lesson, _ proof: Lesson.Proof, seeds: [UInt64]
   ) throws(ActionError) {
     let runs =
-      [("the taught actions", proof.actions, true), ("nothing done", [], false)]
+      [("the intended actions", proof.actions, true), ("nothing done", [], false)]
       + proof.bypasses.map { ($0.name, $0.actions, false) }
     for seed in seeds {
       for (name, actions, mustComplete) in runs {

@@ -1,14 +1,13 @@
 import ClusterSim
 
 /// An automated test that plays a lesson without a learner. Each step's intended actions must reach
-/// its goals on every seed, however long the learner waits before acting. Doing nothing must not
-/// reach the goals, and neither may a wrong approach that the lesson lists (a bypass). Goals that
-/// can be reached in those ways teach nothing. Any other wrong action may reach the goals only if
-/// it produces the same metrics as the intended action, because the step's conclusion explains
-/// those metrics.
+/// the step's goals on every seed, however long the learner waits before acting. Doing nothing must
+/// not reach the goals. Nor may a bypass, which is a wrong approach that the lesson lists. Any
+/// other wrong action may reach the goals only if it gives the same metrics as the intended
+/// actions, because the step's conclusion explains those metrics.
 public struct LessonProof: Equatable, Sendable {
-  /// The values of one metric at the end of a lesson step, one per seed. The metric is one that the
-  /// step's text refers to.
+  /// A metric that a lesson step's text mentions, with its value at the end of the step for each
+  /// seed.
   public struct Measure: Equatable, Sendable {
     public let metric: Metric
     public private(set) var values: [Double]
@@ -34,7 +33,7 @@ public struct LessonProof: Equatable, Sendable {
     }
   }
 
-  /// The measured metrics of each step.
+  /// For each lesson step, the measured values of the metrics that its text mentions.
   public private(set) var measures: [[Measure]]
   /// The longest time that the intended actions took to reach each step's goals.
   public private(set) var lengths: [SimDuration]
@@ -59,7 +58,7 @@ public struct LessonProof: Equatable, Sendable {
   /// The longest time that the intended actions may take to reach a step's goals.
   public static let stepTimeout = SimDuration.seconds(120)
 
-  /// Plays all trials of a scenario's lesson on each seed; nil if it has no lesson.
+  /// Runs all tests of a scenario's lesson on each seed. Returns nil if the scenario has no lesson.
   ///
   /// Throws `ActionError` if the cluster cannot be built.
   public init?(_ scenario: Scenario, seeds: [UInt64] = seeds) throws(ActionError) {
@@ -78,8 +77,8 @@ public struct LessonProof: Equatable, Sendable {
       try play(scenario, lesson, proof, seeds: seeds)
       return
     }
-    // The simulation's state at the start of each lesson step, for the first seed. All later trials
-    // start from copies of these states.
+    // The state at the start of each lesson step, for the first seed. The tests of unexpected
+    // learner behavior, after this loop, start from copies of these states.
     var stepStarts: [StepStart] = []
     for (seedIndex, seed) in seeds.enumerated() {
       var configuration = scenario.configuration
@@ -101,7 +100,7 @@ public struct LessonProof: Equatable, Sendable {
           &runner, &simulation, step.act, after: delay, within: Self.stepTimeout, name)
         guard let elapsed else {
           problems.append(
-            "\(name): the right actions don't reach the goal: "
+            "\(name): the intended actions don't reach the goal: "
               + runner.goals.filter { !$0.holds }.map(\.text).joined(separator: "; "))
           break
         }
@@ -114,8 +113,8 @@ public struct LessonProof: Equatable, Sendable {
               correctChoices: runner.correctChoices(in: simulation)))
         }
         if seedIndex < Self.bypassSeedCount || step.growth != nil {
-          // Don't test a learner who does nothing on the first seed, because `tryThinkTimes`
-          // already covers that case.
+          // On the first seed, skip the test of a learner who does nothing, because `tryThinkTimes`
+          // covers it.
           let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "nothing done", actions: [])]
           for bypass in nothing + step.bypasses {
             var (runner, simulation) = before
@@ -134,14 +133,15 @@ public struct LessonProof: Equatable, Sendable {
     for stepStart in stepStarts {
       tryThinkTimes(stepStart)
       checkPrediction(stepStart)
-      // A growth stage accepts any change that works, and reports what it measured.
+      // Skip the tests of wrong actions if the step is about scaling the system, because such a
+      // step accepts any change that works.
       guard stepStart.runner.step?.growth == nil else { continue }
       tryWrongActions(stepStart)
       tryLateSettings(stepStart)
     }
   }
 
-  /// Runs a growth stage up to the moment at which the learner may act.
+  /// Runs the first part of a scaling step, in which the load rises and the learner may only watch.
   private mutating func watch(
     _ runner: inout LessonRunner, _ simulation: inout Simulation, _ name: String
   ) {
@@ -163,7 +163,8 @@ public struct LessonProof: Equatable, Sendable {
     }
   }
 
-  /// Counts a trial of a legacy lesson and records its problem, if any.
+  /// Counts one test run of a lesson in the legacy format, and records the problem that it found,
+  /// if any.
   mutating func recordTrial(_ problem: String?) {
     trials += 1
     if let problem { problems.append(problem) }
@@ -202,7 +203,7 @@ public struct LessonProof: Equatable, Sendable {
     return true
   }
 
-  /// Runs a design to its end.
+  /// Builds a cluster from the given design choices, and runs it until its goals have been checked.
   private func test(
     _ values: [String], _ before: LessonRunner
   ) throws(ActionError) -> (LessonRunner, Simulation)? {
@@ -255,7 +256,9 @@ public struct LessonProof: Equatable, Sendable {
     switch runner.step?.predict?.kind {
     case .choices?:
       let correctCount = runner.correctChoices(in: simulation).count
-      if correctCount != 1 { problems.append("\(name): \(correctCount) choices are true, not one") }
+      if correctCount != 1 {
+        problems.append("\(name): \(correctCount) choices are true; expected 1")
+      }
     case .number(let metric, _, let maximum)?:
       if let value = runner.value(metric, in: simulation), value > maximum {
         problems.append("\(name): \(metric.unit.words(value)) is beyond the end of the slider")
@@ -265,7 +268,7 @@ public struct LessonProof: Equatable, Sendable {
   }
 }
 
-// These trials cover learner behavior that the lesson does not expect.
+// Tests of learners who don't follow the lesson: they wait a long time, or take wrong actions.
 extension LessonProof {
   /// The state at the start of a step, for the first seed.
   struct StepStart {
@@ -298,9 +301,9 @@ extension LessonProof {
     }
   }
 
-  /// Tests a learner who makes the step's setting changes too late. One trial makes them during the
-  /// faults, and another makes them afterward. The step may then remain unfinished, but it must not
-  /// finish with a different result.
+  /// Tests a learner who changes the settings too late: once during the step's faults, and once
+  /// after them. The lesson step may then remain unfinished, but it must not finish with a
+  /// different result.
   mutating func tryLateSettings(_ stepStart: StepStart) {
     guard let act = stepStart.runner.step?.act else { return }
     let settings = act.filter(\.action.isSetting)
@@ -339,7 +342,7 @@ extension LessonProof {
       // If the lesson notices that this action was not asked for, it blocks the step until the
       // action is undone. There is then nothing more to test.
       if runner.detour != nil { continue }
-      for (what, act) in [(press.name, []), ("\(press.name), then the act", step.act)] {
+      for (what, act) in [(press.name, []), ("\(press.name), then as intended", step.act)] {
         var (runner, simulation) = (runner, simulation)
         // A transient fault may delay the goal by up to ten seconds.
         let isTransient = press.actions.contains(where: \.endsByItself)
@@ -378,8 +381,9 @@ extension LessonProof {
     }
   }
 
-  /// Warns about a numeric prediction question if every answer is correct, no answer is correct,
-  /// the slider starts on the correct answer, or chance decides whether an answer is correct.
+  /// Warns if a question that is answered on a slider teaches nothing. That is the case if every
+  /// answer is correct, if no answer is correct, if the slider starts on the correct answer, or if
+  /// the correct answer depends on the seed.
   mutating func checkPrediction(_ stepStart: StepStart) {
     guard let predict = stepStart.runner.step?.predict,
       case .number(let metric, let tolerance, let maximum) = predict.kind,
@@ -398,7 +402,8 @@ extension LessonProof {
     }
     if let maxDeviation = values.map({ abs($0 - median) }).max(), maxDeviation > margin {
       warnings.append(
-        "\(stepName): the tolerance is \(words(tolerance)), but the measured values are up to \(words(maxDeviation)) apart"
+        "\(stepName): the tolerance is \(words(tolerance)), but values differ from the median "
+          + "by up to \(words(maxDeviation))"
       )
     }
   }

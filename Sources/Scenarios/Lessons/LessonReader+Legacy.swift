@@ -67,8 +67,8 @@ extension LessonReader {
     guard !items.isEmpty else {
       throw reader.fail(node.position, "a lesson needs at least one step")
     }
-    // If the number of distinct action times equals the number of lesson steps, give the first step
-    // the actions at the first time, and so on.
+    // The legacy format doesn't say which actions belong to which step. If there are as many
+    // distinct action times as steps, assume that each step has the actions of one time, in order.
     var times: [Instant] = []
     for action in proof.actions where times.last != action.at { times.append(action.at) }
     var steps: [Lesson.Step] = []
@@ -113,8 +113,7 @@ extension LessonReader {
     }
   }
 
-  /// Reads text without substituting metrics, because in the legacy format, braces have no special
-  /// meaning in this field.
+  /// Reads literal text. In the legacy format, `{…}` in a step's `say` or `ask` is not a metric.
   private func plain(_ node: YAMLNode, _ what: String) throws(ScenarioError) -> LessonText {
     LessonText(parts: [.text(try reader.text(node, what, limit: 400))])
   }

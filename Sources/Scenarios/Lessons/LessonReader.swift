@@ -9,7 +9,7 @@ struct LessonReader {
   /// Builds the scenario's cluster with some sections changed, for a step that has its own cluster.
   let cluster: (YAMLNode) throws(ScenarioError) -> ClusterConfiguration
 
-  /// The headings of the system design review, by which the lessons are organized.
+  /// The system design topics that a lesson may list in its `review` field.
   static let review = [
     "System Design Framework", "Vertical vs Horizontal Scaling", "Latency vs Throughput",
     "Load Balancer", "Databases", "SQL", "ACID", "NoSQL", "Partitioning", "Federation", "Sharding",
@@ -52,7 +52,7 @@ struct LessonReader {
       Field("act", actions, "the actions that reach the goal"),
       Field("instead", .map(actions), "actions that must not reach the goal, each with a name"),
       Field("design", .record(DesignReader.fields), "a cluster for the learner to size"),
-      Field("stage", .record(stageFields), "a rise in load that the learner meets on a budget"),
+      Field("stage", .record(stageFields), "a rise in load to handle within a budget"),
       showField,
       Field(
         "unguided", .flag, "the learner has to find what broke, without undo", aliases: ["alone"]),
@@ -65,7 +65,7 @@ struct LessonReader {
       Field("choices", .map(.text), "answers, each with the condition under which it is correct"),
       Field(
         "bottleneck", .list(.choice(bottlenecks.map(\.id))),
-        "answers, of which the measured bottleneck is correct"),
+        "possible bottlenecks; the measured one is the correct answer"),
       Field("number", .record(numberFields), "an answer on a slider"),
     ])
 
@@ -127,7 +127,7 @@ struct LessonReader {
     var cluster: ClusterConfiguration?
     if let node = fields.node("setup") {
       guard !isFirst else {
-        throw reader.fail(node.position, "the first step begins with the file's own cluster")
+        throw reader.fail(node.position, "the first step uses the file's cluster; remove `setup`")
       }
       let fresh = try self.cluster(node)
       names = ActionNames(of: fresh)
@@ -139,7 +139,7 @@ struct LessonReader {
     var growth: GrowthStage?
     if let node = fields.node("stage") {
       guard design == nil else {
-        throw reader.fail(node.position, "a step has either a `design` or a `stage`")
+        throw reader.fail(node.position, "a step can't have both a `design` and a `stage`")
       }
       growth = try stage(node, names)
     }
@@ -178,7 +178,8 @@ struct LessonReader {
       growth: growth)
   }
 
-  /// Reads a mapping from sentences to conditions, all of which must hold.
+  /// Reads a lesson step's goals. Each key is a sentence for the learner, and its value is the
+  /// condition that checks it.
   private func goals(
     _ node: YAMLNode, _ names: ActionNames
   ) throws(ScenarioError) -> [Lesson.Goal] {
@@ -193,14 +194,15 @@ struct LessonReader {
       let condition = try reader.condition(entry.value, names)
       guard condition.holdDuration == .zero else {
         throw reader.fail(
-          entry.value.position, "the step's own `for` says how long goals must hold")
+          entry.value.position, "a goal can't contain `for`; use the step's `for` field")
       }
       goals.append(.init(text: try text(sentence, "a goal", names), condition: condition))
     }
     return goals
   }
 
-  /// Reads `cache.ttl 100ms 10s 60s`, or the same with a label: `{price TTL: cache.ttl …}`.
+  /// Reads a setting and the values that the learner can choose from, as in
+  /// `cache.ttl 100ms 10s 60s`. A label is optional: `{price TTL: cache.ttl …}`.
   private func control(_ node: YAMLNode) throws(ScenarioError) -> Lesson.Control {
     if case .mapping(let entries) = node.content, entries.count == 1 {
       var control = try control(entries[0].value)
@@ -214,7 +216,7 @@ struct LessonReader {
         SettingCatalog.message(forUnknown: words.first ?? ""))
     }
     guard words.count > 2 else {
-      throw reader.fail(node.position, "a control has at least two values: `\(path) VALUE VALUE`")
+      throw reader.fail(node.position, "a control needs two or more values: `\(path) VALUE VALUE`")
     }
     for value in words.dropFirst() {
       do { _ = try setting.kind.parse(value) } catch {
@@ -238,7 +240,7 @@ struct LessonReader {
       return .init(ask: ask, kind: .choices(try bottleneckChoices(bottlenecks)))
     default:
       throw reader.fail(
-        node.position, "a prediction has either `choices` or a `number` or a `bottleneck`")
+        node.position, "a prediction needs exactly one of `choices`, `number` and `bottleneck`")
     }
   }
 

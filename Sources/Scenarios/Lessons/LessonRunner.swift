@@ -28,7 +28,7 @@ public struct LessonRunner {
   public enum Stage: Equatable, Sendable {
     /// A question is awaiting the learner's answer, and the simulation is paused.
     case asking
-    /// The load of a growth stage rises, and the learner may not change anything yet.
+    /// The load on the system is rising, and the learner may only watch.
     case watching
     /// The learner may act on the cluster until the step's goals are reached.
     case acting
@@ -55,7 +55,7 @@ public struct LessonRunner {
     /// The conclusion, with its metrics as measured when the goals were reached.
     public let conclusion: String
     public let score: PredictionScore?
-    /// The effect of the learner's changes, if the step is a growth stage.
+    /// The effect of the learner's changes, if the step is about scaling the system.
     public var report: StageReport?
   }
 
@@ -74,12 +74,13 @@ public struct LessonRunner {
   /// Metrics with the `step` time window are measured from here.
   @OnHeap private var since: Simulation
   public private(set) var detour: Detour?
-  /// The time series to chart in the dashboard's first panel if the lesson step is not about the
-  /// database.
+  /// The history of the metrics that the dashboard's first panel charts when a lesson step is about
+  /// something other than the database, such as a queue.
   public private(set) var trace = LessonTrace()
   public private(set) var timeline: LessonTimeline
   private var heldSince: Instant?
-  /// Whether the design missed its goals. If so, the step restarts when the learner continues.
+  /// Whether the cluster that the learner designed missed its goals. If so, the step restarts when
+  /// the learner continues.
   public private(set) var hasFailed = false
   /// Describes the missed goals and when they were first missed.
   public private(set) var failureSummary = ""
@@ -87,11 +88,13 @@ public struct LessonRunner {
   /// Copies of the simulation that run the on-call exercise without the learner's actions. The
   /// learner's result is compared with theirs.
   @OnHeap private var forks: NightForks? = nil
-  /// In a growth stage, the prediction's result. It is known as soon as the learner may act.
+  /// In a step about scaling, the result of the learner's prediction. It is scored early, when the
+  /// learner is first allowed to act.
   public private(set) var earlyScore: PredictionScore?
-  /// How much of a growth stage's load has been applied, as a time since the start of the step.
+  /// The time up to which the step's load actions have been applied, measured from the start of the
+  /// step.
   private var loadedThrough: SimDuration?
-  /// In a growth stage, the simulation's state at `heldSince`.
+  /// In a step about scaling, the simulation's state at the moment when all goals began to hold.
   @OnHeap private var settled: Simulation? = nil
 
   public init(_ lesson: Lesson, in simulation: Simulation) {
@@ -112,7 +115,8 @@ public struct LessonRunner {
   public var isPaused: Bool { stage == .asking || stage == .concluding }
   /// Whether the simulation is running and the current step's goals have not been reached yet.
   public var isRunning: Bool { stage == .watching || stage == .acting }
-  /// The most that the system may cost in this step, in dollars per month; nil if there is no limit.
+  /// The most that the system may cost in this step, in dollars per month; nil if there is no
+  /// limit.
   public var budget: Int? { step?.growth?.budget }
   /// The time from which the learner may act in this step.
   public var actingStart: Instant { start.now + (step?.growth?.watchDuration ?? .zero) }
@@ -135,24 +139,25 @@ public struct LessonRunner {
     since = simulation
   }
 
-  /// Returns the actions of a growth stage's load that have fallen due since the last call. The
-  /// caller must inject them.
+  /// Returns the actions that raise the load in this lesson step and have become due since the last
+  /// call. The caller must inject them.
   public mutating func takeDueLoad(at now: Instant) -> [Action] {
     guard isRunning, let growth = step?.growth, now >= start.now else { return [] }
     defer { loadedThrough = now - start.now }
     return growth.load(after: loadedThrough, through: now - start.now)
   }
 
-  /// Why the learner may not take this action in a growth stage; nil if the action is allowed.
+  /// Returns the reason why the learner may not take this action now, or nil if it is allowed. Only
+  /// steps about scaling restrict actions.
   public func objection(to action: Action, at now: Instant) -> String? {
     guard step?.growth != nil, !action.isOperation else { return nil }
-    if action.isSetting { return "The traffic and the settings are given. Change the machines." }
+    if action.isSetting { return "The traffic and the settings are fixed. Change the machines." }
     if stage == .concluding { return "This stage is done. Enter starts the next one." }
     return now < actingStart ? "First watch what the new load does to the system." : nil
   }
 
-  /// Whether waiting can't finish the step, because the learner has taken a detour or the finished
-  /// system is over budget.
+  /// Whether the step can't finish unless the learner acts. Either the learner has made a change
+  /// that must be undone, or the system is over budget and no machine is still starting or leaving.
   public func isBlocked(_ simulation: Simulation) -> Bool {
     detour != nil || budget.map { simulation.monthlyPrice > $0 && !simulation.isChanging } == true
   }
@@ -248,8 +253,8 @@ public struct LessonRunner {
     // If the learner has rewound to before their first action, measure from the start of the step
     // again.
     if since.now > simulation.now { since = start }
-    // Legacy lessons don't specify which actions a step asks for, so they never treat an action as
-    // a deviation.
+    // A lesson in the legacy format doesn't say which actions each step asks for, so any action is
+    // accepted.
     var isOnTrack = true
     if lesson.proof == nil {
       let changes = LessonChanges(from: start, to: simulation)
@@ -276,8 +281,8 @@ public struct LessonRunner {
     stage = .concluding
   }
 
-  /// Checks the goals and the budget of a growth stage. They count only while no machine is
-  /// starting or leaving, so that the report describes the finished system.
+  /// Checks the goals and the budget of a step about scaling. The step can't finish while a machine
+  /// is starting or leaving, so that its report describes the finished system.
   private mutating func checkGrowth(_ step: Lesson.Step, _ simulation: Simulation) {
     guard let budget else { return }
     goals = step.goals.map {
@@ -311,8 +316,8 @@ public struct LessonRunner {
       heldSince = nil
       return false
     }
-    // Start timing how long the goals have held. Do this if the timer isn't running yet, or if a
-    // rewind has left its start time (`heldSince`) in the future.
+    // Start timing now if the goals have only just begun to hold, or if a rewind has left
+    // `heldSince` in the future.
     let began = min(heldSince ?? now, now)
     heldSince = began
     return now - began >= duration
@@ -393,7 +398,8 @@ extension Lesson.Prediction {
     let question = ask.text(in: start ?? simulation)
     switch kind {
     case .choices(let choices):
-      // The measured bottleneck is the answer even if the question did not offer it.
+      // The measured bottleneck is the correct answer, even if it was not among the question's
+      // choices.
       let isBottleneck = choices.contains { $0.condition == nil }
       let correct = (choices + (isBottleneck ? [Choice(simulation.bottleneck)] : [])).filter {
         $0.isTrue(in: simulation, since: start)

@@ -31,9 +31,9 @@ public struct LessonSubject: Sendable {
     self.main = main
   }
 
-  /// Picks the system that a lesson step is about, such as a queue or a bank. If the step mentions
-  /// a system's main metric, the first such system is picked. Otherwise, the first system whose
-  /// tier is mentioned is picked.
+  /// Returns the system that a lesson step is about, such as a queue or a bank. It prefers a system
+  /// whose charted metric appears in the step. Otherwise, it picks a system from whose tier any
+  /// metric appears.
   public static func of(_ step: Lesson.Step) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames
@@ -133,7 +133,7 @@ public struct LessonTrace: Sendable {
   public private(set) var samples: [Sample] = []
 
   static let period = SimDuration.milliseconds(500)
-  /// This many samples cover two minutes.
+  /// The number of samples to keep, which covers two minutes.
   static let maxSamples = 240
 
   /// Starts recording for a new lesson step. The previous step's samples are kept if both steps are
@@ -153,8 +153,8 @@ public struct LessonTrace: Sendable {
     if samples.count > Self.maxSamples { samples.removeFirst() }
   }
 
-  /// The value at a sample. For a rate, this is the increase per second over the previous two
-  /// seconds.
+  /// Returns the value of the metric at `index` in the given sample. For a rate, this is the
+  /// increase per second over the previous two seconds.
   public func value(_ index: Int, at sampleIndex: Int) -> Double? {
     guard let subject, samples.indices.contains(sampleIndex),
       let now = samples[sampleIndex].values[index]

@@ -16,9 +16,9 @@ public struct OnCall: Equatable, Sendable {
   public let say: String
   public let incidents: [Incident]
 
-  /// How long an on-call exercise lasts after the incident begins. The next constant is the delay
-  /// between the incident and the best known response.
+  /// How long an on-call exercise lasts after the incident begins.
   public static let length = SimDuration.seconds(60)
+  /// The delay between the start of the incident and the best known response.
   public static let reactionTime = SimDuration.seconds(15)
 
   /// The total number of failed requests, stale reads and lost acknowledged writes.
@@ -54,9 +54,10 @@ public struct Night: Equatable, Sendable {
 }
 
 extension Scenario {
-  /// The night with this number, as a lesson of one step; nil if the scenario has no nights.
+  /// Returns the on-call exercise with this number, as a lesson of one step. Returns nil if the
+  /// scenario has no on-call exercises.
   ///
-  /// - Parameter incidentIndex: which incident happens; if nil, the night's number picks one.
+  /// - Parameter incidentIndex: which incident happens; if nil, `number` determines it.
   public func night(_ number: UInt64, incidentIndex: Int? = nil) -> Scenario? {
     guard let onCall, !onCall.incidents.isEmpty else { return nil }
     var hash = StateHash()
@@ -151,7 +152,7 @@ struct OnCallReader {
     "an incident",
     [
       Field(
-        "cause", .text, "what happened, revealed in the morning", aliases: ["what"],
+        "cause", .text, "what happened, revealed after the shift", aliases: ["what"],
         isRequired: true),
       Field(
         "fault", .text, "the action, in which HOST stands for the affected server", isRequired: true

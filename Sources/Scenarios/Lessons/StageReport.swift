@@ -1,7 +1,8 @@
 import ClusterSim
 import Formatting
 
-/// The benefits and costs of the learner's changes in one growth stage.
+/// The benefits and costs of the changes that the learner made to scale the system in one lesson
+/// step.
 public struct StageReport: Equatable, Sendable {
   /// One measurement, formatted, before and after the changes.
   public struct Row: Equatable, Sendable {
@@ -12,7 +13,7 @@ public struct StageReport: Equatable, Sendable {
 
   /// The tiers whose machines changed.
   public let machines: [Row]
-  /// What clients experienced. A measurement that did not change is left out.
+  /// The metrics that clients notice, such as availability and p99. Unchanged metrics are left out.
   public let service: [Row]
   public let priceBefore: Int
   public let price: Int
@@ -24,7 +25,7 @@ public struct StageReport: Equatable, Sendable {
 
   /// - Parameters:
   ///   - before: The system under the stage's load, before the learner could change it.
-  ///   - settled: The system at the moment since which the goals have held.
+  ///   - settled: The system at the moment when the goals began to hold.
   ///   - after: The system at the end of the stage.
   ///   - goalMetrics: The metrics that the stage's goals show. Those beyond availability, p99 and
   ///     stale reads get a row of their own.

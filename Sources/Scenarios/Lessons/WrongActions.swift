@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Actions that a learner might try even though the lesson step doesn't ask for them. They come
-/// from the keyboard shortcuts shown in the footer and from the shortcuts that other lessons teach.
+/// Actions that a learner might try even though the lesson step doesn't ask for them. They are the
+/// actions of the keys that the footer shows and that other lessons teach.
 enum WrongActions {
   struct Press: Equatable {
     let name: String

@@ -10,7 +10,7 @@ public struct ClusterAdvice: Equatable, Sendable {
   /// The failure that the change is meant to mitigate, as measured before the change.
   public let against: MeasuredRisk
 
-  /// The changes worth trying, given what was measured. The most urgent come first.
+  /// Returns the changes that might mitigate the measured failures, the most urgent first.
   static func candidates(for cluster: UserCluster, _ risks: [MeasuredRisk]) -> [ClusterAdvice] {
     var all: [ClusterAdvice] = []
     func add(_ change: Change?, against risk: MeasuredRisk?) {
@@ -59,7 +59,7 @@ public struct ClusterAdvice: Equatable, Sendable {
     guard cluster.product.decider == .masters else { return nil }
     var changed = cluster
     (changed.chosenShardCount, changed.layout.shards) = (cluster.shardCount, [])
-    return ("Each replica on another machine than its master", "", changed)
+    return ("Each replica on a different machine from its master", "", changed)
   }
 
   /// Gives each data center enough replicas for a quorum of its own.

@@ -22,9 +22,8 @@ extension UserCluster {
   /// The most shards that a simulation can have.
   static let maxShards = 64
 
-  /// The number of racks in each data center, or nil if the form should not ask for that number.
-  /// The form asks only if the product places replicas by rack and the pasted output, if any,
-  /// doesn't show the racks.
+  /// The number of racks per data center that the cluster form shows, or nil if the form doesn't
+  /// ask about racks. It asks only if the product places replicas by rack and no nodes were pasted.
   public var askedRacks: Int? {
     product.reads[0].id == "local_one" && layout.nodes.isEmpty ? racks ?? 1 : nil
   }
@@ -55,7 +54,7 @@ extension UserCluster {
     return chosenShardCount ?? min(Self.maxShards, max(1, usual))
   }
 
-  /// The nodes of each shard; empty if the simulation places them.
+  /// The node indices of each shard. Empty if the simulation assigns the shards to nodes itself.
   var shards: [[Int]] {
     layout.shards.isEmpty && product.decider == .masters ? disjointShards : layout.shards
   }

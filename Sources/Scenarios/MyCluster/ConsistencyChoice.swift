@@ -4,11 +4,12 @@ import ClusterSim
 public struct ConsistencyChoice: Equatable, Sendable {
   enum Access: String { case read, write }
 
-  /// The name that `--read` and `--write` take.
+  /// The level's name, as given to the options `--read` and `--write`.
   public let id: String
   /// The settings that select this level, as `path=value` pairs separated by spaces.
   private let assignments: String
-  /// What a request waits for, if that isn't a number of replicas.
+  /// A description of what a request waits for, such as "the primary". It is used if the level has
+  /// no fixed number of replicas.
   private let words: String
   private let count: @Sendable (Int) -> Int?
 
@@ -36,7 +37,7 @@ public struct ConsistencyChoice: Equatable, Sendable {
   /// locations.
   func needed(of replicas: Int) -> Int? { count(replicas) }
 
-  /// What a request waits for, given the replication factor.
+  /// Describes what a request at this level waits for, such as "2 of 3 replicas".
   public func meaning(_ replicas: Int) -> String {
     needed(of: replicas).map { "\($0) of \(replicas) replicas" } ?? words
   }
@@ -58,7 +59,7 @@ public struct ConsistencyChoice: Equatable, Sendable {
         .init("sync", "replication.mode=sync", "all replicas"),
       ]
     case (.raft, _): [.init("majority", "") { $0 / 2 + 1 }]
-    default: [.init("one", "", "the replica that is asked")]
+    default: [.init("one", "", "the contacted replica")]
     }
   }
 
@@ -77,7 +78,7 @@ public struct ConsistencyChoice: Equatable, Sendable {
     }
   }
 
-  /// R or W as a number, for a leaderless store.
+  /// Returns the level of a leaderless database at which a request waits for `count` replicas.
   static func number(_ count: Int, _ access: Access) -> ConsistencyChoice {
     .init("\(count)", "storage.\(access == .read ? "r" : "w")=\(count)") { _ in count }
   }

@@ -2,7 +2,7 @@ import ClusterSim
 
 /// A database product: the engine that models it, and the product's own defaults.
 public struct Product: Equatable, Sendable {
-  /// The name that `--kind` takes.
+  /// The product's name, as given to the option `--kind`.
   public let id: String
   public let name: String
   public let kind: Kind
@@ -25,7 +25,7 @@ public struct Product: Equatable, Sendable {
   let testedVersion: String?
   /// How the real product differs from the model.
   public let differences: String
-  /// The action verb of a fault that doesn't apply to this product. That fault is not tested.
+  /// The name of a fault that doesn't apply to this product and is therefore not tested.
   let skippedFault: String?
   let settings: [Setting]
 
@@ -41,7 +41,7 @@ public struct Product: Equatable, Sendable {
     let meaning: String
   }
 
-  /// The four kinds of database that the user can choose from in the first question.
+  /// The kinds of database. The user picks one when describing their own cluster.
   public enum Kind: String, CaseIterable, Sendable {
     case leaderless, primary, raft
     case multiPrimary = "multi-primary"

@@ -1,7 +1,7 @@
 import ClusterSim
 import Formatting
 
-/// Describes the results of testing the user's cluster in plain language.
+/// A plain-language report on how the user's cluster coped with each tested failure.
 public struct ResilienceReport: Sendable {
   /// One row of the report, which shows the worst failure of a given kind.
   public struct Row: Sendable {
@@ -45,7 +45,7 @@ public struct ResilienceReport: Sendable {
     return "\(cost.summary(isShort: true)), \(NumberFormat.percent(staleShare)) stale reads"
   }
 
-  /// The kind of failure, as a short sentence.
+  /// Describes the kind of failure in a short sentence, such as "The leader dies".
   public static func title(_ risk: MeasuredRisk, _ cluster: UserCluster) -> String {
     let (leader, follower) =
       switch cluster.product.decider {
@@ -98,7 +98,7 @@ public struct ResilienceReport: Sendable {
     guard results.healthyFailedShare >= RiskStudy.notableFailedShare else { return nil }
     return Sentence(
       verdict:
-        "\(NumberFormat.percent(results.healthyFailedShare)) of requests fail with no failure at all.",
+        "\(NumberFormat.percent(results.healthyFailedShare)) of requests fail even with no fault.",
       evidence: "A read needs \(cluster.read.meaning(cluster.replicationFactor)), a write "
         + "\(cluster.write.meaning(cluster.replicationFactor)).", isBad: true)
   }
@@ -126,7 +126,7 @@ public struct ResilienceReport: Sendable {
   }
 
   /// Describes the failure that loses the most writes. Nil unless it loses more than twice as many
-  /// writes as the loss of a single machine does.
+  /// writes as the worst kill or outage does.
   private var dataLoss: Sentence? {
     let usual = results.risks.filter(\.isLoss).map(\.cost.loss.writes).max() ?? 0
     guard let worst = results.risks.max(by: { $0.cost.loss.writes < $1.cost.loss.writes }),
@@ -184,8 +184,8 @@ extension UserCluster {
     racks == nil && product.engine != .leaderless ? "machine" : "rack"
   }
 
-  /// Returns the number of failover votes that this data center holds, and the total number of
-  /// votes. Returns nil if the number differs from key to key.
+  /// Returns how many of the votes that decide a failover are in this data center, and the total
+  /// number of votes. Returns nil if nobody votes, or if the voters differ from key to key.
   public func votes(in location: String) -> (there: Int, all: Int)? {
     let nodes = nodes.map(\.location)
     let separate = voters.flatMap { repeatElement($0.name, count: $0.nodes) }

@@ -31,7 +31,7 @@ public struct MeasuredRisk: Equatable, Sendable {
 
 /// The results of testing the user's cluster so far.
 public struct ResilienceResults: Equatable, Sendable {
-  /// A change that was measured to mitigate the failure that it targets.
+  /// A suggested change that reduced the harm of a failure when it was tested.
   public struct Advice: Equatable, Sendable {
     public let advice: ClusterAdvice
     /// The cost of the same failure after the change.
@@ -55,9 +55,9 @@ public struct ResilienceResults: Equatable, Sendable {
 }
 
 /// Tries single failures on a cluster, as `clustertop risks` does, and then tries each suggested
-/// change. The work advances a few events at a time.
+/// change. Each call to `advance` does a small part of the work.
 public struct ResilienceTrial {
-  /// When the failure happens, as in `clustertop risks`.
+  /// The virtual time at which each failure is injected. `clustertop risks` uses the same time.
   public static let faultTime = Instant.zero + .seconds(20)
   private static let maxAdvice = 2
 
@@ -66,7 +66,7 @@ public struct ResilienceTrial {
   private var start: Simulation
   private var actions: [Action]
   private var study: RiskStudy?
-  /// The advice being tried; nil while the unchanged cluster is being measured.
+  /// The suggested change that is being tested; nil while the unchanged cluster is being measured.
   private var current: ClusterAdvice?
   private var pendingAdvice: ArraySlice<ClusterAdvice> = []
 
@@ -141,7 +141,7 @@ public struct ResilienceTrial {
     return start.leaders.contains(host) ? .leader : .follower
   }
 
-  /// Returns false if there is no more advice to try.
+  /// Prepares the test of the next suggested change. Returns false if there is none left to test.
   private mutating func beginNextAdvice() -> Bool {
     while results.advice.count < Self.maxAdvice, let advice = pendingAdvice.popFirst() {
       guard let simulation = try? advice.cluster.simulation() else { continue }

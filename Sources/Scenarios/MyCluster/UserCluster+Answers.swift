@@ -2,7 +2,7 @@ import ClusterSim
 import FileFormats
 import Formatting
 
-/// An invalid answer to one of the questions. `message` says what was expected.
+/// An invalid answer to a question about the user's cluster. `message` says what was expected.
 public struct AnswerError: Error, Equatable, Sendable {
   public let message: String
   public init(_ message: String) { self.message = message }
@@ -123,7 +123,7 @@ extension UserCluster {
     try override("replication.unclean_election", "\(isOn)")
   }
 
-  /// The value of one of the product's settings, as the user has chosen it or else by default.
+  /// Returns the value that the user chose for a setting, or else the product's default.
   public func value(of path: String) -> String? {
     (overrides.last { $0.path == path } ?? product.setting(path))?.value
   }
@@ -180,8 +180,8 @@ extension UserCluster {
     "replica": ["any"], "any": ["any", "nearest"], "primary": ["primary", "leader"],
   ]
 
-  /// Parses a consistency level. A level that the engine supports but the product lacks is also
-  /// accepted, and `notes` then mentions it.
+  /// Parses a consistency level. It also accepts a level that the simulator supports but the real
+  /// product lacks. `notes` then warns about that level.
   private func choice(
     _ text: String, _ access: ConsistencyChoice.Access, among choices: [ConsistencyChoice]
   ) throws(AnswerError) -> ConsistencyChoice {
@@ -195,7 +195,7 @@ extension UserCluster {
     }
     guard let choice = ConsistencyChoice.find(name ?? text, among: accepted) else {
       throw AnswerError(
-        "'\(Sanitized.line(text))' is not possible with \(product.name); expected "
+        "'\(Sanitized.line(text))' is not a level of \(product.name); expected "
           + choices.map(\.id).joined(separator: ", "))
     }
     return choice

@@ -99,7 +99,7 @@ extension UserCluster {
       + placementLines + product.settings + choiceLines + overrides + voterLines + networkLines
       + [
         Line(path: "client.routing", value: "direct", meaning: "drivers know the cluster"),
-        Line(path: "host.coordinators", value: "50000", meaning: "requests that may be waiting"),
+        Line(path: "host.coordinators", value: "50000", meaning: "limit on requests in flight"),
         Line(path: "cache.enabled", value: "false", meaning: "true puts a cache in front"),
         Line(path: "workload.rate", value: "600", meaning: "requests per second"),
         Line(path: "workload.read_share", value: "80%", meaning: "the others are writes"),
@@ -131,7 +131,7 @@ extension UserCluster {
     }
     if product.engine == .raft {
       lines.append(
-        Line(path: "raft.start_with_leader", value: "true", meaning: "it is already running"))
+        Line(path: "raft.start_with_leader", value: "true", meaning: "skip the first election"))
     }
     if product.engine == .leaderless, nodes.contains(where: { $0.node.zone != nil }) {
       lines.append(Line(path: "ring.spread", value: "zone", meaning: "replicas in different racks"))

@@ -17,7 +17,7 @@ public struct UserCluster: Equatable, Sendable {
     case total(Int)
     case each([LocationValue<Int>])
 
-    /// The value in the syntax of `--copies`.
+    /// The replication factor in the syntax of the option `--replicas`.
     public var description: String {
       switch self {
       case .total(let count): "\(count)"
@@ -60,8 +60,7 @@ public struct UserCluster: Equatable, Sendable {
   var overrides: [Product.Setting] = []
   var pasteNotes: [String] = []
 
-  // The replication factor that the user chose. This property and the following ones are nil if the
-  // user kept the product's default.
+  // The user's explicit choices. Each is nil if the user kept the product's default.
   var chosenReplicas: Replicas?
   var chosenRead: ConsistencyChoice?
   var chosenWrite: ConsistencyChoice?
@@ -89,7 +88,7 @@ public struct UserCluster: Equatable, Sendable {
     set {
       if newValue != replicas, !layout.shards.isEmpty, !product.isFullyReplicated {
         layout.shards = []
-        pasteNotes.append("the replication factor was changed, so the shards are placed anew")
+        pasteNotes.append("the replication factor was changed, so the shards are reassigned")
       }
       chosenReplicas = newValue
     }
@@ -104,8 +103,8 @@ public struct UserCluster: Equatable, Sendable {
 
   public var write: ConsistencyChoice {
     get {
-      // MongoDB's default write concern is w:1 if, because the replica set has arbiters, one dead
-      // node could block majority writes.
+      // MongoDB's default write concern is normally a majority. It is w:1 if the replica set has
+      // arbiters and one dead node could block majority writes.
       let reliesOnArbiters =
         product.decider == .members && voterCount > 0
         && nodeCount <= (nodeCount + voterCount) / 2 + 1
@@ -114,8 +113,8 @@ public struct UserCluster: Equatable, Sendable {
     set { chosenWrite = newValue }
   }
 
-  /// The product's default level. ONE replaces LOCAL_ONE if a data center might have no replica of
-  /// some key.
+  /// Returns the product's default consistency level. ONE replaces LOCAL_ONE if a data center might
+  /// have no replica of some key.
   private func usual(among choices: [ConsistencyChoice]) -> ConsistencyChoice {
     guard choices[0].id == "local_one", locations.count > 1, case .total = replicas else {
       return choices[0]
@@ -123,8 +122,8 @@ public struct UserCluster: Equatable, Sendable {
     return ConsistencyChoice.find("one", among: choices) ?? choices[0]
   }
 
-  /// The voters that run on their own hosts, by location. A location that has voters need not have
-  /// any storage nodes.
+  /// The number of dedicated failover voters, such as Redis Sentinels, in each location. A location
+  /// may have voters but no storage nodes.
   public var voters: [Location] {
     get { chosenVoters ?? spreadVoters(product.voters?.defaultCount ?? 0) }
     set { chosenVoters = newValue }
@@ -132,7 +131,7 @@ public struct UserCluster: Equatable, Sendable {
 
   public var voterCount: Int { voters.reduce(0) { $0 + $1.nodes } }
 
-  /// Assigns voters to the data centers in turn.
+  /// Distributes `count` failover voters over the data centers, round-robin.
   public func spreadVoters(_ count: Int) -> [Location] {
     locations.enumerated().map { index, location in
       Location(location.name, (count + locations.count - 1 - index) / locations.count)
@@ -181,9 +180,9 @@ public struct UserCluster: Equatable, Sendable {
   public var problem: String? {
     if nodeCount <= 0 { return "a cluster needs a node" }
     if locations.count + voterOnlyLocations.count > Self.maxLocations {
-      return "at most \(Self.maxLocations) data centers are possible"
+      return "at most \(Self.maxLocations) data centers are supported"
     }
-    if nodeCount > Self.maxNodes { return "at most \(Self.maxNodes) nodes are possible" }
+    if nodeCount > Self.maxNodes { return "at most \(Self.maxNodes) nodes are supported" }
     let locations = locations + voterOnlyLocations.map { Location($0, 0) }
     for (index, location) in locations.enumerated() {
       guard Name.isName(location.name) else {
@@ -191,7 +190,7 @@ public struct UserCluster: Equatable, Sendable {
           "'\(Sanitized.line(location.name))' is not a valid name for a data center; \(Name.rule)"
       }
       guard MetricWindow(rawValue: location.name) == nil else {
-        return "'\(location.name)' has a meaning in conditions; give the data center another name"
+        return "'\(location.name)' is reserved for conditions; give the data center another name"
       }
       if locations[..<index].contains(where: { $0.name == location.name }) {
         return "there are two data centers named \(location.name)"
@@ -200,10 +199,10 @@ public struct UserCluster: Equatable, Sendable {
     if product.isFullyReplicated, nodeCount > Self.maxReplicas {
       return
         "\(product.name) keeps all keys on every node, and at most \(Self.maxReplicas) replicas "
-        + "are possible, not \(nodeCount)"
+        + "are supported, not \(nodeCount)"
     }
     if replicationFactor > Self.maxReplicas {
-      return "at most \(Self.maxReplicas) replicas are possible, not \(replicationFactor)"
+      return "at most \(Self.maxReplicas) replicas are supported, not \(replicationFactor)"
     }
     if replicationFactor > nodeCount {
       return

@@ -11,8 +11,8 @@ package struct ServerPool {
   package private(set) var hash: KeyHash?
 
   /// - Parameters:
-  ///   - path: the argument as typed: a file if it exists and looks like a path, or ends as YAML
-  /// does.
+  ///   - path: the command-line argument. It names a file if it ends in `.yml` or `.yaml`, or if it
+  ///     looks like a path and that file exists.
   ///   - pool: the name of the pool to use if the file has several.
   /// - Returns: nil if the argument is itself a list of nodes.
   package init?(file path: String, pool: String?) throws(ScenarioError) {
@@ -70,7 +70,7 @@ package struct ServerPool {
       case "modula": scheme = .modulo
       case let other:
         throw fields.fail(
-          node.position, "'\(Sanitized.line(other))' doesn't place keys; expected ketama or modula")
+          node.position, "'\(Sanitized.line(other))' is not supported; expected ketama or modula")
       }
     }
     var function = KeyHash.Function.fnv64a

@@ -49,7 +49,7 @@ enum AvailabilityPrediction {
       name: name, title: title, unit: .share,
       measured: ended == 0 ? nil : Double(ok) / Double(ended), predicted: predicted,
       formula: needed == nil && predicted != nil
-        ? "product over the locations asked of sum over k from n/2 + 1 to n of C(n,k) p^k (1-p)^(n-k)"
+        ? "product over the required locations of: sum over k from n/2 + 1 to n of C(n,k) p^k (1-p)^(n-k)"
         : "sum over k from \(needed.map(String.init) ?? "R") to N of C(N,k) p^k (1-p)^(N-k)",
       source: "binomial distribution; see any text on quorums (Naor and Wool, 1998)",
       inputs: inputs,
@@ -107,8 +107,9 @@ enum AvailabilityPrediction {
     return engine.needed(of: settings.storage.n)
   }
 
-  /// An outage takes down all nodes of a location together, which matters if replicas are spread
-  /// across locations.
+  /// Whether a key's replicas fail independently. If replicas are deliberately spread across
+  /// locations, they are not a random sample of the nodes, so the assumption holds only while all
+  /// nodes are up.
   private static func failuresAreIndependent(
     _ simulation: Simulation, _ members: [HostView], _ up: Int
   ) -> Bool {

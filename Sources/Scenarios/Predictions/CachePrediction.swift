@@ -2,7 +2,7 @@ import ClusterSim
 
 /// Predicts the hit ratios of the cache servers using Che's approximation.
 enum CachePrediction {
-  /// Only this many cache servers get a prediction.
+  /// The maximum number of cache servers for which a hit ratio is predicted.
   private static let maxServers = 8
 
   static func of(_ simulation: Simulation) -> [Prediction] {

@@ -23,7 +23,7 @@ enum DetectionPrediction {
       ],
       assumptions: [
         .init("no message is lost", simulation.settings.network.loss == 0),
-        .init("the membership settings have not changed since", isUnchanged(simulation)),
+        .init("the membership settings have not changed", isUnchanged(simulation)),
         .init(
           "heartbeats have been running for more than 20s", simulation.now > .zero + .seconds(20)),
       ] + timeoutAssumptions(simulation, nodes),
@@ -41,7 +41,7 @@ enum DetectionPrediction {
     let needed = simulation.neededSuspectAfter
     return [
       .init(
-        "suspect_after is at least \(needed), as this many nodes need",
+        "suspect_after is at least \(needed), as the cluster size requires",
         settings.suspectAfter >= needed)
     ]
   }

@@ -62,7 +62,7 @@ enum GossipPrediction {
       predicted: timeout + period * spread(nodes: nodes) / 2,
       formula:
         "suspicion_mult max(1, log10 n) T' + T' (n-1)/n H(n-1) / 2: a rumor reaches all n in "
-        + "T' (n-1)/n H(n-1), and two run, of the suspicion and of the death",
+        + "T' (n-1)/n H(n-1), and two spread: suspicion, then death",
       source: "SWIM: Das, Gupta, Motivala, DSN 2002, 4.1; spread by pair contacts, each stage "
         + "exponential",
       inputs: [
@@ -76,7 +76,7 @@ enum GossipPrediction {
         .init("no message is lost", simulation.settings.network.loss == 0),
         .init("Lifeguard is off, so the timeout is fixed", !settings.lifeguard),
         .init(
-          "the membership settings have not changed since",
+          "the membership settings have not changed",
           DetectionPrediction.isUnchanged(simulation)),
         .init(
           "rumors are passed on until every node has them",

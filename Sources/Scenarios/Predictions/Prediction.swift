@@ -15,7 +15,7 @@ public struct Prediction: Sendable {
     case rounds
     /// Events per minute.
     case perMinute = "per min"
-    /// A number without unit.
+    /// A number without a unit.
     case ratio
   }
 
@@ -32,7 +32,7 @@ public struct Prediction: Sendable {
 
   /// The prediction's unique key in JSON output.
   public let name: String
-  /// A few words for the screen.
+  /// The prediction's short label on the dashboard.
   public let title: String
   public let unit: Unit
   /// Nil if nothing was measured yet.
@@ -46,7 +46,7 @@ public struct Prediction: Sendable {
   public let assumptions: [Assumption]
   /// Why the measurement may differ even if all assumptions hold.
   public let caveat: String
-  /// Two standard errors, if the prediction or the measurement depends on chance.
+  /// The margin of error, which is two standard errors. Nil if no margin is estimated.
   public var error: Double?
 
   public var difference: Double? {
@@ -116,8 +116,9 @@ public enum PredictionCatalog {
       <= MMcQueue.longest(load: queue.rate * queue.service / 1000, servers: queue.servers)
   }
 
-  /// The assumption of a steady load. A queue with a small capacity never grows longer than chance
-  /// explains, so after a fault it is enough that the queue was full.
+  /// Returns the assumption that the load is steady. An unusually long queue violates it. A queue
+  /// with a small capacity can't grow that long, so the assumption also fails if the queue was ever
+  /// full and a fault has occurred.
   static func steadyLoad(_ queue: QueueView, capacity: Int, _ simulation: Simulation)
     -> Prediction.Assumption
   {

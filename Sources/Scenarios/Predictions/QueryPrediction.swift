@@ -49,8 +49,8 @@ enum QueryPrediction {
     ]
   }
 
-  /// Independence is the formulas' only assumption, so a wrong prediction means that subqueries are
-  /// correlated.
+  /// Returns the assumptions of the query predictions. Subqueries count as correlated if the
+  /// measurement differs from the prediction by more than 10%.
   private static func assumptions(
     _ simulation: Simulation, _ measured: Double?, _ predicted: Double?
   ) -> [Prediction.Assumption] {

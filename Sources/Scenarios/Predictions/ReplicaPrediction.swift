@@ -38,7 +38,7 @@ enum ReplicaPrediction {
         .init("no semi-sync primary has stopped waiting", metrics.fallbacks == 0),
         .init("no split brain", simulation.lostWrites.count(.splitBrain) == 0),
         .init("no failover is under way", metrics.unserved == 0),
-        .init("the settings have not changed since", isUnchanged(simulation)),
+        .init("the settings have not changed", isUnchanged(simulation)),
       ],
       caveat:
         "This is a mean: the number lost in one failover is Poisson distributed. Writes that "

@@ -49,6 +49,6 @@ enum WebQueuePrediction {
       ],
       caveat:
         "The wait for the cache or database is not exponential. A policy that looks at load makes the "
-        + "queue shorter than the formula says, as it should.")
+        + "queue shorter than the formula predicts.")
   }
 }

@@ -93,7 +93,7 @@ extension Recording {
       max(0, events - simulation.eventsProcessed)
     }
 
-    /// Runs up to this moment.
+    /// Runs the simulation up to this moment.
     public func reach(in simulation: inout Simulation) {
       simulation.run(until: settled)
       _ = simulation.run(until: time, maxEvents: eventsRemaining(in: simulation))

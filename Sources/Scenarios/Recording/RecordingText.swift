@@ -7,11 +7,12 @@ public enum RecordingText {
   /// The maximum number of actions in a file, including planned ones.
   public static let maxActions = ActionListReader.actionLimit
 
-  /// The text of a file that `Scenario.read` reads back as the same configuration and recording.
+  /// Returns the text of a scenario file. `Scenario.read` parses it back into the same
+  /// configuration and recording.
   ///
   /// - Parameters:
-  ///   - configuration: what the session began with.
-  ///   - end: the moment at which it ended.
+  ///   - configuration: the cluster at the start of the session.
+  ///   - end: the time at which the session ended.
   ///
   /// Throws `ScenarioError` if there are too many actions for a file, or the keys came from a
   /// trace.
@@ -21,7 +22,7 @@ public enum RecordingText {
     guard configuration.trace == nil else {
       throw ScenarioError(
         file: configuration.name,
-        message: "a session with a trace file can't be recorded: it would lack the file")
+        message: "can't record a session that uses a trace: the recording wouldn't include it")
     }
     let count = configuration.actions.count + recording.entries.count
     guard count <= maxActions else {
@@ -93,7 +94,7 @@ public enum RecordingText {
     return groups.map { "\(YAMLText.scalar($0.location)): \($0.count)" }.joined(separator: ", ")
   }
 
-  /// One line for each section with a setting that differs from its default.
+  /// Returns the settings that differ from their defaults, as one line of YAML per section.
   private static func settings(_ configuration: ClusterConfiguration) -> [String] {
     let settings = configuration.settings
     var defaults = Settings()

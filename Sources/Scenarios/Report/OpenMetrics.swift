@@ -46,7 +46,7 @@ public enum OpenMetrics {
       text.summary(location + [("operation", "write")], group.writeLatency)
     }
     text.family(
-      "staleness_seconds", .summary, "how long before a stale read its value had been replaced")
+      "staleness_seconds", .summary, "time from a value's overwrite to its stale read")
     for (location, group) in groups { text.summary(location, group.staleness) }
   }
 

@@ -10,8 +10,8 @@ public struct ReportMetrics: Sendable {
     /// A number, a boolean, a word or null.
     public let value: JSONValue
 
-    /// The value as a number, for averages. Booleans and verdicts count as 1 and 0; nil for other
-    /// words, null and unknown verdicts.
+    /// The value as a number, for averages. True and "yes" count as 1, and false and "no" count as
+    /// 0. Nil for null and for any other text.
     public var number: Double? {
       switch value {
       case .integer(let value): Double(value)
@@ -28,7 +28,7 @@ public struct ReportMetrics: Sendable {
   /// All metrics, in the order of the report.
   public private(set) var all: [Entry] = []
 
-  /// The report fields that are left out of comparisons. They either just describe the run, or are
+  /// The report fields that are left out of comparisons. Some only identify the run. The others are
   /// lists whose entries can't be matched up between runs.
   private static let excludedKeys: Set<String> = [
     "scenario", "seed", "build", "state_hash", "settings", "actions", "violations", "condition",

@@ -89,7 +89,7 @@ public struct RunComparison {
   }
 
   /// The comparison as a table of the cluster-wide metrics, plus the per-location and per-phase
-  /// metrics that differ. Rows that are 0 or missing on both sides are left out.
+  /// metrics that differ. Rows that are 0 or missing in both runs are left out.
   public var text: String {
     func name(_ side: Side) -> String {
       side.changes.isEmpty ? "unchanged" : side.changes.joined(separator: " ")

@@ -2,8 +2,7 @@ import ClusterSim
 import FileFormats
 
 extension RunReport {
-  /// The report's `replication` field, which is present only if the engine replicates by log
-  /// shipping.
+  /// The report's `replication` field, which is present only with the `primary-replica` engine.
   static func replication(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard let metrics = simulation.replicationMetrics else { return [] }
     return [

@@ -3,14 +3,13 @@ import FileFormats
 import Formatting
 
 extension RunReport {
-  /// The report's fields for shards, groups of related keys (families) and queries. Each is present
-  /// only if the feature is in use.
+  /// The report's fields for shards, key families and scatter-gather queries. Each field is present
+  /// only if the run uses that feature.
   static func sharding(_ simulation: Simulation) -> [(String, JSONValue)] {
     shards(simulation) + families(simulation) + queries(simulation)
   }
 
-  /// The reports on shards, groups of related keys (families) and queries as lines of text, each
-  /// under its own heading.
+  /// The text report's sections on shards, key families and scatter-gather queries.
   static func shardingText(_ simulation: Simulation) -> [String] {
     var lines: [String] = []
     if simulation.shards.count > 1 {

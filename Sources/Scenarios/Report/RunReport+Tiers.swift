@@ -3,7 +3,7 @@ import FileFormats
 import Formatting
 
 extension RunReport {
-  /// All active tiers, by name.
+  /// The metrics of each tier that the run uses, keyed by the tier's name.
   static func tiers(_ simulation: Simulation) -> JSONValue {
     .object(
       web(simulation)
@@ -15,7 +15,8 @@ extension RunReport {
         })
   }
 
-  /// The web tier in the same form as the other tiers. Its other metrics are under `path`.
+  /// The web tier's request counts, in the same form as those of the other tiers. The web tier's
+  /// other metrics are in the report's `path` field.
   private static func web(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard simulation.hasWebTier else { return [] }
     let servers = simulation.webServers.indices.map { simulation.webServer($0) }
@@ -52,7 +53,7 @@ extension RunReport {
 }
 
 extension RunReport {
-  /// The tiers in front of the cache and the database; `null` if there are none.
+  /// The report's field for the load balancers and web servers; `null` if there is no web tier.
   static func path(_ simulation: Simulation) -> JSONValue {
     guard simulation.hasWebTier else { return .null }
     let tier = simulation.webTierView

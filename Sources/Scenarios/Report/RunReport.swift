@@ -3,7 +3,8 @@ import FileFormats
 
 /// The report of a run, as text and as JSON. A metric that has no value is `null` or `-`, never 0.
 public enum RunReport {
-  /// The object that `run --format json` prints, on one line. `build` names the program.
+  /// The object that `run --format json` prints, on one line. `build` identifies the build of the
+  /// program.
   public static func json(_ run: ScenarioRun, build: String) -> String {
     value(run, build: build).text
   }
@@ -58,9 +59,9 @@ public enum RunReport {
         + sharding(simulation) + history(simulation))
   }
 
-  /// Returns the report field that counts the hints and repairs that the exported history omits.
-  /// Adding these counts to the history's own gives the totals in the report's `repair` field. This
-  /// field is present only if a history is exported.
+  /// Returns the report's `history` field, which is present only if the run exports its history.
+  /// The field counts the hints and repairs that the exported history omits. Together with those in
+  /// the history, they add up to the totals in the `repair` field.
   private static func history(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard let untold = simulation.unrecordedRepairs else { return [] }
     return [
@@ -101,8 +102,8 @@ public enum RunReport {
       })
   }
 
-  /// The client metrics as fields. `lost` and `overwritten` are null for a location or phase, because
-  /// they are counted only in total.
+  /// The client metrics as fields. `lost` and `overwritten` are null for a location or phase,
+  /// because they are counted only in total.
   private static func clients(
     _ clientMetrics: ClientMetrics, lost: JSONValue = .null, overwritten: JSONValue = .null
   ) -> [(String, JSONValue)] {

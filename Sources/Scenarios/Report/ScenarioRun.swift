@@ -23,7 +23,7 @@ public struct ScenarioRun {
   /// The time between two checks of the objectives. Checking does not change the simulation.
   static let period = SimDuration.milliseconds(500)
 
-  /// - Parameter length: nil for `scenario.duration`.
+  /// - Parameter length: how long to run, or nil for `scenario.duration`.
   ///
   /// Throws `ActionError` if the cluster cannot be built.
   public init(_ scenario: Scenario, for length: SimDuration? = nil) throws(ActionError) {
@@ -44,7 +44,8 @@ public struct ScenarioRun {
     return refused.isEmpty && simulation.stateHash == hash
   }
 
-  /// Runs to the next check, so that the caller can show progress or stop.
+  /// Runs the next half second of virtual time and checks the objectives. The short step lets the
+  /// caller show progress or stop.
   public mutating func advance() {
     guard !isFinished else { return }
     let target = min(end, simulation.now + Self.period)
@@ -76,7 +77,7 @@ public struct ScenarioRun {
     }
   }
 
-  /// Runs to the end.
+  /// Runs the scenario to its end.
   public mutating func finish() {
     while !isFinished { advance() }
   }
@@ -120,7 +121,8 @@ public struct ScenarioRun {
     return (planned + recorded).sorted { $0.at < $1.at }
   }
 
-  /// Warnings about planned actions that did not happen, so that the run differs from the scenario.
+  /// Warnings about planned actions that did not happen, because the cluster refused them or the
+  /// run ended first.
   public var warnings: [String] {
     let refusal = simulation.refusedActions.first.map { first in
       "the cluster refused \(counted(simulation.refusedActions.count, "planned action")) "
@@ -155,8 +157,8 @@ public struct AnswerableShares: Sendable, Equatable {
   /// The sums of the sampled shares, indexed by the phase of the run and then by location. A new
   /// phase starts when a setting changes, or when a period with active faults begins or ends.
   private var sums: [[Sum]] = []
-  /// The most recently computed shares, by location. They are cached until the relevant cluster
-  /// state changes.
+  /// The share of keys that each location could serve at the last sample. It is recomputed only
+  /// when the relevant cluster state changes.
   private var latest: [Share] = []
   private var standing: Simulation.AvailabilityInputs?
 
@@ -193,8 +195,7 @@ public struct AnswerableShares: Sendable, Equatable {
     guard sums.indices.contains(phase), sums[phase].indices.contains(location) else { return nil }
     let sum = sums[phase][location]
     guard sum.count > 0 else { return nil }
-    // Each total sums a thousand probabilities, so digits beyond the ninth decimal are only
-    // rounding error.
+    // Round to nine decimals, because further digits are only floating-point error.
     func mean(_ total: Double) -> Double { (total / Double(sum.count) * 1e9).rounded() / 1e9 }
     return (mean(sum.reads), mean(sum.writes))
   }

@@ -15,13 +15,13 @@ public struct VariantTable {
     let report: JSONValue
   }
 
-  /// - Parameter runs: the varied settings of each run, and its report as `RunReport.value` makes
-  ///   it. Not empty; all have the same scenario, seed and varied paths.
-  /// - Parameter common: what was changed in all of them, as `PATH=VALUE`.
+  /// - Parameter runs: each run's varied settings and its report from `RunReport.value`. There must
+  ///   be at least one run, and all must share the scenario, the seed and the varied paths.
+  /// - Parameter common: the settings that were changed in all runs, as `PATH=VALUE`.
   public init(
     _ runs: [(settings: [(path: String, value: String)], report: JSONValue)], common: [String]
   ) {
-    precondition(!runs.isEmpty, "a comparison of nothing")
+    precondition(!runs.isEmpty, "a comparison needs at least one run")
     self.runs = runs.map { Run(settings: $0.settings, report: $0.report) }
     self.common = common
     varied = runs[0].settings.map(\.path)
@@ -97,7 +97,7 @@ public struct VariantTable {
     return rows
   }
 
-  /// - Parameter part: the object in the report that the path begins at.
+  /// - Parameter part: selects the object in the report at which the row's path begins.
   private func row(_ line: RowDefinition, of part: (JSONValue) -> JSONValue? = { $0 }) -> Row {
     Row(
       label: line.label,

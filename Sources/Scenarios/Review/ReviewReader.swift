@@ -15,7 +15,7 @@ struct ReviewReader {
     [
       Field("topic", .text, "the topic's name in the menu", isRequired: true),
       Field(
-        "keywords", .list(.text), "other words by which the search finds it", aliases: ["also"]),
+        "keywords", .list(.text), "extra terms for the menu's search", aliases: ["also"]),
       Field("path", .text, "the ID of a learning path, which `clustertop lesson ID` starts"),
       Field("lessons", .map(.record(cardFields)), "its lessons, by name"),
       Field(
@@ -35,7 +35,7 @@ struct ReviewReader {
       Field("term", .text, "the term that the lesson teaches", isRequired: true),
       Field("teaser", .text, "replaces the lesson's `about` in the menu", aliases: ["line"]),
       Field(
-        "keywords", .list(.text), "other words by which the search finds it", aliases: ["also"]),
+        "keywords", .list(.text), "extra terms for the menu's search", aliases: ["also"]),
       Field("takeaway", .text, "what to remember", aliases: ["keep"]),
       Field("advice", .text, "how to apply it at work", aliases: ["work"]),
       Field("try", .text, "what to try afterward"),
@@ -72,7 +72,7 @@ struct ReviewReader {
         Field("compare", .map(.record(sideFields)), "two to five clusters, by name"),
         Field(
           "varies", .list(.text), "every way in which the clusters differ, if there are several"),
-        Field("larger", .text, "the cluster with the larger value, or neither"),
+        Field("larger", .text, "the name of the cluster with the larger value, or `neither`"),
         Field(
           "tradeoff", .map(.text), "a label and a second metric: the price of the gain",
           aliases: ["beside"]),
@@ -311,8 +311,8 @@ struct ReviewReader {
 }
 
 extension Metric {
-  /// This metric, restricted to the measurement period of a claim's experiment. A metric that can't
-  /// be restricted to a period is returned unchanged.
+  /// This metric, measured from the end of an experiment's warm-up instead of from the start of the
+  /// run. A metric that can't cover a period is returned unchanged.
   fileprivate var sinceStart: Metric {
     guard case .measured(let name, .part(let part, .run)) = self,
       MetricCatalog.find(name)?.supportsInterval == true

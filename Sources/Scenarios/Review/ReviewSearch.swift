@@ -6,8 +6,8 @@ public struct ReviewSearch: Sendable {
   /// The query and each of its words, normalized, with a space at both ends.
   private let phrase: [UInt8]
   private let words: [[UInt8]]
-  /// Whether to accept loose matches, in which the query's words are incomplete or are not adjacent
-  /// in the text.
+  /// Whether a text also matches if it has the query's words in another order, apart from each
+  /// other, or only as prefixes.
   private var isLoose = true
 
   private static let space = UInt8(ascii: " ")
@@ -49,7 +49,7 @@ public struct ReviewSearch: Sendable {
     return bytes
   }
 
-  /// A text that is searched, and how much a match in it counts.
+  /// A text to search, with the weight by which a match in it is multiplied.
   public struct Field: Equatable, Sendable {
     fileprivate let texts: [[UInt8]]
     fileprivate let weight: Int

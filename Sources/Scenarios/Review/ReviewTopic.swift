@@ -6,15 +6,15 @@ public struct ReviewTopic: Equatable, Sendable {
   public let about: String
   /// Other search terms for the topic, such as headings of the review.
   public let keywords: [String]
-  /// The names by which a search finds the topic. If one of these names matches, the search also
-  /// returns everything that the topic lists.
+  /// The topic's name and keywords. If a search matches one of them, it also returns the topic's
+  /// contents.
   public let names: ReviewSearch.Field
   /// The ID to pass to `clustertop lesson` to start this topic as a learning path. Nil if the topic
   /// is not a learning path.
   public internal(set) var path: String?
   public internal(set) var lessons: [LessonCard] = []
-  /// Lessons borrowed from other topics. If there are any, this topic lists them instead of its own
-  /// lessons.
+  /// A sequence of lessons that belong to other topics. If it is not empty, the menu lists it in
+  /// place of `lessons`.
   public internal(set) var tour: [Stop] = []
   /// The paragraphs shown at the end of the learning path, below the learner's results.
   public internal(set) var summary: [String] = []
@@ -87,9 +87,9 @@ public struct Term: Equatable, Sendable {
     see.map { lesson == nil ? "clustertop \($0)" : "clustertop lesson \($0)" }
   }
 
-  /// Returns a sentence that refers the user to `place` for a demonstration of this glossary term.
-  /// If the simulator does not model the term, the sentence says so and offers `place` as the
-  /// closest example.
+  /// Returns a sentence that says where to see this term demonstrated, such as `See: quorum`. If
+  /// the simulator does not model the term, the sentence says so and offers `place` as the closest
+  /// example.
   public func pointer(to place: String?) -> String? {
     if isSimulated { return place.map { "See: \($0)" } }
     return "Not simulated here." + (place.map { " Nearest: \($0)" } ?? "")

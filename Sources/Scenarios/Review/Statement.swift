@@ -21,7 +21,8 @@ public struct Statement: Equatable, Sendable {
   /// The texts that a search matches against.
   public let fields: [ReviewSearch.Field]
 
-  /// What a reader must know to interpret the result, each with its label.
+  /// Labeled notes that help interpret the result: how the clusters differ, what is assumed and
+  /// what is not simulated.
   public var caveats: [(label: String, text: String)] {
     let differences = trial?.differences.map(\.text).joined(separator: "; ") ?? ""
     return [
@@ -32,7 +33,7 @@ public struct Statement: Equatable, Sendable {
   }
 
   public struct Trial: Equatable, Sendable {
-    /// What is measured, in words.
+    /// The metric's label on the screen.
     public let label: String
     public let metric: Metric
     /// The clusters to compare. The claim is verified on the first and the last, and the others are
@@ -48,12 +49,12 @@ public struct Statement: Equatable, Sendable {
     public let length: SimDuration
     /// All differences between the first and the last of the compared clusters.
     public let differences: [Difference]
-    /// The names of the differences between the clusters that are explicitly declared in the claim.
+    /// The names of the differences between the clusters that the claim lists in its `varies`
+    /// field.
     let declared: [String]
 
-    /// The names of the cluster differences that are not declared in the claim. If the clusters
-    /// differ in only one way, that difference is the subject of the claim, so it need not be
-    /// declared.
+    /// The names of the differences between the clusters that the claim fails to list in its
+    /// `varies` field. If the clusters differ in only one way, that difference need not be listed.
     public var undeclared: [String] {
       differences.count > 1 ? differences.map(\.name).filter { !declared.contains($0) } : []
     }

@@ -7,7 +7,7 @@ public struct Risk: Equatable, Sendable {
   /// The target of the fault; empty if the fault has none.
   public let target: String
   public let action: Action
-  /// Other failures that happen at the same moment.
+  /// Other failures that are injected at the same moment as `action`.
   public internal(set) var simultaneous: [Action] = []
   public internal(set) var cost: Cost?
   /// Whether the cluster rejects the action in its current state.
@@ -18,10 +18,10 @@ public struct Risk: Equatable, Sendable {
       && one.isRefused == two.isRefused
   }
 
-  /// The failure in the action grammar.
+  /// The failure as the user would type it, such as `kill n3`.
   public var text: String { ([action] + simultaneous).map(\.text).joined(separator: ", ") }
 
-  /// Whether the action breaks a host or a link, so that there is something to detect.
+  /// Whether the action breaks a host or a link, so that a failure detector could notice it.
   public var isDetectable: Bool { record.group == .nodes || record.group == .network }
 
   public struct Cost: Equatable, Sendable {
@@ -76,7 +76,7 @@ public struct Risk: Equatable, Sendable {
       return isShort && recovery.count > 22 ? "\(lost), \(recovery)" : "\(recovery), \(lost)"
     }
 
-    /// Share of the requests that the failure harms.
+    /// The share of requests that fail, read stale data or lose their write because of the failure.
     public var harm: Double {
       Double(max(0, loss.failed) + max(0, loss.stale) + max(0, loss.writes))
         / Double(max(1, clients.total))
@@ -88,7 +88,7 @@ public struct Risk: Equatable, Sendable {
 /// cluster with that failure and compares the result with a failure-free copy. Both copies skip the
 /// scenario's scheduled actions. The work is done in small increments.
 public struct RiskStudy {
-  /// The measurement of one risk.
+  /// The state of the run that measures one failure.
   private struct Trial {
     let index: Int
     var fork: Fork
@@ -128,14 +128,14 @@ public struct RiskStudy {
   /// until that run has reached the end of the period.
   public private(set) var baselineClients: Outcomes?
   private var normalShares: [Double] = []
-  /// The number of lost writes over time in the baseline run, which has no failure. The first count
-  /// is taken at the end of the observation period. Later counts are taken at every time at which
-  /// another run could be declared stable.
+  /// The number of lost writes over time in the run without a failure. It is sampled at the end of
+  /// the observation period and then once per second, so that it can be compared with a run that
+  /// stabilizes later.
   private var baselineLostWrites: [(at: Instant, count: Int)] = []
 
   /// - Parameters:
-  ///   - records: The faults to try; nil for all that break something.
-  ///   - nodesPerLocation: On how many storage nodes of each location a fault is tried.
+  ///   - records: The kinds of fault to try; nil for all that apply to the cluster.
+  ///   - nodesPerLocation: The number of storage nodes per location on which each fault is tried.
   public init(
     _ simulation: Simulation, _ records: [FaultDefinition]? = nil,
     for span: SimDuration = Self.span, objectives: [Condition] = [], nodesPerLocation: Int = .max
@@ -177,14 +177,14 @@ public struct RiskStudy {
     baseline = Fork(simulation, isObserved: !objectives.isEmpty)
   }
 
-  /// The entries of the fault menu that break something.
+  /// Returns the kinds of fault that apply to this cluster. Repairs and other changes are excluded.
   public static func failures(_ simulation: Simulation) -> [FaultDefinition] {
     FaultCatalog.all.filter {
       [.nodes, .network, .load].contains($0.group) && $0.isApplicable(simulation.settings)
     } + TierCatalog.faults(simulation)
   }
 
-  /// The share of the risks that have been measured.
+  /// The share of the failures that have been measured so far, from 0 to 1.
   public var progress: Double {
     1 - Double(pending.count + (trial == nil ? 0 : 1)) / Double(max(1, risks.count))
   }
@@ -213,7 +213,8 @@ public struct RiskStudy {
       risks[trial.index].cost = trial.cost
       return true
     } else {
-      // A run with a failure is declared stable only at a whole number of seconds after its start.
+      // Advance the baseline to the next whole second, because runs with a failure are declared
+      // stable only at whole seconds after their start.
       let seconds = (baselineLostWrites.last!.at - baseline.start.now).seconds.rounded(.down) + 1
       _ = advanceBaseline(to: baseline.start.now + .seconds(seconds), events)
     }

@@ -14,8 +14,8 @@ struct RiskTargets {
     self.simulation = simulation
     names = ActionNames(of: simulation)
     zones = Array(simulation.zoneNames.prefix(nodesPerLocation == .max ? .max : 6))
-    // A leader's failure has different effects than a follower's, so include both kinds when only
-    // some nodes are tried.
+    // When only some nodes are tried, include both leaders and followers, because their failures
+    // have different effects.
     let leaders = nodesPerLocation == .max ? [] : simulation.leaders
     var counts = simulation.locationNames.map { _ in [0, 0] }
     for host in simulation.everyServer.map(simulation.host) where host.state == .up {
@@ -29,7 +29,8 @@ struct RiskTargets {
     }
   }
 
-  /// Returns one risk for each possible target of the fault, using the fault's default magnitude.
+  /// Returns one failure to test for each possible target of the fault, at the fault's default
+  /// magnitude.
   func risks(of record: FaultDefinition) -> [Risk] {
     let amount = record.choices.isEmpty ? "" : record.choices[record.defaultChoice]
     // The hosts that vote on failovers exchange no simulated messages, so `kill` is the only fault
@@ -43,7 +44,8 @@ struct RiskTargets {
     }
   }
 
-  /// Each target's display name, and its text in the action grammar.
+  /// Returns each possible target of the fault, with its display name and the words that name it in
+  /// an action.
   private func targets(of record: FaultDefinition) -> [(name: String, words: String)] {
     let locations = simulation.locationNames
     switch record.target {

@@ -47,18 +47,18 @@ public struct SweepMerge {
     if let identity, identity != sweep || shards.count != count {
       throw Self.problem(
         file, lines.count + 1,
-        "is a shard of another sweep than \(shards.compactMap { $0 }.first ?? "the others")")
+        "belongs to a different sweep from \(shards.compactMap { $0 }.first ?? "the others")")
     }
     identity = sweep
     total = runCount
     if shards.isEmpty { shards = Array(repeating: nil, count: count) }
     if let other = shards[index - 1] {
-      throw Self.problem(file, lines.count + 1, "is shard \(index)/\(count), as \(other) is")
+      throw Self.problem(file, lines.count + 1, "repeats shard \(index)/\(count) from \(other)")
     }
     shards[index - 1] = file
     for (offset, line) in lines.enumerated() {
       guard Sanitized.line(line) == line else {
-        throw Self.problem(file, offset + 1, "holds control characters, which no sweep writes")
+        throw Self.problem(file, offset + 1, "has control characters; expected sweep output")
       }
       guard let run = try Self.read(line, file, offset + 1)["run"]?.integer,
         run == index - 1 + offset * count
@@ -70,8 +70,8 @@ public struct SweepMerge {
     }
   }
 
-  /// Returns the text of the whole sweep, and a flag that is false if any run missed an objective.
-  /// Throws `ScenarioError` if a shard or a run is missing.
+  /// Returns the output of the whole sweep. `holds` is false if any run missed an objective. Throws
+  /// `ScenarioError` if a shard or a run is missing.
   public mutating func merged() throws(ScenarioError) -> (text: String, holds: Bool) {
     let missing = shards.indices.filter { shards[$0] == nil }.map { "\($0 + 1)/\(shards.count)" }
     guard missing.isEmpty, let identity else {
@@ -115,7 +115,7 @@ public struct SweepMerge {
 }
 
 extension SweepLine {
-  /// Parses a run's line; nil if it is not one.
+  /// Parses one run's line of sweep output. Returns nil if `value` is not such a line.
   fileprivate init?(_ value: JSONValue) {
     guard let index = value["run"]?.integer, let seed = value["seed"],
       case .object(let settings)? = value["settings"], let holds = value["holds"],

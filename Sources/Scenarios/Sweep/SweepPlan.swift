@@ -41,7 +41,7 @@ public struct SweepPlan: Sendable {
     }
   }
 
-  /// The scenario of each combination, with the varied settings.
+  /// Each combination of the varied settings, and the scenario with those settings applied.
   public let combinations: [(settings: [(path: String, value: String)], scenario: Scenario)]
   public let seeds: ClosedRange<UInt64>
   public let length: SimDuration?

@@ -5,7 +5,7 @@ import FileFormats
 struct FieldReader {
   let file: String
 
-  /// The fields of a mapping in which every field name is known.
+  /// The fields of a YAML mapping, after their names have been validated.
   struct Fields {
     let position: TextPosition
     let entries: [YAMLNode.Entry]
@@ -58,7 +58,7 @@ struct FieldReader {
   func repeated(_ entry: YAMLNode.Entry, _ first: YAMLNode.Entry) -> ScenarioError {
     fail(
       entry.keyPosition,
-      "`\(entry.key)` sets the same as `\(first.key)` in line \(first.keyPosition.line); keep one")
+      "`\(entry.key)` duplicates `\(first.key)` on line \(first.keyPosition.line); keep one")
   }
 
   private func unknown(_ key: String, _ table: FieldTable) -> String {

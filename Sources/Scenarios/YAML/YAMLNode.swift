@@ -55,7 +55,7 @@ extension YAMLNode {
   }
 }
 
-/// Limits for untrusted files.
+/// Size limits for YAML files, which may come from untrusted sources.
 enum YAMLLimits {
   static let bytes = 1 << 20
   static let depth = 32

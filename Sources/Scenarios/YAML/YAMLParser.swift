@@ -99,7 +99,7 @@ package struct YAMLParser {
       throw fail(event.position, "more than \(YAMLLimits.nodes) values, the limit for such a file")
     }
     guard depth <= YAMLLimits.depth else {
-      throw fail(event.position, "nested deeper than \(YAMLLimits.depth) levels, the limit")
+      throw fail(event.position, "nesting exceeds the limit of \(YAMLLimits.depth) levels")
     }
     switch event.kind {
     case .scalar(let text, let style):
@@ -123,7 +123,7 @@ package struct YAMLParser {
     case .mappingStart:
       return YAMLNode(position: event.position, content: .mapping(try entries(depth: depth)))
     case .start, .end, .sequenceEnd, .mappingEnd:
-      throw fail(event.position, "broken YAML: expected a value here")
+      throw fail(event.position, "invalid YAML: expected a value here")
     }
   }
 
@@ -153,7 +153,7 @@ package struct YAMLParser {
     }
   }
 
-  /// The fields that a merge key brings in, from one mapping or from a list of them.
+  /// Returns the fields that a YAML merge key (`<<`) inherits from a mapping or a list of mappings.
   private func merged(
     _ value: YAMLNode, at position: TextPosition
   ) throws(ScenarioError) -> [YAMLNode.Entry] {
@@ -199,7 +199,7 @@ extension YAMLParser {
       let scalar = event.data.scalar
       let anchor = try anchor(scalar.anchor, tag: scalar.tag, at: position)
       guard scalar.length <= YAMLLimits.textBytes else {
-        throw fail(position, "a text longer than \(YAMLLimits.textBytes) bytes, the limit")
+        throw fail(position, "a value exceeds the limit of \(YAMLLimits.textBytes) bytes")
       }
       let bytes = UnsafeBufferPointer(start: scalar.value, count: scalar.length)
       let text = Sanitized.text(String(decoding: bytes, as: UTF8.self))
@@ -265,17 +265,18 @@ extension YAMLParser {
           + "character"
       case "did not find expected key", "did not find expected '-' indicator",
         "did not find expected <document start>":
-        "; the fields of one mapping begin in the same column"
+        "; the fields of a mapping must begin in the same column"
       case "could not find expected ':'": "; a field is written `name: value`"
       default: ""
       }
     let space = noBreakSpace.map {
       "; line \($0.line) has a no-break space in column \($0.column), type a normal one"
     }
-    return fail(cause(of: what), "broken YAML: \(what)\(context)\(space ?? advice)")
+    return fail(cause(of: what), "invalid YAML: \(what)\(context)\(space ?? advice)")
   }
 
-  /// The position of the actual mistake. libyaml often detects it only on the next line.
+  /// Returns the position of the mistake that caused a syntax error. libyaml often reports the line
+  /// after it.
   private func cause(of problem: String) -> TextPosition {
     func position(_ mark: yaml_mark_t) -> TextPosition {
       TextPosition(line: Int(mark.line) + 1, column: Int(mark.column) + 1)

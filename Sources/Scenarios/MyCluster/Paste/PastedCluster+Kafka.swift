@@ -5,7 +5,7 @@ extension PastedCluster {
   private struct TopicLine {
     private let words: [Substring]
 
-    /// Old versions print no space after a field's colon.
+    /// Old versions of Kafka print no space after a field's colon, so one is inserted.
     init(_ line: some StringProtocol) { words = String(line).replacing(":", with: ": ")[...].words }
 
     subscript(field: String) -> Substring? {

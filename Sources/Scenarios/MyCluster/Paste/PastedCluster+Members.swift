@@ -13,8 +13,8 @@ extension PastedCluster {
     var isDown = false
   }
 
-  /// The leader becomes the first node, because a simulated group starts with its first node as
-  /// leader.
+  /// Creates a cluster from a member list. The leader is put first, because the simulation makes
+  /// the first node the initial leader.
   private init(product: String, _ rows: [Member]) {
     self.init(product: product)
     var seen: Set<String> = []
@@ -132,7 +132,7 @@ extension PastedCluster {
     guard let table = PastedTable(lines, with: ["member", "role", "state"]) else {
       if names.isEmpty { return nil }
       throw PasteError(
-        message: "the row with the titles is missing; paste all of `patronictl list`")
+        message: "the header row is missing; paste all of `patronictl list`")
     }
     // The output may list several clusters. They appear either in separate tables or, like Citus
     // groups, in one table with a column that identifies the cluster.
@@ -150,8 +150,8 @@ extension PastedCluster {
     let own = zip(all, groups).filter { $1 == first }.map(\.0)
     let firstTable = own.filter { $0.1 == own[0].1 }.map(\.0)
     let rows = own.map(\.0)
-    // Put the synchronous standby right after the leader, because that is where a simulated group
-    // expects it.
+    // Put the synchronous standby right after the leader, because the simulation makes the second
+    // node the synchronous standby.
     let members = (rows.filter(isSynchronous) + rows.filter { !isSynchronous($0) }).map { row in
       let (name, address) = (table.cell(row, "member"), table.cell(row, "host"))
       let isMasked = firstTable.count { table.cell($0, "member") == name } > 1

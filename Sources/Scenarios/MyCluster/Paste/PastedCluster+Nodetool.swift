@@ -89,7 +89,7 @@ extension PastedCluster {
     )
     cluster.noteRepeated(repeated)
     cluster.note(
-      rows.count - Set(rows.map(\.address)).count, "row", "at an address seen before; counted too")
+      rows.count - Set(rows.map(\.address)).count, "row", "at a repeated address; still counted")
     cluster.addNodes(dataCenters)
     cluster.addTokens(rows)
     let isRaw =
@@ -136,7 +136,7 @@ extension PastedCluster {
       let racks = dataCenter.rows.map(\.rack)
       let hasRacks = Set(racks).count > 1 && !racks.contains(nil)
       if racks.contains(nil) {
-        notes.append("the racks of \(location.name) are cut off; none are used")
+        notes.append("the racks of \(location.name) are truncated; none are used")
       }
       var zones: [Substring: String] = [:]
       for row in dataCenter.rows {
@@ -195,7 +195,7 @@ extension PastedCluster {
       guard let least = shares.min(), let most = shares.max(), most > 1.25 * least else { continue }
       notes.append(
         "nodes in \(location.name) own \(NumberFormat.percent(least)) to "
-          + "\(NumberFormat.percent(most)); the simulated ring has other tokens, and other shares")
+          + "\(NumberFormat.percent(most)); the simulated ring's tokens and shares differ")
     }
   }
 }

@@ -1,8 +1,8 @@
 import Formatting
 
-// `redis-cli cluster nodes` and `redis-cli info replication`.
+// Parses the output of `redis-cli cluster nodes` and `redis-cli info replication`.
 extension PastedCluster {
-  /// A line of `cluster nodes`.
+  /// One line of the output of `redis-cli cluster nodes`.
   private struct RedisNode {
     let id: Substring
     let address: String
@@ -22,7 +22,8 @@ extension PastedCluster {
       }
     }
 
-    /// The index of the node's ID, which may follow a log's prefix and precedes the address.
+    /// Returns the index of the word that is the node's ID. The ID comes just before the address,
+    /// and may follow a prefix such as a log's timestamp.
     static func start(in words: [Substring]) -> Int? {
       words.indices.dropLast().first {
         words[$0].utf8.count == 40 && words[$0].allSatisfy(\.isHexDigit)
@@ -53,7 +54,7 @@ extension PastedCluster {
       throw PasteError(
         message: masters.isEmpty
           ? "no master with slots is listed; paste all of `redis-cli cluster nodes`"
-          : "\(masters.count) masters are listed, and at most \(UserCluster.maxShards) are possible"
+          : "\(masters.count) masters are listed; at most \(UserCluster.maxShards) are supported"
       )
     }
     let count = nodes.count

@@ -4,7 +4,7 @@ import Formatting
 
 /// A cluster's topology, parsed from the pasted output of a product's status command.
 public struct PastedCluster: Equatable, Sendable {
-  /// The id of a product.
+  /// The ID of the database product that printed the output, such as `cassandra`.
   public var product: String
   /// The data centers, if the output names any. The nodes in `layout.nodes` are sorted by data
   /// center in this same order.
@@ -23,7 +23,7 @@ public struct PastedCluster: Equatable, Sendable {
     "etcdctl endpoint status", "etcdctl member list", "consul members",
     "consul operator raft list-peers", "kafka-topics --describe",
   ]
-  /// The maximum size of pasted text, in bytes. None of these commands prints more.
+  /// The maximum size of pasted text, in bytes. No supported command prints more.
   public static let limit = 1 << 20
 
   /// The commands whose output can be pasted, in the order in which they are tried.

@@ -1,4 +1,4 @@
-/// Tables drawn with `|`, as etcdctl and patronictl print them.
+/// A text table with vertical bars between its cells, as etcdctl and patronictl print it.
 struct PastedTable {
   private let titles: [String]
   let rows: [[String]]
