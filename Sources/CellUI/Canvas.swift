@@ -27,7 +27,7 @@ public struct Canvas {
     self.init(grid: CellGrid(width: width, height: height), glyphs: glyphs)
   }
 
-  /// Draws on top of `grid`.
+  /// Creates a canvas that draws on top of the existing contents of `grid`.
   public init(grid: CellGrid, glyphs: Glyphs = .braille) {
     self.grid = grid
     self.glyphs = glyphs
@@ -171,9 +171,6 @@ public struct Canvas {
     }
   }
 
-  /// Adds `.selected` to everything in `rect`, keeping glyphs and colors.
-  public mutating func select(_ rect: Rect) { restyle(rect) { $0.selected() } }
-
   /// Changes the style of every cell in `rect`.
   public mutating func restyle(_ rect: Rect, _ change: (Style) -> Style) {
     let area = rect.offset(x: frame.x, y: frame.y).intersection(visible)
@@ -185,7 +182,7 @@ public struct Canvas {
     }
   }
 
-  /// Dims everything behind a dialog.
+  /// Dims the whole drawing area, so that a dialog drawn on top of it stands out.
   public mutating func dimForDialog() {
     restyle(bounds) { $0.with(.veiled) }
   }
@@ -198,7 +195,8 @@ public struct Canvas {
     fill(Rect(x: x, y: y, width: 1, height: length), glyphs.vertical, style)
   }
 
-  /// Places the hardware cursor; the last call in a frame wins. Outside the clip it has no effect.
+  /// Positions the terminal's cursor. The last call in a frame wins. A position outside the visible
+  /// area is ignored.
   public mutating func placeCursor(_ x: Int, _ y: Int, visible shown: Bool = false) {
     let point = Point(frame.x + x, frame.y + y)
     guard visible.contains(point) else { return }

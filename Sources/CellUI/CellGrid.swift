@@ -24,7 +24,7 @@ public struct CellGrid: Equatable, Sendable {
 
   public var size: Size { Size(width: width, height: height) }
 
-  /// The cell at column `x`, row `y`; both must be inside.
+  /// The cell at column `x` and row `y`. The position must be inside the grid.
   public subscript(x: Int, y: Int) -> Cell {
     get {
       precondition(x >= 0 && x < width && y >= 0 && y < height)

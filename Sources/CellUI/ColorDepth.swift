@@ -1,10 +1,11 @@
-/// How many colors a terminal supports. Colors are quantized only here.
+/// How many colors a terminal supports.
 public enum ColorDepth: Int, Comparable, Sendable {
   /// No color, only attributes.
   case mono
   case eight
   case sixteen
-  /// The 240 fixed entries of the xterm palette; users may change the first 16.
+  /// The 256-color xterm palette. Only its 240 fixed entries are used, because users may redefine
+  /// the first 16.
   case indexed
   /// 24-bit color.
   case direct

@@ -1,7 +1,7 @@
 import Formatting
 
-/// Which characters may be used. `braille` and `block` need UTF-8 (and a font that has them);
-/// with `ascii` everything on the screen is seven-bit.
+/// The set of characters that may be used for drawing. `braille` and `block` need UTF-8 and a font
+/// that has those characters. With `ascii`, everything on the screen is seven-bit ASCII.
 public enum Glyphs: String, CaseIterable, Sendable {
   case braille, block, ascii
 
@@ -23,15 +23,13 @@ public enum Glyphs: String, CaseIterable, Sendable {
   public var left: Unicode.Scalar { pick("○", "-") }
   public var unknown: Unicode.Scalar { pick("·", ".") }
 
-  // The symbols used within text, such as the check mark.
-  public var ok: Unicode.Scalar { pick("✓", "+") }
+  // The symbols used within text, such as the ellipsis.
   public var failed: Unicode.Scalar { pick("✗", "x") }
   public var warning: Unicode.Scalar { pick("▲", "!") }
   public var partition: Unicode.Scalar { pick("╳", "X") }
   public var pointer: Unicode.Scalar { pick("▶", ">") }
   public var ellipsis: Unicode.Scalar { pick("…", ".") }
   public var arrowRight: Unicode.Scalar { pick("→", ">") }
-  public var arrowLeft: Unicode.Scalar { pick("←", "<") }
   public var sortDown: Unicode.Scalar { pick("▼", "v") }
   public var sortUp: Unicode.Scalar { pick("▲", "^") }
   public var dot: Unicode.Scalar { pick("·", ".") }
@@ -86,7 +84,7 @@ public enum Glyphs: String, CaseIterable, Sendable {
     return isASCII ? Glyphs.sevenBit(scalar) : scalar
   }
 
-  /// The most similar seven-bit character.
+  /// Returns the ASCII character that looks most like `scalar`.
   private static func sevenBit(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
     switch scalar {
     case "─", "–", "—", "−", "‐", "‑", "╌", "┄", "▀": "-"

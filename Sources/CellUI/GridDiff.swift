@@ -1,4 +1,4 @@
-/// Which cells must be sent to turn one grid into the next.
+/// Finds the cells that must be sent to the terminal to turn one frame into the next.
 public enum GridDiff {
   /// A horizontal run of cells: the columns `x` in row `y`.
   public struct Run: Equatable, Sendable {

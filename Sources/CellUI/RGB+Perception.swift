@@ -1,5 +1,5 @@
-/// Perceptual color arithmetic. CellUI has no math library, so this file implements the two roots
-/// it needs.
+/// Perceptual color arithmetic. CellUI imports no math library, so this file implements the cube
+/// root and the fifth root itself.
 extension RGB {
   /// A color in the OKLab space (Björn Ottosson, 2020): lightness (0...1), a green-red axis and a
   /// blue-yellow axis.
@@ -58,8 +58,7 @@ private let linearTable: [Double] = (0...255).map { byte in
   return base * base * fifthRoot(base * base)
 }
 
-/// Returns the cube root of a value in 0...1, using Newton's method. A dozen steps give full
-/// precision.
+/// Returns the cube root of a value in 0...1, using 16 steps of Newton's method.
 private func cubeRoot(_ x: Double) -> Double {
   guard x > 0 else { return 0 }
   var y = max(x, 0.05)

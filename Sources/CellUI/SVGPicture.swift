@@ -120,7 +120,8 @@ public struct SVGPicture {
         color: foreground, attributes: attributes))
   }
 
-  /// The boxes that make up a block or line character; nil for letters.
+  /// Returns the rectangles that make up a block or line-drawing character, or nil for any other
+  /// character.
   private static func parts(_ code: UInt32) -> [Box]? {
     func box(_ x: Int, _ y: Int, _ width: Int, _ height: Int) -> Box {
       Box(x: x, y: y, width: width, height: height)
@@ -160,7 +161,7 @@ public struct SVGPicture {
   /// The SVG file. Screen readers read `title` aloud.
   public func text(title: String) -> String { opening(title: title) + shapes + "</svg>\n" }
 
-  /// The start of the file, up to and including the page background.
+  /// Returns the start of the SVG file, up to and including the shape that paints the background.
   func opening(title: String, style: String = "") -> String {
     let (width, height) = (grid.width * Self.width, grid.height * Self.height)
     return """

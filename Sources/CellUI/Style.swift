@@ -1,4 +1,4 @@
-/// The parts of a style that are not colors.
+/// Text attributes other than color, such as bold and underline.
 public struct Attributes: OptionSet, Hashable, Sendable {
   public let rawValue: UInt8
 
@@ -20,14 +20,14 @@ public struct Attributes: OptionSet, Hashable, Sendable {
 /// shades, and text attributes.
 public struct Style: Equatable, Hashable, Sendable {
   public var role: Role
-  /// What is painted behind the glyph.
+  /// The color role of the cell's background.
   public var background: Role
   public var attributes: Attributes
   private var shades: UInt8
 
-  /// Shades run from 0 to 15. For a color role that fills chart areas, 0 is the bottom of the
-  /// gradient and 15 is the top. For any other role, shade n mixes in n/16 of the page's background
-  /// color.
+  /// Creates a style. Shades run from 0 to 15. For a color role that fills chart areas, 0 is the
+  /// bottom of the gradient and 15 is the top. For any other role, shade n mixes in n/16 of the
+  /// page's background color.
   public init(
     _ role: Role, _ attributes: Attributes = [], on background: Role = .page, shade: UInt8 = 0,
     backgroundShade: UInt8 = 0
@@ -44,7 +44,6 @@ public struct Style: Equatable, Hashable, Sendable {
   public static let text = Style(.text)
   public static let strong = Style(.strong, .bold)
   public static let soft = Style(.soft)
-  public static let dim = Style(.soft)
 
   /// The same style with attributes added.
   public func with(_ more: Attributes) -> Style {

@@ -1,4 +1,4 @@
-/// What the program needs from a terminal. Used by one thread only.
+/// The terminal operations that the program needs. A terminal must be used from only one thread.
 public protocol Terminal: AnyObject {
   /// The terminal's current size. It is up to date once `.resize` has been delivered.
   var size: Size { get }
@@ -14,8 +14,8 @@ public protocol Terminal: AnyObject {
   func readKey(milliseconds: Int?) -> Key?
   func setMouse(_ on: Bool)
   func setTheme(_ theme: Theme)
-  /// Restores the terminal, stops the process (^Z), and takes over the screen again when it
-  /// continues.
+  /// Restores the terminal and suspends the process (^Z). Takes over the screen again when the
+  /// process resumes.
   func suspend()
   /// Sends the whole screen again (^L).
   func redraw()

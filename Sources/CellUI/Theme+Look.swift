@@ -1,5 +1,5 @@
 extension Theme {
-  /// A style as a terminal can show it.
+  /// The concrete colors and attributes that are sent to the terminal for a style.
   public struct Look: Equatable, Hashable, Sendable {
     /// A palette index, `0xRRGGBB` with ``ColorDepth/direct``, or -1 for the terminal's default.
     public var foreground: Int
@@ -57,8 +57,8 @@ extension Theme {
       }
       guard depth != .mono else {
         if veiled { attributes = .dim }
-        // Use reverse video for text on top of a chart area that represents fresh responses. In
-        // monochrome, that is the only solid area with text on it.
+        // Use reverse video for text on a bar segment that represents fresh responses. In
+        // monochrome, such a segment is drawn as a solid block.
         if style.isOnFreshArea { attributes.formSymmetricDifference(.reverse) }
         let isDeep = style.role == .freshArea && style.shade < 11
         if !marked && (isDeep || [.soft, .rule, .track, .failedArea].contains(style.role)) {
@@ -86,8 +86,8 @@ extension Theme {
   private func usesTerminalColor(ofBackground style: Style) -> Bool {
     let isMarked = style.attributes.contains(.selected) && style.background <= .pop
     return usesTerminalColor(style.background) && style.backgroundShade == 0 && !isMarked
-      // Cells behind a dialog lose their background color, unless that color is the page
-      // background.
+      // Cells behind a dialog are dimmed, so their background can't use the terminal's default
+      // color. The page background is the exception.
       && (style.background == .page || !style.attributes.contains(.veiled))
   }
 

@@ -1,6 +1,7 @@
-/// An array for data that nearly every event changes, such as the hosts. Like `EventQueue` and
-/// `ExclusiveSlab`, it skips the copy-on-write check on each change: call `makeUnique()` once
-/// before changing a copy. Indices are bounds-checked.
+/// An array for data that changes on nearly every simulation event, such as the hosts. Like
+/// `EventQueue` and `ExclusiveSlab`, it skips the copy-on-write check on each mutation. After
+/// copying the array, call `makeUnique()` once before mutating either copy. Indices are
+/// bounds-checked.
 public struct ExclusiveArray<Element>: RandomAccessCollection, MutableCollection {
   private var table: ArrayTable<Element>
   private var elements: UnsafeMutablePointer<Element>
@@ -36,7 +37,7 @@ public struct ExclusiveArray<Element>: RandomAccessCollection, MutableCollection
     table.count = endIndex
   }
 
-  /// Makes this copy the only owner of its memory. Call it before the first change of a copy.
+  /// Copies the storage if it is shared. After making a copy, call this before the first mutation.
   public mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&table) { move(to: table.capacity) }
   }

@@ -1,13 +1,13 @@
-/// A `Slab` for data that every event touches, such as messages in flight and operations in
-/// progress.
+/// A `Slab` for data that every simulation event accesses, such as messages in flight and
+/// operations in progress.
 ///
-/// It is a value, and a copy of it is a checkpoint, but like `EventQueue` it skips the
-/// copy-on-write check on each change: call `makeUnique()` once before changing a copy.
-/// Handles are always checked.
+/// The slab has value semantics, so a copy can serve as a checkpoint. But like `EventQueue`, it
+/// skips the copy-on-write check on each mutation. After copying the slab, call `makeUnique()` once
+/// before mutating either copy. Handles are always validated.
 public struct ExclusiveSlab<Element: BitwiseCopyable> {
   private var table: SlabTable<Element>
   private var cells: UnsafeMutablePointer<SlabTable<Element>.Cell>
-  /// The peak number of slots in use since the last `trim`.
+  /// The number of initialized slots, including free ones. Only `trim` reduces this number.
   private var size = 0
   /// The generation number that a newly created storage slot starts with. It is high enough that an
   /// old handle to a slot removed by `trim` can't match the new slot.
@@ -26,7 +26,7 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
   /// The size of the table in bytes, including free slots.
   public var bytes: Int { size * MemoryLayout<SlabTable<Element>.Cell>.stride }
 
-  /// Makes this copy the only owner of its memory. Call it before the first change of a copy.
+  /// Copies the storage if it is shared. After making a copy, call this before the first mutation.
   public mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&table) { move(to: table.capacity) }
   }
@@ -107,8 +107,9 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
     }
   }
 
-  /// Shrinks the slab after a burst. The result depends only on what was inserted and removed, so a
-  /// run stays reproducible if this is called at the same points.
+  /// Shrinks the slab if most of its slots are free, as after a traffic burst. The result depends
+  /// only on what was inserted and removed. A simulation run therefore stays reproducible if this
+  /// method is always called at the same points.
   public mutating func trim() {
     assert(isKnownUniquelyReferenced(&table), "makeUnique() was forgotten")
     guard size >= 1024, count < size / 8 else { return }
@@ -128,7 +129,7 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
     }
   }
 
-  /// Moves everything into new memory.
+  /// Copies all slots into a newly allocated table of the given capacity.
   @inline(never)
   private mutating func move(to capacity: Int) {
     precondition(capacity <= SlabSlots.limit, "more than \(SlabSlots.limit) values in one slab")

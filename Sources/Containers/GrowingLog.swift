@@ -1,5 +1,5 @@
-/// An append-only list. It is stored in chunks, so that copies of the list share each chunk until
-/// one of them changes it.
+/// A list that grows but never shrinks. It is stored in chunks. Copies of the list share each chunk
+/// until one of the copies modifies that chunk.
 public struct GrowingLog<Element: Sendable>: Sendable {
   private static var shift: Int { 10 }
   private static var size: Int { 1 << shift }

@@ -1,4 +1,5 @@
-/// A `Slab` for values that own memory, which is freed when they are removed.
+/// A `Slab` for values that own heap memory, such as arrays. Removing a value from the slab
+/// releases that memory.
 public struct PayloadSlab<Element> {
   private var elements: ContiguousArray<Element?> = []
   private var slots = SlabSlots()

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// A cache of values that are slow to compute and seldom change, which the drawing loop keeps
+/// A cache of values that are slow to compute and seldom change. The drawing loop keeps the cache
 /// between frames. Every value can be recomputed, so the cache can be dropped at any time.
 public struct DrawCache {
   /// The inputs that determine `access`, which records the keys that each location's clients can
@@ -21,13 +21,13 @@ public struct DrawCache {
   /// or no response.
   private(set) var access: [[KeyAccess]] = []
   private(set) var usable: [Double] = []
-  /// The storage nodes as the panels show them.
+  /// The snapshot of the storage nodes that the panels draw.
   private(set) var record = NodeRecord()
   let pictures = PictureCache()
   public var quorumSweep = QuorumSweep()
   public var gossipSpread = GossipSpread()
-  /// The number of keys whose replicas differ. It is updated at each sample while the cluster
-  /// recovers from a fault, and is 0 otherwise.
+  /// The number of keys whose replicas differ. It is updated at each metrics sample while the
+  /// cluster recovers from a fault, and is 0 otherwise.
   private(set) var differingKeys = 0
   private var samples = -1
 
@@ -42,7 +42,8 @@ public struct DrawCache {
 
   public init() {}
 
-  /// The predictions for the latest sample.
+  /// Returns the values that formulas predict for the cluster. They are cached until the metrics
+  /// are sampled again or the faults or settings change.
   mutating func predictions(_ simulation: Simulation) -> [Prediction] {
     let (samples, since) = (simulation.metrics.samples, simulation.steadyPeriod.since)
     let faults = simulation.activeFaultTimelines.count
@@ -94,7 +95,8 @@ public struct DrawCache {
   }
 }
 
-/// Pictures that seldom change. Each is redrawn only when its size or its data changes.
+/// Caches the parts of the screen that seldom change. A part is redrawn only when its size or its
+/// data changes.
 final class PictureCache {
   let ring = RingCache()
   private var forecasts: [String: String] = [:]
@@ -111,11 +113,12 @@ final class PictureCache {
   /// The cached drawing of each panel. The nil key holds the footer.
   private var panels: [PanelID?: Drawn] = [:]
 
-  /// Invalidates all panels. Call this at each sample and after each user action.
+  /// Discards the cached drawing of every panel. Call this whenever the metrics are sampled, and
+  /// after each user action.
   func metricsChanged() { panels = [:] }
 
-  /// Draws a panel in its frame, or copies it from the previous frame if nothing that it shows has
-  /// changed.
+  /// Draws a panel in the given rectangle. If nothing that the panel shows has changed, its cached
+  /// drawing is copied instead.
   func draw(
     _ id: PanelID?, at frame: Rect, _ canvas: inout Canvas,
     _ draw: (inout Canvas) -> Void
@@ -141,8 +144,9 @@ final class PictureCache {
     forecasts = [:]
   }
 
-  /// Returns the forecast text for a partition, calling `tryOut` to compute it. The text is cached
-  /// until the set of keys that clients can read or write changes.
+  /// Returns the sentence that predicts availability during a partition, calling `tryOut` to
+  /// compute it. The sentence is cached until the set of keys that clients can read or write
+  /// changes.
   func forecast(_ partition: PartitionShape, _ tryOut: () -> String) -> String {
     if let known = forecasts[partition.text] { return known }
     let text = tryOut()

@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The row of keyboard hints at the bottom of the screen. Each hint stays in a fixed column, so
-/// that it is easy to find. Lessons show a different set of hints, and dialogs list their own keys.
+/// The row of keyboard hints at the bottom of the screen. The hints depend on the focused panel.
+/// Lessons show a different set of hints, and dialogs list their own keys.
 enum Footer {
   struct Item {
     let key: Key
@@ -24,7 +24,7 @@ enum Footer {
 
   private static func pause(_ word: String) -> Item { Item(.character(" "), word, name: "Spc") }
 
-  /// The keys that work everywhere. The less important ones are dropped until the rest fit.
+  /// Returns the global keyboard shortcuts. The less important ones are dropped until the rest fit.
   private static func general(_ scene: Scene, width: Int) -> [Item] {
     var items = [
       Item("?", "help"), pause("pause"), Item("K", "kill"), Item("P", "partition"),
@@ -48,7 +48,7 @@ enum Footer {
   }
 
   /// Returns the keyboard shortcuts that are specific to the focused panel, most useful first.
-  /// Returns nil for the first panel, which uses the global shortcuts.
+  /// Returns nil if the panel has no shortcuts of its own.
   private static func panelItems(_ focus: PanelID, _ scene: Scene) -> [Item]? {
     let choose = Item(.down, "select", name: "↑↓")
     switch focus {
@@ -154,7 +154,7 @@ enum Footer {
     }
   }
 
-  /// The items that fit in `width` columns, evenly spaced.
+  /// Returns the footer's keyboard hints that fit in `width` columns, evenly spaced.
   static func items(_ scene: Scene, width: Int) -> [Item] {
     var items: [Item]
     if let lesson = scene.lesson {

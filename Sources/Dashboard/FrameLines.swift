@@ -1,7 +1,7 @@
 import CellUI
 
-/// The lines between panels. Each panel has a line above it, and a line to its left if it has a
-/// neighbor there. The glyph at a junction depends on which lines meet there.
+/// The dividing lines between panels. Each panel has a line above it, and a line to its left if it
+/// has a neighbor there. The glyph at a junction depends on which lines meet there.
 struct FrameLines {
   private var masks: ContiguousArray<UInt8>
   private let area: Rect

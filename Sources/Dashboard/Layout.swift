@@ -17,8 +17,8 @@ struct Layout: Equatable {
   struct Content {
     /// The panel that the lesson focuses on, or nil if the lesson names no panel.
     var instrument: PanelID?
-    /// Whether the cache panel (panel 5) has something to show. Besides a cache, it can show
-    /// leaders or another kind of server.
+    /// Whether the cache panel (panel 5) has something to show. If the cluster has no cache, that
+    /// panel can show the leaders of the replica groups or another kind of server.
     var hasCachePanel = true
     var hasWebTier = false
     /// Whether the lesson is about servers other than the storage nodes. If so, those servers are
@@ -27,9 +27,11 @@ struct Layout: Equatable {
     /// Whether the cluster is small enough to draw the reachability matrix, which has a cell for
     /// each pair of nodes.
     var hasMatrix = true
-    /// Whether the list of improvements is open. It needs the bottom rows and the system diagram.
+    /// Whether the list of suggested improvements is open. If so, the list takes the bottom rows of
+    /// the screen, and the system diagram is shown above it.
     var hasImprovements = false
-    /// Whether the lesson is about growing a system. Its diagram then needs the full width.
+    /// Whether the lesson is about scaling a system as its traffic grows. If so, the system diagram
+    /// needs the full width of the screen.
     var isGrowth = false
   }
 
@@ -37,9 +39,10 @@ struct Layout: Equatable {
 
   let status: Rect
   let footer: Rect
-  /// The area between the status line and the footer, excluding the lesson.
+  /// The area between the status line and the footer, excluding the lesson panel.
   let area: Rect
-  /// The lesson's area, which is on the left or, on a narrow screen, at the bottom.
+  /// The area of the lesson panel. It is normally on the left. It is at the bottom on a narrow
+  /// screen, or if the system diagram needs the full width.
   let lesson: Rect
   private(set) var visibleTiles: [Tile] = []
 

@@ -52,7 +52,7 @@ struct LineWriter {
     add(text, Style(.strong, .bold))
   }
 
-  /// A name and a value in two columns.
+  /// Adds a line with a name and its value, in two columns.
   mutating func pair(_ name: String, _ value: String, _ style: Style = .text, column: Int = 22) {
     let start = max(0, min(column, width / 3))
     let short = name.columns < start ? name : String(name.prefix(max(0, start - 1)))

@@ -6,7 +6,8 @@ import ClusterSim
 struct NodeRecord {
   /// The nodes in ID order.
   let nodes: [HostView]
-  /// The number of nodes that are actually running, and the number that belong to the ring.
+  /// `up` is the number of nodes that are running. `present` is the number of nodes that have not
+  /// left the cluster.
   let up: Int
   let present: Int
 
@@ -16,7 +17,8 @@ struct NodeRecord {
     present = nodes.count { $0.state != .left }
   }
 
-  /// The same nodes with their faults hidden, which is how the other nodes see them.
+  /// A copy of this snapshot with the nodes' faults hidden. It is used in lessons in which the
+  /// learner must find the fault.
   var withoutHostFaults: NodeRecord {
     NodeRecord(
       nodes.map {

@@ -10,8 +10,8 @@ extension NumberFormat {
     return fixed(seconds / 60, 0) + "m"
   }
 
-  /// Virtual time as `03:12.4`, or `1:03:12.4` after an hour. It is truncated, not rounded, so that
-  /// it never shows a time not yet reached.
+  /// Formats virtual time as `03:12.4`, or as `1:03:12.4` after an hour. The time is truncated, not
+  /// rounded, so that the clock never shows a time that has not been reached yet.
   static func clock(_ instant: Instant) -> String {
     let tenths = max(0, instant.nanoseconds / 100_000_000)
     let seconds = tenths / 10

@@ -1,17 +1,17 @@
 import ClusterSim
 
 /// Converts wall time into virtual time, within a time budget for each frame. If the budget runs
-/// out, virtual time falls behind, which shows in `ratio`. Events are never skipped. This type
-/// reads no clock itself. The main loop passes in the time from a monotonic clock, in nanoseconds.
+/// out, virtual time falls behind and `ratio` drops. Events are never skipped. This type reads no
+/// clock itself. The main loop passes in the time from a monotonic clock, in nanoseconds.
 public struct Pacer: Equatable, Sendable {
   /// The wall time that the simulation may take per frame.
   public var budgetNanoseconds: Int64
-  /// The number of events to run between two readings of the clock.
+  /// The number of simulation events to run between two readings of the wall clock.
   public static let chunk = 2_000
   /// Longer gaps between frames are clamped to this length, so that the simulation doesn't try to
   /// catch up after a suspension (^Z or sleep).
   static let maxGap: Int64 = 250_000_000
-  /// The approximate wall time over which `ratio` is measured.
+  /// The approximate wall time over which the achieved speed (`ratio`) is measured, in nanoseconds.
   static let window: Int64 = 1_000_000_000
 
   private var lastWall: Int64?
@@ -76,7 +76,8 @@ public struct Pacer: Equatable, Sendable {
     return ratio
   }
 
-  /// Starts measuring again, after a seek or a change of speed.
+  /// Restarts the measurement of the achieved speed. Call this after a jump in time or a change of
+  /// speed.
   public mutating func reset() {
     wallSum = 0
     virtualSum = 0

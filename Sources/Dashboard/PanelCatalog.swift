@@ -8,14 +8,14 @@ protocol Panel: SendableMetatype {
   /// The panel's title. If it is empty, the panel draws its own title, and its canvas includes the
   /// title row.
   static func title(_ scene: Scene) -> String
-  /// A few words at the right end of the title row.
+  /// A short note that is shown at the right end of the panel's title row.
   static func note(_ scene: Scene) -> String
   static func draw(_ scene: Scene, _ canvas: inout Canvas)
   /// Moves the selection in the panel.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene)
-  /// Selects what is at a point of the panel; `size` is the size of its frame.
+  /// Selects the item at the clicked point of the panel. `size` is the size of the panel's frame.
   static func click(_ point: Point, _ size: Size, _ state: inout AppState, _ scene: Scene)
-  /// The overlay that Enter opens.
+  /// The dialog that opens when the user presses Enter in this panel.
   static func detail(_ scene: Scene) -> Overlay
 }
 
@@ -51,7 +51,8 @@ enum PanelCatalog {
   static func digit(_ id: PanelID) -> Int? { numbered.firstIndex(of: id).map { $0 + 1 } }
 }
 
-/// The index after a move in a list of `count` rows, of which `page` are visible.
+/// Returns the index of the selected row after the selection moves. The list has `count` rows, and
+/// Page Up and Page Down move by `page` rows.
 func moved(_ index: Int, _ move: Move, count: Int, page: Int = 10) -> Int {
   let next =
     switch move {

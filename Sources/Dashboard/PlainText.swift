@@ -6,7 +6,8 @@ import Scenarios
 /// Describes the dashboard in plain sentences instead of panels, for screen readers and pipes
 /// (`--plain`).
 public enum PlainText {
-  /// The state of the cluster in a few lines. The first line says what clients get.
+  /// Describes the state of the cluster in a few lines. The first line summarizes the outcomes of
+  /// client requests.
   public static func status(_ scene: Scene) -> [String] {
     let simulation = scene.simulation
     let recent = simulation.metrics.recentTotal
@@ -35,7 +36,7 @@ public enum PlainText {
     return lines
   }
 
-  /// One sentence per node.
+  /// Describes each storage node in one sentence.
   public static func nodes(_ scene: Scene) -> [String] {
     let observer = scene.observer.map { scene.nodes[$0].name } ?? "nobody"
     return scene.nodes.indices.map { index in
@@ -48,7 +49,7 @@ public enum PlainText {
     }
   }
 
-  /// Events since the event with this number, oldest first, as sentences.
+  /// Returns one sentence for each logged event after the first `number` events, oldest first.
   public static func events(_ log: EventLog, since number: Int) -> [String] {
     let fresh = min(max(0, log.total - number), log.count)
     return (0..<fresh).reversed().map { age in
@@ -88,7 +89,7 @@ public enum PlainText {
         lines.append("Type a number, or skip.")
       case .number(let metric, _, _):
         let what = metric.unit == .share ? "a percentage" : "a number"
-        lines.append("Type answer and \(what), or skip.")
+        lines.append("Type answer followed by \(what), or type skip.")
       }
     } else if let growth = step.growth, lesson.stage == .watching {
       lines.append("Type run \(Int(growth.watchDuration.seconds))s to see the load rise.")
@@ -102,13 +103,15 @@ public enum PlainText {
       lines += lesson.goals.map { "\($0.holds ? "Reached" : "Still to do"): \($0.text)." }
       if let control = step.control {
         let name = control.name.map { "For \($0): type" } ?? "Type"
-        lines.append("\(name) set \(control.path) and \(control.values.joined(separator: ", ")).")
+        lines.append(
+          "\(name) set \(control.path) followed by one of: "
+            + "\(control.values.joined(separator: ", ")).")
       }
     }
     return lines
   }
 
-  /// The result of a finished step.
+  /// Describes the result of a finished lesson step.
   public static func result(_ result: LessonRunner.StepResult) -> [String] {
     var lines = ["Done at \(NumberFormat.clock(result.at))."]
     if let report = result.report {
@@ -122,7 +125,7 @@ public enum PlainText {
     return lines + [result.conclusion]
   }
 
-  /// The system that the learner has grown, and the failure that would hurt it most.
+  /// Describes the system that the learner has built, and the failure that would hurt it most.
   public static func grownSystem(_ simulation: Simulation, risks: [Risk]) -> [String] {
     let architecture = Architecture(simulation)
     return [architecture.summary(of: simulation)]

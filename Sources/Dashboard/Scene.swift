@@ -12,7 +12,8 @@ public final class Scene {
   /// alternative settings.
   public let counterfactuals: Counterfactuals
   private let record: NodeRecord
-  /// The actual state of the storage nodes, in ID order.
+  /// The state of the storage nodes, in ID order. Faults are hidden if a lesson asks the learner to
+  /// find them.
   var nodes: [HostView] { record.nodes }
   /// The index in `nodes` of the node whose view of cluster membership is shown. It is nil if there
   /// are no nodes.
@@ -33,16 +34,18 @@ public final class Scene {
   /// The outcomes measured so far for each combination of R and W.
   let quorumSweep: [QuorumSweep.Setting: Outcomes]
   let situation: Situation
-  /// What clients got in the last two seconds, and why.
+  /// The outcomes of client requests in the last two seconds, and the causes of failures and stale
+  /// reads.
   public let diagnosis: Diagnosis
-  /// The following properties are lazy, because they are needed only when a panel is redrawn.
+  /// The leaders of the replica groups. This property and the next three are lazy, because they are
+  /// needed only when a panel is redrawn.
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)
   private(set) lazy var diagramOutline = DiagramOutline(simulation)
   private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)
   let gossipSpread: GossipSpread
   /// The values that formulas predict for the cluster. The list is empty unless a dialog is showing
-  /// them.
+  /// the predictions.
   let predictions: [Prediction]
   /// The selected node as an index into `nodes`.
   let selected: Int
@@ -95,10 +98,10 @@ public final class Scene {
     }
   }
 
-  /// Returns the node whose view of the cluster is shown. This is the node that the user selected,
-  /// or else the first running node, or else the first node. The automatic choice skips nodes that
-  /// have just restarted, because they missed heartbeats while they were down. It also skips nodes
-  /// that can't reach most other nodes.
+  /// Returns the index of the node whose view of cluster membership is shown. This is the node that
+  /// the user chose, or else the first running node, or else the first node. The automatic choice
+  /// avoids nodes that have just restarted, because they missed heartbeats while they were down. It
+  /// also avoids nodes that can't reach most other nodes.
   private static func observer(
     _ state: AppState, _ nodes: [HostView], _ simulation: Simulation
   ) -> Int? {
@@ -117,7 +120,8 @@ public final class Scene {
       ?? nodes.firstIndex { $0.state == .up } ?? (nodes.isEmpty ? nil : 0)
   }
 
-  /// The observer's belief about a node, by its index in `nodes`; nil if it has none.
+  /// Returns whether the observing node believes that `nodes[index]` is alive, suspect or dead.
+  /// Returns nil if the observing node has no information about that node.
   func belief(_ index: Int) -> Belief? { beliefs[index]?.belief }
 
   var now: Instant { simulation.now }
@@ -129,14 +133,15 @@ public final class Scene {
     let period = Metrics.samplePeriod.nanoseconds
     return Int(max(0, now.nanoseconds / period * period - start.nanoseconds) / 1_000_000_000)
   }
-  /// Whether the learner must diagnose the fault, so that nothing on the screen may name it.
+  /// Whether the learner must diagnose the fault. If so, nothing on the screen may name the fault.
   var hidesCause: Bool { lesson?.isUnguided ?? false }
   /// Whether the screen may name the bottleneck. Naming it is not allowed if that would give away a
   /// lesson's answer.
   var marksBottleneck: Bool { !hidesCause && lesson?.stage != .asking }
   /// Whether time is stopped, either by pausing or because a lesson is waiting for the learner.
   var isStill: Bool { state.isPaused || lesson?.isPaused == true }
-  /// The name of the host that K and other fault keys act on.
+  /// The name of the selected host. Keyboard shortcuts that inject a fault, such as `K`, act on
+  /// this host.
   var selectedName: String {
     if state.focus == .path, let machine = diagramOutline.resolve(state.diagram).machine {
       return name(machine)
@@ -148,7 +153,7 @@ public final class Scene {
   /// no fault is active.
   var choice: ChoiceBars? { isInLesson ? nil : ChoiceBars(self) }
 
-  /// Whether a lesson is in progress, so that the screen must not suggest other actions or reveal
+  /// Whether a lesson is in progress. If so, the screen must not suggest other actions or reveal
   /// answers.
   var isInLesson: Bool { lesson.map { $0.stage != .done } ?? false }
 

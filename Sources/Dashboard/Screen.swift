@@ -3,12 +3,12 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Draws a whole frame, at any size.
+/// Draws one frame of the dashboard, for a terminal of any size.
 public enum Screen {
-  /// Draws on an empty canvas.
+  /// Draws the whole screen on `canvas`, which must be empty.
   ///
   /// - Parameters:
-  ///   - lessons: the lines of the lesson list, needed only while it is open.
+  ///   - lessons: The entries of the lesson menu. They are computed only if they are needed.
   public static func draw(
     _ scene: Scene, lessons: @autoclosure () -> [LessonEntry] = [], _ canvas: inout Canvas
   ) {
@@ -60,8 +60,8 @@ public enum Screen {
     }
   }
 
-  /// Draws the status message in the bottom row of the screen. This is needed only if the cost
-  /// panel, which normally shows the message, is not visible.
+  /// Draws the status message in the last row of the area that holds the panels. This is needed
+  /// only if the cost panel, which normally shows the message, is not visible.
   private static func drawMessage(_ scene: Scene, _ layout: Layout, _ canvas: inout Canvas) {
     guard !layout.visibleTiles.isEmpty, layout.tile(of: .cost) == nil, scene.state.line == nil,
       let message = scene.state.message
@@ -84,7 +84,8 @@ public enum Screen {
     }
   }
 
-  /// Draws the message over the key hints, for screens that have no other room for it.
+  /// Draws the status message over the keyboard hints in the footer. This is used if the screen has
+  /// no other room for the message.
   private static func drawMessage(_ scene: Scene, _ canvas: inout Canvas) {
     guard let message = scene.state.message else { return }
     let y = canvas.height - 1

@@ -74,7 +74,8 @@ enum SmallScreen {
     drawLast(scene, &canvas, canvas.height - 1)
   }
 
-  /// Returns the availability and freshness metrics. Each is colored if it is low enough to matter.
+  /// Returns the availability and the share of fresh reads. A value is colored if it is low enough
+  /// to indicate a problem.
   private static func numbers(_ scene: Scene) -> [(name: String, value: Phrase)] {
     let diagnosis = scene.diagnosis
     func value(_ share: Double?, _ role: Role) -> Phrase {

@@ -42,8 +42,8 @@ enum StatusLine {
     let text = "\(NumberFormat.count(scene.up)) of \(counted(scene.present, "node")) up"
     let nodes = scene.up == scene.present ? Phrase(text) : Phrase.bold(text, .failed)
     guard !scene.hidesCause else { return nodes }
-    // Check the other servers too, because a dead one can make the nodes unreachable even if they
-    // are all up.
+    // Check the other servers too. A dead server can keep requests from reaching the storage nodes,
+    // even if all of those nodes are up.
     let dead = scene.simulation.otherServers.map { scene.simulation.host($0) }
       .filter {
         $0.state == .killed && $0.phase != .restarting

@@ -8,7 +8,7 @@ struct Mark: Equatable {
   let style: Style
 }
 
-/// How states are named and marked everywhere on the screen.
+/// The words and symbols that represent the states of nodes and servers throughout the dashboard.
 enum Words {
   static func belief(_ belief: Belief?, _ glyphs: Glyphs) -> Mark {
     guard let belief else {
@@ -49,7 +49,7 @@ enum Words {
     }
   }
 
-  /// The role of a Raft server.
+  /// Returns the symbol and word for the role of a Raft server.
   static func server(_ state: RaftServerView.State, _ glyphs: Glyphs) -> Mark {
     switch state {
     case .leader: Mark(glyph: glyphs.leader, word: "leader", style: Style(.strong, .bold))
@@ -62,7 +62,7 @@ enum Words {
     }
   }
 
-  /// The role of a server in a replica group.
+  /// Returns the symbol and word for the role of a server in a replica group.
   static func server(_ server: ReplicaServerView, _ glyphs: Glyphs) -> Mark {
     if !server.isRunning { return Mark(glyph: glyphs.dead, word: "stopped", style: Style(.failed)) }
     if let copied = server.snapshotProgress {
@@ -86,19 +86,6 @@ enum Words {
     return Mark(glyph: glyphs.alive, word: "replica", style: Style(.text))
   }
 
-  static func name(_ kind: LogEntry.Kind) -> String {
-    switch kind {
-    case .you: "you"
-    case .plan: "plan"
-    case .membership: "members"
-    case .storage: "store"
-    case .ring: "ring"
-    case .cache: "cache"
-    case .client: "clients"
-    case .path: "path"
-    }
-  }
-
   /// The replication factor and quorum sizes, such as `N=3 R=2 W=2`.
   static func quorumSummary(_ storage: Settings.Storage) -> String {
     storage.engine == .leaderless
@@ -106,8 +93,9 @@ enum Words {
       : "N=\(storage.n) \(storage.engine.rawValue)"
   }
 
-  /// Returns a sentence that compares the sum of the quorum sizes, R + W, with the replication
-  /// factor N. `holds` is true if reads are guaranteed to see the last write.
+  /// Returns a sentence that says whether reads see the last write. For leaderless replication, the
+  /// sentence compares the sum of the quorum sizes, R + W, with the replication factor N. `holds`
+  /// is true if reads are guaranteed to see the last write.
   static func overlap(_ settings: Settings) -> (text: String, holds: Bool) {
     let storage = settings.storage
     if let engine = storage.engine.record {
@@ -147,21 +135,6 @@ enum Words {
       (.localQuorum, .all), (.eachQuorum, .all):
       return (pair + ": a read overlaps the last completed write", true)
     default: return (pair + ": a read may miss the last completed write", false)
-    }
-  }
-
-  /// Abbreviates a consistency level to four columns. `count` is the value of R or W.
-  static func level(_ level: Settings.Level, count: Int) -> String {
-    switch level {
-    case .count: "\(count)"
-    case .one: "one"
-    case .two: "two"
-    case .three: "3"
-    case .localOne: "loc1"
-    case .quorum: "quor"
-    case .all: "all"
-    case .localQuorum: "loc"
-    case .eachQuorum: "each"
     }
   }
 }

@@ -13,8 +13,8 @@ public enum NumberFormat {
     return text
   }
 
-  /// Exactly `decimals` digits after the point (0...9), with halves rounded away from zero: `12.3`.
-  /// There are no thousands separators, so a program can read the result.
+  /// Formats a number with exactly `decimals` decimal places (0...9), such as `12.3`. Halves are
+  /// rounded away from zero. There are no thousands separators, so a program can parse the result.
   public static func fixed(_ value: Double, _ decimals: Int = 1) -> String {
     let decimals = min(max(decimals, 0), 9)
     let scale = powerOfTen(decimals)
@@ -28,7 +28,7 @@ public enum NumberFormat {
       + String(repeating: "0", count: decimals - fraction.count) + fraction
   }
 
-  /// At most `decimals` digits after the point, without trailing zeros: `99.95`, `12`.
+  /// Formats a number with at most `decimals` decimal places and no trailing zeros: `99.95`, `12`.
   public static func trimmed(_ value: Double, _ decimals: Int) -> String {
     var text = fixed(value, decimals)
     guard text.contains(".") else { return text }
@@ -37,7 +37,8 @@ public enum NumberFormat {
     return text
   }
 
-  /// At most five columns, with an SI prefix: `7`, `0.3`, `812`, `1.2k`, `45k`, `3.1M`.
+  /// Formats a number in at most five columns, using an SI prefix if needed: `7`, `0.3`, `812`,
+  /// `1.2k`, `45k`, `3.1M`.
   public static func compact(_ value: Double?) -> String {
     guard let value, value.isFinite else { return "-" }
     var rest = value.magnitude
@@ -61,7 +62,8 @@ public enum NumberFormat {
     return percentDigits(share, decimals: decimals ?? (isNearEnd ? 1 : 0)) + "%"
   }
 
-  /// The digits of `percent`, for a column whose heading has the unit: `100`, `99.9`, `0.0`.
+  /// Formats a share as a percentage without the percent sign: `100`, `99.9`, `0.0`. Use this in a
+  /// table whose column heading shows the unit.
   public static func percentDigits(_ share: Double?, decimals: Int = 1) -> String {
     guard let share, share.isFinite else { return "-" }
     // Treat a value very close to 1 as 100%, because a sum of many shares can fall slightly short
@@ -83,7 +85,8 @@ public enum NumberFormat {
     return max(1, min(99, Int(percent.rounded())))
   }
 
-  /// A latency or another duration, in the unit that suits it: `0.4ms`, `43ms`, `3.6s`, `25s`.
+  /// Formats a duration in milliseconds or seconds, whichever suits its size: `0.4ms`, `43ms`,
+  /// `3.6s`, `25s`.
   public static func duration(seconds: Double?) -> String {
     guard let seconds, seconds.isFinite else { return "-" }
     let (value, unit) = seconds.magnitude < 0.9995 ? (seconds * 1000, "ms") : (seconds, "s")
@@ -98,7 +101,8 @@ public enum NumberFormat {
     duration(seconds: nanoseconds.map { Double($0) / 1e9 })
   }
 
-  /// Milliseconds in five columns, for a column whose heading has the unit: `0.42`, `14.2`, `1234`.
+  /// Formats milliseconds in about five characters, without the unit: `0.42`, `14.2`, `1234`. Use
+  /// this in a table whose column heading shows the unit.
   public static func millisecondDigits(_ value: Double?) -> String {
     guard let value, value.isFinite else { return "-" }
     return fixed(value, value < 9.995 ? 2 : value < 99.95 ? 1 : 0)

@@ -11,20 +11,22 @@ public final class NcursesTerminal: Terminal {
   public private(set) var theme = Theme.standard
   public private(set) var isMouseOn = false
 
-  /// What the screen shows now; nil if unknown.
+  /// The cells that are currently on the screen, or nil if they are unknown.
   private var shown: CellGrid?
   private var shownCursor: Point?
   private var shownCursorVisible = false
   /// The color pair and attributes of each style used so far with the current theme.
   private var looks: [Style: (pair: Int32, attributes: UInt8)] = [:]
   private var row: ContiguousArray<ct_cell> = []
-  /// Whether the rest of a stalled paste has yet to arrive. That input will be discarded.
+  /// Whether a paste timed out before all of its text had arrived. The remaining text is discarded
+  /// when it arrives.
   var isInPaste = false
   var lastClick: (point: Point, time: Int64)?
   /// The deadline for accepting a late reply to the query for the terminal's background color.
   private(set) var backgroundDeadline: Int64 = 0
 
-  /// Takes over the screen. Throws ``TerminalError`` with one line for the user if that fails.
+  /// Switches the terminal to full-screen mode. If that fails, throws a ``TerminalError`` with a
+  /// one-line message for the user.
   public init(_ options: TerminalOptions = TerminalOptions()) throws {
     guard FileDescriptor.standardOutput.isTerminal else {
       throw TerminalError("standard output is not a terminal; try --plain")
@@ -47,8 +49,9 @@ public final class NcursesTerminal: Terminal {
 
   deinit { ct_close() }
 
-  /// Whether the terminal's background is dark or light. The query waits at most 50ms. A later
-  /// reply within one second arrives as ``Key/background(isLight:)``.
+  /// Asks the terminal whether its background is dark or light, and waits up to 50ms for the reply.
+  /// If the reply arrives later but within one second, it is delivered as
+  /// ``Key/background(isLight:)``.
   public func pageVariant() -> Theme.Variant {
     if environment.hasXtermModes && depth != .mono {
       backgroundDeadline = Clock.wallMilliseconds + 1000
@@ -221,7 +224,8 @@ extension NcursesTerminal {
     }
   }
 
-  /// The second of two quick clicks on a cell is a double click.
+  /// Returns the mouse event for a click. A second click on the same cell within 400ms is a double
+  /// click.
   private func click(_ x: Int, _ y: Int) -> MouseEvent {
     let now = Clock.wallMilliseconds
     let isSecond = lastClick.map { $0.point == Point(x, y) && now - $0.time <= 400 } ?? false
@@ -252,7 +256,7 @@ extension NcursesTerminal {
     }
   }
 
-  /// The key for a scalar; control characters become named keys.
+  /// Converts a typed character into a `Key`. Control characters become named keys, such as `.tab`.
   static func key(_ scalar: Unicode.Scalar) -> Key? {
     switch scalar.value {
     case 9: .tab

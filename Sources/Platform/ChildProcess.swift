@@ -18,7 +18,7 @@ public final class ChildProcess {
 
   /// - Parameters:
   ///   - arguments: the program's name, followed by its arguments.
-  ///   - environment: all of its variables, each as `NAME=VALUE`.
+  ///   - environment: the child's complete environment, with each variable as `NAME=VALUE`.
   public init(
     _ path: String, arguments: [String], environment: [String], streams: Streams
   ) throws(SystemError) {

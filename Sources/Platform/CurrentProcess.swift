@@ -1,4 +1,4 @@
-/// The running program.
+/// Access to the current process: its executable file and its exit.
 public enum CurrentProcess {
   /// A symbolic link to the program's file.
   public static let executable = "/proc/self/exe"

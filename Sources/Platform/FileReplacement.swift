@@ -1,12 +1,12 @@
-/// A new file that atomically replaces the file at a path, using a rename. If it is never
-/// committed, it leaves nothing behind.
+/// A new file that atomically replaces the file at a path, using a rename. If `commit()` is never
+/// called, the new file is deleted.
 public final class FileReplacement {
-  /// Where the new contents are written. The caller closes it.
+  /// The descriptor to write the new contents to. The caller must close the descriptor.
   public let file: FileDescriptor
   private let path: String
   private let temporary: String
 
-  /// - Parameter permissions: those of the file being replaced, if there is one.
+  /// - Parameter permissions: The permissions of the file being replaced, if there is one.
   public init(of path: String, permissions: UInt32?) throws(SystemError) {
     // Include the current time in the temporary name, because in a container every run may have the
     // same process ID.

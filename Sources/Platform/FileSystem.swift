@@ -1,4 +1,4 @@
-/// What kind of thing a path or a descriptor refers to.
+/// The type, size and permissions of a file.
 public struct FileStatus: Sendable {
   public enum Kind: Sendable {
     case regular, folder
@@ -18,7 +18,7 @@ public struct FileStatus: Sendable {
   }
 }
 
-/// Files and folders by path. Symbolic links are followed.
+/// File system operations that take a path. Symbolic links are followed unless noted otherwise.
 public enum FileSystem {
   /// Returns the status of the file or folder at `path`, or nil if nothing can be found there.
   public static func status(_ path: String) -> FileStatus? {

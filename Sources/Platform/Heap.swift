@@ -5,8 +5,8 @@ public enum Heap {
   /// after a burst.
   public static func trim() { malloc_trim(0) }
 
-  /// The most that this process can allocate, in bytes: the machine's memory, or less under
-  /// `ulimit -v`.
+  /// The maximum amount of memory that this process can allocate, in bytes. This is the machine's
+  /// physical memory, unless `ulimit -v` sets a lower limit.
   public static var limit: Int {
     var limit = rlimit()
     let physical = sysconf(Int32(_SC_PHYS_PAGES)) * sysconf(Int32(_SC_PAGESIZE))

@@ -35,7 +35,7 @@ public final class PseudoTerminal {
     _ = ioctl(controller.number, UInt(TIOCSWINSZ), &window)
   }
 
-  /// The line settings, such as echo and raw mode, as bytes that can be compared.
+  /// The terminal's `termios` settings, such as echo and raw mode, as bytes that can be compared.
   public var lineSettings: [UInt8] {
     var settings = termios()
     tcgetattr(device.number, &settings)

@@ -11,7 +11,8 @@ public enum StopSignal {
     return number == 0 ? nil : number
   }
 
-  /// Sets the signal dispositions for the whole program. Call this first.
+  /// Sets the signal dispositions for the whole program. Call this at startup, before anything
+  /// else.
   public static func configure() {
     // Restore the default action for SIGQUIT. Otherwise Swift's crash reporter would report the
     // signal as a crash and then let the program continue.
@@ -34,9 +35,9 @@ public enum StopSignal {
       if isIgnored(signal) { continue }
       var action = sigaction()
       action.__sigaction_handler.sa_handler = { StopSignal.number.store($0, ordering: .relaxed) }
-      // Don't set SA_RESTART, because a blocked write must return when a signal arrives. Also,
-      // unlike a second SIGINT, a second SIGHUP must not end the process. A closed terminal sends
-      // SIGHUP twice, once from the shell and once from the system.
+      // Don't set SA_RESTART, because a blocked write must return when a signal arrives.
+      // SA_RESETHAND lets a second signal end the process. Don't set it for SIGHUP, because closing
+      // a terminal sends SIGHUP twice: once from the shell and once from the kernel.
       action.sa_flags = signal == SIGHUP ? 0 : Int32(bitPattern: UInt32(SA_RESETHAND))
       sigaction(signal, &action, nil)
     }

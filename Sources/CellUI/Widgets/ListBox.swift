@@ -5,7 +5,8 @@ public struct ListBox {
     public var text: String
     public var note: String
     public var style: Style
-    /// Headings are bold and cannot be selected; the caller skips them.
+    /// Whether the item is a heading. Headings are drawn in bold, and the caller must skip them
+    /// when it moves the selection.
     public var isHeading: Bool
 
     public init(

@@ -1,7 +1,7 @@
-/// Which part of a long list is visible.
+/// Computes which part of a long list is visible, and draws its scroll bar.
 public enum Scroll {
-  /// Returns the first row to show. It stays as close to `offset` as possible while keeping
-  /// `selected` visible and the last page full.
+  /// Returns the index of the first row to show. The result is as close to `offset` as possible,
+  /// provided that the row `selected` is visible and the list doesn't scroll past its end.
   public static func offset(_ offset: Int, selected: Int?, rows: Int, count: Int) -> Int {
     guard rows > 0 else { return 0 }
     var result = offset

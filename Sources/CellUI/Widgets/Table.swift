@@ -40,7 +40,7 @@ public struct Table {
     case empty
   }
 
-  /// Where everything was drawn, in the canvas's coordinates.
+  /// The positions at which the table's rows and columns were drawn, in the canvas's coordinates.
   public struct Layout: Equatable, Sendable {
     /// Index of the first row shown.
     public var offset: Int

@@ -28,7 +28,8 @@ public enum TextWrap {
     return fitting.isEmpty ? text : fitting
   }
 
-  /// The words of a paragraph. A number and its unit are one word.
+  /// Splits a paragraph into words. A number and its unit count as one word, so that a line never
+  /// breaks between them.
   private static func words(_ paragraph: Substring) -> [Substring] {
     var words: [Substring] = []
     for word in paragraph.split(separator: " ") {

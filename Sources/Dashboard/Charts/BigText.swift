@@ -58,8 +58,8 @@ enum BigText {
     return max(0, sum)
   }
 
-  /// Draws large text and returns the column after it. Every character must have a large form.
-  /// ASCII mode uses bold text instead.
+  /// Draws large text and returns the column after it. Characters that have no large form are
+  /// skipped. In ASCII mode, ordinary bold text is drawn instead.
   @discardableResult
   static func draw(_ text: String, _ style: Style, _ canvas: inout Canvas, _ x: Int, _ y: Int)
     -> Int

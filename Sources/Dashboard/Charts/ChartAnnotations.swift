@@ -30,7 +30,8 @@ enum ChartAnnotations {
     return Phrase("without \(name): \(errors) errors", Style(count > 0 ? .fresh : .failed))
   }
 
-  /// Labels each interval between two actions with its failure or stale rate, whichever is higher.
+  /// Labels each interval between two actions with its share of failed requests or of stale reads,
+  /// whichever is higher.
   private static func drawPast(
     _ scene: Scene, _ chart: OutcomeChart, _ canvas: inout Canvas
   ) {

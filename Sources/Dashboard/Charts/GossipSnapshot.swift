@@ -8,7 +8,8 @@ struct GossipSnapshot {
   /// box per location.
   static let minNodes = 50
 
-  /// The fault being gossiped about, and its node. Both are nil if no node is dead.
+  /// `fault` is the node failure that gossip is spreading the news of, and `subject` is the node
+  /// that failed. Both are nil if no node is dead.
   let fault: FaultTimeline?
   let subject: HostView?
   /// For each location, the index of each node and whether it knows of the failure.
@@ -31,7 +32,8 @@ struct GossipSnapshot {
     }
   }
 
-  /// The latest fault that killed a node that is still dead.
+  /// Returns the most recent fault that killed a storage node. Nodes that have since restarted are
+  /// ignored.
   static func fault(_ simulation: Simulation) -> FaultTimeline? {
     simulation.activeFaultTimelines.last { fault in
       guard let name = fault.action.host, let host = simulation.hostID(named: name) else {

@@ -1,14 +1,14 @@
 import ClusterSim
 
-/// Tracks how many nodes know of a node failure over time. To predict the rest, a fork of the
-/// cluster runs from the failure until every node knows.
+/// Tracks how many nodes know of a node failure over time. To predict the future counts, a fork of
+/// the cluster runs from the time of the failure until every node knows of it.
 ///
 /// During a partition there is no prediction, because running ahead is too slow when thousands of
 /// nodes suspect each other.
 public struct GossipSpread {
   private(set) var counts: [(at: Instant, heard: [Int])] = []
-  /// The numbers of the faults that this record of gossip applies to. The first fault is the node
-  /// failure whose spread is being tracked.
+  /// The ID numbers of the faults that were active when the counts were last updated. The first
+  /// entry is the node failure that is being tracked.
   private var faults: [Int] = []
   /// When to start the fork of the simulation that predicts the spread of gossip, or nil if no fork
   /// is pending.
@@ -22,7 +22,8 @@ public struct GossipSpread {
 
   init() {}
 
-  /// Restarts for a new node failure, and discards the prediction if the active faults change.
+  /// Resets the counts if another node has failed. Discards the predicted counts if the active
+  /// faults have changed.
   private mutating func refresh(_ simulation: Simulation) {
     guard let death = GossipSnapshot.fault(simulation) else {
       if !faults.isEmpty { self = GossipSpread() }
@@ -45,7 +46,8 @@ public struct GossipSpread {
     return counts.count > 8 && counts.suffix(9).allSatisfy { $0.heard.reduce(0, +) == all }
   }
 
-  /// Records the current counts. Call this at every sample.
+  /// Records how many nodes currently know of the failure. Call this whenever the metrics are
+  /// sampled.
   mutating func add(_ simulation: Simulation, _ nodes: [HostView]) {
     refresh(simulation)
     guard !faults.isEmpty, due == nil, fork == nil, counts.count < Self.maxSamples,

@@ -4,7 +4,8 @@ import ClusterSim
 /// Draws the heartbeats that one node receives from another. Each second is a square if a heartbeat
 /// arrived, and a dot otherwise.
 enum Heartbeats {
-  /// Older squares are dimmer, and the latest one flashes as it arrives.
+  /// Draws one node's heartbeats as a row of squares. Older squares are dimmer, and the latest
+  /// square flashes when its heartbeat arrives.
   ///
   /// - Parameter receiver: The node that receives the heartbeats, or nil for the observer.
   static func draw(

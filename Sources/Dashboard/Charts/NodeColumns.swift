@@ -3,21 +3,21 @@ import CellUI
 /// The layout of the nodes in the gossip panel: one row per node, with as many columns per location
 /// as needed. Both drawing and hit testing use this layout.
 struct NodeColumns {
-  /// The frame of each location, including its heading and its border.
+  /// The rectangle that holds each location's nodes, including its heading and its border.
   private(set) var frames: [Rect] = []
   let isBoxed: Bool
-  /// Each node's row, by its index into `scene.nodes`.
+  /// The rectangle in which each node is drawn, with the node's index into `scene.nodes`.
   private(set) var rows: [(index: Int, frame: Rect)] = []
 
-  /// Returns nil if the nodes don't fit with their heartbeats.
+  /// Returns nil if `area` is too small to show every node with its heartbeats.
   ///
   /// - Parameters:
   ///   - groups: The node indices of each location.
-  ///   - name: The columns of the longest name.
+  ///   - name: The width of the longest node name, in columns.
   init?(_ groups: [[Int]], name: Int, in area: Rect) {
     // Try the layouts in order of preference. The best layouts draw a box around each location. The
-    // first also reserves three rows for events, if the columns stay wide enough. The last layout
-    // is too narrow to describe each node's state in words.
+    // first layout also reserves three rows for recent events. The last layout is too narrow to
+    // describe each node's state in words.
     let best =
       Self(groups, in: area.inset(bottom: 3), isBoxed: true, minWidth: name + 28)
       ?? Self(groups, in: area, isBoxed: true, minWidth: name + 24)

@@ -8,7 +8,7 @@ struct NodeGrid {
   private let columns: Int
   /// The frame of each location's grid.
   let frames: [Rect]
-  /// Whether every node has a square inside its frame.
+  /// Whether the grid has room for a square for every node.
   let isComplete: Bool
 
   /// - Parameter counts: The number of nodes in each location.
@@ -21,7 +21,7 @@ struct NodeGrid {
     cell = [2, 1].first { (maxCount + rows - 1) / rows * $0 <= each } ?? 0
     let depth = cell == 0 ? rows * 2 : rows
     let minColumns = max(1, (maxCount + depth - 1) / depth)
-    // Widen the grid slightly if that fills the last row.
+    // Widen the grid slightly if doing so makes its last row complete.
     let widest = min(each / max(1, cell), minColumns * 5 / 4)
     columns = (minColumns...max(minColumns, widest)).first { maxCount % $0 == 0 } ?? minColumns
     isComplete = columns * max(1, cell) <= each

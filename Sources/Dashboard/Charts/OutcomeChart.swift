@@ -25,7 +25,7 @@ struct OutcomeChart {
     end = Int((Double(record.current) / perColumn).rounded(.down))
   }
 
-  /// The label of the left edge.
+  /// The label for the left end of the time axis.
   var start: String {
     let seconds = perColumn * Double(width) * OutcomeRecord.slice.seconds
     return seconds < Self.span - 0.5 ? "start" : "30s ago"
@@ -66,13 +66,14 @@ struct OutcomeChart {
     return from..<max(from + 1, Int((first + perColumn).rounded(.down)))
   }
 
-  /// The heights of fresh, stale and failed in each column, as fractions of the chart's height.
+  /// Returns the heights of the fresh, stale and failed parts of each chart column, as fractions of
+  /// the chart's height.
   ///
-  /// Neighboring columns are smoothed, but never across one of `actionTimes`, so that no loss
-  /// appears before its cause.
+  /// Neighboring columns are smoothed, but never across one of `actionTimes`. Otherwise failures
+  /// would appear in the chart before the action that caused them.
   ///
   /// - Parameters:
-  ///   - past: A 30s run that ended when this one began.
+  ///   - past: The simulated outcomes for the 30s before the run began.
   ///   - top: The requests per second at the top edge. Higher values are clipped.
   func columns(
     _ record: OutcomeRecord, past: OutcomeRecord? = nil, actionTimes: [Instant] = [], top: Double

@@ -20,15 +20,16 @@ struct Phrase: Equatable, ExpressibleByStringLiteral {
   static func strong(_ text: String) -> Phrase { Phrase(text, .strong) }
   static func soft(_ text: String) -> Phrase { Phrase(text, .soft) }
   static func bold(_ text: String, _ role: Role) -> Phrase { Phrase(text, Style(role, .bold)) }
-  /// A key that the user can press or click now.
+  /// Formats the name of a keyboard shortcut that the user can press or click.
   static func key(_ key: String) -> Phrase { Phrase(key, keyStyle) }
   static let keyStyle = Style(.strong, .bold, on: .chip)
-  /// A key that was pressed earlier. It is slightly paler and can't be clicked.
+  /// Formats the name of a keyboard shortcut that the user pressed earlier. The name is slightly
+  /// paler than an active shortcut and can't be clicked.
   static func pressed(_ key: String) -> Phrase {
     Phrase(key, Style(.strong, .bold, on: .chip, backgroundShade: 3))
   }
 
-  /// The first of the wordings that fits in `width` columns, or an empty phrase if none does.
+  /// Returns the first of `wordings` that fits in `width` columns, or an empty phrase if none fits.
   static func longest(_ wordings: [Phrase], within width: Int) -> Phrase {
     wordings.first { $0.columns <= width } ?? ""
   }
@@ -68,8 +69,9 @@ extension Canvas {
     self.phrase(end - phrase.columns, y, phrase, end: end, on: background)
   }
 
-  /// Draws a panel's title over the line in its first row. The title consists of the panel's digit
-  /// key, its name and a right-aligned note. The note is omitted if it does not fit.
+  /// Draws a panel's title over the dividing line in the panel's first row. The title consists of
+  /// the digit that selects the panel, the panel's name and a right-aligned note. The note is
+  /// omitted if it does not fit.
   mutating func title(_ number: Int?, _ title: String, _ note: Phrase = "", focused: Bool = false) {
     var x = 1
     if let number { x = phrase(x, 0, Phrase(" ") + .key("\(number)")) }

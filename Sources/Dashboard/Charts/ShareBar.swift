@@ -6,7 +6,7 @@ enum ShareBar {
     _ share: Double, _ role: Role, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int
   ) {
     guard width > 0 else { return }
-    // Any nonzero share gets at least one eighth, so that it stays visible.
+    // Fill at least one eighth of a cell for any nonzero share, so that the bar stays visible.
     let eighths = share > 0 ? max(1, Int((min(1, share) * Double(width * 8)).rounded())) : 0
     for cell in 0..<width {
       canvas.put(

@@ -3,12 +3,12 @@ import Formatting
 
 /// Draws request outcomes as stacked columns.
 ///
-/// The green area for fresh responses is brightest at its top and darkens evenly downward, so that
-/// the gradient shows no false edges. The height of the brightest green follows real changes in the
-/// request rate but ignores noise, so most cells keep their color as the chart scrolls.
+/// The green area for fresh responses is a gradient that is brightest at the top. The gradient's
+/// height follows real changes in the request rate but ignores noise, so most cells keep their
+/// color as the chart scrolls.
 struct StackedOutcomes {
   private static let kinds: [Role] = [.freshArea, .staleArea, .failedArea]
-  /// Parts of a cell thinner than this fraction are not drawn.
+  /// The smallest fraction of a cell's height that an outcome must fill in order to be drawn.
   private static let minFill = 0.06
 
   /// For each chart column, the heights of its fresh, stale and failed parts, measured in terminal
@@ -41,8 +41,8 @@ struct StackedOutcomes {
       }
       let change = sum / all - level
       follows = abs(change) > (follows ? 0.02 : 0.09) * height
-      // The first column has no column before it, so the height of its brightest green is not
-      // smoothed.
+      // Smooth the gradient's height from one column to the next. The first column has no
+      // predecessor, so it is not smoothed.
       if follows { level += column == 0 ? change : 0.6 * change }
       return level
     }
@@ -64,8 +64,9 @@ struct StackedOutcomes {
     }
   }
 
-  /// Draws a cell with at most two outcomes, split at a multiple of one eighth of its height. A
-  /// cell with one outcome uses two shades for a finer gradient.
+  /// Draws one cell of the chart. A cell can show at most two request outcomes, and the boundary
+  /// between them is rounded to an eighth of the cell's height. A cell that shows only one outcome
+  /// uses two shades, for a finer gradient.
   private func drawCell(
     _ x: Int, _ y: Int, _ low: Double, _ parts: SIMD3<Double>, _ canvas: inout Canvas
   ) {

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Describes how much latency a location's requests spent waiting for a quorum. This is the
+/// Describes how much latency a location's requests added by waiting for a quorum. This is the
 /// trade-off between latency and consistency in PACELC.
 enum CostText {
   static func lines(_ cost: ConsistencyCost, _ writer: inout LineWriter) {

@@ -19,7 +19,7 @@ enum Definitions {
     ),
     (
       "CP, AP",
-      "what the database keeps during a partition. CP: its reads are fresh, but some requests "
+      "the database's choice during a partition. CP: its reads are fresh, but some requests "
         + "fail. AP: nearly every request succeeds, but some reads are stale."
     ),
     (
@@ -91,13 +91,13 @@ enum Definitions {
       "evicted: removed because the cache was full. Expired: older than cache.ttl."
     ),
     (
-      "used, out",
-      "whether the load balancer sends requests to this web server. It decides by health checks, and can "
+      "in rotation",
+      "the load balancer sends requests to this web server. It relies on health checks, which can "
         + "be wrong."
     ),
     (
       "workers, busy",
-      "workers with a request, even while they wait for the cache or the database."
+      "workers that are handling a request, even if they wait for the cache or database."
     ),
     (
       "retries, over budget",

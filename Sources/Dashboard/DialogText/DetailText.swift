@@ -18,7 +18,7 @@ enum DetailText {
     case .clients(let index): "Clients in \(scene.simulation.locationNames[index])"
     case .prediction(let name): PredictionText.title(name, scene)
     case .why(let number): WhyText.title(number, scene.simulation)
-    // Return no text for a consistency violation, because `ViolationDialog` shows it instead.
+    // A consistency violation needs no title here, because `ViolationDialog` shows it.
     case .violation: ""
     }
   }
@@ -187,8 +187,8 @@ enum DetailText {
     }
   }
 
-  /// Adds the key's siblings and their vector clocks to the text, as they are stored on the first
-  /// replica's disk. Then adds the totals for the cluster.
+  /// Adds lines that list the key's siblings (concurrent versions) and their vector clocks, as
+  /// stored on the first replica. Then adds the sibling counts for the whole cluster.
   private static func siblings(_ key: String, _ scene: Scene, _ writer: inout LineWriter) {
     let simulation = scene.simulation
     writer.heading("Its versions on the first replica")
@@ -202,9 +202,10 @@ enum DetailText {
     writer.pair(
       "siblings",
       "\(simulation.keysWithSiblings()) keys now, max \(metrics.maxSiblings), "
-        + "\(metrics.readsWithSiblings) reads found some")
+        + "\(metrics.readsWithSiblings) reads returned siblings")
     writer.pair(
-      "merges", "\(metrics.merges) writes replaced several, \(metrics.truncations) truncations")
+      "merges",
+      "\(metrics.merges) writes merged siblings, \(metrics.truncations) clock entries truncated")
   }
 
   private static func repair(_ scene: Scene, _ writer: inout LineWriter) {
@@ -278,7 +279,7 @@ enum DetailText {
           + "\(NumberFormat.duration(nanoseconds: metrics.staleness.max)), "
           + "\(metrics.versionsBehind) versions")
     writer.pair(
-      "writes discarded", "\(metrics.conflicts) acknowledged, replaced by a concurrent one")
+      "writes discarded", "\(metrics.conflicts) acknowledged, lost to a concurrent write")
     writer.pair("failures", FailureText.failures(metrics) ?? "none")
     if let retries = FailureText.retries(metrics) { writer.pair("retries", retries) }
   }
@@ -307,8 +308,8 @@ extension DetailText {
         + "goes to the database.", .soft)
   }
 
-  /// Adds three facts about a cache server to the dialog's text: its write mode, the writes that
-  /// would be lost if it died, and its best possible hit ratio.
+  /// Adds details of a cache server to the dialog's text. They include its write mode, the writes
+  /// that would be lost if it died, and its best possible hit ratio.
   private static func cacheWrites(
     _ cache: CacheView, _ scene: Scene, _ writer: inout LineWriter
   ) {
@@ -334,7 +335,7 @@ extension DetailText {
       "hit \(NumberFormat.percentDigits(outlook.ratio))%; best possible: "
         + "\(NumberFormat.percentDigits(outlook.optimum))%")
     writer.pair(
-      "Che predicts",
+      "Che approximation",
       "LRU \(NumberFormat.percentDigits(outlook.lru))%, FIFO \(NumberFormat.percentDigits(outlook.fifo))% if nothing "
         + "expires or is invalidated")
   }

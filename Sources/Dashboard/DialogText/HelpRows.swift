@@ -1,9 +1,10 @@
 import CellUI
 import ClusterSim
 
-/// The rows of the help dialog: the dozen keys that matter most, then the others by group.
+/// The rows of the help dialog. The most important keyboard shortcuts come near the top, and the
+/// others follow in groups.
 enum HelpRows {
-  /// The headings, in order.
+  /// The headings in the help dialog, in display order.
   enum Group: String, CaseIterable {
     case lesson = "In this lesson"
     case essentials = "Start here"

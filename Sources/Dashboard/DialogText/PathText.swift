@@ -31,7 +31,8 @@ enum PathText {
     }
   }
 
-  /// Explains the outcome if a load balancer or web server caused it. Returns nil otherwise.
+  /// Explains why a request failed or was slow, if a load balancer or a web server was the cause.
+  /// Returns nil otherwise.
   static func cause(_ trace: OperationTrace, _ simulation: Simulation) -> String? {
     guard let server = trace.server, [.balancer, .tier].contains(simulation.host(server).kind)
     else {
@@ -46,7 +47,7 @@ enum PathText {
       return (simulation.host(server).kind == .balancer ? "load balancer " : "")
         + "\(name(server)) never received it"
     case (.overloaded?, .passed?):
-      return "the client sent \(name(steps.last!.by)) more than path.proxy.limit"
+      return "the client sent \(name(steps.last!.by)) more requests than path.proxy.limit"
     case (.noAnswer?, .passed?):
       return "\(name(steps.last!.by)) forwarded it and never got a response"
     case (.noAnswer?, .asked?), (.timeout?, .asked?):
@@ -134,7 +135,7 @@ enum PathText {
       + parts.filter { $0.1 > 0 }.map { ", \(NumberFormat.count($0.1)) \($0.0)" }.joined()
   }
 
-  /// The tier-specific counters, totaled since the start.
+  /// Returns a tier's own metrics since the start of the run, each with its description.
   static func metrics(
     _ tier: String, _ simulation: Simulation
   ) -> [(value: String, meaning: String)] {
@@ -209,7 +210,7 @@ enum PathText {
       "rejected", "\(view.refused) because the queue was full", style(view.refused))
     writer.pair(
       "no response",
-      "\(view.noResponse) of \(view.forwarded) sent to it; \(view.lost) died with it",
+      "\(view.noResponse) of \(view.forwarded) sent to it; \(view.lost) lost when it died",
       style(view.noResponse))
     writer.pair("queue time", times(view.waits))
     writer.pair("response time", times(view.responses))
@@ -219,8 +220,8 @@ enum PathText {
     guard let line = scene.simulation.queueStats(ofWeb: index) else { return }
     writer.pair(
       "M/M/c",
-      "p: what Erlang's formula predicts for \(NumberFormat.fixed(line.rate, 1))/s and "
-        + "\(line.servers) workers")
+      "p on the dashboard shows Erlang's prediction for "
+        + "\(NumberFormat.fixed(line.rate, 1))/s and \(line.servers) workers")
   }
 
   private static func style(_ count: Int) -> Style { count > 0 ? Style(.failed) : .text }

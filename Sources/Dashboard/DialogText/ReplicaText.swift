@@ -97,8 +97,8 @@ enum ReplicaText {
       + after("redirected", failover.redirect)
   }
 
-  /// Lists the servers that joined during the run. For each server, shows how long it took to load
-  /// its snapshot and how long it took to count as a replica.
+  /// Lists the servers that joined the replica group during the run. For each server, shows how
+  /// long it took to load its snapshot and how long it took to catch up.
   private static func arrivals(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
     let groupArrivals = scene.simulation.arrivals.filter { $0.group == index }.suffix(4)
     if groupArrivals.isEmpty { return }
@@ -111,7 +111,7 @@ enum ReplicaText {
         scene.name(arrival.host),
         "at \(NumberFormat.clock(arrival.began)), \(arrival.keys) keys, snapshot after "
           + "\(after(arrival.copiedAt)), then \(arrival.maxLagEntries) entries behind at most, "
-          + "counts after \(after(arrival.countsAt))", column: 12)
+          + "caught up after \(after(arrival.countsAt))", column: 12)
     }
   }
 

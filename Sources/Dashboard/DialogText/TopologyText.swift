@@ -34,13 +34,14 @@ enum TopologyText {
     writer.add("")
     writer.add(
       "Latency is one way, without queues: the base plus the mean jitter. Each direction can be "
-        + "blocked on its own. partition, lossy and delay degrade links, and heal repairs them.",
+        + "blocked on its own. The commands partition, lossy and delay degrade links, and heal "
+        + "repairs them.",
       .soft)
   }
 
   /// Describes the links by their latency or, if they are faulty, by the fault.
   private static func describe(_ view: LinksView) -> (text: String, style: Style) {
-    let latency = view.latency.map { NumberFormat.millisecondDigits($0 / 1e6) + "ms" } ?? "fitted"
+    let latency = view.latency.map { NumberFormat.millisecondDigits($0 / 1e6) + "ms" } ?? "sampled"
     if view.pairs > 0, view.blocked == view.pairs { return ("PARTITIONED", Style(.failed, .bold)) }
     if view.blocked > 0 { return ("\(view.blocked)/\(view.pairs) blocked", Style(.failed, .bold)) }
     guard view.degraded > 0 else { return (latency, .text) }

@@ -3,15 +3,15 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Explains the outcome of one operation: its hops, when each replica responded, and the cause in
-/// one sentence.
+/// Explains the outcome of one request. The text gives the cause in one sentence, lists the
+/// request's hops, and says when each replica responded.
 enum WhyText {
   static func title(_ number: UInt64, _ simulation: Simulation) -> String {
     guard let trace = simulation.traces.trace(number) else { return "Why" }
     return "Why: \(trace.isRead ? "read" : "write") of \(simulation.keyName(trace.key))"
   }
 
-  /// The outcome in a word or two.
+  /// Names a request's outcome in a word or two.
   static func kind(_ trace: OperationTrace, _ simulation: Simulation) -> (String, Style) {
     switch trace.outcome {
     case .pending: ("in flight", .soft)
@@ -116,7 +116,7 @@ enum WhyText {
         trace.repliedAt > 0 ? at(trace.repliedAt) : "-",
         trace.repliedAt > 0 ? "the coordinator responds" : "the coordinator has not responded")
     } else if !trace.isThroughCache, !isBalanced {
-      writer.pair("-", "the coordinator \(name) never started on it")
+      writer.pair("-", "the coordinator \(name) never processed it")
     }
     if trace.outcome != .pending {
       writer.pair(at(trace.ended), trace.failure == .noAnswer ? "the client gives up" : "done")
@@ -131,8 +131,8 @@ enum WhyText {
     guard !steps.isEmpty || trace.attempt > 0 else { return }
     writer.heading(
       trace.attempt > 0
-        ? "Retried \(trace.attempt == 1 ? "once" : "\(trace.attempt) times"); above is the last "
-          + "attempt" : "On the way")
+        ? "Retried \(trace.attempt == 1 ? "once" : "\(trace.attempt) times"); the last attempt "
+          + "is shown above" : "On the way")
     if steps.isEmpty {
       writer.add("the earlier attempts are no longer kept (observe.traces)", .soft)
     }
@@ -199,7 +199,7 @@ enum WhyText {
     }
   }
 
-  /// The cause in one sentence.
+  /// Explains in one sentence why a request failed, returned stale data or was slow.
   static func cause(_ trace: OperationTrace, _ simulation: Simulation) -> String {
     if !trace.isStale, let onPath = PathText.cause(trace, simulation) { return onPath }
     let quorum = trace.isRead ? "R=\(trace.needed)" : "W=\(trace.needed)"
@@ -212,7 +212,7 @@ enum WhyText {
       return "the load balancer had no healthy web server left"
     case (_, .notEnoughReplicas?) where simulation.settings.storage.engine != .leaderless:
       return trace.targets.first.map {
-        "\(simulation.host($0.node).name) may not serve the key's group now"
+        "\(simulation.host($0.node).name) was not allowed to serve the key's group"
       } ?? "\(coordinator) thought that the nodes of the key's group were dead"
     case (_, .notEnoughReplicas?):
       return "\(coordinator) could reach too few replicas for \(quorum)"
@@ -242,7 +242,7 @@ enum WhyText {
         return false
       }
       if late > 0 {
-        return "the first responses for \(quorum) were stale; \(late) newer came too late"
+        return "the first responses for \(quorum) were stale; \(late) fresher arrived too late"
       }
       return "no replica that responded for \(quorum) had the latest write"
     }

@@ -57,8 +57,8 @@ enum ConsistencyMenu {
     }
   }
 
-  /// Returns two entries for the menu, one for the database and one for the caches. Each says
-  /// whether every read saw the last acknowledged write.
+  /// Returns a menu entry for the database and, if caching is enabled, another for the caches. Each
+  /// entry says whether every read saw the last acknowledged write.
   private static func stalenessRows(_ simulation: Simulation) -> [ListRow] {
     let total = simulation.metrics.total
     func row(_ name: String, stale: Int, of reads: Int) -> ListRow {
@@ -67,7 +67,7 @@ enum ConsistencyMenu {
         ? "no stale reads"
         : counted(stale, "stale read")
       return ListRow(
-        group: "Stale reads so far",
+        group: "Every read fresh so far?",
         name: "\(name): \(text)",
         values: [
           .soft("of \(NumberFormat.count(reads))"),

@@ -11,15 +11,16 @@ protocol Dialog {
   var width: Int { get }
   /// The number of rows needed to show all of the contents at this width.
   func height(width: Int) -> Int
-  /// The number of selectable rows, or of scroll positions, in a box of this size.
+  /// The number of selectable rows in a dialog of this size. For a dialog that only scrolls, it is
+  /// the number of scroll positions.
   func count(_ size: Size) -> Int
   /// The number of rows that PgDn moves by.
   func page(_ size: Size) -> Int
-  /// The first visible line of a list that scrolls.
+  /// The index of the first visible line, or nil if the dialog is not a scrolling list.
   func first(_ size: Size) -> Int?
   /// The index of the row at a point inside the dialog, or nil if no row is there.
   func row(at point: Point, _ size: Size) -> Int?
-  /// Keys and what they do, listed in the last row.
+  /// The keyboard shortcuts and their labels, which are listed in the dialog's last row.
   var keys: [(key: String, does: String)] { get }
   /// Whether typing filters the rows.
   var isFilterable: Bool { get }
@@ -29,14 +30,15 @@ protocol Dialog {
   func draw(_ canvas: inout Canvas)
   /// The dialog's frame on a screen of this size.
   func area(_ size: Size) -> Rect
-  /// The content area within the frame. `row(at:)` and `count` are relative to it.
+  /// Returns the content area within the dialog's frame. The points and sizes that are passed to
+  /// `row(at:_:)` and `count(_:)` refer to this area.
   func inside(_ area: Rect) -> Rect
   /// Draws the dialog on top of the panels that are already on the canvas.
   func show(_ canvas: inout Canvas)
   /// Handles the Enter key. The dialog has already been closed when this is called, so a dialog
   /// that wants to stay open must reopen itself.
   func enter(_ reducer: inout AppReducer)
-  /// Handles any key other than Enter. Returns false if the dialog ignores the key.
+  /// Handles a key press before the default handling. Returns false if the dialog ignores the key.
   func handle(_ key: Key, _ reducer: inout AppReducer) -> Bool
 }
 
@@ -51,7 +53,7 @@ extension Dialog {
   var subtitle: String { "" }
   func handle(_ key: Key, _ reducer: inout AppReducer) -> Bool { false }
 
-  /// By default, the box is centered and as tall as its contents.
+  /// By default, a dialog is centered and as tall as its contents.
   func area(_ size: Size) -> Rect {
     if isPage { return Rect(size) }
     // Leave a margin on wide terminals.
@@ -60,7 +62,8 @@ extension Dialog {
     return Rect(size).centered(width: width, height: min(wanted, size.height - 2))
   }
 
-  /// The part of the box that `draw` fills.
+  /// Returns the part of the dialog that `draw` fills, which excludes the border and the keyboard
+  /// hints.
   func inside(_ area: Rect) -> Rect {
     guard area.height >= 5, area.width >= 12 else { return area }
     let hasKeys = !keys.isEmpty && area.height >= 8
@@ -93,7 +96,8 @@ extension Dialog {
 }
 
 extension Dialog {
-  /// Fills the screen: a title, the contents, and the keys in the last row.
+  /// Draws the dialog over the whole screen, with its title in the first row and its keyboard hints
+  /// in the last row.
   private func showPage(_ canvas: inout Canvas) {
     canvas.fill()
     canvas.fill(Rect(x: 0, y: 0, width: canvas.width, height: 1), " ", Style(.soft, on: .bar))
@@ -107,7 +111,7 @@ extension Dialog {
 }
 
 extension Canvas {
-  /// Fills a row with as many keys and their meanings as fit.
+  /// Fills a row with as many keyboard shortcuts and their labels as fit.
   mutating func keyBar(_ keys: [(key: String, does: String)], y: Int) {
     fill(Rect(x: 0, y: y, width: width, height: 1), " ", Style(.soft, on: .bar))
     var x = 1
@@ -118,7 +122,7 @@ extension Canvas {
 }
 
 extension Style {
-  /// The same style on the background of dialogs.
+  /// This style with the background color that dialogs use.
   fileprivate var onPop: Style { Style(role, attributes, on: .pop, shade: shade) }
 }
 

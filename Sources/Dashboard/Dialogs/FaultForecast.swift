@@ -47,7 +47,8 @@ struct FaultForecast {
     return sentence
   }
 
-  /// Charts the last ten seconds and the twenty that would follow the fault.
+  /// Charts the request outcomes of the last 10s, followed by the predicted outcomes for the 20s
+  /// after the fault.
   private func drawForecast(_ cost: Risk.Cost, _ canvas: inout Canvas) {
     let chart = OutcomeChart(cost.record, width: canvas.width)
     let ahead = Int(RiskStudy.span.nanoseconds / OutcomeRecord.slice.nanoseconds)

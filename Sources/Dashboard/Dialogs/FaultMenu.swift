@@ -5,7 +5,8 @@ import Scenarios
 
 /// The state of the fault menu. The main loop updates it while the menu is open.
 public struct FaultCosts: Equatable, Sendable {
-  /// What each fault would cost in the next 20s, on each of its targets.
+  /// The impact that each fault would have on clients in the next 20s, for each of the fault's
+  /// possible targets.
   public internal(set) var risks: [Risk] = []
   /// The command names of the faults, in the order of the menu's rows. The order is fixed when the
   /// user first presses an arrow key; until then this is nil.
@@ -13,14 +14,15 @@ public struct FaultCosts: Equatable, Sendable {
   /// The target host that the user chose with Tab. If this is nil, each fault targets the node
   /// where it would do the most harm.
   var host: String?
-  /// The names of the storage nodes. Caches and web servers are offered as targets only for faults
-  /// that apply to them.
+  /// The names of the storage nodes. They are preferred over other servers as the default target of
+  /// a fault.
   var nodes: [String] = []
 
   public init() {}
 
-  /// The risk of a fault on `host` or, if `host` is nil, on the target where the fault hurts most.
-  /// Returns nil if the fault has not been measured yet.
+  /// Returns the measured impact of a fault on `host`. If `host` is nil or has not been measured,
+  /// the target where the fault hurts most is used instead. Returns nil if the fault has not been
+  /// measured at all.
   func risk(_ verb: String, on host: String?) -> Risk? {
     let known = risks.filter { $0.record.verb == verb && $0.cost != nil }
     if let host, let own = known.first(where: { $0.target == host }) { return own }
@@ -29,8 +31,8 @@ public struct FaultCosts: Equatable, Sendable {
   }
 }
 
-/// Lists every fault and change that can be applied, with the most harmful first. Each one offers a
-/// choice of magnitudes.
+/// The menu of every fault and change that can be applied, with the most harmful first. The user
+/// can adjust the magnitude of some faults.
 enum FaultMenu {
   /// Whether a fault or change would have any effect on the cluster as it is configured.
   static func isOffered(_ verb: String, _ simulation: Simulation) -> Bool {
@@ -46,7 +48,8 @@ enum FaultMenu {
     } + TierCatalog.faults(simulation)
   }
 
-  /// The faults in row order: worst first, followed by those that have not been measured.
+  /// Returns the faults in the order of the menu's rows. The most harmful faults come first, and
+  /// unmeasured faults come last.
   static func entries(_ state: AppState, _ simulation: Simulation) -> [FaultDefinition] {
     let records = records(state, simulation)
     let costs = state.faultCosts

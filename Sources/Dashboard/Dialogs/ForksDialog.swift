@@ -8,7 +8,7 @@ struct ForksDialog: Dialog {
   private let this: ForkSummary?
   private let other: ForkSummary?
   /// The current time of the main run. The two forks being compared may have been simulated beyond
-  /// it.
+  /// this time.
   private let now: Instant
   /// The simulated request outcomes that fill the chart for the time before the run began.
   private let past: OutcomeRecord?

@@ -28,14 +28,16 @@ struct ListRow {
   }
 }
 
-/// Rows to choose from. Typing filters them, and Enter acts on the selected one.
+/// A dialog with a list of rows to choose from. Typing filters the rows, and Enter acts on the
+/// selected row.
 struct ListDialog: Dialog {
   var title: String
-  /// The preferred width, which fits the longest text. A narrow screen may give less.
+  /// The dialog's preferred width, which fits the longest row. On a narrow screen, the dialog may
+  /// be narrower.
   let width: Int
   /// Titles above the columns of `ListRow.values`.
   var columns: [String] = []
-  /// The label of the Enter key.
+  /// The text that says what pressing Enter does.
   var enterLabel: String
   var extraKeys: [(key: String, does: String)] = []
   /// Text shown in the title row, before the filter.
@@ -45,12 +47,13 @@ struct ListDialog: Dialog {
   let overlay: Overlay
   /// The rows that pass the filter, with their indices in the full list.
   private let rows: [(index: Int, row: ListRow)]
-  /// The rows, with headings and blank lines between groups.
+  /// The lines of the list as displayed: the rows, plus headings and blank lines between groups.
   private let lines: [Line]
-  /// The widths of the longest key, name and text.
+  /// The widths of the longest shortcut, name and description among all rows.
   private let widest: (key: Int, name: Int, text: Int)
   private let valueWidths: [Int]
-  /// Called by Enter with the row's index in the full list.
+  /// Called when the user presses Enter. The first argument is the selected row's index in the
+  /// unfiltered list.
   let onEnter: (Int, inout AppReducer) -> Void
   var onKey: (Key, inout AppReducer) -> Bool = { _, _ in false }
 
@@ -68,7 +71,7 @@ struct ListDialog: Dialog {
     var matches = rows.enumerated().filter {
       filter.isEmpty ? !$0.element.isHiddenUntilSearch : $0.element.matches(filter)
     }.map { (index: $0.offset, row: $0.element) }
-    // If the filter is exactly a row's key, that row comes first.
+    // If the filter text is exactly a row's keyboard shortcut, list that row first.
     if let exact = matches.firstIndex(where: { !filter.isEmpty && $0.row.key == filter }) {
       matches.insert(matches.remove(at: exact), at: 0)
     }
@@ -86,8 +89,8 @@ struct ListDialog: Dialog {
       $0.text = max($0.text, $1.text.columns)
     }
     self.widest = widest
-    // The title of the list's first value column may extend over the bars that are drawn next to
-    // it.
+    // If the rows have bars, the first value column need not be as wide as its title, because the
+    // title can extend over the bars.
     let hasBars = rows.contains { $0.bar != nil }
     valueWidths = (0..<(rows.map(\.values.count).max() ?? 0)).map { index in
       let isTitled = columns.indices.contains(index) && (index > 0 || !hasBars)

@@ -13,7 +13,8 @@ public struct ClusterEntry: Equatable, Sendable {
     self.about = about
   }
 
-  /// All built-in clusters except lessons, grouped by design. Loaded on first use.
+  /// All built-in clusters except those of lessons, grouped by architecture. They are loaded on
+  /// first use.
   static let builtIn: [(design: String, entry: ClusterEntry)] = {
     let all = Catalog.names.compactMap { name -> (design: String, entry: ClusterEntry)? in
       guard let scenario = try? Catalog.builtIn(name), scenario.lesson == nil else { return nil }
@@ -45,7 +46,7 @@ enum OpenMenu {
     ("retry-storm", "Retry storm"),
   ]
 
-  /// Headings of the other built-in clusters, in order.
+  /// The menu headings for the built-in clusters that are not featured, in display order.
   static let designs = (Settings.Engine.allCases.map(\.title) + ["With web servers in front"])
     .map { "Other clusters: " + $0 }
 

@@ -4,7 +4,7 @@ import Scenarios
 
 // These dialogs are plain lists or text, so they need no type of their own.
 extension Overlay.Kind {
-  /// The keys that work in the current context.
+  /// The help dialog, which lists the keyboard shortcuts that currently work.
   static let help = Self("help") { overlay, scene, _ in overlay.help(scene) }
   static let settings = Self("settings") { overlay, scene, _ in overlay.settings(scene) }
   public static let lessons = Self("lessons") { overlay, scene, lessons in
@@ -12,7 +12,7 @@ extension Overlay.Kind {
   }
   /// The glossary of metrics and terms.
   static let definitions = Self("definitions") { overlay, _, _ in overlay.definitions() }
-  /// The values that formulas predict, next to the measured ones.
+  /// The dialog that compares the values that formulas predict with the measured values.
   static let predictions = Self("predictions") { overlay, scene, _ in overlay.predictions(scene) }
 
   public static func details(_ detail: Detail) -> Self {

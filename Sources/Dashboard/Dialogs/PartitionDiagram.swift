@@ -2,7 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Draws the nodes on both sides of a partition, in 20 by 3 cells.
+/// Draws the nodes on both sides of a network partition, in an area about 20 columns wide and 3
+/// rows high.
 struct PartitionDiagram {
   private var left: [HostView] = []
   private var right: [HostView] = []

@@ -11,7 +11,8 @@ struct PartitionDialog: Dialog {
   let choices: [Choice]
   /// A sample input for a custom partition: the names of the nodes on one side.
   private let example: String
-  /// Whether the learner has just predicted what the partition does. If so, the forecast is hidden.
+  /// Whether a lesson has just asked the learner to predict the partition's effect. If so, the
+  /// dialog hides the expected availability.
   private let hasPrediction: Bool
 
   init(_ overlay: Overlay, _ scene: Scene) {
@@ -181,7 +182,8 @@ struct PartitionDialog: Dialog {
     for (y, line) in text.prefix(3).enumerated() { canvas.text(x, 7 + y, line, .text) }
   }
 
-  /// Partitions a fork of the cluster to estimate the availability in each data center.
+  /// Applies the partition to a copy of the cluster, to estimate the availability in each data
+  /// center.
   private func forecast(_ shape: PartitionShape) -> String {
     var fork = simulation
     guard (try? fork.inject(.partition(shape))) != nil else { return "" }

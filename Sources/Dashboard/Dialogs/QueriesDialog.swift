@@ -3,8 +3,8 @@ import ClusterSim
 import Database
 import Formatting
 
-/// Shows the plans and costs of four queries, and how an index or denormalization changes them.
-/// Below them, it compares the same data in other data models.
+/// Shows the plans and costs of four SQL queries, and how an index or denormalization changes them.
+/// The dialog also compares query times for the same data in other data models.
 struct QueriesDialog: Dialog {
   private let additions: QueryAdditions
   private let measured: Measured
@@ -14,7 +14,7 @@ struct QueriesDialog: Dialog {
     measured = Measured.of(additions)
   }
 
-  /// Whether the cluster has a tier that runs such queries.
+  /// Whether the cluster has a tier that runs SQL queries.
   static func applies(_ simulation: Simulation) -> Bool {
     TierCatalog.all.contains {
       ["bank", "feed", "tickets", "posts"].contains($0.name) && $0.flow(simulation) != nil

@@ -173,7 +173,7 @@ struct SequenceDiagram {
     }
   }
 
-  /// Draws the picture, with an empty row after each hop if `isSpaced`.
+  /// Draws the sequence diagram. If `isSpaced` is true, an empty row follows each hop.
   func draw(_ canvas: inout Canvas, isSpaced: Bool) {
     let order =
       columns.indices.filter { !columns[$0].isUnreachable }

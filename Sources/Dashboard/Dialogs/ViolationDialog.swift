@@ -25,7 +25,7 @@ struct ViolationDialog: Dialog {
   }
   var width: Int { 112 }
   var keys: [(key: String, does: String)] {
-    (last == nil ? [] : [("Enter", "the last one in full")])
+    (last == nil ? [] : [("Enter", "last request in detail")])
       + [("↑ ↓", "another key"), ("Esc", "back")]
   }
   func height(width: Int) -> Int {
@@ -78,7 +78,7 @@ struct ViolationDialog: Dialog {
     canvas.text(head, y, "ordered by start and end, not to scale", .soft)
     guard let last, y + 4 < canvas.height else { return }
     canvas.hline(0, y + 1, canvas.width)
-    canvas.phrase(1, y + 2, .strong("The last one, hop by hop"))
+    canvas.phrase(1, y + 2, .strong("The last request, hop by hop"))
     canvas.inside(canvas.bounds.inset(top: y + 3)) {
       SequenceDiagram(last, simulation).draw(&$0, isSpaced: false)
     }
@@ -115,7 +115,7 @@ struct ViolationDialog: Dialog {
     return "+\(NumberFormat.millisecondDigits(nanoseconds: begin - first))ms\(took ?? "")"
   }
 
-  /// The last two partitions that overlapped these requests.
+  /// The last two network partitions that were active while the conflicting requests ran.
   private var partitions: [FaultTimeline] {
     guard let violation, let first = violation.operations.compactMap(\.invokeTime).min() else {
       return []

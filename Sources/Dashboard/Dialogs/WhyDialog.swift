@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Breaks down the failures and stale reads since the last fault by cause and data center, and
-/// shows one such request hop by hop.
+/// Breaks down the failures and stale reads since the last fault by cause and data center. Also
+/// shows one of the affected requests hop by hop.
 struct WhyDialog: Dialog {
   private let overlay: Overlay
   private let simulation: Simulation
@@ -35,7 +35,7 @@ struct WhyDialog: Dialog {
       let seconds = Double(diagnosis.window.count) * OutcomeRecord.slice.seconds
       return .soft(diagnosis.window.lowerBound == 0 ? "since the start" : "last \(Int(seconds))s")
     }
-    if hidesCause { return .soft("since something happened") }
+    if hidesCause { return .soft("since the incident") }
     return .soft("since ") + ActionRows.label(fault.action, simulation)
       + .soft(" at \(NumberFormat.clock(fault.at))")
   }

@@ -14,7 +14,7 @@ extension Course {
     /// appears in their text.
     public let isName: Bool
 
-    /// The results under their headings, in the order of the page.
+    /// The search results grouped under their headings, in display order.
     var groups: [(title: String, rows: [Row])] {
       [
         ("Definition", definitions.map(Row.term)), ("Lessons", lessons.map(Row.lesson)),
@@ -45,7 +45,8 @@ extension Course {
     return found
   }
 
-  /// The labels used on the dashboard, except those that the glossary already defines.
+  /// Definitions of the terms that appear on the dashboard. Terms that the course's glossary
+  /// already defines are left out.
   private static let screenTerms: [Term] = {
     let names = Catalog.review.flatMap(\.terms).flatMap(\.fields)
     return Definitions.all.filter { entry in

@@ -1,7 +1,8 @@
 import Scenarios
 
-/// The whole course: all lessons, interview questions and statements. A statement is a claim from
-/// the course review. The learning paths are listed first, followed by the topics.
+/// The whole course: all lessons, interview questions and statements. A statement is a claim about
+/// system design that an experiment can demonstrate. The learning paths are listed first, followed
+/// by the topics.
 public struct Course {
   /// A section of the course, which is a learning path or a topic. `first` is the index of its
   /// first row in the whole course.

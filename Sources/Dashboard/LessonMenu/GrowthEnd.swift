@@ -3,8 +3,9 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The last page of a lesson in which the learner grew a system: the architecture, its price, how
-/// the price rose with the traffic, and the failure that would hurt most.
+/// The last page of a lesson in which the learner scaled up a system. It shows the final
+/// architecture and its price, how the price rose with the traffic, and the failure that would hurt
+/// most.
 struct GrowthEnd {
   private let scene: Scene
   private let lesson: LessonRunner

@@ -2,7 +2,8 @@ import CellUI
 import Formatting
 import Scenarios
 
-// The list of the learning menu: the rows of a section, or the results of a search.
+// This extension builds and draws the learning menu's list, which holds either one section's
+// entries or the search results.
 extension LearnMenu {
   /// One screen line in the learning menu's list. A menu entry may take up several lines. A heading
   /// line belongs to no entry.

@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The learning menu. It lists the learning paths and topics, each with its lessons, review claims
-/// and interview questions. Typing starts a search.
+/// The learning menu. It lists the learning paths and topics, each with its lessons, claims about
+/// system design and interview questions. Typing starts a search.
 struct LearnMenu: PageDialog {
   let overlay: Overlay
   let state: LearnState
@@ -99,7 +99,7 @@ struct LearnMenu: PageDialog {
     return section.first + (section.lessons.firstIndex { !$0.isDone } ?? 0)
   }
 
-  /// Opens the page that demonstrates one claim from the course review. Pressing Esc on that page
+  /// Opens the page that demonstrates one claim about system design. Pressing Esc on that page
   /// returns to this menu.
   private func open(
     _ statement: Statement, among all: [Statement], then lesson: String?,
@@ -133,9 +133,9 @@ struct LearnMenu: PageDialog {
     found.map { lines($0, width: width) } ?? lines(section, width: width)
   }
 
-  /// The index of the first visible line. The list scrolls to show the selected entry. If there is
-  /// room, it also shows the headings above the first entry when that entry is selected, and the
-  /// text below the last entry when that one is selected.
+  /// Returns the index of the first visible line. The list scrolls to keep the selected entry
+  /// visible. If the first or last entry is selected, the list also tries to show the text above or
+  /// below that entry.
   private func offset(_ lines: [Line], _ height: Int) -> Int {
     guard let top = lines.firstIndex(where: { $0.row == row }),
       let bottom = lines.lastIndex(where: { $0.row == row })

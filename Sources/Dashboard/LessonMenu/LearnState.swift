@@ -1,23 +1,22 @@
 import ClusterSim
 import Scenarios
 
-/// The state of the learning pages, apart from the lessons themselves. The main loop sets it.
+/// The state of the learning menu and its pages. It doesn't include the state of a running lesson.
 public struct LearnState: Equatable, Sendable {
-  /// Topics in the user's own files.
+  /// The course topics that are defined in the user's own files.
   public var userTopics: [ReviewTopic] = []
-  /// The measured values for each claim in the course review, keyed by the claim's text. Only
-  /// claims that the user has viewed, in this session or an earlier one, are included.
+  /// The measured values for each system design claim that the user has viewed, in this session or
+  /// an earlier one. The dictionary is keyed by the claim's text.
   public var seen: [String: StatementValues] = [:]
-  /// This session's simulation results for the claims in the course review. Each claim is tested by
-  /// comparing clusters. The results are keyed by the claim's text, and then by the cluster's index
-  /// in that comparison.
+  /// This session's simulation results for the course's claims about system design. Each claim is
+  /// tested by comparing clusters. The results are keyed by the claim's text, and then by the
+  /// cluster's index in that comparison.
   public var results: [String: [Int: StatementRun.Result]] = [:]
   /// For each lesson ID, the request outcomes in the lesson's cluster before the learner acts.
   var lessonPreviews: [String: LessonPreview] = [:]
-  /// The claims from the course review that Enter steps through, in order.
+  /// The system design claims that the user steps through by pressing Enter, in order.
   public var playlist: [Statement] = []
-  /// The ID of the lesson to start once the user has stepped through all the review claims in
-  /// `playlist`.
+  /// The ID of the lesson to start after the user has viewed every claim in `playlist`.
   public var nextLesson: String?
 
   /// The failures that are tested against the learner's system to find its weakest point.
@@ -29,8 +28,8 @@ public struct LearnState: Equatable, Sendable {
   public init() {}
 }
 
-/// The formatted measurements for one claim in the course review. A claim is tested by comparing
-/// clusters, and these are the measurements of the first and the last cluster.
+/// The formatted measurements for one claim about system design. A claim is tested by comparing
+/// clusters. `first` and `last` are the measurements of the first and the last cluster.
 public struct StatementValues: Equatable, Sendable {
   public var first: String
   public var last: String
@@ -46,8 +45,9 @@ extension LearnState {
     results[statement.sentence]?[side]
   }
 
-  /// Returns the measurements for a claim in the course review. They come from the first and the
-  /// last cluster in the claim's comparison. Returns nil if the clusters have not been measured.
+  /// Returns the measurements for a claim about system design. They come from the first and the
+  /// last of the clusters that are compared to test the claim. Returns nil if the clusters have not
+  /// been measured.
   func values(_ statement: Statement) -> StatementValues? {
     guard let trial = statement.trial else { return nil }
     if let first = result(statement, 0), let last = result(statement, trial.sides.count - 1) {
@@ -59,8 +59,8 @@ extension LearnState {
 }
 
 extension AppState {
-  /// The text and the measured values of the claim that is on screen. Nil until the values have
-  /// been measured.
+  /// The text and the measured values of the system design claim that is on screen. Nil if no claim
+  /// is shown, or if its values have not been measured yet.
   public var shownValues: (sentence: String, values: StatementValues)? {
     guard let statement = top?.kind.statement else { return nil }
     let placeholder = statement.trial == nil ? StatementValues(first: "-", last: "-") : nil

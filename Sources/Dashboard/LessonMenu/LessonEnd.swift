@@ -40,7 +40,7 @@ struct LessonEnd: PageDialog {
   var keys: [(key: String, does: String)] {
     [("Enter", next == nil ? "all lessons" : "continue")]
       + (tryNow.map { [($0.key, "try it")] } ?? [])
-      + [("y", "screenshot"), ("R", "replay"), ("t", "all lessons"), ("Esc", "stay and play")]
+      + [("y", "screenshot"), ("R", "replay"), ("t", "all lessons"), ("Esc", "stay here")]
   }
 
   // MARK: Keys

@@ -15,8 +15,8 @@ public struct LessonEntry: Equatable, Sendable {
   public var card: LessonCard?
   /// Whether the learner must diagnose the fault unaided.
   public var isDrill = false
-  /// Whether the entry starts an on-call exercise. It is different every time, so it doesn't count
-  /// as a lesson.
+  /// Whether this entry starts an on-call exercise. The exercise is different every time, so it
+  /// doesn't count toward the number of lessons.
   public var isNight = false
   /// The lesson's first prediction question.
   public var firstPrediction = ""

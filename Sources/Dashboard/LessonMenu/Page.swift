@@ -15,7 +15,8 @@ extension PageDialog {
   }
 }
 
-/// The frame of a page: a title above, keys below.
+/// Draws the common parts of a full-screen page: the title bar at the top and the keyboard hints at
+/// the bottom.
 enum Page {
   static func draw(
     _ title: String, _ keys: [(key: String, does: String)], _ note: Phrase,

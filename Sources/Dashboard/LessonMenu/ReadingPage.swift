@@ -23,7 +23,8 @@ extension Overlay {
   }
 }
 
-/// A page of text that scrolls, and that may lead to a lesson.
+/// A full-screen page of scrolling text. If the page has a related lesson, pressing Enter starts
+/// that lesson.
 struct ReadingPage: PageDialog {
   private struct Paragraph {
     var text = ""

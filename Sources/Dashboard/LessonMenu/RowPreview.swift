@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Previews what Enter does in the learning menu. For a lesson, it charts the cluster up to the
-/// moment when the learner acts.
+/// A preview of the selected entry in the learning menu. For a lesson, the preview charts the
+/// request outcomes up to the moment when the learner must act.
 struct RowPreview {
   private let chosen: Course.Row?
   private let isNext: Bool

@@ -19,8 +19,8 @@ extension Overlay.Kind {
   }
 }
 
-/// A page that demonstrates a claim from the course review. It runs two clusters and shows their
-/// metrics and charts side by side.
+/// A page that demonstrates a claim about system design. It shows the metrics and charts of two
+/// simulated clusters side by side.
 struct StatementPage: PageDialog {
   let statement: Statement
   let overlay: Overlay
@@ -198,8 +198,8 @@ struct StatementPage: PageDialog {
   }
 }
 
-// This extension charts two clusters side by side to demonstrate a claim from the course review.
-// Both charts use the same scale.
+// This extension charts two clusters side by side to demonstrate a claim about system design. Both
+// charts use the same scale.
 extension StatementPage {
   /// Whether the experiment for this claim measures request outcomes. If so, its charts use the
   /// dashboard's colors for fresh, stale and failed requests.

@@ -11,7 +11,8 @@ struct LessonPreview: Equatable, Sendable {
   static let slices = 30
 }
 
-/// Runs the simulations for the learning pages, a few milliseconds at a time.
+/// Runs the simulations whose results the learning menu and its pages show, a few milliseconds at a
+/// time.
 public struct StatementTrials {
   private enum Work {
     case side(sentence: String, side: Int, StatementRun)
@@ -76,8 +77,9 @@ public struct StatementTrials {
     work = .lesson(id: id, LessonPreview(rate: rate), Fork(simulation, keepsPlan: true))
   }
 
-  /// Picks what to simulate next: either the clusters for the claim on screen, or the selected
-  /// lesson's cluster. Nothing is simulated during a search, so that typing is never delayed.
+  /// Picks what to simulate next: either the experiment for the system design claim on screen, or
+  /// the preview of the selected lesson. Nothing is simulated during a search, so that typing is
+  /// never delayed.
   private static func nextRequest(_ state: AppState, _ lessons: () -> [LessonEntry]) -> Request? {
     guard let top = state.top else { return nil }
     if let statement = top.kind.statement { return missing(statement, state) }

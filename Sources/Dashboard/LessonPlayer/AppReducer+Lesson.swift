@@ -96,7 +96,8 @@ extension AppReducer {
     if let target { state.selectedNode = target }
   }
 
-  /// Handles a key while a question is open. Time is paused, and faults are blocked.
+  /// Handles a key press while the lesson waits for the learner's prediction or design. Keys that
+  /// change the cluster or control time are blocked.
   private mutating func handlePrediction(_ key: Key, _ lesson: LessonRunner) -> Bool {
     if let design = lesson.step?.design { return choose(key, design) || blockChanges(key) }
     guard let predict = lesson.step?.predict else { return false }
@@ -173,8 +174,8 @@ extension AppReducer {
     }
   }
 
-  /// Whether the lesson doesn't allow the action, for example because it would end a fault that the
-  /// learner must find. If so, shows a message.
+  /// Returns true, and shows a message, if the lesson forbids the action. For example, an action is
+  /// forbidden if it would end a fault that the learner must find.
   mutating func isForbidden(_ action: Action) -> Bool {
     if let objection = context.lesson?.objection(to: action, at: simulation.now) {
       say(.note, objection)

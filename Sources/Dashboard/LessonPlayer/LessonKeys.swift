@@ -5,7 +5,8 @@ import Scenarios
 /// Only the step's own actions are offered, because other actions would lead to a result that the
 /// lesson does not explain.
 enum LessonKeys {
-  /// The keys with which the learner changes the system in a growth stage.
+  /// The keyboard shortcuts that the footer shows while the learner scales a system to handle more
+  /// traffic.
   static let growth = [
     Footer.Item("I", "improve"), Footer.Item("u", "undo"), Footer.Item("i", "hint"),
     Footer.Item("R", "retry"), Footer.Item("n", "skip"),

@@ -3,9 +3,10 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-// The text of a growth stage. It is shown below the system diagram, in two short columns.
+// This extension builds the text for a lesson step in which the learner scales a system to handle
+// more traffic. The text is shown below the system diagram, in two short columns.
 extension LessonLines {
-  /// - Parameter rows: The height of a column.
+  /// - Parameter rows: The number of screen rows that each column of text may use.
   mutating func addGrowth(_ step: Lesson.Step, rows: Int) {
     let wantsHint = scene.state.hintStep == lesson.stepIndex
     switch lesson.stage {
@@ -39,8 +40,8 @@ extension LessonLines {
   }
 
   private func instructions(_ step: Lesson.Step) -> [Line] {
-    // The list of improvements is measured under a steady load, so it can't find the fix for a
-    // burst.
+    // Suggested improvements are measured under a steady load, so they can't address a traffic
+    // burst. If this step has bursts, offer a hint instead.
     let help = step.growth?.period == nil ? ("I", "what would help most?") : ("i", "show a hint")
     let rows = [
       [("← →", "select a box")], [("A", "add a machine"), ("D", "remove one")],
@@ -49,7 +50,7 @@ extension LessonLines {
     return rows.flatMap { keys($0).dropFirst() }
   }
 
-  /// Says what the stage is waiting for.
+  /// Returns a status line that tells the learner why the lesson step is not finished yet.
   private func progress(_ step: Lesson.Step) -> [Line] {
     let simulation = scene.simulation
     if scene.state.isPaused { return lines("Paused. Enter continues.", .soft) }
@@ -57,7 +58,7 @@ extension LessonLines {
       let excess = NumberFormat.dollars(simulation.monthlyPrice - budget)
       return lines("\(excess) over budget. u undoes a change, R restarts the stage.", Style(.stale))
     }
-    if simulation.isChanging { return lines("Your change is under way…", .soft) }
+    if simulation.isChanging { return lines("Applying your change…", .soft) }
     if let held = held(step) { return lines("Holding: \(held)", Style(.fresh)) }
     if let bottleneck = simulation.bottleneck {
       return lines("The bottleneck is now \(bottleneck.title).", .soft)
@@ -68,7 +69,7 @@ extension LessonLines {
   private mutating func addReport(_ report: StageReport, conclusion: String, rows: Int) {
     let table = report.machines + report.service + [report.priceRow]
     if report.machines.isEmpty {
-      first = verdict + [blank] + lines("Your system coped as it was.", .text)
+      first = verdict + [blank] + lines("Your system needed no changes.", .text)
     } else {
       let labelWidth = table.map(\.label.columns).max() ?? 0
       first = table.map { row in

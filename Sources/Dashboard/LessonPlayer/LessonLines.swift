@@ -3,7 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The text of the lesson panel, in two parts: the story, and the learner's current task.
+/// The text of the lesson panel, in two parts: the description of the situation, and the learner's
+/// current task.
 struct LessonLines {
   struct Line: Equatable {
     var text: Phrase
@@ -16,7 +17,7 @@ struct LessonLines {
   let scene: Scene
   let lesson: LessonRunner
 
-  /// - Parameter rows: The height of a column, to which a growth stage fits its explanations.
+  /// - Parameter rows: The height of the panel. Explanations that would exceed it are left out.
   init(_ scene: Scene, _ lesson: LessonRunner, width: Int, rows: Int = .max) {
     self.width = max(8, width)
     self.scene = scene
@@ -45,7 +46,7 @@ struct LessonLines {
 
   var blank: Line { Line(text: "") }
 
-  /// A blank line, then one line of keys with their labels.
+  /// Returns a blank line, followed by a line of keyboard shortcuts with their labels.
   private func keys(_ keys: (String, String)...) -> [Line] { self.keys(keys) }
 
   func keys(_ keys: [(String, String)]) -> [Line] {
@@ -70,7 +71,8 @@ struct LessonLines {
     second += answers(predict)
   }
 
-  /// The choices or the slider, and the keys that operate them.
+  /// Returns the lines in which the learner enters a prediction: a list of choices or a slider,
+  /// followed by its keyboard shortcuts.
   func answers(_ predict: Lesson.Prediction) -> [Line] {
     switch predict.kind {
     case .choices(let choices):
@@ -186,14 +188,15 @@ struct LessonLines {
       case .did(let action):
         "\(ActionRows.label(action, scene.simulation).text): not part of this step."
       case .ended(let action):
-        "\(ActionRows.label(action, scene.simulation).text): this step needs it to stay."
+        "\(ActionRows.label(action, scene.simulation).text): keep it active for this step."
       }
     return lines(text, Style(.stale), mark: "○")
       + keys(("u", "undo"), ("R", "restart the step"))
       .dropFirst()
   }
 
-  /// Adds the hint if it was requested, or offers it if the learner has been idle.
+  /// Adds the lesson step's hint if the learner asked for it. Otherwise, if the learner has been
+  /// idle, shows the keyboard shortcut for the hint.
   private mutating func addHint() {
     guard let step = lesson.step else { return }
     if scene.state.hintStep == lesson.stepIndex {

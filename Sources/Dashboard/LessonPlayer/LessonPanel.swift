@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Shows the current lesson: its story and question, its goals, or its result. A wide panel has two
-/// columns, and a narrow one has one.
+/// Shows the current lesson step: its situation and question, its goals, or its result. The text is
+/// set in two columns if the panel is wide enough.
 enum LessonPanel: Panel {
   static let id = PanelID.lesson
 
@@ -25,8 +25,8 @@ enum LessonPanel: Panel {
 
   static func detail(_ scene: Scene) -> Overlay { Overlay(.lessons) }
 
-  /// Selects a node without leaving the lesson. Nodes may be drawn in a row or in a list, so all
-  /// four arrows work.
+  /// Moves the node selection while the lesson panel keeps the focus. Nodes may be drawn in a row
+  /// or in a list, so all four arrow keys work.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     let move: Move = move == .left ? .up : move == .right ? .down : move
     if !SubjectHosts.move(move, &state, scene) { NodesPanel.move(move, &state, scene) }

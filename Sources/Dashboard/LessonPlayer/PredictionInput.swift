@@ -35,7 +35,7 @@ extension LessonLines {
   /// Compares a prediction with the actual result.
   static func verdict(_ score: PredictionScore) -> String {
     if case .choice = score.answer, score.isCorrect == false {
-      return "No. The answer:  \(score.measured)."
+      return "No. The answer: \(score.measured)."
     }
     return switch score.isCorrect {
     case true? where score.guessed == score.measured: "Right: \(score.measured)."

@@ -18,7 +18,8 @@ enum SubjectHosts: Panel {
     lesson?.trace.subject != nil && OtherServerPanel.tier(simulation) != nil
   }
 
-  /// Moves the selection among these servers. Returns false if none of them is selected.
+  /// Moves the selection among the servers that are not storage nodes. Returns false if no such
+  /// server is selected.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) -> Bool {
     let simulation = scene.simulation
     let others = simulation.everyServer.dropFirst(simulation.storageNodes.count)
@@ -46,8 +47,9 @@ enum SubjectHosts: Panel {
       canvas.put(14, y + 1, truth.glyph, truth.style)
       canvas.text(16, y + 1, truth.word, truth.style, width: 9)
     }
-    // Drop the last metric, the time per request, which is useful only on the request path. A
-    // narrow panel shows the metrics below the servers instead of beside them.
+    // Omit the tier's last metric, the time per request, because it matters only for a tier that
+    // client requests pass through. A narrow panel shows the metrics below the servers instead of
+    // beside them.
     let (x, top) = canvas.width >= 70 ? (35, 1) : (10, hosts.count + 1)
     let metrics = PathText.metrics(tier.name, scene.simulation).dropLast().map { metric in
       (metric.value, String(metric.meaning.prefix { $0 != "," && $0 != ";" }))

@@ -86,7 +86,7 @@ struct ResilienceReportPage: Dialog {
   func draw(_ canvas: inout Canvas) {
     let gap = canvas.height >= 34 ? 1 : 0
     var y = gap
-    if answer.rows.isEmpty { canvas.text(3, y, "Breaking it in every way…", .strong) }
+    if answer.rows.isEmpty { canvas.text(3, y, "Testing every failure…", .strong) }
     for sentence in answer.sentences { y = drawSentence(sentence, &canvas, y) }
     y = max(y, 2 + gap) + gap
     drawHeading(
@@ -191,7 +191,7 @@ struct ResilienceReportPage: Dialog {
 
   /// Draws the advice and returns the next free row.
   private func drawAdvice(_ effects: [[String]], _ canvas: inout Canvas, _ top: Int) -> Int {
-    drawHeading("What would help", "measured on the failure it is meant for", &canvas, top)
+    drawHeading("What would help", "each tested against its target failure", &canvas, top)
     var y = top + 1
     for (index, advice) in results.advice.map(\.advice).enumerated() {
       let price = advice.price.isEmpty ? "" : "  price: \(advice.price)"
@@ -206,7 +206,7 @@ struct ResilienceReportPage: Dialog {
 }
 
 extension Overlay.Kind {
-  /// The results for the cluster that the user described.
+  /// The page of failure test results for the cluster that the user described.
   public static let resilienceReport = Self("own-answer") { overlay, scene, _ in
     guard let results = scene.state.own.results else {
       return UserClusterQuestions(scene.state.own)

@@ -37,15 +37,16 @@ public struct UserClusterForm: Equatable, Sendable {
   /// Whether the next digit extends the current number instead of replacing it.
   private var isTyping = false
   private(set) var preview = Preview()
-  /// A status message about the last paste into the form. The pasted text is the output of a
-  /// command. The next change to the form clears the message.
+  /// The status message that is shown after the user pastes the output of a database command into
+  /// the form. The next change to the form clears the message.
   private(set) var pasted: String?
-  /// The test results. The main loop updates them while it measures.
+  /// The results of injecting faults into the user's cluster. The main loop updates the results as
+  /// the tests run.
   public var results: ResilienceResults?
 
   public init() {}
 
-  /// The fields that matter for this cluster, in order.
+  /// The form fields that apply to the user's cluster, in display order.
   var fields: [Field] {
     var fields = [Field.product] + cluster.locations.indices.map { .location($0) }
     if cluster.askedRacks != nil { fields.append(.racks) }
@@ -237,7 +238,7 @@ public struct UserClusterForm: Equatable, Sendable {
     return nil
   }
 
-  /// Adopts the cluster that the advice recommends.
+  /// Replaces the form's cluster with the configuration that `advice` recommends.
   mutating func apply(_ advice: ClusterAdvice) {
     cluster = advice.cluster
     results = nil

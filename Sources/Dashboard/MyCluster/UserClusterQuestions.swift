@@ -295,7 +295,7 @@ struct UserClusterQuestions: Dialog {
       }
       return
         "A failover needs \(votes.all / 2 + 1) of \(counted(votes.all, "vote")), and \(location.name) "
-        + "has \(votes.there). Without it, there is no majority."
+        + "has \(votes.there). Without that data center, there is no majority."
     }
     if cluster.product.engine == .raft {
       return "A majority must agree: \(needed) of the \(replicas) replicas of a key."

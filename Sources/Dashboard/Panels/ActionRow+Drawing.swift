@@ -9,7 +9,7 @@ extension ActionRows.Row {
     let start = .soft(NumberFormat.clock(wholeSeconds: at) + "  ") + mark + " "
     let fits = start.columns + label.columns + (details.first?.columns ?? 0) + 4 <= canvas.width
     let end = canvas.phrase(1, y, start + (fits ? label : .strong(short)), end: canvas.width - 1)
-    // Align the costs of all rows if there is room.
+    // Start the details in the same column in every row, if there is room.
     let aligned = min(
       canvas.width >= 100 ? 34 : 21, canvas.width - 1 - (details.first?.columns ?? 0))
     var x = max(end + 2, aligned)

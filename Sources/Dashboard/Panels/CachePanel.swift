@@ -26,8 +26,8 @@ enum CachePanel: Panel {
     return servers.contains(state.cacheServer) ? state.cacheServer : servers[0]
   }
 
-  /// Whether the cache panel has anything to show. If the cluster has no cache, the panel can show
-  /// leaders or another kind of server instead.
+  /// Whether the cache panel has anything to show. If the cluster has no cache, the panel can
+  /// instead show the leaders of the replica groups or another kind of server.
   static func hasContent(_ simulation: Simulation) -> Bool {
     simulation.settings.cache.enabled || LeadershipView.isShown(simulation)
       || OtherServerPanel.tier(simulation) != nil
@@ -76,7 +76,7 @@ enum CachePanel: Panel {
     NumberFormat.percent(scene.simulation.metrics.recent[location].hitRatio.latest, decimals: 0)
   }
 
-  /// Draws the recent hit ratio as an area.
+  /// Draws a location's recent cache hit ratio as an area chart.
   static func drawArea(
     _ scene: Scene, _ canvas: inout Canvas, _ location: Int, _ area: Rect,
     seconds: Double = OutcomeChart.span, on background: Role = .page

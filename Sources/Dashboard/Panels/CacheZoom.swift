@@ -21,8 +21,8 @@ enum CacheZoom {
   /// Explains how the caches offload the database, or why they currently can't.
   private static func headline(_ scene: Scene) -> Phrase {
     let names = scene.simulation.shortLocationNames
-    // Keys that are unreachable in the database limit the cache too, because a cache miss must read
-    // from the database.
+    // If the database can't serve some keys, the cache is affected too, because every cache miss
+    // must read from the database.
     if let location = names.indices.min(by: { scene.usable[$0] < scene.usable[$1] }),
       scene.usable[location] < 0.99, !scene.hidesCause
     {

@@ -3,8 +3,8 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// Shows what clients get: a headline, availability, stale reads, latency and a chart. The other
-/// panels explain why.
+/// Shows how the cluster is serving its clients: a one-line summary, the availability, stale reads,
+/// latency and a chart of request outcomes. The other panels explain these results.
 enum ClientsPanel: Panel {
   static let id = PanelID.clients
 
@@ -46,7 +46,8 @@ enum ClientsPanel: Panel {
     }
   }
 
-  /// In a short panel, the headline is in the title row.
+  /// Whether the panel is tall enough to give its one-line summary a separate row. In a shorter
+  /// panel, the summary is in the title row.
   private static func hasHeadlineRow(_ panel: Rect) -> Bool { panel.height >= 5 }
 
   private static func chartArea(_ panel: Rect) -> Rect {
@@ -54,9 +55,9 @@ enum ClientsPanel: Panel {
     return panel.inset(left: panel.width >= 100 ? 24 : 21, top: top, right: 1)
   }
 
-  /// The chart's time range in seconds. Normally, the time before the run began is filled with
-  /// simulated traffic. That would take too long for a large cluster, so its time range grows with
-  /// the run instead.
+  /// The chart's time range in seconds. Normally, the chart shows simulated traffic for the time
+  /// before the run began. Simulating that traffic would take too long for a large cluster, so the
+  /// range grows with the run instead.
   private static func seconds(_ scene: Scene) -> Double {
     NodeGridView.isShown(scene)
       ? min(OutcomeChart.span, max(5, scene.now.seconds.rounded(.up))) : OutcomeChart.span
@@ -123,15 +124,15 @@ enum ClientsPanel: Panel {
 
   // MARK: The chart
 
-  /// The chart's three colors and what they mean.
+  /// The legend for the chart of request outcomes.
   static let legend = [(Role.freshArea, "fresh"), (.staleArea, "stale"), (.failedArea, "failed")]
     .reduce(Phrase()) { phrase, kind in
       phrase + Phrase(phrase.isEmpty ? "" : "  ") + Phrase("■", Style(kind.0, shade: 15))
         + .soft(" " + kind.1)
     }
 
-  /// Draws the stacked chart, with the user's actions marked in its last row. If the chart is
-  /// short, the marks are drawn on top of it.
+  /// Draws the stacked chart of request outcomes, and marks the user's actions on a time axis below
+  /// it. If there is no room for the axis, the marks are drawn over the chart's last row.
   static func drawChart(_ scene: Scene, _ canvas: inout Canvas, seconds: Double = OutcomeChart.span)
   {
     guard canvas.width > 2, canvas.height > 1 else { return }

@@ -13,7 +13,7 @@ enum CostPanel: Panel {
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if NodeGridView.showsGossipSpread(scene), canvas.height >= 5 {
-      drawTitle("How the news spreads", note: NodeGridView.legend(scene), scene, &canvas)
+      drawTitle("How gossip spreads", note: NodeGridView.legend(scene), scene, &canvas)
       NodeGridView.drawGossipSpread(scene, &canvas)
       if scene.state.line == nil, let message = scene.state.message {
         canvas.fill(Rect(x: 0, y: canvas.height - 1, width: canvas.width, height: 1))
@@ -62,9 +62,9 @@ enum CostPanel: Panel {
   private static func whyColumn(_ canvas: Canvas) -> Int { canvas.width >= 100 ? 8 : 6 }
 
   /// Draws the latest actions, the causes of failures, two bars that compare the current and
-  /// alternative settings, and the suggested keys. If the panel is too short, the older actions are
-  /// dropped first, then the keys, then the bars. If there is a message, it replaces the keys in
-  /// the last row.
+  /// alternative settings, and suggested keyboard shortcuts. If the panel is too short, the older
+  /// actions are dropped first, then the shortcuts, then the bars. A status message replaces the
+  /// shortcuts in the last row.
   private static func drawExplanation(
     _ rows: [ActionRows.Row], _ choice: ChoiceBars?, _ scene: Scene, _ canvas: inout Canvas,
     hasMessage: Bool
@@ -90,7 +90,8 @@ enum CostPanel: Panel {
     draw(keys, &canvas, min(height, y + (bars == nil ? 0 : 3)))
   }
 
-  /// Draws the convergence of the replicas, with the "Why" explanation below it.
+  /// Draws how the replicas converge after a fault. A line below the chart explains any remaining
+  /// failures or stale reads.
   private static func drawRecovery(
     _ rows: [ActionRows.Row], _ scene: Scene, _ canvas: inout Canvas, hasMessage: Bool
   ) {

@@ -2,7 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Lists the most requested keys with their replicas, and the locations that can serve each.
+/// Lists the most requested database keys. Each row shows a key's replicas and the locations whose
+/// clients can read and write the key.
 enum HotKeys {
   /// Returns the keys that were requested in the last 10s, hottest first, each with its share of
   /// the requests. Also returns the number of distinct keys.

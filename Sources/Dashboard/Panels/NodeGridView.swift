@@ -7,7 +7,8 @@ import Formatting
 enum NodeGridView {
   static func isShown(_ scene: Scene) -> Bool { scene.present >= GossipSnapshot.minNodes }
 
-  /// Whether the cluster is large, and a panel of this size has room for all its squares.
+  /// Whether the nodes can be drawn as a grid of squares. This requires a large cluster and a panel
+  /// with room for every node.
   static func fits(_ scene: Scene, _ size: Size) -> Bool {
     isShown(scene) && size.height >= 6 && grid(scene, size).isComplete
   }
@@ -152,7 +153,7 @@ enum NodeGridView {
       events.append((half, "half of all nodes know", "half of all nodes will know"))
     }
     if let all = record.time(of: 1, of: scene.up) ?? fault.agreement {
-      events.append((all, "everybody knows", "everybody will know"))
+      events.append((all, "all nodes know", "all nodes will know"))
     }
     var takeaway: [Phrase] = [.strong("Each node tells only a few others.")]
     if case .partitioned(_, let since) = scene.situation.status {

@@ -65,7 +65,8 @@ enum NodesPanel: Panel {
       ?? .summary(GossipSummary(groups, selected: scene.selected, name: name, in: area))
   }
 
-  /// The number of rows reserved for events in a tall, zoomed panel.
+  /// The number of rows reserved for recent membership events when the panel is full screen and
+  /// tall.
   private static let zoomedEvents = 2
 
   private static func nameWidth(_ scene: Scene) -> Int {

@@ -2,10 +2,10 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The lower part of the full-screen nodes panel. It has one line per node, which shows whose
-/// heartbeats the node receives and how many requests it served in the last 30s.
+/// The lower part of the full-screen gossip panel. Each node has a line that shows whose heartbeats
+/// the node receives and how many requests it served in the last 30s.
 struct NodesZoom {
-  /// Indices into the scene's nodes, one for each row.
+  /// The node in each row of the table, as an index into `scene.nodes`.
   private let nodes: [Int]
   /// The total number of nodes, including those that don't fit in the table.
   private let total: Int

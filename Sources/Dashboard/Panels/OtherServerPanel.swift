@@ -2,9 +2,9 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Shows the counters of a server outside the storage cluster, such as a database or a queue.
-/// Without a web tier, this replaces the cache panel. With a web tier, the server's details show
-/// these counters.
+/// Shows the counters of a server outside the storage cluster, such as a SQL database or a message
+/// queue. If the cluster has no web tier, this view replaces the cache panel. Otherwise the
+/// counters appear in the server's details dialog.
 enum OtherServerPanel {
   static func tier(_ simulation: Simulation) -> TierCatalog.Record? {
     simulation.hasWebTier ? nil : TierCatalog.all.first { $0.flow(simulation) != nil }
@@ -13,7 +13,8 @@ enum OtherServerPanel {
   static func draw(_ tier: TierCatalog.Record, _ scene: Scene, _ canvas: inout Canvas) {
     let simulation = scene.simulation
     let title = tier.name.prefix(1).uppercased() + tier.name.dropFirst()
-    // The last metric, the time per request, is useful only on the request path.
+    // Omit the tier's last metric, the time per request, because it matters only for a tier that
+    // client requests pass through.
     let metrics = tier.definitions.dropLast().map { metric in
       let value = metric.value(simulation)
       return (

@@ -13,7 +13,8 @@ struct QuorumControls {
     (self.scene, self.width, storage) = (scene, width, scene.settings.storage)
   }
 
-  /// The number of replicas, or nil for a consistency level that counts them by location.
+  /// Returns the value of N, R or W as a number of replicas. Returns nil for a consistency level
+  /// that counts replicas per location.
   private func value(_ field: QuorumField) -> Int? {
     switch field {
     case .n: storage.n

@@ -23,8 +23,8 @@ enum QuorumPanel: Panel {
     state.quorumField = QuorumField(rawValue: next)!
   }
 
-  /// The replica group that stores the database key that the user follows, or nil if the engine has
-  /// no groups.
+  /// Returns the replica group that stores the database key that the user is tracking, or nil if
+  /// the engine has no replica groups.
   static func group(_ scene: Scene) -> Int? {
     scene.simulation.group(ofKey: scene.state.followedKey)
   }

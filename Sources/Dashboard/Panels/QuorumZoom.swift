@@ -7,7 +7,8 @@ import Formatting
 struct QuorumZoom {
   private let scene: Scene
   let controlsArea: Rect
-  /// Each of these areas is empty if its section is not shown.
+  /// The areas for the R x W grid and for the list of the hottest keys. An area is empty if its
+  /// section is not shown.
   private let gridArea: Rect
   private let keysArea: Rect
 
@@ -105,8 +106,9 @@ struct QuorumZoom {
     )
   }
 
-  /// A warning about the best combination of R and W, which is the one with the most fresh
-  /// responses. The warning is shown if that combination serves reads but most of its writes fail.
+  /// A warning that the best-looking combination of R and W serves reads but fails most writes. The
+  /// best-looking combination is the one with the most fresh responses. The phrase is empty if no
+  /// warning is needed.
   private var readOnlyWarning: Phrase {
     guard
       let best = scene.quorumSweep.max(by: {

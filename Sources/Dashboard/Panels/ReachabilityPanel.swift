@@ -46,8 +46,9 @@ enum ReachabilityPanel: Panel {
     }
   }
 
-  /// Draws a square if the receiver gets the sender's heartbeats, and dots if not. A cell wider
-  /// than two columns leaves its last column and half a row blank as a gap.
+  /// Draws one cell of the matrix: a square if the receiver gets the sender's heartbeats, and dots
+  /// if not. A large cell leaves its last column and half a row blank, to separate it from its
+  /// neighbors.
   static func drawPair(
     _ scene: Scene, from sender: HostView, to receiver: HostView, _ size: Size,
     _ canvas: inout Canvas, _ x: Int, _ y: Int

@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// After a partition heals, shows how many keys still have divergent replicas and when they will
-/// converge.
+/// After a fault has been healed, shows how many keys still have divergent replicas and when those
+/// replicas will converge.
 enum RecoveryView {
   static func draw(_ scene: Scene, _ rows: [ActionRows.Row], _ canvas: inout Canvas) {
     guard let heal = rows.first else { return }

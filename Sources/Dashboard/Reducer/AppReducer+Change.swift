@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-// Changes to the cluster. Faults go through `ActionGrammar`, so a fault added to the catalog needs
-// no code here.
+// These methods apply the user's changes to the cluster. Faults are parsed by `ActionGrammar`, so
+// adding a fault to the catalog requires no code here.
 extension AppReducer {
   var names: ActionNames { ActionNames(of: simulation) }
 
@@ -111,8 +111,9 @@ extension AppReducer {
   }
 
   private mutating func undo() {
-    // In a lesson, undoing a wrong key press restores the exact earlier state. This also removes
-    // the action's side effects, such as a backlog or a stale replica.
+    // If the learner took an action that the lesson didn't ask for, undo it by restoring the exact
+    // earlier state. This also removes the action's side effects, such as a backlog or a stale
+    // replica.
     let isExact = context.lesson?.detour != nil
     // Changes made in earlier lesson steps can't be undone.
     let first = context.lesson.flatMap { $0.stage == .done ? nil : $0.start.now } ?? .zero
@@ -129,7 +130,8 @@ extension AppReducer {
         return
       case .actions(let inverse)?: commands += inverse.map { .inject($0) }
       }
-      // One key press may change both R and W or end several faults, and one undo reverts them all.
+      // A single key press can change both R and W, or heal several faults. A single undo reverts
+      // all of those changes.
       if let other = state.undo.last, other.at == record.at, record.isOneOfSeveral(like: other) {
         continue
       }
@@ -145,8 +147,9 @@ extension AppReducer {
     if active.isEmpty { say(.note, "nothing to heal") }
   }
 
-  /// Toggles between availability and consistency. This switches R and W between one replica and a
-  /// majority or, with a primary, turns fencing on or off.
+  /// Switches between favoring availability and favoring consistency. With leaderless replication,
+  /// R and W switch between one replica and a majority. With a primary, fencing is turned on or
+  /// off.
   private mutating func toggleQuorum() {
     let storage = simulation.settings.storage
     let choice = simulation.settings.oppositeCAPSettings
@@ -194,7 +197,7 @@ extension AppReducer {
 }
 
 extension HostView {
-  /// Whether `recover` would change this host.
+  /// Whether this host has a fault that the `recover` action would end.
   var isFaulty: Bool {
     state == .killed || state == .frozen || slowFactor > 1 || gray || isSkewed
   }

@@ -57,7 +57,7 @@ extension AppReducer {
     }
   }
 
-  /// Selects the next node whose name contains the last search.
+  /// Selects the next or previous node whose name contains the text of the last search.
   mutating func selectMatch(forward: Bool) {
     let nodes = scene.nodes
     guard !nodes.isEmpty else { return }

@@ -40,7 +40,8 @@ extension AppReducer {
     state.overlays[last].amount = 0
   }
 
-  /// In dialogs without a filter, letters move the selection and some global keys still work.
+  /// Handles a key in a dialog that has no filter field. Movement keys move the selection, and some
+  /// global shortcuts still work.
   private mutating func forward(_ key: Key) {
     switch Keymap.record(for: key, focus: state.focus)?.intent {
     case .move(let move)?: moveRow(move)

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// A completion at the prompt.
+/// An autocomplete suggestion for the command prompt.
 struct PromptChoice: Equatable {
   let text: String
   let meaning: String
@@ -11,17 +11,18 @@ struct PromptChoice: Equatable {
 
 // This extension handles the input line at the bottom of the screen.
 extension AppReducer {
-  /// The prompt commands that take an argument. Every other command is equivalent to a keyboard
-  /// shortcut.
+  /// The prompt's own commands that take an argument. Any other command is either an action on the
+  /// cluster or the equivalent of a keyboard shortcut.
   private static let words: [(word: String, meaning: String)] = [
     ("speed", "virtual seconds per second, 0.1 to 100"),
-    ("follow", "a key: the ring shows its replicas"),
-    ("select", "a node"), ("observe", "see the cluster as this node does"),
+    ("follow", "show a key's replicas on the ring"),
+    ("select", "select a node"), ("observe", "show a node's view of the cluster"),
     ("lesson", "start a lesson by its id"),
-    ("open", "another cluster, by name or file; without a name: list them"),
+    ("open", "open a cluster by name or file, or list all clusters"),
   ]
 
-  /// Completions for the text, actions first.
+  /// Returns the autocomplete suggestions for the text at the prompt. Actions on the cluster are
+  /// listed first.
   static func choices(
     _ text: String, _ simulation: Simulation, _ lessons: [LessonEntry]
   ) -> [PromptChoice] {
@@ -79,7 +80,8 @@ extension AppReducer {
     state.line = line
   }
 
-  /// Moves through completions, or through the history if nothing is typed yet.
+  /// Steps through the autocomplete suggestions, or through the command history if nothing has been
+  /// typed yet.
   private mutating func walk(_ key: Key, _ line: inout LineEntry) {
     guard line.purpose == .command else { return }
     if (key == .up || key == .down) && (line.input.text.isEmpty || line.historyIndex > 0) {
@@ -149,7 +151,7 @@ extension AppReducer {
       guard line.offer == nil else { return commands.append(.openWith([change])) }
       state.line = line
       state.line?.offer =
-        "This setting needs a restart. Enter restarts the cluster with it; b returns."
+        "This setting needs a restart. Press Enter to restart, then b to go back."
       return
     } else if FaultCatalog.find(parts[0]) == nil {
       let known =

@@ -2,16 +2,16 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-/// Turns keys into state changes and commands for the main loop. It is pure: it uses no terminal,
-/// clock or files, and only reads the simulation.
+/// Turns key presses into state changes and commands for the main loop. The reducer is pure: it
+/// uses no terminal, clock or files, and it never changes the simulation.
 public struct AppReducer {
   var state: AppState
   let simulation: Simulation
   let context: ReducerContext
   var commands: [AppCommand] = []
 
-  /// Applies one key. The main loop carries out the commands, and calls `refused` if an `.inject`
-  /// fails.
+  /// Handles one key press and returns the resulting commands. The main loop executes the commands,
+  /// and calls `refused` if an `.inject` command fails.
   public static func reduce(
     _ state: inout AppState, _ key: Key, _ simulation: Simulation, _ context: ReducerContext
   ) -> [AppCommand] {
@@ -44,8 +44,8 @@ public struct AppReducer {
     state.focus = lesson?.isGrowth == true ? .path : .lesson
   }
 
-  /// Selects the bottleneck in the diagram, so that the next keypress acts on it. Call this when a
-  /// growth stage starts to accept the learner's changes.
+  /// Selects the bottleneck in the system diagram, so that the next key press acts on it. Call this
+  /// when a lesson has raised the traffic and the learner may start to change the system.
   public static func loadHasRisen(_ state: inout AppState, _ simulation: Simulation) {
     state.focus = .path
     switch simulation.bottleneck {
@@ -75,7 +75,8 @@ public struct AppReducer {
 
   var hasLesson: Bool { context.lesson != nil }
 
-  /// A lightweight scene for working out selections. It omits the data that only drawing needs.
+  /// A lightweight `Scene` for determining what is selected. It omits the data that only drawing
+  /// needs.
   var scene: Scene { Scene(simulation, state, lesson: context.lesson) }
 
   mutating func handle(_ key: Key) {
@@ -132,7 +133,8 @@ public struct AppReducer {
 
   mutating func say(_ kind: Message.Kind, _ text: String) { state.message = Message(kind, text) }
 
-  /// Carries out an intent, whether it comes from a key, the help or the prompt.
+  /// Performs the operation that the user requested with a keyboard shortcut, in the help dialog or
+  /// at the prompt.
   mutating func perform(_ intent: Intent) {
     switch intent {
     case .show(let kind):
@@ -185,7 +187,7 @@ extension AppReducer {
       if state.isPaused {
         commands.append(.step)
       } else {
-        say(.note, "pause first (Space), then . runs one event")
+        say(.note, "pause first (Space), then press . to run one event")
       }
     case .seek(let seconds):
       // Pause when seeking, or the simulation would immediately run past the target time.

@@ -3,7 +3,8 @@ import CellUI
 // This extension finds the keyboard shortcut drawn at a point. Shortcuts are clickable wherever
 // they appear: in the footer, titles, sentences and dialogs.
 extension CellGrid {
-  /// The key drawn at `point`, or the key whose label is at `point`. Returns nil if there is none.
+  /// Returns the keyboard shortcut whose name or label is drawn at `point`, or nil if there is
+  /// none.
   public func key(at point: Point) -> Key? {
     guard point.y >= 0, point.y < height, point.x >= 0, point.x < width else { return nil }
     var x = point.x

@@ -3,10 +3,10 @@ import Scenarios
 
 /// What the reducer must know besides the state and the simulation.
 public struct ReducerContext {
-  /// The size of the screen, to resolve clicks.
+  /// The size of the screen, which is needed to find what the user clicked.
   public var size: Size
   public var lesson: LessonRunner?
-  /// The screen as currently displayed, which is used to resolve clicks.
+  /// The cells that are currently on the screen, which are needed to find what the user clicked.
   public var shown: CellGrid?
   private let list: () -> [LessonEntry]
   /// All lessons, in order.

@@ -51,9 +51,9 @@ struct Dial {
   /// The bit of each dot in a braille character, row by row.
   private static let bits: [UInt32] = [1, 8, 2, 16, 4, 32, 64, 128]
 
-  /// Draws the dots between two radii, and returns the cells that it used.
+  /// Draws the braille dots that lie between two radii, and returns the cells that were drawn.
   ///
-  /// - Parameter ink: The ink of the dot at an angle and a radius, or nil to leave it blank.
+  /// - Parameter ink: Returns the style of the dot at an angle and a radius, or nil for no dot.
   func draw(
     _ radii: ClosedRange<Double>, _ canvas: inout Canvas, ink: (Double, Double) -> Ink?
   ) -> Set<Point> {

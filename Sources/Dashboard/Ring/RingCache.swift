@@ -1,6 +1,7 @@
 import ClusterSim
 
-/// Keeps the ring's model between frames, because building it visits every token.
+/// Caches the hash ring's `RingModel` between frames, because building the model visits every
+/// token.
 final class RingCache {
   private struct Inputs: Equatable {
     let placement: ClusterPlacement

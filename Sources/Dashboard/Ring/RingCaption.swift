@@ -4,7 +4,7 @@ import Formatting
 
 /// The caption that describes what the diagram of the hash ring currently shows.
 struct RingCaption {
-  /// Short lines for the middle of the ring, most important first.
+  /// The caption as short lines that fit in the middle of the ring diagram, most important first.
   let lines: [Phrase]
   /// The ring's caption written as full sentences, most important first.
   let sentences: [Phrase]

@@ -3,15 +3,15 @@ import ClusterSim
 import Formatting
 
 /// Draws the key space as a circle. Each arc is labeled with the name of the node that owns it, and
-/// has the color of that node's location. The inside of the circle shows how the tracked database
-/// key finds its replicas. During a partition, it shows a concentric ring for each location
-/// instead.
+/// has the color of that node's location. The inside of the circle shows the clockwise search for
+/// one key's replicas. During a partition, the inside instead has a concentric ring for each
+/// location, which shows the keys that the location's clients can use.
 struct RingFigure {
   private let scene: Scene
   private let marks: RingMarks
   private var model: RingModel { marks.model }
   private let dial: Dial
-  /// The outer and inner radius of the arcs.
+  /// The outer and inner radii of the ring's arcs, in braille dots.
   private let outer: Double
   private let inner: Double
   /// Whether the ring's arcs are too short to tell apart. If so, highlights are drawn on a rim
@@ -128,10 +128,10 @@ struct RingFigure {
     }
   }
 
-  /// The angle of one dot on the circle, in turns.
+  /// The angle that one braille dot covers on the circle, as a fraction of a full turn.
   private var dot: Double { 1 / (outer * 2 * .pi) }
 
-  /// The clockwise distance between two positions, in turns.
+  /// The clockwise distance between two positions on the ring, as a fraction of a full turn.
   private static func distance(from start: Double, to end: Double) -> Double {
     end - start - (end - start).rounded(.down)
   }
@@ -157,7 +157,8 @@ struct RingFigure {
     }
   }
 
-  /// Neighboring arcs alternate between two shades.
+  /// Returns the style of a ring arc that is not highlighted. Neighboring arcs alternate between
+  /// two shades.
   private func plainStyle(_ index: Int) -> Style {
     Style(marks.role(model.arcs[index].owner), shade: isDense ? 3 : index % 2 == 0 ? 0 : 7)
   }
@@ -222,7 +223,7 @@ struct RingFigure {
     }
   }
 
-  /// The wordings of an arc's label, longest first.
+  /// Returns the alternative texts for an arc's label, longest first.
   private func texts(_ arc: RingModel.Arc) -> [Phrase] {
     let mark = marks.mark(arc)
     let style =

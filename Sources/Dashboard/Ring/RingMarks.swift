@@ -32,8 +32,8 @@ struct RingMarks {
     if isDown { return .down }
     if arc.previousOwner != nil { return .moved }
     if let shardMove { return range.shard?.index == shardMove.shard - 1 ? .moved : .plain }
-    // Highlight only one kind of arc in white at a time. Arcs whose keys are moving take priority
-    // over the selected node's arcs.
+    // Moving arcs and selected arcs are both drawn in white, so highlight only one kind at a time.
+    // Moving arcs take priority.
     return model.movedShare == 0 && isSelected(arc) ? .selected : .plain
   }
 
@@ -52,7 +52,8 @@ struct RingMarks {
     node.flatMap { nodes[$0] }.map { .location($0.location) } ?? .soft
   }
 
-  /// A node's name in the color of its location, or marked as down.
+  /// Returns a node's name in the color of its location. If the node is down, its name is red and
+  /// has a cross before it.
   func label(_ node: NodeID) -> Phrase {
     down.contains(node) ? .bold("✗" + name(node), .failed) : .bold(name(node), role(node))
   }

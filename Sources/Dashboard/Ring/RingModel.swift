@@ -2,13 +2,14 @@ import ClusterSim
 
 /// Records which node owns which keys, and which keys change owner in a rebalance.
 struct RingModel {
-  /// A stretch of the key space with one owner. It starts where the arc before it ends.
+  /// A contiguous range of the key space with one owner. Each arc starts where the previous arc
+  /// ends.
   struct Arc {
     let end: Double
     let share: Double
     /// The first replica or, with shards, the leader. Nil for a shard without a single leader.
     let owner: NodeID?
-    /// The owner before the rebalance, or nil if the arc doesn't change hands.
+    /// The arc's owner before the rebalance, or nil if its owner doesn't change.
     var previousOwner: NodeID?
     /// The index of the key range in `target` that contains this arc.
     let range: Int
@@ -28,13 +29,13 @@ struct RingModel {
   /// is the fraction that each node takes over. A node may do both.
   private(set) var given: [NodeID: Double] = [:]
   private(set) var taken: [NodeID: Double] = [:]
-  /// The share of the key space that changes hands.
+  /// The share of the key space whose owner changes in the rebalance.
   private(set) var movedShare = 0.0
 
   /// How long a finished rebalance stays on the screen.
   static let lingerTime = SimDuration.seconds(20)
 
-  /// The rebalance that is streaming or has just finished.
+  /// Returns the rebalance that is in progress or has recently finished, if any.
   static func rebalance(_ simulation: Simulation) -> Rebalance? {
     simulation.rebalance.flatMap { rebalance in
       rebalance.endedAt.map { simulation.now - $0 < lingerTime } ?? true ? rebalance : nil

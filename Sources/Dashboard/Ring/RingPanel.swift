@@ -79,7 +79,7 @@ enum RingPanel: Panel {
       end: width + 1)
   }
 
-  /// The name of the picture, and alternative notes about it, from longest to shortest.
+  /// Returns the panel's title, and alternative notes for the title row from longest to shortest.
   private static func heading(_ scene: Scene, _ marks: RingMarks) -> (String, [String]) {
     guard marks.model.target.form != .shards else {
       let shards = counted(marks.model.arcs.count, "shard")

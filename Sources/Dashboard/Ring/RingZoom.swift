@@ -11,7 +11,7 @@ struct RingZoom {
   private let scene: Scene
   private let marks: RingMarks
   let pictureArea: Rect
-  /// Each frame includes the section's title row.
+  /// The visible sections and their rectangles. Each rectangle includes the section's title row.
   private var sections: [(section: Section, frame: Rect)] = []
   /// The nodes that own keys now or did before the rebalance, as indices into `scene.nodes`.
   private let owners: [Int]
@@ -67,7 +67,8 @@ struct RingZoom {
 
   // MARK: Ownership
 
-  /// The nodes that fit in a section of this height, around the selected one.
+  /// Returns as many nodes as fit in a list of this height. The list is centered on the selected
+  /// node if possible.
   private func listed(height: Int) -> ArraySlice<Int> {
     let count = min(owners.count, height - 1)
     let first = (owners.firstIndex(of: scene.selected) ?? 0) - count / 2

@@ -7,9 +7,9 @@ public enum AppCommand: Equatable, Sendable {
   /// Inject the action at the current virtual time. If that throws, the main loop calls
   /// `AppReducer.refused`.
   case inject(Action)
-  /// Run exactly one visible event.
+  /// Advance the simulation by one event, skipping events that the dashboard doesn't show.
   case step
-  /// Seek by this much virtual time; negative goes back.
+  /// Jump forward by this much virtual time. A negative duration rewinds.
   case seek(SimDuration)
   /// Return to the latest time of the run.
   case seekLive
@@ -20,7 +20,8 @@ public enum AppCommand: Equatable, Sendable {
   case switchFork
   /// Store summaries of the run's two branches in `AppState.forks`, and then show the comparison.
   case compareForks
-  /// Run the cluster for this long without and with the action, then show the two forks.
+  /// Simulate the cluster for the given duration twice, with and without the action. Then show the
+  /// two runs side by side.
   case preview(Action, for: SimDuration)
   case quit
   /// Redraw the whole screen.
@@ -44,7 +45,7 @@ public enum AppCommand: Equatable, Sendable {
   case openEngine(Settings.Engine)
   /// Reopen this cluster with other settings, each given as `PATH=VALUE`.
   case openWith([String])
-  /// Open a new cluster.
+  /// Open a new cluster with this configuration.
   case openCluster(ClusterConfiguration, name: String)
   /// Open a new cluster, run it for this long, and show the latest failed or stale request.
   case openIncident(ClusterConfiguration, name: String, after: SimDuration)
@@ -61,7 +62,8 @@ public enum AppCommand: Equatable, Sendable {
   /// Return to the previous cluster, in the state in which it was left.
   case returnToCluster
 
-  /// Whether the command depends on the current time, so that a running seek must finish first.
+  /// Whether the command depends on the current virtual time. If so, any jump in time that is in
+  /// progress must finish before the command runs.
   public var dependsOnCurrentTime: Bool {
     switch self {
     case .inject, .revert, .switchFork, .compareForks, .preview, .step, .lesson: true
@@ -79,7 +81,7 @@ public enum LessonCommand: Equatable, Sendable {
   case build([String])
   /// Continue to the next step or, after the last step, to the next lesson.
   case next
-  /// Restart the step, including the cluster.
+  /// Restart the lesson step, and restore the cluster to its state at the start of the step.
   case retry
   /// Do the step's actions for the learner, and show the result.
   case skip

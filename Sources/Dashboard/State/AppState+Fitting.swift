@@ -1,9 +1,9 @@
 import ClusterSim
 
 extension AppState {
-  /// Returns a copy of the state without any selections that refer to things that don't exist, such
-  /// as a node that had not yet joined at the time shown. All drawing and all actions read the
-  /// state through this method.
+  /// Returns a copy of the state with invalid selections reset. For example, after a rewind the
+  /// selected node may not have joined the cluster yet. All drawing and all actions read the state
+  /// through this method.
   func fitting(_ simulation: Simulation) -> AppState {
     var state = self
     func exists(_ node: NodeID?) -> Bool { node.map(simulation.storageNodes.contains) ?? true }

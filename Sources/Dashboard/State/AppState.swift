@@ -4,18 +4,18 @@ import ClusterSim
 /// Everything the screen depends on besides the simulation and the lesson: focus, selections, input
 /// and dialogs. Only `AppReducer` changes it, except for fields that the main loop sets.
 public struct AppState: Equatable, Sendable {
-  // The panel that has the focus.
+  /// The panel that has the keyboard focus.
   public var focus = PanelID.clients
   public var isZoomed = false
 
-  // The selected server, which is usually a storage node. Nil means the first node.
+  /// The selected server, which is usually a storage node. Nil means the first node.
   public var selectedNode: NodeID?
   /// The node whose membership table is shown; nil means the first running node.
   public var observer: NodeID?
-  /// The key whose replicas are shown.
+  /// The database key whose replicas the dashboard shows.
   public var followedKey = "user:1"
-  /// The index of the selected location in the panels that show one location at a time (panels 5, 7
-  /// and 8).
+  /// The index of the selected location. It determines which cache server is selected and which
+  /// clients the details dialog describes.
   public var location = 0
   /// The index of the cache server that is selected in the cache panel.
   public var cacheServer = 0
@@ -24,12 +24,12 @@ public struct AppState: Equatable, Sendable {
   /// A number of tokens per node to preview in the zoomed ring, instead of the cluster's actual
   /// number.
   var previewTokens: Int?
-  /// Only nodes whose name contains this are listed.
+  /// The filter text for the gossip panel. A node is listed only if its name contains this text.
   public var nodeFilter = ""
   /// The text of the last search.
   public var searched = ""
 
-  // Whether virtual time is paused.
+  /// Whether virtual time is paused.
   public var isPaused = false
   /// The requested speed in virtual seconds per second, 0.1 to 100.
   public var speed = 1.0
@@ -38,7 +38,8 @@ public struct AppState: Equatable, Sendable {
   /// The latest simulated time that the run has reached. The main loop sets this only while the
   /// user has rewound to an earlier time.
   public var liveEdge: Instant?
-  /// The target of a seek that is still running; set by the main loop.
+  /// The virtual time that the simulation is jumping to, or nil if no jump is in progress. The main
+  /// loop sets this.
   public var destination: Instant?
   /// Whether the run has another timeline (fork) that the user can switch to. The main loop sets
   /// this.
@@ -48,14 +49,16 @@ public struct AppState: Equatable, Sendable {
   public var hasAlternativeFork = false
   /// Summaries of the run's two timelines (forks). The main loop sets them on `.compareForks`.
   public var forks: [ForkSummary] = []
-  /// What the last single step did; set by the main loop, and cleared by the next key.
+  /// The event that ran when the user last stepped through the simulation one event at a time. The
+  /// main loop sets this, and the next key press clears it.
   public var step: StepView?
 
-  // `overlays` holds the open dialogs, with the topmost one last. `line` is the input line.
+  /// The open dialogs, with the topmost dialog last.
   public var overlays: [Overlay] = []
   public var line: LineEntry?
   public var message: Message?
-  /// The trace number of the user's pending read or write. Set by the main loop.
+  /// The trace number of the read or write that the user started, while that request is in flight.
+  /// The main loop sets this.
   public var pendingOperation: UInt64?
   /// Lines typed at the prompt, oldest first, at most `historyLimit`.
   public var history: [String] = []
@@ -81,7 +84,7 @@ public struct AppState: Equatable, Sendable {
   /// no entry if it was typed at the prompt, scheduled, or chosen in a dialog.
   var pressed: [PressedKey] = []
 
-  /// The state of the learning pages, including the values measured for the course review's claims.
+  /// The state of the learning menu and its pages, including the results of their experiments.
   public var learn = LearnState()
 
   /// The actions that `u` can undo, latest last, at most `undoLimit`.
@@ -89,7 +92,7 @@ public struct AppState: Equatable, Sendable {
   public static let undoLimit = 64
 
   public var isMouseOn = true
-  /// Name of the theme in use, shown on wide screens; set when it is loaded.
+  /// The name of the current color theme. The main loop sets this when it loads a theme.
   public var themeName = ""
 
   /// The prediction being entered in a lesson, as a slider position or a choice index. It is nil

@@ -5,7 +5,7 @@ import Scenarios
 /// A dialog in front of the panels: its kind, and the user's filter and selection.
 public struct Overlay: Equatable, Sendable {
   public var kind: Kind
-  /// What was typed to filter the rows.
+  /// The text that the user typed to filter the dialog's rows.
   public var filter = InputLine(limit: Overlay.filterLimit)
   /// In a list, the selected row among those that match the filter. In a text dialog, the first
   /// visible line.
@@ -25,18 +25,18 @@ public struct Overlay: Equatable, Sendable {
     self.row = row
   }
 
-  /// Identifies a dialog. Each dialog declares its kind in its own file, and a key in `Keymap`
-  /// opens it.
+  /// Identifies a dialog. Most dialogs declare their `Kind` in their own file, and are opened by a
+  /// shortcut in `Keymap`.
   public struct Kind: Equatable, Sendable {
     let name: String
     /// What a details dialog is about.
     private(set) var detail: Detail?
     /// The index or denormalization that was added to the tables in the queries dialog.
     private(set) var additions: QueryAdditions?
-    /// The claim from the course review that this page demonstrates, if any.
+    /// The claim about system design that the dialog demonstrates, if any.
     var statement: Statement?
     /// Builds the dialog with its current content. The last argument is a closure that lists the
-    /// lessons. Only the lesson menu calls that closure.
+    /// lessons. Only dialogs that need the list call that closure.
     let dialog: @Sendable (Overlay, Scene, () -> [LessonEntry]) -> any Dialog
 
     init(
@@ -71,12 +71,12 @@ public enum Detail: Equatable, Sendable {
   case key(String)
   /// A replica group, by zero-based index.
   case group(Int)
-  /// Locations and the links between them.
+  /// The details of the locations and the network links between them.
   case topology
   /// The details of the shards: their moves and routing, groups of related keys, and multi-key
   /// queries.
   case shards
-  /// Every fault with its timeline.
+  /// The list of all faults, each with its timeline.
   case faults
   /// A cache server, by index.
   case cache(Int)
@@ -84,7 +84,7 @@ public enum Detail: Equatable, Sendable {
   case server(NodeID)
   /// The details of one location's clients, by location index.
   case clients(Int)
-  /// A violation, by its index in the checker's list.
+  /// A linearizability violation, identified by its index in the consistency checker's list.
   case violation(Int)
   /// The details of one formula's prediction, identified by its name.
   case prediction(String)
@@ -109,13 +109,14 @@ public struct LineEntry: Equatable, Sendable {
 
   public var purpose: Purpose
   public var input: InputLine
-  /// The chosen completion, if one was chosen.
+  /// The index of the selected autocomplete suggestion, or nil if none is selected.
   public var choice: Int?
   /// The error that explains why pressing Enter had no effect.
   public var error: String?
   /// The text that tells the user what pressing Enter a second time would do.
   public var offer: String?
-  /// The number of steps back in the history, where 0 is the line being typed.
+  /// How many entries the user has moved back in the command history. The value 0 means the line
+  /// that is being typed.
   public var historyIndex = 0
 
   public init(_ purpose: Purpose, _ text: String = "") {

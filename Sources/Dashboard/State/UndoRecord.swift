@@ -7,7 +7,7 @@ import Scenarios
 /// node restarts, or a partition heals. For any other action, the session rewinds to just before
 /// it.
 public struct UndoRecord: Equatable, Sendable {
-  /// What was done.
+  /// The action to undo.
   public let action: Action
   /// The simulated time at which the action happened. If the user has rewound, this may be later
   /// than the current time.

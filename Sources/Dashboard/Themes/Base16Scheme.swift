@@ -128,8 +128,8 @@ struct Base16Scheme {
         throw ThemeError(
           value.position,
           role.isArea
-            ? "an area has two colors, bottom and top, like \"#0e3f40 #34d1a9\""
-            : "\(role.name) has one color")
+            ? "a chart area takes two colors, bottom and top, like \"#0e3f40 #34d1a9\""
+            : "\(role.name) takes exactly one color")
       }
       theme.set(role, colors[0], top: colors.last)
     }

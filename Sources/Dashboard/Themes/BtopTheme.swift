@@ -62,7 +62,8 @@ struct BtopTheme {
       keys.compactMap { colors[$0] }.first ?? otherwise
     }
     let standard = Theme.standardPalette
-    // Without a background color, infer from the text color whether the terminal is light.
+    // Infer from the text color whether the terminal is light, in case the theme has no background
+    // color.
     let isLight = colors["main_fg"].map { $0.luminance < 0.2 } ?? false
     let page = pick(["main_bg"], isLight ? RGB(hex: 0xFFFFFF) : standard[0])
     let ink = pick(["main_fg"], page.luminance > 0.4 ? RGB(hex: 0x222222) : standard[5])

@@ -20,7 +20,7 @@ public struct ThemeError: Error, Equatable, CustomStringConvertible {
 
 /// A theme as it was read from a file.
 public struct ThemeFile: Equatable, Sendable {
-  /// The size of the largest file that is read, in bytes.
+  /// The maximum size of a theme file, in bytes.
   public static let limit = 64 * 1024
 
   public let theme: Theme
