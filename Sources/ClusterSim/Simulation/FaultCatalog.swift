@@ -47,7 +47,7 @@ enum HostEffect: Sendable {
 public struct FaultDefinition: Sendable {
   /// First word of the action's text.
   public let verb: String
-  /// The key that triggers it on the dashboard, if any.
+  /// The keyboard key that triggers the action on the dashboard, if any.
   public var key: Character?
   /// The menu heading that the action is listed under, or nil if it is not in the menu.
   public var group: Group?
@@ -69,7 +69,8 @@ public struct FaultDefinition: Sendable {
   public var undo: String?
   /// Whether the action has any effect in a cluster with these settings.
   public var isApplicable: @Sendable (Settings) -> Bool = { _ in true }
-  /// What an `Action.fault` does.
+  /// The effect on the target host, for a fault that is applied through the generic `Action.fault`
+  /// case.
   var effect: HostEffect?
   /// Display text for the fault (`label`) and the resulting state (`state`), given the host name
   /// and the first amount. If nil, the dashboard shows the action's text.
@@ -276,7 +277,7 @@ public enum FaultCatalog {
 
   public static func find(_ verb: String) -> FaultDefinition? { all.first { $0.verb == verb } }
 
-  /// The faults that are visible in a host's state.
+  /// The faults that can be recognized from a host's state alone, such as `kill` or `slow`.
   public static let hostFaults = all.filter { $0.hostFault != nil }
 }
 

@@ -2,7 +2,8 @@
 struct MachineChange {
   enum Step: Equatable {
     case starting
-    /// The machine belongs to a new data center, and also waits until the data has arrived there.
+    /// The machine belongs to a new data center. It serves no requests until it has booted and the
+    /// database has been replicated to that data center.
     case awaitingData
     /// The machine finishes its requests, and then leaves.
     case draining
@@ -27,12 +28,14 @@ struct MachineChange {
   /// The minimum and maximum time for draining a machine. The minimum lets in-flight requests
   /// arrive. At the maximum, the machine stops even if it has work left.
   static let drainTime = SimDuration.seconds(1)...SimDuration.seconds(30)
-  /// A database node restarts after this long even if no other node has taken over from it.
+  /// The maximum time that a database node waits to hand over its leadership before it restarts
+  /// anyway.
   static let stepDownTimeout = SimDuration.seconds(5)
-  /// A rebooted database node resumes serving requests after this long, even if it still lags.
+  /// The maximum time that a rebooted database node waits to catch up before it serves requests
+  /// anyway.
   static let catchUpTimeout = SimDuration.seconds(20)
-  /// The maximum time that a machine change waits for the database. A fault may have stalled the
-  /// database.
+  /// The maximum time that starting or resizing a machine waits for the database to finish moving
+  /// data. The limit is needed because a fault can stall the move.
   static let databaseTimeout = SimDuration.seconds(120)
 
   /// Whether the change keeps other machines of the tier from restarting.

@@ -194,7 +194,7 @@ extension Simulation {
     let count = present.count
     let reach = (count / 2 + 1) / 2
     guard reach * 2 + 1 < count else {
-      throw ActionError("a ring of majorities needs four nodes or more")
+      throw ActionError("majorities-ring needs at least four nodes")
     }
     return present.indices.map { index in
       let seen = NodeSet((-reach...reach).map { present[(index + $0 + count) % count] })

@@ -1,7 +1,7 @@
 import Formatting
 
-// Actions are the only way to change a running cluster. Each is validated, and then either logged
-// and applied or rejected with no effect.
+// Applies actions, which are the only way to change a running cluster. An invalid action is
+// rejected and has no effect. A valid action is logged and applied.
 extension Simulation {
   /// Applies an action now and logs it.
   ///

@@ -24,7 +24,8 @@ extension Simulation {
     if !wasKilled { beginFault(action, .down(id)) }
   }
 
-  /// Kills every running host of a location or zone; this is one action and one fault.
+  /// Kills every running host in a location or zone. The whole outage is recorded as a single
+  /// fault.
   mutating func outage(
     _ location: String, _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {
@@ -167,7 +168,8 @@ extension Simulation {
     }
   }
 
-  /// The process dies. Its memory, queued work and running requests are lost; the disk survives.
+  /// Kills a host's process. Its memory, queued work and running requests are lost, but its disk
+  /// survives.
   mutating func stop(_ id: NodeID) {
     let index = id.index
     while let event = world.hosts[index].inbox.popFirst() { discard(event) }
@@ -232,7 +234,8 @@ extension Simulation {
     if world.keysMoved > 0, world.hosts[id.index].kind == .storage { ring.scheduleCleanup(&world) }
   }
 
-  /// Restarts from the disk, with a higher incarnation than ever before.
+  /// Restarts a host from its disk. A storage node also gets a higher incarnation number, so that
+  /// its peers can tell that it has restarted.
   mutating func boot(_ id: NodeID) {
     let index = id.index
     world.hosts[index].state = .up

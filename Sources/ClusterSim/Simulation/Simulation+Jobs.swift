@@ -1,6 +1,8 @@
-// Queueing at a host: workers, service times, a bounded queue.
+// Models queueing at a host, which has a fixed number of workers and a bounded queue. Each job
+// occupies a worker for its service time.
 extension Simulation {
-  /// Accepts work for a replica or a cache server: it starts at once, waits, or is refused.
+  /// Accepts a job at a replica or a cache server. The job starts immediately, waits in the queue,
+  /// or is rejected if the queue is full.
   @inline(__always)
   mutating func acceptJob(_ handle: UInt64, at host: NodeID) {
     if world.hosts[host.index].gray {
@@ -21,9 +23,9 @@ extension Simulation {
     }
   }
 
-  /// Whether a job runs ahead of waiting requests. If replication waited behind requests, a
-  /// saturated replica would cause its primary to lose the lease. The database then could not grow
-  /// when it most needs to.
+  /// Whether a job skips the queue of waiting requests. Replication jobs do, because otherwise a
+  /// saturated replica would respond so late that its primary would lose its lease. An overloaded
+  /// database then could not be scaled out.
   @inline(__always)
   private mutating func isUrgent(_ kind: MessageKind) -> Bool {
     (kind == .logShip || kind == .snapshotChunk || kind == .shardCopy)

@@ -84,7 +84,8 @@ extension Simulation {
     caches.servers[emptied.cache].store.count * 10 >= emptied.keys.count * 9
   }
 
-  /// Reloads the cache's former objects from the database.
+  /// Refills an emptied cache server with the keys that it held before, using their latest values
+  /// in the database.
   private mutating func refill(_ emptied: ActiveFault.Emptied) {
     guard world.hosts[caches.servers[emptied.cache].host.index].state == .up else { return }
     for key in emptied.keys {
@@ -181,13 +182,14 @@ extension Simulation {
     }
   }
 
-  /// The interval between recovery checks in nanoseconds, which is also the precision of
-  /// `recovered`.
+  /// The interval between recovery checks, in nanoseconds. Measured recovery times are accurate
+  /// only to this interval.
   private static var recoveryPeriod: Int64 { 50_000_000 }
 
-  /// Marks ended faults as recovered once four conditions hold: running nodes see all reachable
-  /// peers as alive; no hints are waiting for a running node; every group has a leader and has
-  /// caught up; and the replicas agree.
+  /// Marks the ended faults as recovered once the cluster is back to normal. All running web
+  /// servers must be in rotation, and running nodes must see all reachable peers as alive. No hints
+  /// may be waiting for a running node. Every replica group must have caught up, and the replicas
+  /// must agree.
   mutating func checkRecovery() {
     injected.recoveryCheckArmed = false
     guard injected.endedFaults.contains(where: { $0.timeline.recovered == nil }) else { return }

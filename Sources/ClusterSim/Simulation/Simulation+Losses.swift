@@ -60,8 +60,9 @@ extension Simulation {
     }
   }
 
-  /// Whether any disk holds a version from a retried write that is newer than the key's latest
-  /// acknowledged version.
+  /// Whether a client retry may have overwritten the key's latest acknowledged write. This is
+  /// assumed if any write has been retried and some disk holds a newer version of the key than
+  /// `frontier`.
   private func isOverwritten(_ key: UInt32, beyond frontier: Version) -> Bool {
     !world.retriedWrites.isEmpty
       && world.storageNodes.contains { world.hosts[$0.index].store.get(key).version > frontier }
@@ -109,8 +110,8 @@ extension Simulation {
     return sets
   }
 
-  /// Rechecks the writes that survived only in messages, to see whether those messages have
-  /// arrived.
+  /// Rechecks the acknowledged writes whose only remaining copy was in a network message. Such a
+  /// write is lost if the message never arrived.
   mutating func recheckAtRiskKeys() {
     let keys = atRiskKeys
     atRiskKeys.removeAll()

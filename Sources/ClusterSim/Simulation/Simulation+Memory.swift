@@ -17,7 +17,8 @@ extension Simulation {
       > maxInFlight
   }
 
-  /// The memory used by work in flight. Every checkpoint needs the same amount again.
+  /// The number of bytes used by the events, messages, requests and hints in flight. Each
+  /// checkpoint needs its own copy of this memory.
   public var bytesInFlight: Int {
     world.hosts.reduce(
       world.queue.bytes + world.messages.bytes + world.operations.bytes + world.coordinations.bytes

@@ -61,7 +61,8 @@ extension Simulation {
     }
   }
 
-  /// Delivers a message. It is lost if its link is blocked on arrival or its host is not running.
+  /// Delivers a message. The message is lost if the receiving host is not running. If the link is
+  /// blocked on arrival, the message is either retransmitted or lost.
   @inline(__always)
   mutating func deliver(_ event: Event) {
     let to = NodeID(event.node)

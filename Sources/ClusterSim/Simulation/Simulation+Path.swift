@@ -24,8 +24,9 @@ extension Simulation {
     }
   }
 
-  /// Continues a request after the web server's own work: first to the tiers that the server calls,
-  /// then to the cache or the database.
+  /// Continues a request after the web server has finished its own processing. The request first
+  /// goes to each tier that web servers call, such as the services, and then to the cache or the
+  /// database.
   @inline(never)
   mutating func continueWebRequest(_ message: Message) {
     let index = world.hosts[Int(message.to)].webIndex

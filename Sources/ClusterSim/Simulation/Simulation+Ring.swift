@@ -23,7 +23,7 @@ extension Simulation {
     if let problem = groups.slotLimitError { throw ActionError(problem) }
     if world.hostID(named: name) != nil { throw ActionError("there is already a host \(name)") }
     guard !name.isEmpty, name.utf8.count <= 32 else {
-      throw ActionError("a node's name must have 1 to 32 bytes")
+      throw ActionError("a node's name must be 1 to 32 bytes long")
     }
     guard (1...64).contains(weight) else {
       throw ActionError("the weight must be from 1 to 64, not \(weight)")
@@ -111,7 +111,8 @@ extension Simulation {
   /// node's cleanup.
   mutating func retire(_ node: NodeID) {
     let host = world.hosts[node.index]
-    // A dead node has nothing left to hand over once `remove` has taken it out of its groups.
+    // If `remove` has taken a dead node out of its replica groups, the node has no data to hand
+    // over, so it can leave immediately.
     if host.state == .killed, groups.servers.isScaled {
       world.hosts[node.index].store = ReplicaStore()
       leave(node)

@@ -50,8 +50,9 @@ extension Simulation {
     tiers[Int(tier)]!.flow.count(to: world.now)
   }
 
-  /// Sends a web server's request to the next tier that it must call. Returns false if none is
-  /// left. The request's `slot` is the catalog index from which to continue.
+  /// Passes a web server's request to the next tier that web servers call, such as the session
+  /// store or the services. Returns false if no such tier is left. The request's `slot` field holds
+  /// the index in `TierCatalog` at which to continue.
   @inline(never)
   mutating func callNextTier(_ request: Message, of operation: UInt64) -> Bool {
     guard request.failure == 0, let tier = world.calledTiers.first(where: { $0 >= request.slot })

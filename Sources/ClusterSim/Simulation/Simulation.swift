@@ -30,7 +30,7 @@ public struct Simulation {
 
   /// The limit on requests and messages in flight. Beyond it, the run stops with an error.
   var maxInFlight = 1 << 20
-  /// Which nodes recently received heartbeats from which peers.
+  /// A record of which nodes have recently received heartbeats from which peers.
   public internal(set) var heartbeats = HeartbeatRecord()
   public internal(set) var work = WorkRecord()
   /// The keys whose latest acknowledged write is no longer on any disk, but was still in a message

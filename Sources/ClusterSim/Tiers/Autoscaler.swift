@@ -1,9 +1,9 @@
-/// Sizes a service like the Kubernetes Horizontal Pod Autoscaler. Every 15 seconds it asks for
-/// `ceil(pods * load / target)` pods. One step can at most double the pods or add four, whichever
-/// is more.
+/// Chooses a service's number of pods, as the Kubernetes Horizontal Pod Autoscaler does. Every 15
+/// seconds it asks for `ceil(pods * load / target)` pods. One step can at most double the pods or
+/// add four, whichever is more.
 struct Autoscaler {
   static let period = SimDuration.seconds(15)
-  /// The size doesn't change while the load is within this fraction of the target.
+  /// The number of pods doesn't change while the load is within this fraction of the target.
   private static let tolerance = 0.1
   /// The number of autoscaler periods (five minutes in total) over which recommended sizes are
   /// remembered. The service never shrinks below the largest of them, so that a short lull doesn't

@@ -66,8 +66,8 @@ struct BankDatabase: Tier {
   private var bank: Bank
   private var queue = Fifo<(transfer: Bank.Transfer, since: Int64)>()
   private var current: Transaction?
-  /// The disk size at which "disk full" was last logged. This keeps the message from being logged
-  /// again for the same size.
+  /// The disk size when "disk full" was last logged. The message is logged only once for each disk
+  /// size.
   private var fullAt: Int?
   var flow = Flow()
   private(set) var acknowledged = 0

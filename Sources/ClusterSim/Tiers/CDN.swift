@@ -19,7 +19,7 @@ struct CDN: ScalableTier {
       "pull: an edge server fetches on a miss; push: it also receives every write"),
     SettingCatalog.share(
       "path.cdn.static", \.tiers.cdn.staticShare,
-      "share of all requests that read static files, which is all that edges cache; 0%: they cache every read"
+      "share of requests that are for static files; edges cache only those; 0%: edges cache every read"
     ),
   ]
   static let metrics: [MetricDefinition<Self>] = [
@@ -83,10 +83,11 @@ struct CDN: ScalableTier {
 
   // MARK: Machines
 
-  /// The default share of static files when a CDN is added to a running system.
+  /// The default share of requests that are for static files, used when a CDN is added to a running
+  /// system.
   private static let usualStaticShare = 0.4
-  /// The CPU time needed to serve a static file, in nanoseconds. A small edge server therefore
-  /// serves 20,000 files per second, and rejects the rest.
+  /// The CPU time needed to serve a static file, in nanoseconds. An edge server of size `small` can
+  /// therefore serve 20,000 files per second, and rejects any requests beyond that.
   private static let workPerFile: Int64 = 100_000
 
   func workers(of host: Host) -> Int { host.workerCount }

@@ -17,7 +17,7 @@ struct FeedDatabase: Tier {
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("pages_shown", "pages shown to users", \.shown),
-    .count("old_pages", "stale pages, missing a post that had already been written", \.stalePages),
+    .count("old_pages", "stale feed pages, which lacked an already written post", \.stalePages),
     .init(
       "page_time", .milliseconds,
       "mean latency of the last 100 pages, including their wait in the queue", \.pageTime.mean),
@@ -25,7 +25,8 @@ struct FeedDatabase: Tier {
       "post_time", .milliseconds,
       "mean latency of the last 100 posts, including their wait in the queue", \.postTime.mean),
     .init(
-      "disk_pages", .count, "disk pages read per page shown, over the last 100", \.diskPages.mean),
+      "disk_pages", .count, "mean disk pages read for each of the last 100 feed pages",
+      \.diskPages.mean),
   ]
 
   struct Options: TierOptionSet {

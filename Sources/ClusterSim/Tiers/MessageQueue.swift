@@ -30,7 +30,7 @@ struct MessageQueue: ScalableTier {
       "a consumer skips a job that has already been done, so nothing happens twice"),
     SettingCatalog.flag(
       "path.queue.writes", \.tiers.queue.writes,
-      "the jobs are the clients' writes: acknowledged when queued, and stored later by a consumer",
+      "client writes are queued and acknowledged at once; a consumer stores them later",
       live: false),
     SettingCatalog.distribution(
       "path.queue.write_service", \.tiers.queue.writeService,
@@ -66,8 +66,9 @@ struct MessageQueue: ScalableTier {
     var writes = false
     var writeService = Distribution.exponential(.milliseconds(2))
   }
-  /// A consumer sends `ready` with its number of free workers. When it finishes a job, it sends
-  /// `done` if it can take another one, and `doneOne` otherwise.
+  /// The messages that the queue exchanges with producers and consumers. A consumer sends `ready`
+  /// to report its number of free workers. After finishing a job, it sends `done` if it can take
+  /// another job, and `doneOne` if it cannot.
   enum TierMessage: UInt8 { case put, ready, delivery, done, doneOne }
   enum Timer: UInt8 { case produce, poll, worked, visibilityTimeout, prepared, callTimeout }
 
@@ -81,8 +82,7 @@ struct MessageQueue: ScalableTier {
     /// The previous write to the same key. That write must leave the queue before this one is
     /// delivered.
     var predecessor: UInt64?
-    /// The next write to the same key. It is set once that write has been skipped to wait for this
-    /// one.
+    /// The next write to the same key, if that write is waiting for this one to leave the queue.
     var successor: UInt64?
   }
 
@@ -90,8 +90,8 @@ struct MessageQueue: ScalableTier {
     let host: NodeID
     /// How many jobs the consumer is working on.
     var working = 0
-    /// The number of additional jobs that the consumer has requested. The consumer appears in
-    /// `idle` once for each of them.
+    /// The number of additional jobs that the consumer has requested. The queue's `idle` list has
+    /// one entry for each requested job.
     var wanted = 0
   }
 
@@ -110,8 +110,8 @@ struct MessageQueue: ScalableTier {
   /// The queued jobs, in delivery order. The list may still contain jobs that are in flight or were
   /// removed, and delivery skips those.
   private var backlog = Fifo<UInt64>()
-  /// Writes that were skipped to wait for an earlier write, and can now be delivered. They go ahead
-  /// of the backlog.
+  /// The writes that had to wait for an earlier write to the same key, and can now be delivered.
+  /// They are delivered before the jobs in `backlog`.
   private var unblocked = Fifo<UInt64>()
   /// The job of each key's latest write in the queue.
   var latestWrites: [UInt32: UInt64] = [:]
@@ -212,8 +212,8 @@ struct MessageQueue: ScalableTier {
   func workers(of host: Host) -> Int { host.workerCount }
 
   mutating func add(_ host: NodeID, _ world: inout World) {
-    // A consumer that is added to a running system already has the same size as the newest existing
-    // consumer.
+    // Give the default size only to consumers that exist from the start, and to the first consumer
+    // added later. Any other consumer already has the size of the newest existing one.
     if world.hosts[host.index].phase == .serving || world.machines(.consumer) == [host] {
       world.hosts[host.index].workerCount = carriesWrites ? MachineSize.medium.workers : 1
     }
@@ -351,7 +351,7 @@ struct MessageQueue: ScalableTier {
     for index in consumers.indices { consumers[index].wanted = 0 }
   }
 
-  /// Delivers queued jobs to idle consumers until no job or no idle consumer is left.
+  /// Delivers queued jobs to idle consumers, until either the jobs or the idle consumers run out.
   private mutating func deliver(_ world: inout World) {
     while let consumer = idle.first, let job = unblocked.popFirst() ?? backlog.popFirst() {
       guard jobs.contains(job), !jobs[job].isInFlight else { continue }

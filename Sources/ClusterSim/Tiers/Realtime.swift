@@ -146,8 +146,8 @@ struct Realtime: Tier {
     }
   }
 
-  /// Sizes in bytes. HTTP sends its headers with every message, whereas a WebSocket frame adds only
-  /// a few bytes to its text.
+  /// The sizes in bytes of the HTTP headers, a WebSocket frame header, and the text of an update.
+  /// HTTP sends its headers with every message, whereas a WebSocket frame adds only a few bytes.
   private static let header = 700
   private static let frame = 6
   private static let text = 100

@@ -122,7 +122,8 @@ struct ReverseProxy: Tier {
     advance(handle, at: index, &world)
   }
 
-  /// Whether a client is within its rate limit. It may send up to a second's worth of requests at once.
+  /// Whether a client is within its rate limit. It may send up to a second's worth of requests at
+  /// once.
   private mutating func isWithinRateLimit(_ request: Message, at index: Int, _ world: World) -> Bool
   {
     let limit = world.settings.tiers.proxy.limit

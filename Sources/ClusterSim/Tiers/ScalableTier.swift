@@ -1,8 +1,8 @@
 /// A tier whose machines can be added, removed and resized while the system runs.
 ///
-/// Adding the first machine creates the tier before the setting that enables it is turned on, so
-/// `init` must work without machines. A tier without machines keeps its counters and lets requests
-/// through.
+/// When the first machine is added at run time, the tier is created before the setting that enables
+/// it is turned on. `init` must therefore work without machines. A tier without machines keeps its
+/// counters and passes requests through.
 protocol ScalableTier: Tier {
   static var machineKind: MachineKind { get }
   /// Whether the tier gets requests only if there are web servers.
@@ -13,7 +13,7 @@ protocol ScalableTier: Tier {
   /// Called after a machine's phase or size has changed. The tier routes new requests only to
   /// serving machines, and updates its settings to match the installed machines.
   mutating func machinesChanged(_ world: inout World)
-  /// Whether a machine that gets no new requests has finished the ones it had.
+  /// Whether a draining machine has finished all of its requests.
   func isIdle(_ host: NodeID, _ world: World) -> Bool
 }
 

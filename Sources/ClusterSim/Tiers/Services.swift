@@ -44,9 +44,11 @@ struct Services: ScalableTier {
   }
 
   private var services: [Service] = []
-  /// The services that a request needs, in ascending order.
+  /// The services that each request must call, identified by their positions in the call chain, in
+  /// ascending order.
   private var roles: [Int] = []
-  /// The instances that get calls, by the caller's location and then by role.
+  /// The service instances that receive calls in round-robin order, indexed by the caller's
+  /// location and then by service.
   private var rotations: [[Int: Rotation]] = []
   private struct Rotation {
     let instances: [Int]
@@ -62,7 +64,7 @@ struct Services: ScalableTier {
   private(set) var opened = 0
 
   var pods: Int { services.reduce(0) { $0 + ($1.hasLeft ? 0 : $1.pool.pods) } }
-  /// Calls that reached a service.
+  /// Returns the number of calls that reached the service instance with this index.
   func received(by index: Int) -> Int { services[index].received }
 
   static func hostNames(_ configuration: ClusterConfiguration) -> [String] {

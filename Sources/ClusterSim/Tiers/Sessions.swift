@@ -24,7 +24,7 @@ struct Sessions: ScalableTier {
 
   /// For each location, the session stores among which its users are divided.
   private var stores: [[NodeID]] = []
-  /// The mode that applies while there is no session store.
+  /// The session mode to use while there is no session store.
   private var modeWithoutStore = Mode.sticky
   /// The host that holds each user's session.
   private var holders = [NodeID?](repeating: nil, count: 1 << 16)
@@ -119,8 +119,8 @@ struct Sessions: ScalableTier {
   }
 
   private static let lookupTimeout = SimDuration.milliseconds(200).nanoseconds
-  /// The CPU time that a lookup takes, in nanoseconds. A small store therefore serves 50,000 lookups
-  /// per second, and the rest time out.
+  /// The CPU time that a lookup takes, in nanoseconds. A session store of size `small` can
+  /// therefore serve 50,000 lookups per second, and any lookups beyond that time out.
   private static let workPerLookup: Int64 = 40_000
 
   /// Looks up a user's session, and starts a new one if this host doesn't have it.

@@ -10,7 +10,7 @@ struct TicketDatabase: Tier {
       "path.tickets.rate", \.tiers.tickets.rate, 0...500,
       "buyers per second at the box office; 0: no box office", live: false),
     SettingCatalog.span(
-      "path.tickets.think", \.tiers.tickets.think, "how long a buyer chooses before paying",
+      "path.tickets.think", \.tiers.tickets.think, "how long a buyer takes to pick a seat",
       .milliseconds(1)...(.seconds(10))),
     SettingCatalog.choice(
       "path.tickets.isolation", \.tiers.tickets.isolation,

@@ -40,7 +40,8 @@ protocol Tier: SendableMetatype {
   /// Handles a client's request at a host that the tier registered in `world.entryPoints`, or a web
   /// server's write at the host in `world.writeQueue`.
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World)
-  /// Handles the response to a request that this tier forwarded with itself as the sender.
+  /// Handles the response to a request that this tier forwarded. The tier gets the response only if
+  /// it set itself as the request's sender.
   mutating func reply(_ reply: Message, at host: NodeID, _ world: inout World)
   /// Handles a call from a web server. The web server's request waits until the tier calls
   /// `world.resume`.
@@ -53,7 +54,8 @@ protocol Tier: SendableMetatype {
   mutating func locationAdded(_ world: inout World)
   /// How many requests one of the tier's hosts can work on at once.
   func workers(of host: Host) -> Int
-  /// Mixes any state that is not reflected in the tier's events into the state hash.
+  /// Adds the tier's state to the hash that identifies a run. The hash already covers all events,
+  /// so add only the state that the events don't reveal.
   func mix(into hash: inout StateHash)
 }
 
@@ -114,7 +116,8 @@ public struct LostWork: Sendable, Equatable {
   }
 }
 
-/// What can happen to a tier's host. A freeze is not reported, since the host's events simply wait.
+/// A change of a host's state that is reported to the host's tier. A freeze is not reported,
+/// because the host's events simply wait until it resumes.
 enum HostChange { case killed, started }
 
 /// Counts a tier's requests by outcome. Every request counted in `entered` is also in exactly one
@@ -152,11 +155,11 @@ public struct Flow: Sendable, Equatable {
 
   public static let definitions: [MetricDefinition<Flow>] = [
     .gauge("in", metric: "", "requests received", \.entered),
-    .gauge("answered", metric: "requests{state=answered}", "requests served here", \.served),
+    .gauge("answered", metric: "requests{state=answered}", "requests the tier served", \.served),
     .gauge("passed", metric: "requests{state=passed}", "requests forwarded", \.passed),
     .gauge("refused", metric: "requests{state=refused}", "requests rejected on arrival", \.refused),
     .gauge("lost", metric: "requests{state=lost}", "requests accepted but never served", \.lost),
-    .gauge("waiting", metric: "requests{state=waiting}", "requests here now", \.waiting),
+    .gauge("waiting", metric: "requests{state=waiting}", "requests now in the tier", \.waiting),
   ]
 
   enum End { case served, passed, refused, lost }
@@ -209,8 +212,8 @@ extension World {
       a: UInt32(currentTier) << 24 | UInt32(timer.rawValue) << 16 | epoch, b: value)
   }
 
-  /// Forwards a client's request to the next entry point or to a load balancer. If the request has
-  /// passed a resolver, it heads for the data center that DNS chose.
+  /// Forwards a client's request to the next tier in front of the load balancer, or to the load
+  /// balancer itself. If DNS has resolved the request, it goes to the data center that DNS chose.
   mutating func forward(_ request: Message, from entryPoint: NodeID) {
     let location = Int(hosts[entryPoint.index].location)
     let next = nextHop(

@@ -49,7 +49,7 @@ public enum TierCatalog {
 
   private static func record<T: Tier>(_ type: T.Type, at index: Int) -> Record {
     let time = MetricDefinition<T>(
-      "time", .milliseconds, "mean time a request spent here, including its wait for later tiers"
+      "time", .milliseconds, "mean time a request spent in the tier, including downstream calls"
     ) { $0.flow.meanTime }
     return Record(
       name: type.name,

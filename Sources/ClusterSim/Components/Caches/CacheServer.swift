@@ -13,7 +13,7 @@ struct CacheServer {
   /// The number of objects that were already stale when they were cached, because a newer write had
   /// been acknowledged.
   var staleFills = 0
-  /// Dirty keys flushed to the database.
+  /// The number of dirty keys that this server has sent to the database.
   var flushes = 0
   /// Whether a flush timer is in the event queue.
   var flushArmed = false

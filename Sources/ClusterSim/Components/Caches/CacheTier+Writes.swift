@@ -1,6 +1,6 @@
 import Formatting
 
-// Writes sent to the cache server: write-through and write-back.
+// Handles the writes that clients send to a cache server, in write-through and write-back mode.
 extension CacheTier {
   /// Serves a write at a cache server. Returns false if the server's worker must stay busy until
   /// the database responds.
@@ -50,7 +50,8 @@ extension CacheTier {
       servers[index].store.invalidate(fetch.key)
       return
     }
-    // This write supersedes an older dirty one, which no longer needs flushing.
+    // If the write buffer holds an older write of the same key, drop that write. The database now
+    // has a newer one, so the older write no longer needs flushing.
     if let dirty = servers[index].dirty[fetch.key], dirty.entry.version < message.entry.version {
       servers[index].dirty.remove(fetch.key)
     }
@@ -120,8 +121,8 @@ extension CacheTier {
     world.noteReplicasLost(dirty, .cache)
   }
 
-  /// Whether the cache server still has this acknowledged write, or a newer one of the same
-  /// key.
+  /// Whether the cache server that acknowledged this write still has it, or a newer write of the
+  /// same key, in its write buffer.
   func keepsWrite(_ key: UInt32, _ version: Version, _ world: inout World) -> Bool {
     let dirty = servers[world.hosts[Int(version.node)].cacheIndex].dirty[key]
     return dirty.map { $0.entry.version >= version } ?? false

@@ -11,7 +11,8 @@ struct CacheTier {
   }
 }
 
-// Serves gets at cache servers, fetching from the database and caching the result on a miss.
+// Serves reads at cache servers. On a miss, the server fetches the key from the database and caches
+// the result.
 extension CacheTier {
   /// Serves a read at a cache server. Returns false if the server's worker must stay busy while the
   /// key is fetched from the database.

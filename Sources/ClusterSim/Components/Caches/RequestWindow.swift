@@ -25,9 +25,9 @@ struct RequestWindow {
   /// Returns the most hits that any eviction policy could get on the recent requests, with room for
   /// `capacity` objects and the best possible initial contents.
   ///
-  /// The function runs Belady's MIN algorithm on the recent requests, preceded by one warm-up
-  /// request for each key. The warm-up requests all miss. They only let MIN choose the cache's
-  /// initial contents.
+  /// The function runs Belady's optimal eviction algorithm (MIN) on the recent requests, preceded
+  /// by one warm-up request for each key. The warm-up requests all miss. Their only purpose is to
+  /// let the algorithm choose the cache's initial contents.
   func optimum(capacity: Int) -> Int {
     var trace = CacheTrace()
     func append(_ key: UInt32) { withUnsafeBytes(of: key) { trace.append($0) } }

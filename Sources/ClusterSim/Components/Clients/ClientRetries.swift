@@ -1,9 +1,9 @@
 /// The clients' retry budgets and backoff.
 ///
-/// Each location has a token bucket, as in gRPC's retry throttling and Finagle's retry
-/// budget. A first attempt earns `client.retry_budget` retries, a retry costs one, and
-/// at most `client.retry_burst` are saved. This bounds the extra load that retries put
-/// on an overloaded cluster.
+/// Each location has a token bucket, as in gRPC's retry throttling and Finagle's retry budget. Each
+/// first attempt adds `client.retry_budget` tokens, and each retry costs one token. The bucket
+/// holds at most `client.retry_burst` tokens. This bounds the extra load that retries put on an
+/// overloaded cluster.
 struct ClientRetries {
   private static let tokensPerRetry = 1000
 
@@ -27,7 +27,7 @@ struct ClientRetries {
     tokens[location] = min(full, (tokens[location] ?? full) + earned)
   }
 
-  /// Takes a retry out of the location's budget; false if the budget is used up.
+  /// Deducts one retry from the location's retry budget. Returns false if the budget is used up.
   mutating func spend(_ location: Int, _ client: Settings.Client) -> Bool {
     if client.retryBudget >= Double(client.retries) { return true }
     let remaining = tokens[location] ?? client.retryBurst * Self.tokensPerRetry
@@ -43,8 +43,9 @@ struct ClientRetries {
   }
 }
 
-// Client retries. All attempts form one operation, from the invocation to the last response. Each
-// attempt has its own handle, so that responses to an abandoned attempt are dropped.
+// Retries failed client requests. All attempts of a request count as one operation, which lasts
+// from the first attempt to the last response. Each attempt has its own handle, so that responses
+// to an abandoned attempt are dropped.
 extension Clients {
   private static var attemptTimedOut: UInt32 { 0 }
 

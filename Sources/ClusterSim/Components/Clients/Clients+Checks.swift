@@ -1,7 +1,7 @@
 import Consistency
 
-// Records client operations for the history, the consistency checker and the traces. None of these
-// affects the simulation.
+// Records client operations for the history, the consistency checker and the traces. Recording
+// never affects the simulation.
 extension Clients {
   /// Records the start of an operation.
   @inline(__always)

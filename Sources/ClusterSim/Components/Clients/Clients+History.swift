@@ -68,8 +68,9 @@ extension Clients {
     }
   }
 
-  /// Returns a version's position among the versions of its key. Returns nil for vector versions,
-  /// which have no total order, and for a write that has only reached the message queue.
+  /// Returns a number that orders a version relative to the other versions of its key. Returns nil
+  /// with vector clocks, because they have no total order. Also returns nil for a write that is
+  /// still in the message queue.
   func historyVersion(_ found: Versioned, of operation: Operation, _ world: inout World) -> Int64? {
     switch world.settings.storage.versions {
     case .lastWriteWins where operation.kind == .write && found.version == .none: nil

@@ -1,4 +1,5 @@
-// Generates client requests. At each location they arrive as an open-loop Poisson process.
+// Generates client requests. At each location, requests arrive as a Poisson process. The load is
+// open-loop: clients don't wait for a response before sending the next request.
 extension Clients {
   mutating func scheduleArrival(location: Int, _ world: inout World) {
     let share = world.clients[location].weight / world.clients.reduce(0) { $0 + $1.weight }
@@ -68,8 +69,8 @@ extension Clients {
     scheduleArrival(location: location, &world)
   }
 
-  /// Whether the read that begins now is for a static file. The choice hashes the time instead of
-  /// drawing a random number, so that runs with and without a CDN get the same requests.
+  /// Decides whether a new read is for a static file. The decision uses a hash of the current time
+  /// instead of a random number, so that runs with and without a CDN get the same requests.
   @inline(never)
   private func readsStaticFile(_ world: inout World) -> Bool {
     guard world.settings.tiers.cdn.edges > 0, world.settings.path.isEnabled else { return false }
@@ -255,7 +256,7 @@ extension Clients {
   }
 
   /// Counts a read as stale if it missed a write that was waiting in the message queue. Returns
-  /// whether it did.
+  /// true if the read was stale.
   @inline(never)
   private func noteMissedQueuedWrites(
     _ read: Operation, _ found: Versioned, _ world: inout World
@@ -444,9 +445,10 @@ extension Clients {
         key: operation.key, entry: entry))
   }
 
-  /// Whether a cache caused a stale read. This is true in three cases. The response was a cache
-  /// hit. Or it came from a shared database fetch that may have begun before the read. Or the
-  /// latest write had been acknowledged by a cache server but not by the database.
+  /// Whether a cache caused a stale read. A cache is responsible in three cases: the response was a
+  /// cache hit; the response came from a shared database fetch, which may have begun before the
+  /// read; or the key's latest write was acknowledged by a write-back cache rather than by the
+  /// database.
   func isCausedByCache(_ operation: Operation, _ message: Message, _ world: inout World) -> Bool {
     message.hit || message.shared || world.hosts[Int(operation.frontier.node)].kind == .cache
   }
@@ -479,7 +481,7 @@ extension Clients {
       after: -1, in: location, toward: location, for: UInt32(truncatingIfNeeded: operation.trace))
   }
 
-  /// Sends the operation again, as a new attempt.
+  /// Retries an operation by sending it through the tiers in front of the database again.
   @inline(never)
   mutating func retryThroughPath(_ handle: UInt64, _ world: inout World) {
     world.operations[handle].rejectedAtEntry = false

@@ -24,8 +24,7 @@ struct Clients {
   var recorder: RunRecorder<HistoryLine>?
   var readRecorder: RunRecorder<UInt32>?
   var checker = LiveChecker()
-  /// The trace numbers of the reads and writes that the user issued by hand and that are still in
-  /// flight.
+  /// The trace numbers of the unfinished reads and writes that the user issued manually.
   var userOperations: [UInt64] = []
 
   init(_ configuration: ClusterConfiguration) {

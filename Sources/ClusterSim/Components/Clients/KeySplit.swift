@@ -3,9 +3,9 @@ import Formatting
 /// A hot ("celebrity") key that is stored under several subkeys, so that it lives on more nodes.
 /// The subkeys are the key itself and `KEY~2`, `KEY~3`, …
 ///
-/// Clients read any one subkey and write all of them, which spreads reads at the cost of one write
-/// per subkey. Each subkey is an ordinary key and is checked as one. It becomes readable only after
-/// a write to it is acknowledged, since it lacks the key's value until then.
+/// Clients read any one subkey and write all of them. This spreads the reads, at the cost of one
+/// write per subkey. The consistency checker treats each subkey as an ordinary key. A new subkey is
+/// empty, so it becomes readable only after a write to it is acknowledged.
 struct KeySplit: Equatable, Sendable {
   /// The maximum number of keys that can be split at once.
   static let limit = 16
@@ -29,14 +29,14 @@ extension Clients {
       throw ActionError("there is no key \(key) yet")
     }
     guard (1...KeySplit.maxSubkeys).contains(count) else {
-      throw ActionError("a key can be split 1 to \(KeySplit.maxSubkeys) ways")
+      throw ActionError("a key can be split into 1 to \(KeySplit.maxSubkeys) subkeys")
     }
     let others = splits.filter { $0.key != number }
     guard others.count < KeySplit.limit else {
       throw ActionError("at most \(KeySplit.limit) keys can be split at once")
     }
     guard !others.contains(where: { $0.subkeys.contains(number) }) else {
-      throw ActionError("\(key) is already a part of a split key")
+      throw ActionError("\(key) is already a subkey of a split key")
     }
     guard world.keys.count + count <= KeyTable.limit else {
       throw ActionError("the limit is \(NumberFormat.count(KeyTable.limit)) keys")
@@ -75,7 +75,8 @@ extension Clients {
     }
   }
 
-  /// Called when a write is acknowledged. If it went to a subkey, that subkey becomes readable.
+  /// Called when a write is acknowledged. If the written key is a subkey of a split hot key,
+  /// clients may read that subkey from now on.
   mutating func noteFilled(_ key: UInt32) {
     for index in splits.indices
     where splits[index].subkeys.contains(key) && !splits[index].filled.contains(key) {

@@ -1,18 +1,19 @@
-/// A query in flight. It reads several keys at once and finishes when the last read does.
+/// A multi-key query in flight. The query reads its keys in parallel, and finishes when the last
+/// read finishes.
 struct Query {
   let invoked: Int64
   /// The handles of the query's reads. Each read is an ordinary client operation.
   var parts: ContiguousArray<UInt64> = []
   var waiting = 0
   var failed = 0
-  /// The number of messages between hosts so far.
+  /// The number of network messages that the query has needed so far.
   var hops = 0
   /// The number of replica groups that the query reads from, or 0 with the leaderless engine.
   var groups = 0
 }
 
-/// The multi-key queries in flight. Also holds the metrics for those queries, for each kind of key
-/// (such as users or orders), and for the greedy clients, which send extra load.
+/// The multi-key queries in flight, and three sets of metrics: for those queries, for each kind of
+/// key (such as users or orders), and for the greedy clients that send extra load.
 struct Queries {
   var inFlight = PayloadSlab<Query>()
   var stream: RandomStream
@@ -57,7 +58,8 @@ struct Queries {
 // Scatter-gather queries, which read several keys at once. The client sends one request to a
 // coordinator, which runs the subqueries in parallel and relays each response as it arrives.
 extension Clients {
-  /// Builds the samplers from the current settings of the workload.
+  /// Builds the samplers that choose the keys of multi-key queries, from the current workload
+  /// settings.
   mutating func prepareQueries(_ world: inout World) {
     let workload = world.settings.workload
     let families = KeyFamily.allCases.count

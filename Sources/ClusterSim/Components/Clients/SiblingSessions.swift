@@ -1,8 +1,9 @@
 import Consistency
 
-/// Checks the session guarantees for vector versions. For each process and key, the checker merges
-/// the clocks of all versions written and read. A later operation satisfies the guarantees if its
-/// own clock covers the merged clocks. The checker only observes, and no protocol depends on it.
+/// Checks session guarantees, such as read-your-writes, when versions are vector clocks. For each
+/// client process and key, the checker merges the clocks of all versions written, and separately of
+/// all versions read. A later operation satisfies the guarantees if its own clock covers both
+/// merged clocks. The checker never affects the simulation.
 struct SiblingSessions {
   private struct Session {
     var process: UInt32
@@ -17,8 +18,8 @@ struct SiblingSessions {
   /// The maximum number of (process, key) pairs tracked.
   static var limit: Int { 1 << 16 }
 
-  /// Records a successful operation with the clock that it wrote or read, and returns the
-  /// guarantees that it violates. Returns nil if this process and key are not tracked.
+  /// Records a successful operation and the vector clock that it wrote or read. Returns the session
+  /// guarantees that the operation violates, or nil if this process and key are not tracked.
   mutating func note(
     process: UInt32, key: UInt32, isWrite: Bool, clock: VectorClock
   ) -> [SessionGuarantee]? {

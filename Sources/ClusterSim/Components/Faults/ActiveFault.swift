@@ -6,8 +6,8 @@ struct ActiveFault {
     case down(NodeID)
     /// Every host of a location is down.
     case outage([NodeID])
-    /// The fault applies rules to network links. `Network` stores the rules under the fault's
-    /// number.
+    /// The fault blocks or degrades network links according to these rules. `Network` stores the
+    /// same rules, tagged with the fault's number.
     case links([LinkRule])
     /// The host runs slowly or ignores requests until `end` restores it.
     case degraded(NodeID, end: @Sendable (inout Host, _ now: Int64) -> Void)
@@ -23,9 +23,8 @@ struct ActiveFault {
   }
   var timeline: FaultTimeline
   private(set) var effect: Effect
-  /// The index of the pair of nodes at which to resume checking whether all nodes have detected the
-  /// fault. At the last check, one node of this pair had not yet noticed that the other is
-  /// unreachable.
+  /// The index of a pair of nodes in which one node had not yet detected that the other is
+  /// unreachable. The next check of whether all nodes have detected the fault starts at this pair.
   var undecided = 0
   /// How the fault affects requests, if its effect is `degraded`.
   private let degradation: Cause.Kind?

@@ -11,7 +11,7 @@ struct InjectedFaults {
   var nextFault = 1
   /// Planned actions that could not be applied, oldest first.
   var refusedActions: [RefusedAction] = []
-  /// The number of the scenario's scheduled actions whose time has come.
+  /// How many of the scenario's planned actions have come due so far.
   var plannedDone = 0
   /// True in a fork (a copy of the run). A fork replays only the actions passed to it, and skips
   /// the scenario's planned actions.
@@ -24,7 +24,7 @@ struct InjectedFaults {
 
 /// A planned action that could not be applied when it was due.
 public struct RefusedAction: Sendable, Equatable {
-  /// A run records only this many refused actions.
+  /// The maximum number of rejected actions that a run records.
   static let maxCount = 256
   public let at: Instant
   public let action: String
@@ -114,9 +114,8 @@ extension InjectedFaults {
     }
   }
 
-  /// A cheap check that usually rules out agreement, so that the expensive `agreed` need not be
-  /// called. The nodes can agree that a node is down only once each of them considers that node
-  /// dead.
+  /// Returns false if the nodes cannot all have detected the fault yet, because some node does not
+  /// consider `subject` dead. This cheap check usually saves a call to the expensive `agreed`.
   private func mayAgree(
     _ fault: Int, on subject: NodeID, by observer: NodeID, _ world: inout World
   ) -> Bool {

@@ -3,7 +3,8 @@ extension Detectors {
     swim(node, &world) { $0.beginSwim(announce: announce, &$1) }
   }
 
-  /// Handles a SWIM timer. `marked` is the timer as encoded by `mark`.
+  /// Handles a timer of the SWIM failure detector. `marked` holds the kind of timer and the
+  /// detector's generation, packed into one integer by `mark(_:)`.
   mutating func swimDue(_ node: NodeID, epoch: UInt32, marked: UInt64, _ world: inout World) {
     guard epoch == world.hosts[node.index].epoch, world.hosts[node.index].state == .up,
       marked >> 48 == UInt64(detectorGeneration)

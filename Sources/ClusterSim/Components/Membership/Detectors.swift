@@ -1,4 +1,5 @@
-/// The failure detectors: nodes tell each other who is alive, by heartbeats, phi or SWIM.
+/// The nodes' failure detectors. Nodes learn who is alive through gossiped heartbeats with a fixed
+/// timeout, through phi accrual detection, or through the SWIM protocol.
 struct Detectors {
   var gossips = SharedSlab<GossipPayload>()
   /// All members, excluding those that have left the cluster.
@@ -41,7 +42,8 @@ extension Detectors {
     }
   }
 
-  /// Adds a storage node that knows only the members in its configuration.
+  /// Creates a new membership table for a storage node. The table starts with the current list of
+  /// members, but with no heartbeat history.
   mutating func addMember(_ node: NodeID, incarnation: UInt32, _ world: inout World) {
     addMember(
       node,
@@ -107,8 +109,8 @@ extension Detectors {
     wakeGossip(node, after: settings.gossipInterval.nanoseconds, &world)
   }
 
-  /// Records a gap between heartbeats, but only if no fault explains it, meaning that the gap began
-  /// after the last fault ended.
+  /// Records a gap between heartbeats. The gap is ignored if it began before the last fault ended,
+  /// because the fault may have caused it.
   private mutating func note(silence: Int64, _ world: inout World) {
     guard world.now.nanoseconds - silence >= world.faultFreeSince else { return }
     longestSilence = max(longestSilence, silence)
@@ -147,8 +149,8 @@ extension Detectors {
     }
   }
 
-  /// Replies when another node asks about a node that it suspects. The reply carries the suspect's
-  /// heartbeat counter and incarnation, as far as the replying node knows them.
+  /// Replies to a peer that wants to confirm its suspicion of a third node. The reply carries the
+  /// suspected node's heartbeat counter and incarnation number, as last seen by the replying node.
   mutating func handleConfirmRequest(_ message: Message, _ world: inout World) {
     guard world.members[Int(message.to)] != nil, world.settings.membership.detector != .swim else {
       return

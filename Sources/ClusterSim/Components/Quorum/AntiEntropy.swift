@@ -18,7 +18,7 @@ struct AntiEntropy {
   /// needed.
   var shared: SharedKeys?
 
-  /// A node's state, created when it is first changed.
+  /// A node's anti-entropy state. The entry is created on the first write access.
   subscript(node: NodeID) -> Node {
     get { node.index < nodes.count ? nodes[node.index] : Node() }
     _modify {

@@ -130,7 +130,7 @@ extension QuorumStore {
     MerkleTree.mix(world.keys.tokens[Int(key)])
   }
 
-  /// A hash of the stored version.
+  /// Returns the hash that represents a stored version in a Merkle tree.
   private func contentHash(of entry: Versioned, _ world: inout World) -> UInt64 {
     switch world.settings.storage.versions {
     case .lastWriteWins:
@@ -188,8 +188,9 @@ extension QuorumStore {
     sendTree(.treeReply, message.exchange, bytes: Self.hashBytes * exchange.requested.count, &world)
   }
 
-  /// Descends to the children of the Merkle tree nodes that differ, and from differing leaves to
-  /// their keys. Runs on the node that started the anti-entropy exchange.
+  /// Compares the received Merkle tree hashes with the local ones, and requests the children of the
+  /// tree nodes that differ. At the leaves, it starts comparing keys instead. Runs on the node that
+  /// started the anti-entropy exchange.
   mutating func receiveHashReply(_ message: Message, _ world: inout World) {
     guard advanceStep(message, &world) else { return }
     let handle = message.exchange

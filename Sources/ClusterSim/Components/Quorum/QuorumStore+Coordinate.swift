@@ -1,4 +1,5 @@
-// The coordinator's part of the leaderless engine. See Dynamo (SOSP 2007), sections 4.5 and 4.6.
+// Implements the request coordinator for leaderless replication. See Dynamo (SOSP 2007), sections
+// 4.5 and 4.6.
 extension QuorumStore {
   /// Starts a request by choosing replicas, or rejects it immediately if too few are available.
   mutating func coordinate(_ request: Message, at node: NodeID, _ world: inout World) {
@@ -35,8 +36,9 @@ extension QuorumStore {
       world.releaseCoordinator(at: node)
       return
     }
-    // Store hints only for replicas that are believed dead. The code below may also skip live
-    // replicas, but those get no hints.
+    // Find the replicas that were skipped because they are believed dead, so that hints can be
+    // stored for them. Do this before narrowing the targets to a quorum, because live replicas that
+    // are skipped get no hints.
     let replicaCount = min(world.settings.storage.n, world.ringMemberCount)
     let skipped =
       isWrite && world.settings.storage.hints && Int(coordination.targetCount) != replicaCount
@@ -95,9 +97,9 @@ extension QuorumStore {
     }
   }
 
-  /// Chooses targets for a sloppy quorum: the first N nodes clockwise that this node believes
-  /// alive. Each node beyond the key's replicas is a fallback for a missing replica and stores a
-  /// hint for it.
+  /// Chooses targets for a sloppy quorum: the first N nodes clockwise on the ring that this node
+  /// believes to be alive. A chosen node that is not one of the key's replicas stands in for an
+  /// unavailable replica, and stores writes as hints for that replica.
   private mutating func chooseHealthy(
     _ coordination: inout Coordination, at node: NodeID, _ world: inout World
   ) {

@@ -1,8 +1,8 @@
 // Decides whether enough replicas have responded to meet a request's consistency level.
 //
-// Swift would copy the whole `World` to call a non-mutating method. To avoid that copy, a method is
-// marked `mutating` if it runs on every request and may pass the world to other code. The rarely
-// used branches of such a method are moved into separate methods.
+// Calling a non-mutating method can make Swift copy the whole `World`. To avoid that copy, the
+// methods here that run on every request are marked `mutating`, even if they change nothing. Their
+// rarely used branches are in separate methods.
 extension World {
   /// Selects the replicas in the coordinator's location, which are the ones that count toward the
   /// consistency level. A write also goes to the other replicas.

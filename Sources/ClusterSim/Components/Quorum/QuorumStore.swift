@@ -13,9 +13,10 @@ struct QuorumStore {
   }
 }
 
-// The replica's part of the leaderless engine.
+// Implements how a replica serves reads and writes in leaderless replication.
 extension QuorumStore {
-  /// Serves a read from the disk. A fallback node also consults its hints.
+  /// Serves a read from the disk. If the node holds hints for other replicas, it also looks for the
+  /// key in those hints.
   @inline(__always)
   mutating func serveRead(_ message: Message, _ world: inout World) {
     world.hosts[Int(message.to)].readsServed += 1

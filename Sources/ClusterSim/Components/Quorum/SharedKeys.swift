@@ -8,12 +8,13 @@ struct SharedKeys {
     var members: [NodeID]
     var replicationFactor: Int
     var keys: Int
-    /// The placement's revision.
+    /// The revision number of the key placement, which increases whenever the placement changes.
     var revision = 0
   }
   let basis: Basis
   private let replicationFactor: Int
-  /// The replicas of all keys in key order, `replicationFactor` entries per key.
+  /// The replicas of all keys as one flat array, with `replicationFactor` consecutive elements per
+  /// key.
   private var replicas: ContiguousArray<UInt16> = []
   /// For each node, the keys that it is a replica of.
   private var keysOfNode: ContiguousArray<ContiguousArray<UInt32>> = []

@@ -21,7 +21,7 @@ struct TreeExchange {
   var requested: ContiguousArray<UInt32> = [MerkleTree.root]
   /// The differing leaves whose keys have yet to be compared, in reverse order.
   var leaves: ContiguousArray<UInt32> = []
-  /// For the keys in the Merkle tree leaves being compared, the versions held by the node that
+  /// The keys that are currently being compared, each with the version stored on the node that
   /// started the exchange.
   var listing: ContiguousArray<(key: UInt32, entry: Versioned)> = []
   /// The keys that the partner node has asked for, because the node that started the exchange has
@@ -57,13 +57,13 @@ public struct AntiEntropyMetrics: Sendable, Equatable {
   public internal(set) var equal = 0
   /// Exchanges abandoned because the partner did not respond.
   public internal(set) var abandoned = 0
-  /// Hashes compared with a partner's.
+  /// The number of Merkle tree hashes that were compared with another replica's hashes.
   public internal(set) var comparisons = 0
-  /// Leaves (hash ranges) that differed.
+  /// The number of Merkle tree leaves (ranges of key hashes) that differed between two replicas.
   public internal(set) var ranges = 0
   /// The number of keys whose versions were compared in the differing leaves.
   public internal(set) var keysCompared = 0
-  /// Newer versions sent, in either direction.
+  /// The number of values that anti-entropy sent to a replica with an older version.
   public internal(set) var keysSent = 0
   /// The total bytes that anti-entropy sent. A Merkle tree node's number counts as 4 bytes, a hash
   /// as 8, and a version as 10. Each key adds the length of its name, and each value adds

@@ -4,10 +4,12 @@ import Formatting
 /// the new ring takes effect.
 struct RingMoves {
   var move: Movement?
-  /// The number of scheduled events that will make nodes drop the keys they no longer own.
+  /// The number of scheduled cleanups. In a cleanup, each node drops the keys that it no longer
+  /// owns.
   var cleanupsArmed = 0
   var waitingMoves: [Movement.Change] = []
-  /// The nodes requested by `add` actions. Each one joins the ring once it has started.
+  /// The new nodes that are still booting after an `add` action. Each node joins the ring once it
+  /// has started.
   var startingNodes: [NodeID] = []
   /// The most recently finished rebalance of the ring. It is kept only for display.
   var lastRebalance: Rebalance?
@@ -75,8 +77,8 @@ extension RingMoves {
     }
   }
 
-  /// Whether a node has more than half a second of queued work. Keys sent to such a node could be
-  /// acknowledged only after their timeout of one second, and would be sent again forever.
+  /// Whether a node has more than half a second of queued work. Such a node might not acknowledge a
+  /// transferred key within the one-second timeout, so the key would be resent forever.
   private static func isBacklogged(_ node: NodeID, _ world: inout World) -> Bool {
     let work =
       Double(world.hosts[node.index].workers.waiting.count)
@@ -140,8 +142,8 @@ extension RingMoves {
   }
 
   /// Makes each node drop the keys for which it is no longer a replica, like Cassandra's `cleanup`.
-  /// If the node's value is newer than a current replica's, the node first sends the value to that
-  /// replica. Nodes that are down clean up later.
+  /// If the node's value is newer than a current replica's, the node first stores the value as a
+  /// hint for that replica. Nodes that are down clean up later.
   mutating func cleanUp(_ world: inout World) {
     let working = NodeSet(
       world.storageNodes.filter {

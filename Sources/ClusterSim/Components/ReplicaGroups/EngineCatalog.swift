@@ -1,4 +1,4 @@
-/// All engines that split keys into groups of servers.
+/// The list of storage engines that shard keys across replica groups.
 enum EngineCatalog {
   static var types: [any GroupEngine.Type] {
     [PrimaryReplicaEngine.self, MultiPrimaryEngine.self, RaftEngine.self]
@@ -8,8 +8,8 @@ enum EngineCatalog {
 }
 
 extension Settings {
-  /// The method that keeps a key's replicas in sync. It is either the leaderless store or one of
-  /// the engines that use replica groups.
+  /// The storage engine, which determines how keys are replicated. It is either the leaderless
+  /// store or one of the engines that use replica groups.
   public struct Engine: RawRepresentable, CaseIterable, Hashable, Sendable {
     /// The engine's 1-based index in the catalog, or 0 for the leaderless store.
     private let index: UInt8

@@ -6,16 +6,15 @@ public struct EngineRecord: Sendable {
   /// The title shown in the list of engines.
   public let title: String
   public let about: String
-  /// Examples of real databases that work like this engine. The related field `details` explains
-  /// how the engine works, in lines of at most 77 characters.
+  /// Examples of real databases that work like this engine.
   public let examples: String
   public let details: String
 
-  /// A phrase that names the servers that must take part in a request. Nil means a majority of the
-  /// servers.
+  /// The subject of a sentence that summarizes the engine on screen, such as "1 primary". If nil,
+  /// the subject is the size of a majority, such as "2 of 3".
   let who: String?
-  /// A phrase that says what the servers named in `who` do. The phrases `who`, `does` and `then`
-  /// are joined into one sentence for display.
+  /// The main verb phrase of the engine's on-screen summary, such as "accepts writes". The summary
+  /// consists of `who`, `does` and `then`, in that order.
   public let does: String
   public let then: String
   /// Returns whether a read can be stale with the given settings. Returns nil if reads can be stale
@@ -28,7 +27,8 @@ public struct EngineRecord: Sendable {
   /// are ordinary clock times.
   public var version: (@Sendable (Instant) -> String)?
 
-  /// The paths of settings that other engines ignore. A path that ends in a dot is a prefix.
+  /// The paths of the engine-specific settings that this engine uses. A path that ends in a dot
+  /// stands for all settings with that prefix.
   let settings: [String]
 
   /// Returns the size of a majority of `n` servers, or nil if the engine does not use majorities.

@@ -3,11 +3,11 @@ enum GroupRefusal: UInt8 {
   case notLeader
   /// The shard belongs to another group: the sender's shard directory is out of date.
   case moved
-  /// The shard is being handed over: retry a little later.
+  /// The shard is moving to another replica group, so the sender should retry a little later.
   case frozen
 }
 
-/// How long a coordinator waits before it sends a refused request again.
+/// How long a coordinator waits before it retries a rejected request, in nanoseconds.
 private let retryDelay: Int64 = 20_000_000
 
 // Routes client requests. The node that coordinates a request forwards it to a server in the key's
@@ -136,8 +136,8 @@ extension GroupEngine {
     }
   }
 
-  /// Fails a request that has timed out. The node also forgets which server it believed to be the
-  /// leader, since the request was sent there.
+  /// Fails a request that has timed out. The coordinator also forgets the group's leader, because
+  /// that server did not respond.
   mutating func timeOut(_ handle: UInt64, _ world: inout World) {
     guard world.coordinations.contains(handle) else { return }
     world.respond(handle, failure: .timeout)

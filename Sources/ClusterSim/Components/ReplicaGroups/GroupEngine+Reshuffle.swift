@@ -11,7 +11,8 @@ public struct ReplicaArrival: Sendable, Equatable {
   /// The time at which the new server caught up. From then on, the server counts toward majorities
   /// and toward the acknowledgments that a write needs.
   public internal(set) var countsAt: Instant?
-  /// The number of keys, and the bytes of their values, that the server received in snapshots.
+  /// The number of keys that the server received in snapshots. `bytes` is the total size of their
+  /// values.
   public internal(set) var keys = 0
   public internal(set) var bytes = 0
   /// The server's maximum lag after it had received the snapshot.
@@ -24,11 +25,12 @@ public struct ReplicaArrival: Sendable, Equatable {
 /// The interval between steps of a change to the replica groups, in nanoseconds.
 let reshufflePeriod: Int64 = 50_000_000
 
-// Adds and removes nodes while clients keep writing. The simulated operator who makes these changes
-// has direct access to the servers and does not use the simulated network.
+// Adds and removes nodes while clients keep writing. The code acts as an operator with direct
+// access to the servers, so its commands don't cross the simulated network.
 extension GroupEngine {
-  /// Starts a node's join or leave, or queues it. These changes run one at a time, and each is
-  /// planned when it starts.
+  /// Starts moving servers because a node joins or leaves the cluster. Only one such change runs at
+  /// a time, so the change is queued if another is in progress. Its steps are planned when it
+  /// starts.
   mutating func beginReshuffle(
     _ change: Movement.Change, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -95,8 +97,9 @@ extension GroupEngine {
     return step
   }
 
-  /// Returns the group's first unused slot. If every slot has been used, returns the slot of the
-  /// oldest retired server that no member still refers to.
+  /// Returns a free slot (server index within the replica group), or nil if there is none. Slots
+  /// that were never used come first. After those, the function reuses the slot of the oldest
+  /// removed server that no member still refers to.
   private func freeSlot(in group: Int, _ servers: GroupServers) -> Int? {
     let all = servers.groups[group]
     guard all.count == RaftNode.maxServers else { return all.count }
@@ -105,8 +108,9 @@ extension GroupEngine {
       .min().map { servers[$0].slot }
   }
 
-  /// Returns an error if a group has too few slots for the servers that `layout` adds plus `extra`
-  /// more. Returns nil if every group has enough.
+  /// Returns an error message if a replica group would exceed its limit on servers, and nil
+  /// otherwise. The check counts the servers that `layout` adds, plus `extra` more servers in each
+  /// group.
   func slotLimitError(_ layout: [[NodeID]], extra: Int, _ servers: GroupServers) -> String? {
     // Every engine stores sets of servers as fixed-size bit sets, which limits the number of
     // servers in a group.
@@ -119,9 +123,10 @@ extension GroupEngine {
       guard Self.reusesSlots else {
         return "a \(Self.record.name) group can have at most \(limit) servers over its lifetime"
       }
-      // Reserve two slots, because a group's members may refer to two former leaders indefinitely.
+      // Stay two servers below the limit. The members may keep referring to two former leaders
+      // indefinitely, so the slots of those leaders can't be reused.
       if servers.present(group).count + added > limit - 2 {
-        return "a group that has replaced servers can have at most \(limit - 2) at a time"
+        return "after servers have been replaced, a group can have at most \(limit - 2) servers"
       }
     }
     return nil
@@ -183,8 +188,9 @@ extension GroupServers {
     arrivals.append(ReplicaArrival(group: self[server].group, host: self[server].host, began: now))
   }
 
-  /// Records a new server's lag: the number of missing entries and the age of the oldest. `backlog`
-  /// is nil until the server has its snapshot.
+  /// Records a new server's replication lag. `backlog` holds the number of log entries that the
+  /// server lacks and the age of the oldest one. It is nil until the server has received its
+  /// snapshot.
   mutating func recordLag(
     _ step: GroupReshuffle.Step, backlog: (entries: Int, age: SimDuration?)?, at now: Instant
   ) {

@@ -26,7 +26,8 @@ extension GroupServers {
 }
 
 // Compares the replica groups with the target layout 20 times a second, and takes every safe step
-// toward that layout. As with a join, this models an operator who accesses the servers directly.
+// toward that layout. The code acts as an operator with direct access to the servers, so its
+// commands don't cross the simulated network.
 extension GroupEngine {
   mutating func continueScaling(_ servers: inout GroupServers, _ world: inout World) {
     addHosts(forHosts: world.hosts.count, servers)
@@ -78,7 +79,8 @@ extension GroupEngine {
         scaling.additions.append(step)
       }
     }
-    // A member is not removed until its possible replacements have its data.
+    // While the group is still gaining servers, don't remove any full member. The new servers may
+    // be its replacements, and they need to receive the data first.
     let isGrowing = !missing.isEmpty || scaling.additions.contains { $0.group == group }
     scaling.removals += servers.present(group).filter {
       !hosts.contains(servers[$0].host) && !scaling.removals.contains($0)
@@ -139,7 +141,8 @@ extension GroupEngine {
     }
     let balancedAt = servers.scaling!.balancedAt ?? world.now
     servers.scaling!.balancedAt = balancedAt
-    // An empty group is not removed until the requests that it served or rejected have finished.
+    // Before removing a group that has no keys left, wait for one client timeout, so that the
+    // requests it handled can finish.
     guard servers.groups.count == wanted || world.now - balancedAt > world.settings.client.timeout
     else { return }
     while servers.groups.count > wanted { dropLastGroup(&servers, &world) }
@@ -177,7 +180,7 @@ extension GroupEngine {
     }
   }
 
-  /// Drains the leaving machines that have no server left.
+  /// Marks each leaving machine as drained once it no longer hosts a server of any replica group.
   private func releaseMachines(_ servers: inout GroupServers, _ world: inout World) {
     for node in servers.scaling!.leaving where servers.on(node).isEmpty {
       servers.scaling!.leaving.removeAll { $0 == node }

@@ -48,8 +48,8 @@ extension GroupEngine {
 
   // MARK: Host lifecycle
 
-  /// Stops the host's servers when its process dies. They lose pending requests but keep their
-  /// disks.
+  /// Stops the host's servers when its process dies. The servers lose their pending requests, but
+  /// the data on disk survives.
   mutating func stop(_ host: NodeID, _ servers: inout GroupServers, at now: Instant) {
     let own = servers.on(host)
     servers.endLeaderships(of: own, at: now)
@@ -102,9 +102,9 @@ extension GroupEngine {
     servers.marks = servers.groups.indices.map { marks(of: $0, &servers, &world) }
   }
 
-  /// Whether the cluster has recovered from a fault: each replica group has a single leader, and
-  /// every running server has all the log entries that its group had when the fault ended. This
-  /// becomes true some time after the fault is healed.
+  /// Whether the cluster has recovered from a fault that has ended. Each replica group must have a
+  /// leader, if the engine uses leaders. Every running server must also have all the log entries
+  /// that its group had when the fault ended.
   func hasRecovered(_ servers: inout GroupServers, _ world: inout World) -> Bool {
     for (group, marks) in servers.marks.enumerated() {
       if !hasRecovered(group, since: marks, &servers, &world) { return false }

@@ -1,6 +1,6 @@
 /// A snapshot of a group's keys that is being sent to a server that cannot catch up from the log.
-/// The snapshot is sent in chunks at `ring.move_rate` keys per second (`storage.clone_rate` during an
-/// `add` or `remove`), and each chunk is sent only after the previous one is stored.
+/// The snapshot is sent in chunks at `ring.move_rate` keys per second (`storage.clone_rate` during
+/// an `add` or `remove`), and each chunk is sent only after the previous one is stored.
 ///
 /// The keys themselves travel in the payload of a single message, which is delivered when the last
 /// chunk has arrived.
@@ -90,7 +90,8 @@ extension GroupEngine {
 }
 
 extension GroupServers {
-  /// The share of the group's keys that has arrived, or nil if no snapshot is in flight.
+  /// Returns the fraction of a snapshot's keys that has arrived at the host, or nil if the host is
+  /// not receiving a snapshot of this group.
   func snapshotProgress(_ group: Int, to host: NodeID) -> Double? {
     var share: Double?
     snapshots.visit { _, stream in
@@ -113,7 +114,8 @@ extension GroupServers {
     let stream = snapshots[handle]
     snapshots[handle].sentAt = world.now.nanoseconds
     snapshots[handle].lastSentAt = world.now.nanoseconds
-    // When the round trip is long, a clone sends larger chunks to maintain its transfer rate.
+    // If the groups were scaled with `add`, `remove` or `resize`, size the chunk by the time since
+    // the previous chunk. This maintains the transfer rate when the round trip is long.
     let waited = stream.lastSentAt.map { min(chunkTimeout, world.now.nanoseconds - $0) }
     let (rate, span) =
       !isScaled

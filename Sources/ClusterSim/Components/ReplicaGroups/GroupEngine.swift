@@ -1,8 +1,8 @@
-/// A store that splits keys across replica groups, each with its own log. To add an engine, create
-/// a folder beside this file and list the engine in `EngineCatalog`.
+/// A storage engine that shards keys across replica groups, each with its own log. To add an
+/// engine, create a folder beside this file and list the engine in `EngineCatalog`.
 ///
 /// An engine keeps a state machine for each server and decides how the server handles a request, a
-/// message or a timer. A server has the same index here as in `GroupServers`. The extensions of
+/// message or a timer. A server is identified by its index in `GroupServers`. The extensions of
 /// this protocol hold the code that all engines share: request routing, membership changes and
 /// shard moves.
 protocol GroupEngine: SendableMetatype {
@@ -79,8 +79,8 @@ protocol GroupEngine: SendableMetatype {
   /// Whether a request may wait until its group has a leader. If not, it fails at once.
   static var awaitsLeader: Bool { get }
   static func request(isRead: Bool) -> MessageKind
-  /// Called when a node learns who leads a group. `leader` is `.max` if the known leader did not
-  /// respond.
+  /// Called when a node learns which host leads a replica group. A `leader` of `.max` tells the
+  /// node to forget the leader, for example after a timeout.
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID)
   /// Returns the number of the next attempt to send a request. Engines that try different servers
   /// in turn use it to pick the server.
@@ -90,10 +90,11 @@ protocol GroupEngine: SendableMetatype {
 
   /// Updates which of the group's servers count as voters, to match the leader's view.
   func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World)
-  /// Whether a new server can take the slot of one that left. If not, a group can have only 16
-  /// servers over its lifetime.
+  /// Whether a new server can reuse the slot (index within the replica group) of a server that has
+  /// left. If not, a group can have only 16 servers over its lifetime.
   static var reusesSlots: Bool { get }
-  /// A bit mask of the slots to which the server's state still refers.
+  /// Returns a bit mask of the slots (server indexes within the replica group) that this server's
+  /// state still refers to. Those slots must not be reused yet.
   func slots(knownTo server: Int) -> UInt32
 
   // MARK: Host lifecycle
@@ -104,7 +105,7 @@ protocol GroupEngine: SendableMetatype {
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World)
   /// Called when the process on a host dies.
   mutating func forget(_ host: NodeID)
-  /// Grows per-host state to `count` hosts after a node has joined.
+  /// Extends the engine's per-host arrays to cover `count` hosts. Called after a node has joined.
   mutating func addHosts(forHosts count: Int, _ servers: GroupServers)
   /// Called when a snapshot chunk arrives, so that the receiver does not request a snapshot from
   /// another server.
@@ -126,14 +127,14 @@ protocol GroupEngine: SendableMetatype {
   /// Updates `latest` with the writes that are logged but not yet applied, so that it holds the
   /// newest write of each key.
   func latestVersionsInLogs(_ latest: inout ContiguousArray<Version>, _ servers: GroupServers)
-  /// Visits the versions that exist only in logs and messages.
+  /// Calls `body` for each write that is stored in the engine's logs or is in one of its messages.
   func visitVersions(_ servers: GroupServers, _ body: (_ key: UInt32, _ entry: Versioned) -> Void)
 
   // MARK: Views
 
   /// Returns a replica group's servers for display, in the order in which they joined the group.
   func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView]
-  /// A version's rank among the versions of its key.
+  /// Returns a number that orders a version relative to the other versions of its key.
   static func ordinal(of version: Version) -> Int64
 
   // MARK: Shard moves
@@ -158,7 +159,8 @@ protocol GroupEngine: SendableMetatype {
   mutating func addGroup(_ servers: inout GroupServers, _ world: inout World)
   /// Drops the state of the last group, whose servers have just been retired.
   mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World)
-  /// Called after a shard is split.
+  /// Called after a shard is split. For each shard, `parents` holds the shard that it was split
+  /// from.
   mutating func learn(parents: ContiguousArray<UInt16>)
   /// Called just before the directory assigns the shard to another group.
   mutating func handOver(

@@ -1,10 +1,11 @@
-/// Plans how groups change when a node joins or leaves, one server at a time. All engines with
-/// groups share this plan.
+/// Plans how the replica groups change when a node joins or leaves. The plan moves one server at a
+/// time. All engines with replica groups use this planner.
 ///
-/// A new node first fills groups that have too few servers, then takes over servers from the most
-/// loaded nodes until it has its share (rounded down). A leaving node hands each of its servers to
-/// the least loaded node outside that group. Each handover copies the data to the new server, makes
-/// it a voter, and then removes the old server.
+/// A new node first joins the groups that have too few servers. It then takes over servers from the
+/// most loaded nodes, until it hosts the average number of servers (rounded down). A leaving node
+/// hands each of its servers to the least loaded node outside that server's group. Each handover
+/// copies the data to the new server, makes the new server a voter, and then removes the old
+/// server.
 struct GroupReshuffle {
   /// One step of the plan, which places a new server of one replica group on a node.
   struct Step {
@@ -21,8 +22,9 @@ struct GroupReshuffle {
       (self.group, self.from, self.to) = (group, from, to)
     }
 
-    /// Whether the new server has followed the log long enough to count as a full member despite
-    /// its lag. It may never catch up if writes arrive faster than it can replay them.
+    /// Whether the new server has been replicating the log for so long that it should become a full
+    /// member despite its lag. Without this time limit, a server that replays writes more slowly
+    /// than they arrive would never become a member.
     mutating func isOverdue(isFollowing: Bool, at now: Instant) -> Bool {
       followsSince = isFollowing ? followsSince ?? now : nil
       return followsSince.map { now - $0 >= .seconds(4) } ?? false

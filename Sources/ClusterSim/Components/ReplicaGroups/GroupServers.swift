@@ -1,4 +1,4 @@
-/// The servers of all groups, and what every engine needs to know about them.
+/// The servers of all replica groups, with the state that is common to all storage engines.
 struct GroupServers {
   /// One server of one group.
   struct Server {
@@ -6,16 +6,16 @@ struct GroupServers {
     /// The server's index within its replica group.
     let slot: Int
     let host: NodeID
-    /// The time of the timer in the event queue; `.max` if there is none.
+    /// The time at which the server's next timer fires, or `.max` if no timer is scheduled.
     var wakesAt = Int64.max
     /// Whether the server is a full member of its group, which may vote or accept requests. A new
     /// server becomes one only after it has caught up.
     var counts = true
     /// Whether the server has left its group permanently.
     var isRetired = false
-    /// The sequence number of the interval between disk syncs during which the server last wrote to
-    /// its disk. `syncedLast` holds the server's log position at the start of that interval. Both
-    /// are used only when `storage.fsync` is off.
+    /// The number of the disk sync interval in which the server last wrote to its disk. Sync
+    /// intervals are numbered consecutively. `syncedLast` is the server's log position at the start
+    /// of that interval. Both fields are used only when `storage.fsync` is off.
     var interval: Int64 = -1
     var syncedLast: UInt64 = 0
   }
@@ -47,18 +47,18 @@ struct GroupServers {
   /// The change of replica groups that is in progress because a node is joining or leaving, or nil
   /// if there is none.
   var reshuffle: GroupReshuffle?
-  /// The `add` and `remove` actions under way; nil if there are none. They never overlap with a
-  /// join or leave.
+  /// The target state of the unfinished `add` and `remove` actions, or nil if there are none. These
+  /// actions never run at the same time as a `join` or `decommission`.
   var scaling: GroupScaling?
-  /// Whether `add`, `remove` or `resize` has been used on the groups. If so, reads prefer nearby
-  /// replicas and avoid lagging ones. Otherwise, reads keep the routing that recorded runs depend
-  /// on.
+  /// Whether `add`, `remove` or `resize` has been used on the replica groups. If so, reads prefer
+  /// nearby replicas and avoid lagging ones. Other runs keep the simpler read routing, so that
+  /// recorded runs stay reproducible.
   var isScaled = false
   /// The number of servers that were added to or removed from a running group.
   var memberChanges = 0
   var waitingChanges: [Movement.Change] = []
   var snapshots = PayloadSlab<SnapshotStream>()
-  /// The totals of keys and bytes sent in snapshot chunks.
+  /// The total number of keys sent in snapshots. `snapshotBytes` is the total size of their values.
   var snapshotKeys = 0
   var snapshotBytes = 0
   /// Servers added to running groups, oldest first; the last 64 are kept.
@@ -108,7 +108,8 @@ struct GroupServers {
     for (slot, host) in hosts.enumerated() { add(to: group, slot: slot, on: host) }
   }
 
-  /// Forgets the last group, whose servers must be retired. A later group may reuse its number.
+  /// Removes the last replica group. The caller must retire the group's servers first. A later
+  /// group may reuse the group's number.
   mutating func removeLastGroup() {
     groups.removeLast()
     initialShards.removeLast()
@@ -153,8 +154,8 @@ extension GroupServers {
     world.hasGroups ? hosts(ofGroup: world.shardGroup(of: key)) : world.ringReplicas(of: key)
   }
 
-  /// The server that a message is for. Returns nil if that server has left its group, or if the
-  /// sender's slot now belongs to a server on another host.
+  /// Returns the server that a message is addressed to. Returns nil if that server has left its
+  /// replica group, or if the sender or the receiver has been replaced by a server on another host.
   func receiver(of message: Message, at slot: UInt8, from sender: UInt8) -> Int? {
     let group = Int(message.key)
     guard group < groups.count, Int(max(slot, sender)) < groups[group].count,

@@ -1,4 +1,5 @@
-/// An engine whose groups each have a leader, which decides who is a member.
+/// A storage engine in which each replica group has a leader. The leader also controls the group's
+/// membership.
 protocol LeaderEngine: GroupEngine {
   /// If the server believes that it is the leader, returns its Raft term or, in primary-replica
   /// replication, its timeline number. Returns nil for a follower.
@@ -7,7 +8,8 @@ protocol LeaderEngine: GroupEngine {
   /// claim to lead, returns the one with the highest Raft term or timeline number.
   func leader(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> Int?
   func members(knownTo leader: Int) -> KnownMembers
-  /// Sends the log to a new server, which has no vote yet.
+  /// Makes the leader start replicating its log to a new server. The new server is a learner, which
+  /// cannot vote yet.
   mutating func addLearner(
     _ slot: Int, by leader: Int, _ servers: inout GroupServers, _ world: inout World)
   /// Whether a learner's log is close enough to the leader's that promoting it to voter won't stall
@@ -15,7 +17,8 @@ protocol LeaderEngine: GroupEngine {
   func hasCaughtUp(
     _ server: Int, with leader: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool
-  /// Whether a learner has its snapshot and receives the log, however far behind it is.
+  /// Whether a non-voting server has loaded its snapshot and is now receiving log entries,
+  /// regardless of its lag.
   func isFollowing(
     _ server: Int, _ leader: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool
@@ -52,8 +55,9 @@ struct KnownMembers {
 extension LeaderEngine {
   static var reusesSlots: Bool { true }
 
-  /// The leader that may change the group's members. Without fencing, a replaced primary can still
-  /// be serving, and any change that it made would be lost.
+  /// Returns the leader that may change the replica group's membership, or nil if there is none.
+  /// During an `add` or `remove`, only the leader with the newest term qualifies. Without fencing,
+  /// a deposed primary can still be serving, and any change that it made would be lost.
   private func latestLeader(
     of group: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Int? {
@@ -87,14 +91,15 @@ extension LeaderEngine {
       var step = step
       var isReady = isLearner && hasCaughtUp(newcomer, with: leader, &servers, &world)
       if isLearner, !isReady, servers.scaling != nil {
-        // A distant server always lags by at least the entries that are in flight to it.
+        // Don't require the new server to catch up completely. A distant server always lags by at
+        // least the entries that are in flight to it.
         let follows = isFollowing(newcomer, leader, &servers, &world)
         isReady =
           step.isOverdue(isFollowing: follows, at: world.now)
           || follows && backlog?.age.map { $0 < .milliseconds(500) } ?? false
       }
-      // The leader may promote the new server to voter before the new server's own log records the
-      // promotion.
+      // Promote the new server to voter once it has caught up. Also promote it if it has already
+      // become the leader.
       if newcomer == leader || isReady {
         change(to: known.voters | 1 << UInt32(slot), by: leader, &servers, &world)
       } else if !isLearner {
@@ -175,7 +180,8 @@ extension LeaderEngine {
     return isTransferring
   }
 
-  /// Prefers a server in the leader's location, and among those the one with the least lag.
+  /// Picks the server that should take over from the leader. Servers in the leader's location come
+  /// first, and the replication lag breaks ties.
   private func closestSuccessor(
     of leader: Int, among candidates: [Int], _ servers: GroupServers, _ world: inout World
   ) -> Int? {

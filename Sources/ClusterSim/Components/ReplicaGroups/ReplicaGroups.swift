@@ -1,4 +1,5 @@
-/// The stores that split keys into groups of servers, each group with its own log.
+/// The replica groups, and the storage engine that runs them. Each group stores some of the keys
+/// and has its own log.
 struct ReplicaGroups {
   var servers = GroupServers()
   /// The engine that `storage.engine` selects, or nil for the leaderless store.
@@ -10,7 +11,7 @@ struct ReplicaGroups {
     engine = type.init(&servers, &world)
   }
 
-  /// The reason why the groups cannot take another server, or nil if they can.
+  /// An error message if some replica group has reached its limit on servers, and nil otherwise.
   var slotLimitError: String? { engine?.slotLimitError(servers.layout, extra: 1, servers) }
 
   @inline(never)

@@ -1,4 +1,5 @@
-/// The true state of one server of a replica group.
+/// The actual state of one server of a replica group, which may differ from what other servers
+/// believe.
 public struct ReplicaServerView: Sendable, Equatable {
   public enum Role: String, Sendable { case primary, replica }
   public let host: NodeID

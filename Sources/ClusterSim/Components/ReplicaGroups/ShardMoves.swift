@@ -25,13 +25,13 @@ struct ShardMoves {
 
   var payloads = SharedSlab<ShardMessage>()
   var pendingReplies = Slab<PendingReply>()
-  /// The messages about a shard move that primaries are holding back until no failover can lose the
-  /// corresponding log entries. Each server holds at most one message per request. The node that
-  /// owns the shard directory retries its requests, but has only one request outstanding at a time.
+  /// The messages that primaries are holding back during a shard move, until no failover can lose
+  /// the corresponding log entries. A server holds at most one message per request, even if the
+  /// request is retried.
   var secures: [Secured] = []
   var current: ShardMove?
-  /// The first key number assigned after the shard move began. Keys with this number or a higher
-  /// one are new.
+  /// The number of keys that existed when the shard move began. Keys are numbered consecutively, so
+  /// any key with this number or a higher one was created during the move.
   var firstNew: UInt32 = 0
   /// The round-robin position for requests to a group whose leader is unknown.
   var attempt: UInt8 = 0

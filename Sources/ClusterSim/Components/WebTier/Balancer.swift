@@ -13,7 +13,8 @@ struct Balancer {
   private(set) var responded = 0
   /// Requests that a web server never responded to.
   private(set) var noResponse = 0
-  /// Requests rejected because no server was considered healthy.
+  /// The number of requests that were rejected because the load balancer was saturated or had no
+  /// healthy web server.
   private(set) var rejected = 0
 
   init(host: NodeID) {
@@ -29,7 +30,8 @@ struct Balancer {
     return servers.count - 1
   }
 
-  /// Puts a server in rotation, or takes it out until it is registered again.
+  /// Registers or deregisters a web server. A newly registered server counts as healthy. A
+  /// deregistered server gets no requests or health checks.
   mutating func setRegistered(_ isRegistered: Bool, _ index: Int) {
     guard servers[index].isRegistered != isRegistered else { return }
     servers[index].isRegistered = isRegistered
@@ -95,8 +97,8 @@ struct Balancer {
     return true
   }
 
-  /// Marks every registered server as healthy. Called when checks are turned off or the load balancer
-  /// restarts.
+  /// Marks every registered server as healthy. Called when checks are turned off or the load
+  /// balancer restarts.
   mutating func resetHealth() {
     for index in servers.indices { resetHealth(of: index) }
   }
@@ -126,7 +128,8 @@ struct Balancer {
 /// A load balancer's view of a web server.
 struct BalancedServer {
   let host: NodeID
-  /// False while the server is starting, restarting or draining. It then gets no probes or requests.
+  /// False while the server is starting, restarting or draining. It then gets no probes or
+  /// requests.
   var isRegistered = false
   var isHealthy = false
   /// The numbers of consecutive passed and failed probes.

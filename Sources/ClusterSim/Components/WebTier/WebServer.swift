@@ -35,8 +35,8 @@ struct WebServer {
   private(set) var lastRate = 0.0
   private(set) var lastP99: Int64?
 
-  /// The counters' values at the start of the current steady period, which began when the settings,
-  /// the hash ring or the faults last changed (see `SteadyPeriod`).
+  /// The counters' values at the last change to the settings, the hash ring or the faults. Queue
+  /// statistics are measured from that moment (see `SteadyPeriod`).
   private var steadyPeriod = (from: Int64(0), heldTime: Int64(0), begun: 0, waited: UInt128(0))
   private var begun = 0
   private var waited = UInt128(0)

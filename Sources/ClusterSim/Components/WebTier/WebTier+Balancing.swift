@@ -1,11 +1,11 @@
 // How the load balancer forwards requests to web servers and relays their responses.
 extension WebTier {
-  /// The CPU time that a request takes at a load balancer, in nanoseconds. A small load balancer
-  /// therefore forwards 50,000 requests per second, and rejects the rest.
+  /// The CPU time that a request takes at a load balancer, in nanoseconds. A load balancer of size
+  /// `small` can therefore forward 50,000 requests per second, and rejects any beyond that.
   private static var workPerRequest: Int64 { 40_000 }
 
-  /// Forwards a request. The load balancer adds no processing time, only one more network hop each
-  /// way.
+  /// Forwards a request to a web server. The request uses some of the load balancer's CPU capacity,
+  /// but the only latency added is one more network hop in each direction.
   mutating func balance(_ request: Message, at host: NodeID, _ world: inout World) {
     if world.hosts[host.index].gray { return }
     let location = Int(world.hosts[host.index].location)
@@ -48,8 +48,8 @@ extension WebTier {
     for request: Message, in location: Int, _ world: inout World
   ) -> Int? {
     guard !balancers[location].pool.healthy.isEmpty else {
-      // Requests that were in flight when the location's last web server was removed still arrive
-      // at the location.
+      // If the location's last web server is being removed, requests that were already in flight
+      // still arrive here. Send them to a server that is still draining.
       guard !world.isOpen(location) else { return nil }
       return balancers[location].servers.lastIndex {
         world.hosts[$0.host.index].phase == .draining && world.hosts[$0.host.index].isRunning
@@ -60,7 +60,8 @@ extension WebTier {
         &balancers[location].pool, client: UInt32(truncatingIfNeeded: request.handle), &stream)
   }
 
-  /// Sticky sessions: the web server named in the client's cookie, if it is healthy.
+  /// Returns the pool index of the web server named in the client's sticky session cookie. Returns
+  /// nil if there is no cookie, or if that server is unhealthy or in another location.
   private func stickyServerIndex(_ user: UInt16, _ location: Int, _ world: inout World) -> Int? {
     guard !world.cookies.isEmpty, let web = world.cookies[Int(user)],
       Int(world.hosts[web.index].location) == location

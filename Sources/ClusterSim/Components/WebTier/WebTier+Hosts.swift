@@ -36,7 +36,8 @@ extension WebTier {
     return host
   }
 
-  /// Adds a load balancer to each location that has none. It runs once the location has a web server.
+  /// Adds a load balancer to each location that has none. A new load balancer stays stopped until
+  /// its location gets a web server.
   mutating func addMissingBalancers(_ world: inout World) -> [NodeID] {
     (balancers.count..<world.clients.count).map { _ in
       let host = addBalancer(&world)
@@ -45,7 +46,7 @@ extension WebTier {
     }
   }
 
-  /// Adds a web server that its load balancer does not use yet.
+  /// Adds a web server. The server gets no requests until it is registered with its load balancer.
   mutating func addServer(_ name: String, location: Int, _ world: inout World) -> NodeID {
     let host = world.addHost(name, .web, location: location)
     world.hosts[host.index].webIndex = servers.count

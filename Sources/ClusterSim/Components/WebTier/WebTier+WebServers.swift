@@ -100,8 +100,8 @@ extension WebTier {
         kind: kind, from: message.to, to: server, handle: trace(of: call, &world),
         tag: handle,
         key: call.key, other: coordinator ?? .max,
-        // A read carries its operation's number, so that cache hits can be attributed to that
-        // operation.
+        // A read has no value, so use that field for the client operation's handle. This lets the
+        // cache attribute a hit to that operation.
         entry: call.isRead ? Versioned(version: .none, value: call.operation) : call.entry))
   }
 
@@ -187,8 +187,8 @@ extension WebTier {
     releaseWebWorker(at: host, &world)
   }
 
-  /// Frees a worker and gives it the next queued request, unless the number of workers has been
-  /// reduced in the meantime.
+  /// Frees a worker and starts the next queued request. No request starts if the server is still at
+  /// its worker limit, which can happen after the limit is lowered.
   private mutating func releaseWebWorker(at host: NodeID, _ world: inout World) {
     world.hosts[host.index].workers.busy -= 1
     startWaiting(at: host, &world)

@@ -1,9 +1,11 @@
 /// Samples message delays for a forecast's Monte Carlo trials. The samples come from the delays
-/// measured for each message type of the WARS model and each pair of locations.
+/// measured for each pair of locations and each message type. The four types are those of the WARS
+/// model: write, acknowledgment, read and response.
 struct ForecastSampler {
   var stream: RandomStream
-  /// Delays in nanoseconds at evenly spaced quantiles, indexed by message type (W, A, R or S in the
-  /// WARS model) and then by pair of locations. A table is empty if nothing was measured.
+  /// Delays in nanoseconds at evenly spaced quantiles, indexed by message type (write,
+  /// acknowledgment, read or response) and then by pair of locations. A table is empty if nothing
+  /// was measured.
   private var tables: [[Double]] = []
   private let pairs: Int
   private let locations: Int
@@ -33,8 +35,8 @@ struct ForecastSampler {
     }
   }
 
-  /// Returns the mean delay in milliseconds of one message type of the WARS model, over all
-  /// measured pairs of locations.
+  /// Returns the mean delay in milliseconds of one message type (write, acknowledgment, read or
+  /// response), over all measured pairs of locations.
   func mean(_ leg: DelaySamples.Leg) -> Double {
     let known = tables[leg.rawValue * pairs..<(leg.rawValue + 1) * pairs].filter { !$0.isEmpty }
     let sum = known.reduce(0) { $0 + $1.reduce(0, +) / Double(Self.steps) }

@@ -3,7 +3,8 @@
 /// many replica responses as the consistency level requires. This follows the order statistics of
 /// the WARS model (Bailis et al., VLDB 2012, 4.1).
 public struct LatencyForecast: Sendable, Equatable {
-  /// The mean latency in milliseconds. `error` is two standard errors of the trials.
+  /// The mean latency in milliseconds. `error` is its margin of error, which is two standard errors
+  /// of the Monte Carlo trials.
   public let mean: Double
   public let error: Double
   /// The mean latency in milliseconds for each client location, or nil if no trial there succeeded.
@@ -87,9 +88,9 @@ extension ForecastSampler {
       return (location, first, nil)
     }
     guard writeBackQuorum > 1 else { return (location, first, 0) }
-    // Assume that the read finds too few fresh replicas to skip the write-back: at most one fewer
-    // than the write quorum. The value is then written to all other replicas. Each of those
-    // replicas counts toward the quorum once its acknowledgment or its read response arrives.
+    // Assume that the read must write its value back, because fewer replicas than the write quorum
+    // returned the latest version. The value is written to all other replicas. Each of those counts
+    // toward the quorum as soon as either its acknowledgment or its read response arrives.
     let current = min(needed, writeBackQuorum - 1)
     let end = answers[needed - 1].at
     let ackTimes = answers.indices.dropFirst(current).map { index in

@@ -16,7 +16,7 @@ public struct StalenessForecast: Sendable, Equatable {
   /// doesn't include the sampling error of the measured delays.
   public let error: Double
   public let trials: Int
-  /// The means of the four WARS delays, in milliseconds.
+  /// The mean delays of the write, acknowledgment, read and response messages, in milliseconds.
   public let delays: [Double]
 }
 

@@ -3,8 +3,8 @@
 /// is the harm in the real run minus the harm in the baseline. Repairing a fault doesn't count as
 /// the next action, because the baseline applies the repair too.
 public struct ActionCost: Sendable {
-  /// The action being measured. The list has several actions if they changed settings together,
-  /// such as the read and write quorum sizes.
+  /// The action whose cost is measured. Several setting changes that are applied at the same
+  /// moment, such as R and W, are measured together.
   public internal(set) var actions: [Action]
   public let at: Instant
   /// The time of the next action, after which the cost no longer changes.
@@ -59,16 +59,17 @@ public struct ActionCost: Sendable {
   public var lostWrites: Finding { batchFinding(\.writes) }
   public var overwrittenWrites: Finding { batchFinding(\.overwritten) }
 
-  /// Whether the action has stopped making a difference.
+  /// Whether the action no longer affects clients. At least 10 seconds must have been compared, and
+  /// the runs with and without the action must have had nearly the same recent outcomes.
   var isOver: Bool { comparedUntil - at >= .seconds(10) && recent < 1 }
 
   private func finding(_ metric: KeyPath<Loss, Int>) -> Finding {
     guard isCompared else { return .notCompared }
     let (cost, baseline) = (loss[keyPath: metric], baselineLoss[keyPath: metric])
     guard abs(cost) > Self.noiseThreshold else { return .none }
-    // Use the smaller of two estimates of the noise, because either can be too high. The first
-    // estimate treats a short spike of harm as noise. The second treats a load change as noise,
-    // even if it happens in both runs.
+    // Use the smaller of two noise estimates, because either can be too high. The estimate from the
+    // difference between the runs mistakes a short spike of harm for noise. The estimate from the
+    // baseline run mistakes a load change for noise, even if the change happens in both runs.
     let measured = min(
       differenceNoise.standardError(metric), 2.0.squareRoot() * baselineNoise.standardError(metric))
     let counted = (2 * Double(baseline)).squareRoot()
@@ -78,7 +79,7 @@ public struct ActionCost: Sendable {
 
   /// Decides whether an action made a difference to a metric such as lost writes. Writes are lost
   /// in batches, for example when a partition heals, so the noise is estimated from the number
-  /// lost. If only one of the two compared runs lost any writes, no loss is treated as noise.
+  /// lost. If the run without the action lost no writes, every loss is attributed to the action.
   private func batchFinding(_ metric: KeyPath<Loss, Int>) -> Finding {
     guard isCompared else { return .notCompared }
     let (actual, baseline) = (actualLoss[keyPath: metric], baselineLoss[keyPath: metric])
@@ -119,7 +120,8 @@ private struct Noise: Sendable {
     seconds += 1
   }
 
-  /// The standard error of the sum of the series, widened while there are few samples.
+  /// Returns the standard error of the total loss over all seconds so far. The estimate is
+  /// increased while there are only a few samples.
   func standardError(_ metric: KeyPath<Loss, Int>) -> Double {
     guard seconds > 1 else { return .infinity }
     let steps = Double(seconds - 1)

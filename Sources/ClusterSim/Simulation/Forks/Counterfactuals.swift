@@ -23,8 +23,8 @@ public struct Counterfactuals {
   /// The sorted times of the planned actions, computed on first use.
   private var planned: [Instant]?
 
-  /// A copy of the run that includes the latest action. After that action, the copy reverses the
-  /// main run's trade-off between consistency and availability.
+  /// A copy of the run that has the same faults but makes the opposite CAP trade-off between
+  /// consistency and availability. The copy starts at the latest action.
   private var oppositeCAPFork: Fork?
   public private(set) var recovery = Recovery()
   public private(set) var past = ChartBackfill()
@@ -54,7 +54,8 @@ public struct Counterfactuals {
 
   private var latestFault: Int? { entries.lastIndex { !$0.cost.actions[0].isSetting } }
 
-  /// The fork that has the same faults as `simulation` and the opposite CAP settings, if any.
+  /// Returns a copy of the run that has the same faults as `simulation` but makes the opposite
+  /// trade-off between consistency and availability. Returns nil if there is no such copy.
   ///
   /// - Parameter minAge: How long the fork must have run. The recent outcomes of a younger fork are
   ///   those of the main run.
@@ -148,8 +149,8 @@ public struct Counterfactuals {
     if simulation.injected.activeFaults.isEmpty { oppositeCAPFork = nil }
   }
 
-  /// Restarts the comparison runs from their starting states. Call this when the main run is
-  /// rewound.
+  /// Restores this state from a checkpoint, but keeps the chart's history from before the run. Call
+  /// this when the main run is rewound.
   public mutating func rewind(to earlier: Counterfactuals) {
     let past = past
     self = earlier
@@ -234,8 +235,8 @@ extension Simulation {
   }
 }
 
-// Advances the main run. The main run goes through these methods so that the comparison runs are
-// told of every whole second and every action.
+// Advances the main run. Callers must use these methods rather than run the simulation directly, so
+// that the comparison runs learn of every action and every elapsed second.
 extension Counterfactuals {
   /// Applies an action now, and starts a copy of the run without the action for comparison.
   public mutating func inject(
@@ -276,7 +277,8 @@ extension Counterfactuals {
     }
   }
 
-  /// Runs one visible event and returns it.
+  /// Runs the simulation through the next event that is shown to users, and returns a description
+  /// of that event.
   public mutating func step(_ simulation: inout Simulation) -> StepView? {
     let before = simulation
     let description = simulation.stepAndDescribe()

@@ -48,8 +48,8 @@ extension Fork {
   public mutating func settle(normalShares: [Double] = [], events: Int = Fork.slice) -> Bool {
     let settings = start.settings
     let first = simulation.eventsProcessed
-    // If a fault has started any timers, keep simulating, because clients may be fine only until a
-    // timeout expires.
+    // If this fork added a fault that failure detectors can notice, keep simulating until all
+    // timeouts have had time to expire. Clients may be unaffected until then.
     let startsTimers = simulation.injected.activeFaults.contains {
       $0.timeline.number >= start.injected.nextFault && $0.isDetectable
     }

@@ -61,7 +61,8 @@ public struct Fork {
 
   mutating func schedule(_ step: Step) { steps.append(step) }
 
-  /// Changes a setting now, and cancels the scheduled actions that would change it again.
+  /// Changes a setting immediately, and cancels any scheduled actions that would change the same
+  /// setting later.
   public mutating func pin(_ path: String, to value: String) throws(ActionError) {
     steps[appliedSteps...].removeAll {
       if case .set(path, _) = $0.planned.action { true } else { false }
@@ -158,7 +159,7 @@ extension Simulation {
     return fork.simulation
   }
 
-  /// The same cluster with tracing, recording and history checking turned off.
+  /// A copy of this simulation with tracing, recording and history checking turned off.
   fileprivate var unobserved: Simulation {
     var fork = self
     fork.world.traces.stop()

@@ -1,5 +1,5 @@
-/// The harm done to clients. When this holds the difference between two runs, any metric can be
-/// negative.
+/// The harm done to clients, such as failed requests and stale reads. A `Loss` can also be the
+/// difference between two runs, so any count can be negative.
 public struct Loss: Equatable, Sendable {
   /// Requests that failed.
   public var failed = 0
@@ -40,7 +40,8 @@ public struct Loss: Equatable, Sendable {
 }
 
 extension Simulation {
-  /// What clients have lost since the start of the run.
+  /// The total harm to clients since the start of the run: failed and slow requests, stale reads
+  /// and lost writes.
   public var loss: Loss {
     let outcomes = world.metrics.outcomes.total
     return Loss(

@@ -59,8 +59,8 @@ public struct Recovery {
   }
 }
 
-/// Simulated request outcomes for the period before the run began. They fill the chart so that it
-/// never starts empty. They come from an identical cluster in which no actions are applied.
+/// Simulated request outcomes for the period before the run began, so that the chart never starts
+/// empty. The outcomes come from an identical cluster in which no actions are applied.
 public struct ChartBackfill {
   /// How far the chart's simulated history extends before the start of the run.
   public static let span = SimDuration.seconds(30)

@@ -1,8 +1,9 @@
 // Opens and closes data centers. A location without a data center has only users, who are served by
 // the closest location that has one.
 extension Simulation {
-  /// The kinds of machines that a data center has besides the database. CDN edges stay with the
-  /// users, and the message queue stays in the first location.
+  /// The kinds of machines that a data center has besides the database. CDN edges are not included,
+  /// because they are located with the users. Neither is the message queue, which runs only in the
+  /// first location.
   private static let dataCenterKinds: [MachineKind] = [.sessionStore, .service, .cache, .web]
 
   /// Removes the servers of the locations that `path.data_centers` excludes, before the run starts.
@@ -31,8 +32,9 @@ extension Simulation {
     return host.state != .killed || host.phase != .serving || isInOutage(balancer)
   }
 
-  /// Gives a location the same machines as the first data center, and replicas of the data. The
-  /// location is created if the name is new, or if every location already has a data center.
+  /// Opens a data center with the same machines as the first data center, and with replicas of the
+  /// data. If `name` is nil, it uses the first location that has no data center. A new location is
+  /// created if there is no such location, or if `name` is unknown.
   mutating func addDataCenter(_ name: String?) throws(ActionError) {
     let model = world.clients.indices.first(where: hasDataCenter) ?? 0
     let names = world.locationNames

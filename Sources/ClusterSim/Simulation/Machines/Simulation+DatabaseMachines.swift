@@ -78,7 +78,8 @@ extension Simulation {
     let locations = holders.map { Int(world.hosts[$0.index].location) }
     guard !locations.contains(location) else { return }
     let count = min(world.settings.storage.n, locations.count { $0 == locations[0] }) - 1
-    // Raft serves no reads from followers, and two voters would need each other for every write.
+    // Don't add a second server to a single-server Raft group. The follower would serve no reads,
+    // and every write would then need both servers.
     guard count > 0 || world.settings.storage.engine != .raft else { return }
     // A ring that ignores locations would leave some keys without a replica in the new location.
     if !world.hasGroups, world.settings.storage.n > 1, world.settings.ring.spread != .location {
@@ -95,7 +96,7 @@ extension Simulation {
     }
   }
 
-  /// Lets the new nodes of a leaderless ring take over their keys once they have started.
+  /// Starts moving keys to each new node of the leaderless ring that has finished booting.
   mutating func joinStartedNodes() {
     for node in ring.startingNodes where world.hasStarted(node) {
       ring.startingNodes.removeAll { $0 == node }
@@ -103,8 +104,8 @@ extension Simulation {
     }
   }
 
-  /// Returns the location with the fewest of these nodes per user. Locations with none of the nodes
-  /// are ignored.
+  /// Returns the location that has the most client traffic per node, counting only the given nodes.
+  /// Locations with none of these nodes are ignored.
   private func neediestLocation(among nodes: [NodeID]) -> Int {
     let locations = nodes.map { Int(world.hosts[$0.index].location) }
     func need(_ location: Int) -> Double {
@@ -129,7 +130,7 @@ extension Simulation {
 
   private mutating func startNode(in location: Int, zone: UInt16) throws(ActionError) -> NodeID {
     guard world.storageNodes.count < 5000, world.hosts.count < 19_000 else {
-      throw ActionError("there are too many hosts")
+      throw ActionError("the limit is 5,000 database nodes and 19,000 hosts")
     }
     var number = world.storageNodes.count + 1
     while world.hostID(named: "n\(number)") != nil { number += 1 }
@@ -155,7 +156,8 @@ extension Simulation {
     var layout = try editableLayout()
     let own = layout.indices.filter { layout[$0].contains(node) }
     if own.count == 1, layout[own[0]].count == 1, layout.count > 1, whyKeysCannotMove == nil {
-      // Only the last group can be removed, so its machines take over this group.
+      // Only the highest-numbered replica group can be removed. Move this node's group to that
+      // group's machines, and then remove the highest-numbered group.
       layout.swapAt(own[0], layout.count - 1)
       layout.removeLast()
     } else {
@@ -199,9 +201,9 @@ extension Simulation {
     try setLayout(layout, removing: nodes)
   }
 
-  /// Takes nodes out of the layout. Their servers move to other nodes in two cases:
-  /// `keepingReplicas` is set and the other nodes have room, or a group would otherwise have no
-  /// server.
+  /// Removes nodes from the layout. A server on such a node is normally dropped. It moves to
+  /// another node instead if its group would otherwise be empty, or if `keepingReplicas` is set and
+  /// there are enough other nodes.
   private func vacate(
     _ nodes: [NodeID], keepingReplicas: Bool, in layout: inout [[NodeID]]
   ) throws(ActionError) {
@@ -270,13 +272,14 @@ extension Simulation {
         + "set storage.shards before the start"
     }
     if storage.sharding == .function {
-      return
-        "storage.sharding function ties shards to kinds of keys; use move-shard, or shard by hash"
+      return "with storage.sharding function, each kind of key has a fixed shard; "
+        + "use move-shard, or shard by hash"
     }
     if let owner = world.directoryOwner, !world.hosts[owner.index].isRunning {
       return "\(world.name(owner)) owns the shard directory and is not running; recover it first"
     }
-    // Using only half of the move limit leaves room for the moves that are already planned.
+    // A shard can move only a limited number of times. Stop at half of that limit, because moves
+    // that are already planned may need the rest.
     guard sharded.directory.shards.indices.allSatisfy({ sharded.generation(of: $0) < maxMoves / 2 })
     else { return "the keys have moved too often to move again; start a new run" }
     return nil
@@ -340,7 +343,8 @@ extension Simulation {
     }
   }
 
-  /// Makes `storage.shards` and `storage.n` describe the layout.
+  /// Updates the settings `storage.shards` and `storage.n` to match the number and size of the
+  /// replica groups in `layout`.
   private mutating func updateSettings(for layout: [[NodeID]]) {
     let largest = layout.max { $0.count < $1.count }!
     world.settings.storage.shards = layout.count

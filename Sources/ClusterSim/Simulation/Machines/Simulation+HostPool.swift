@@ -25,7 +25,8 @@ extension Simulation {
     }
   }
 
-  /// Moves a machine to the given step, which replaces any change that it was going through.
+  /// Starts a lifecycle step, such as draining or rebooting, on a machine. The step replaces any
+  /// step that the machine was in.
   mutating func begin(_ step: MachineChange.Step, at host: NodeID) {
     let change = MachineChange(host: host, step: step, since: world.now)
     if let index = machineChanges.firstIndex(where: { $0.host == host }) {
@@ -42,8 +43,8 @@ extension Simulation {
     }
   }
 
-  /// Advances each machine's change through the steps that are due. Called whenever metrics are
-  /// sampled.
+  /// Moves each machine that is being added, removed or resized to its next lifecycle step, if that
+  /// step is due. Called whenever metrics are sampled.
   mutating func advanceMachines() {
     for host in machineChanges.map(\.host) {
       if let change = machineChanges.first(where: { $0.host == host }) { advance(change) }
@@ -96,7 +97,8 @@ extension Simulation {
     }
   }
 
-  /// Returns whether the host is a database node that is still passing leadership to others.
+  /// Starts or continues transferring a database node's leaderships to other nodes. Returns true
+  /// while a transfer is still in progress.
   private mutating func stepDown(_ host: NodeID) -> Bool {
     guard world.hosts[host.index].kind == .storage, var engine = groups.engine as? any LeaderEngine
     else { return false }
@@ -152,7 +154,8 @@ extension Simulation {
     case .web: return webTier.isIdle(host.webIndex)
     case .cache: return host.workers.busy == 0 && caches.servers[host.cacheIndex].dirty.count == 0
     case .tier: return (tiers[Int(host.tier)] as? any ScalableTier)?.isIdle(id, world) ?? true
-    // Requests keep reaching a replica or a load balancer for as long as it runs.
+    // Don't wait for these hosts to become idle. A database node or load balancer receives requests
+    // for as long as it runs.
     case .storage, .balancer, .clients, .voter: return true
     }
   }

@@ -12,7 +12,7 @@ extension Simulation {
   mutating func addLocation(_ name: String) throws(ActionError) -> Int {
     let location = world.locations.count
     guard location < Self.maxLocations else {
-      throw ActionError("a data center can be added only up to \(Self.maxLocations) locations")
+      throw ActionError("can't add a data center: the limit is \(Self.maxLocations) locations")
     }
     let cacheName = Self.cacheNames(of: name, servers: 1)[0]
     guard !world.zoneNames.contains(name),
@@ -24,7 +24,8 @@ extension Simulation {
     world.servingLocations.append(world.servingLocations[0])
     world.reach.append(world.reach[0])
     world.coordinatorLocations.append(world.coordinatorLocations[0])
-    // Pinged entry points are pools of machines, which can be added in any location.
+    // Give the new location an empty host list for each tier whose hosts the clients ping, such as
+    // the CDN. Machines of those tiers can be added to the location later.
     world.entryPoints.append(
       world.entryPoints[0].filter(\.isPinged).map {
         EntryPoint(tier: $0.tier, hosts: [], isPinged: true)
@@ -50,8 +51,8 @@ extension Simulation {
     return location
   }
 
-  /// Gives a new location the average number of users per location. The total traffic stays the
-  /// same.
+  /// Moves some of the client traffic to a new location, which gets the average share of the
+  /// existing locations. The total traffic stays the same.
   mutating func moveUsers(to location: Int) {
     let weights = world.locations.map(\.weight).filter { $0 > 0 }
     world.locations[location].weight = weights.reduce(0, +) / Double(weights.count)

@@ -52,9 +52,10 @@ extension Simulation {
       count -= 1
     }
     let candidates = location.map { [$0] } ?? usualLocations(of: kind)
-    // A tier that is switched on starts in every location that needs it.
+    // If the tier has no machines yet, add `count` machines to each candidate location.
     if world.staying(kind).isEmpty { count *= candidates.count }
-    // The default number of web workers exceeds the worker count of the largest machine size.
+    // The default worker count of a web server exceeds even the largest machine size, so use the
+    // size `large` for the first web servers instead.
     if kind == .web, world.webServers.isEmpty,
       world.settings.path.workers == Settings().path.workers
     {
@@ -96,7 +97,7 @@ extension Simulation {
     guard world.staying(kind, in: location).count < limit else {
       throw ActionError("the limit is \(counted(limit, kind.noun)) per location")
     }
-    guard world.hosts.count < 19_000 else { throw ActionError("there are too many hosts") }
+    guard world.hosts.count < 19_000 else { throw ActionError("the limit is 19,000 hosts") }
     let host: NodeID
     switch kind {
     case .web:
@@ -143,7 +144,8 @@ extension Simulation {
   private func newName(_ kind: MachineKind, in location: Int) -> String {
     let prefix = kind.hostPrefix + (kind == .cache ? world.locationNames[location] + "-" : "")
     let names = Set(world.hosts.map(\.name))
-    // A location's only cache server has no number, and counts as the first.
+    // A location's first cache server may have no number in its name, so start numbering new cache
+    // servers at 2.
     let first = kind == .cache ? 2 : 1
     return (first...).lazy.map { prefix + String($0) }.first { !names.contains($0) }!
   }
@@ -213,7 +215,7 @@ extension Simulation {
     let resizable = hosts.filter {
       world.hosts[$0.index].machineKind != nil || world.hosts[$0.index].kind == .balancer
     }
-    guard !resizable.isEmpty else { throw ActionError("\(name) comes in one size only") }
+    guard !resizable.isEmpty else { throw ActionError("\(name) can't be resized") }
     let changing = resizable.filter { plannedWorkers(of: $0) != size.workers }
     guard !changing.isEmpty else { throw ActionError("\(name) is already \(size.rawValue)") }
     for host in changing {

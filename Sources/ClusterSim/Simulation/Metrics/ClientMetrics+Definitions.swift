@@ -1,5 +1,6 @@
 extension ClientMetrics {
-  /// The client metrics in report order. Other programs depend on their keys.
+  /// The client metrics, in the order in which reports list them. Don't rename their keys, because
+  /// other programs read them.
   public static let definitions = outcomes + latencies + consistency + failures + requests
 
   private static let outcomes: [MetricDefinition<ClientMetrics>] = [

@@ -60,7 +60,7 @@ public struct ServerKind: Sendable {
         return hits + misses == 0 ? nil : Double(hits) / Double(hits + misses)
       },
       .count("evictions", "objects evicted from a full cache") { $0.caches.sum(\.store.evictions) },
-      .count("expired", metric: "expirations", "objects found expired") {
+      .count("expired", metric: "expirations", "lookups that found an expired object") {
         $0.caches.sum(\.store.expired)
       },
       .count("coalesced", "misses that shared another request's fetch") {
@@ -114,7 +114,7 @@ public struct ServerKind: Sendable {
     .count("requests", metric: "", "requests that arrived") { $0.web.sum(\.requests) },
     .count(
       "refused", metric: "requests{outcome=refused}",
-      "requests refused because a web server's queue was full"
+      "requests rejected because a web server's queue was full"
     ) { $0.web.sum(\.refused) },
     .count("answered", metric: "requests{outcome=answered}", "requests that succeeded") {
       $0.web.sum(\.succeeded)
@@ -122,7 +122,7 @@ public struct ServerKind: Sendable {
     .count("failed", metric: "requests{outcome=failed}", "requests that failed") {
       $0.web.sum(\.failed)
     },
-    .count("lost", metric: "requests{outcome=lost}", "requests lost with a killed web server") {
+    .count("lost", metric: "requests{outcome=lost}", "requests lost in a web server crash") {
       $0.web.sum(\.lost)
     },
   ]
@@ -151,7 +151,7 @@ public struct ServerKind: Sendable {
       .count("unanswered", "requests that no web server responded to") {
         $0.balancers.sum(\.noResponse)
       },
-      .count("turned_away", "requests refused because no web server was healthy") {
+      .count("turned_away", "requests rejected for overload or lack of a healthy web server") {
         $0.balancers.sum(\.rejected)
       },
       .gauge("open", "requests in flight to web servers") { $0.balancers.sum(\.open) },

@@ -17,7 +17,7 @@ extension Simulation {
       \.writesLostToClocks),
     .count(
       "writes_lost_with_caches",
-      "acknowledged writes lost with a write-back cache that had not flushed them",
+      "acknowledged writes lost because a write-back cache died before flushing them",
       \.writesLostWithCaches),
     .count("client_retries", "requests that clients retried after a failure") {
       $0.metrics.total.retries
@@ -32,7 +32,7 @@ extension Simulation {
       "hints_dropped",
       "hints dropped because they expired, exceeded the limit, or their replica left",
       \.hintsDropped),
-    .count("hints_lost", "hints lost with the disk of the node that kept them", \.hintsLost),
+    .count("hints_lost", "hints lost to a disk wipe, or to a crash before a sync", \.hintsLost),
     .count(
       "reads_written_back", "reads that wrote the value back before responding",
       \.readsWrittenBack),
@@ -82,7 +82,7 @@ extension Simulation {
       $0.lostWrites.count(.failover)
     },
     .count(
-      "lost_writes.split_brain", "writes lost because a stale primary had acknowledged them"
+      "lost_writes.split_brain", "writes that a deposed primary acknowledged and then lost"
     ) { $0.lostWrites.count(.splitBrain) },
     .count("lost_writes.conflict", "writes lost to a concurrent write on another primary") {
       $0.lostWrites.count(.conflict)

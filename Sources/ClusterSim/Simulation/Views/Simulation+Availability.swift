@@ -1,4 +1,4 @@
-// Which keys are available to clients.
+// Computes which keys are available to clients.
 extension Simulation {
   /// Everything that `availableShare` depends on. Computing the share visits every key, so
   /// recompute it only when these inputs change.
@@ -8,7 +8,8 @@ extension Simulation {
     fileprivate let placements: [Int]
     fileprivate let storage: Settings.Storage
     fileprivate let workload: Settings.Workload
-    /// Whether each group can serve reads and writes, ordered by group and then by location.
+    /// For each replica group and each client location, whether the group can serve reads and
+    /// whether it can serve writes. The flags are stored in one flat array.
     fileprivate let groups: [Bool]
   }
 

@@ -15,7 +15,7 @@ public struct CacheOutlook: Sendable {
   public var optimum: Double? { requests == 0 ? nil : Double(optimalHits) / Double(requests) }
 }
 
-// Cache servers, for screens and reports.
+// Provides the state of the cache servers to the dashboard and to reports.
 extension Simulation {
   /// Returns the names of a location's cache servers: `c-east` for a single server, or `c-east-1`,
   /// `c-east-2`… for several.
@@ -47,8 +47,8 @@ extension Simulation {
   /// flushing them.
   public var writesLostWithCaches: Int { world.lostWrites.count(.cache) }
 
-  /// Compares a cache server's recent hit ratio with what was possible. This takes a few
-  /// milliseconds.
+  /// Compares a cache server's recent hit ratio with the optimal and the predicted hit ratios. The
+  /// computation takes a few milliseconds.
   public func cacheOutlook(_ index: Int) -> CacheOutlook {
     let window = caches.servers[index].window
     let location = Int(world.hosts[caches.servers[index].host.index].location)
@@ -75,7 +75,8 @@ extension Simulation {
     return world.clients[location].loads[world.localCacheIndex(of: host)]
   }
 
-  /// Called with every sample: updates the recent hit ratios.
+  /// Updates each cache server's recent hit ratio, and ends the cold-cache faults whose caches have
+  /// warmed up. Called whenever metrics are sampled.
   mutating func sampleCaches() {
     for index in caches.servers.indices { caches.servers[index].sample() }
     if !injected.activeFaults.isEmpty { endColdCacheFaults() }

@@ -1,4 +1,5 @@
-// Predictions to compare with the measurements.
+// Predicts latency, availability and stale reads from theory, for comparison with the simulation's
+// measurements.
 extension Simulation {
   // MARK: Latency
 
@@ -36,10 +37,10 @@ extension Simulation {
 
   // MARK: Consistency levels
 
-  /// The share of requests for which a location-aware consistency level finds enough running
-  /// replicas, if each location's replicas are up independently with probability `up`. It takes the
-  /// binomial for each location that the level needs, averaged over the popular keys' replicas and
-  /// the client locations by weight. Returns nil for numeric levels, and if the ring has no keys.
+  /// Predicts the availability of a location-aware consistency level, such as `local_quorum`. The
+  /// model assumes that replicas fail independently, so the number of running replicas in each
+  /// location is binomial. The result is a weighted average over the most popular keys and the
+  /// client locations. Returns nil for other consistency levels, or if there are no keys.
   ///
   /// - Parameter up: The probability for each location, from 0 to 1.
   public func levelAvailability(

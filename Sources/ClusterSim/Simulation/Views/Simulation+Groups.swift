@@ -1,4 +1,5 @@
-/// The true state of one server of a Raft group.
+/// The actual state of one server of a Raft group, which may differ from what other servers
+/// believe.
 public struct RaftServerView: Sendable, Equatable {
   public enum State: String, Sendable {
     case leader
@@ -25,7 +26,7 @@ public struct RaftServerView: Sendable, Equatable {
   public let commit: UInt64
   /// How many of the leader's log entries this server lacks, or nil if there is no leader.
   public let lag: UInt64?
-  /// Entries in its log since its last snapshot.
+  /// The number of entries in the server's log since its last snapshot.
   public let logLength: Int
 
   public var isRunning: Bool { state != .stopped }
@@ -51,8 +52,8 @@ public struct RaftMetrics: Sendable, Equatable {
   public let elections: Int
   public let forwarded: Int
   public let snapshotsSent: Int
-  /// Requested leadership transfers. `memberChanges` counts servers added to or removed from a
-  /// group.
+  /// The number of leadership transfers that were started. `memberChanges` counts the servers that
+  /// were added to or removed from a group.
   public let transfers: Int
   public let memberChanges: Int
 }
@@ -100,8 +101,8 @@ public struct MultiPrimaryMetrics: Sendable, Equatable {
   /// outcome of its conflict is final. Those that had been acknowledged also count as lost writes.
   /// Nil with vector clocks, which keep both writes.
   public let conflicts: Int?
-  /// The number of writes whose fate is still undecided, because some primary has yet to receive
-  /// them or still stores them. Each may still turn out to be replaced or lost.
+  /// The number of writes that may still be lost to a conflict, because some primary has yet to
+  /// receive them or still stores them.
   public let open: Int
   /// The number of writes that are no longer checked for loss, because too many writes were being
   /// tracked.
@@ -110,7 +111,7 @@ public struct MultiPrimaryMetrics: Sendable, Equatable {
   public let divergentKeys: Int
 }
 
-// Server groups, for screens and reports.
+// Provides the state of the replica groups to the dashboard and to reports.
 extension Simulation {
   // MARK: Raft
 
@@ -200,8 +201,8 @@ extension Simulation {
       worstLag: running.compactMap(\.lag).max() ?? .zero)
   }
 
-  /// How far the slowest running replica or primary is behind the others. Nil while a Raft follower
-  /// lacks entries, because Raft's log doesn't record when they were written.
+  /// The largest replication lag of any running server. Nil while a Raft follower lacks entries,
+  /// because Raft's log doesn't record when entries were written.
   var replicaLag: SimDuration? {
     if raftGroups.contains(where: { $0.servers.contains { $0.lag ?? 0 > 0 } }) { return nil }
     return replicaGroups.joined().filter(\.isRunning).compactMap(\.lag).max() ?? .zero
@@ -228,12 +229,12 @@ extension Simulation {
 }
 
 extension Simulation {
-  /// The periods during which servers led their groups, oldest first. The list has all current
-  /// periods and the last 64 that ended.
+  /// The periods during which servers led their groups, oldest first. Once the list has 64 periods,
+  /// each new period replaces the oldest one that has ended.
   public var leaderships: [Leadership] { groups.servers.leaderships }
 }
 
-// Groups with several primaries, for screens and reports.
+// Provides the multi-primary metrics to the dashboard and to reports.
 extension Simulation {
   /// The multi-primary metrics, or nil unless the engine is `multi-primary`.
   public var multiPrimaryMetrics: MultiPrimaryMetrics? {

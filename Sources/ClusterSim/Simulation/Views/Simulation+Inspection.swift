@@ -40,7 +40,7 @@ extension Simulation {
 
   public var locationNames: [String] { world.locationNames }
 
-  /// The zones of all locations. A host's `zone` is an index into this list.
+  /// The names of the zones in all locations. `HostView.zone` is an index into this list.
   public var zoneNames: [String] { world.zoneNames }
 
   /// Whether messages can currently pass in both directions.
@@ -90,7 +90,7 @@ extension Simulation {
   public var refusedActions: [RefusedAction] { injected.refusedActions }
   public var checker: LiveChecker { clients.checker }
 
-  /// A deliberate bug that the checks must find.
+  /// A bug that a test switches on deliberately, to verify that the correctness checks detect it.
   package var plantedBug: PlantedBug? {
     get { world.plantedBug }
     set { world.plantedBug = newValue }

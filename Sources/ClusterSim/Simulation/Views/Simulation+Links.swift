@@ -60,8 +60,8 @@ extension Simulation {
     world.sharded?.group(of: key, token: world.token(ofKey: key))
   }
 
-  /// What the location's clients can do with each of the workload's keys, by key number. This
-  /// visits all keys, so call it only when links, nodes or settings have changed.
+  /// Returns whether each key is fresh, stale or unavailable for the location's clients, indexed by
+  /// key number. This visits all keys, so call it only when links, nodes or settings have changed.
   public func keyAccess(location: Int) -> [KeyAccess] {
     let unreachableNodes = unreachable(from: location)
     var world = world

@@ -19,8 +19,8 @@ public struct MachineView: Sendable, Equatable {
   public let location: Int
   /// The number of workers that determines the machine's size and price.
   public let workers: Int
-  /// The number of jobs that the machine can run at once. Its utilization is `work` per second
-  /// divided by this number.
+  /// The number of jobs that the machine can run at once. Utilization is the increase in `work` per
+  /// second, divided by this number.
   public let concurrency: Int
   public let phase: Phase
   /// The fraction of the last second that the workers spent working rather than waiting.
@@ -52,8 +52,8 @@ extension Simulation {
   /// The price of all machines, in dollars per month.
   public var monthlyPrice: Int { machines.reduce(0) { $0 + $1.price } }
 
-  /// Whether a machine is still starting, restarting, draining or receiving data. A starting machine
-  /// that a fault has stopped does not count, because it makes no progress.
+  /// Whether a machine is still starting, restarting, draining or receiving data. A starting
+  /// machine that a fault has stopped does not count, because it makes no progress.
   public var isChanging: Bool {
     isDatabaseChanging
       || machineChanges.contains { $0.step != .starting || world.hosts[$0.host.index].isRunning }

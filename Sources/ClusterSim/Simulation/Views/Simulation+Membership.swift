@@ -1,4 +1,4 @@
-// The failure detectors, for screens and reports.
+// Provides the state of the failure detectors to the dashboard and to reports.
 extension Simulation {
   public var membership: MembershipMetrics {
     MembershipMetrics(
@@ -16,7 +16,8 @@ extension Simulation {
     world.storageNodes.reduce(0) { $0 + (world.members[$1.index]?.bytes ?? 0) }
   }
 
-  /// The value that `membership.suspect_after` needs for the current settings and cluster size.
+  /// An estimate of the `membership.suspect_after` needed to avoid false suspicions, for the
+  /// current settings and cluster size.
   public var neededSuspectAfter: SimDuration {
     world.settings.membership.neededSuspectAfter(
       nodes: world.storageNodes.reduce(0) { $0 + (world.isMember($1) ? 1 : 0) })
@@ -64,9 +65,8 @@ extension Simulation {
     RumorQueue.limit(mult: world.settings.membership.rumorMult, members: members)
   }
 
-  /// Returns how much weight the first heartbeat interval still has in the phi detector's mean
-  /// interval after `gaps` intervals have been recorded. `window` is the size of the detector's
-  /// window.
+  /// Returns the weight of the first heartbeat interval in the phi detector's moving average, after
+  /// `gaps` intervals have been recorded. `window` is the detector's window size.
   public static func weightOfFirstGap(of gaps: Double, window: Int) -> Double {
     let half = (Double(window) + 1) / 2
     if gaps <= half { return 1 / max(1, gaps) }

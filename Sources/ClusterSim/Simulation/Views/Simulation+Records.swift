@@ -1,6 +1,6 @@
 import Consistency
 
-// Recording a run's history, log and reads.
+// Records a run's operation history, its event log, and the keys that clients read.
 extension Simulation {
   /// Starts recording the history. Once `limit` lines are buffered, new lines are rejected and the
   /// old ones are kept. With `includeTraces`, each completion also lists the nodes contacted and

@@ -13,7 +13,7 @@ public struct ShardView: Sendable, Equatable {
   public let rate: Double
 }
 
-// Shards, for screens and reports.
+// Provides the state of the shards to the dashboard and to reports.
 extension Simulation {
   /// The version number (epoch) of the current shard directory, or nil with the leaderless engine.
   public var directoryEpoch: Int? { world.sharded?.directory.epoch }

@@ -5,7 +5,7 @@ public struct LinksView: Sendable, Equatable {
   public let pairs: Int
   /// The number of pairs whose link is blocked in this direction.
   public let blocked: Int
-  /// Pairs with loss, delay, duplication or reordering.
+  /// The number of pairs whose link loses, delays, duplicates or reorders messages.
   public let degraded: Int
   /// The one-way latency without faults, in nanoseconds. It is the base latency plus the mean
   /// jitter. Nil if delays come from published measurements instead of the link settings.
@@ -185,7 +185,8 @@ extension Simulation {
     return replicas.contains { world.hosts[$0.index].store.get(key) != firstEntry }
   }
 
-  /// Counts the messages in flight from scratch, to verify the count that is updated incrementally.
+  /// Counts the messages in flight by scanning the queues. The result is used to verify the running
+  /// count in `messageCounts`.
   public func countMessagesInFlight() -> Int {
     var count = 0
     world.queue.forEachSorted { if $0.kind == .deliver { count += 1 } }
@@ -230,11 +231,4 @@ extension Simulation {
   public func antiEntropyMetrics(of node: NodeID) -> AntiEntropyMetrics {
     quorum.antiEntropy[node].metrics
   }
-
-  /// The number of subkeys that a hot key is split into, or 1 if it is not split.
-  public func splitFactor(ofKey key: String) -> Int {
-    guard let number = world.keys.number(of: key) else { return 1 }
-    return clients.splits.first { $0.key == number }?.subkeys.count ?? 1
-  }
-
 }

@@ -1,4 +1,4 @@
-// The web tier, for screens and reports.
+// Provides the state of the web tier to the dashboard and to reports.
 
 /// A web server's actual state, and its load balancer's view of it.
 public struct WebServerView: Sendable {
@@ -56,7 +56,8 @@ public struct BalancerView: Sendable {
   public let forwarded: Int
   public let responded: Int
   public let noResponse: Int
-  /// Requests rejected because no server was considered healthy.
+  /// The number of requests that were rejected because the load balancer was saturated or had no
+  /// healthy web server.
   public let rejected: Int
   /// Requests in flight to web servers.
   public let open: Int

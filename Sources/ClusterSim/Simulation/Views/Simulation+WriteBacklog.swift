@@ -6,7 +6,7 @@ public struct WriteBacklog: Sendable, Equatable {
 }
 
 extension Simulation {
-  /// Nil unless writes go through the message queue.
+  /// The writes that are waiting in the message queue, or nil unless writes go through that queue.
   public var writeBacklog: WriteBacklog? {
     guard let queue = messageQueue, world.writeQueue?.isOpen == true || queue.oldestWrite != nil
     else { return nil }

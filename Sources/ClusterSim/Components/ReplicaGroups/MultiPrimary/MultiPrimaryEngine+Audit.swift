@@ -1,11 +1,12 @@
 import Formatting
 
-// Audits the writes for losses. A write was either replaced by a later writer that had seen it, or
-// lost to a concurrent write. The audit does not affect the simulation.
+// Detects lost writes in multi-primary replication, without affecting the simulation. A write that
+// disappears was either overwritten by a later write that had seen it, which is normal, or lost to
+// a concurrent write.
 //
 // The versions of a key form a tree. A write's parent is the version that the receiving primary
-// held when the write arrived. Last-write-wins eventually keeps one leaf of the tree. All other
-// leaves are lost writes, even if they were acknowledged.
+// held when the write arrived. Last-write-wins eventually keeps only one leaf of the tree. All
+// other leaves are lost writes, even if they were acknowledged.
 extension MultiPrimaryEngine {
   func detectsLostWrites(_ versions: Settings.Versions) -> Bool { versions != .vector }
 
@@ -42,7 +43,8 @@ extension MultiPrimaryEngine {
         writtenAt: world.now.nanoseconds, coordinator: coordinator))
   }
 
-  /// Whether this write is a retry of a value that another writer has already seen and overwritten.
+  /// Whether this write is a retry whose earlier attempt has already been overwritten by another
+  /// write.
   private func wasReplaced(_ written: PeerEntry, _ group: Int) -> Bool {
     outlived.contains(written.entry.value)
       || open[group].contains {
@@ -100,8 +102,9 @@ extension MultiPrimaryEngine {
     for group in servers.groups.indices { settle(group, &servers, &world) }
   }
 
-  /// Classifies the writes that the audit still tracks as either replaced or lost. A write has
-  /// disappeared permanently once every primary has received it and no primary stores it anymore.
+  /// Decides for each tracked write that has disappeared whether it was overwritten normally or
+  /// lost. A write has disappeared once every primary has received it and no primary stores it
+  /// anymore.
   private mutating func settle(_ group: Int, _ servers: inout GroupServers, _ world: inout World) {
     let present = servers.present(group)
     var left = ContiguousArray<OpenWrite>()
@@ -152,10 +155,10 @@ extension MultiPrimaryEngine {
     }
   }
 
-  /// Whether a retried write survives through one of its duplicates. That is the case if a
-  /// duplicate is still stored, is still tracked by the audit for lost writes, or was replaced by a
-  /// writer that had seen it. A duplicate that is still tracked takes over the original write's
-  /// acknowledgment.
+  /// Whether a write that disappeared is not really lost, because a client retry created a
+  /// duplicate of it. The duplicate must still be stored, still be tracked, or have been
+  /// overwritten normally. A duplicate that is still tracked is marked as acknowledged if the
+  /// original was.
   private mutating func survivesAsDuplicate(
     _ write: OpenWrite, _ present: [Int],
     _ left: inout ContiguousArray<OpenWrite>, _ servers: inout GroupServers, _ world: inout World

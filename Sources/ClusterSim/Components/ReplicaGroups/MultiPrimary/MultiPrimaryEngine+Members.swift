@@ -1,5 +1,5 @@
-// Primaries that join and leave. All members learn of a change at once, as if an operator had rolled out
-// a new configuration.
+// Adds and removes primaries. All members learn of a change at the same moment, as if an operator
+// had rolled out a new configuration.
 extension MultiPrimaryEngine {
   /// Adds an empty primary, which will request a snapshot from the others.
   mutating func initializeServer(_ server: Int, _ servers: inout GroupServers, _ world: inout World)

@@ -36,7 +36,8 @@ extension MultiPrimaryEngine {
       let host = servers[server].host
       world.hosts[host.index].writesServed += 1
       world.storeVersion(entry.entry, key: entry.key, at: host)
-      // The write is visible at once, but still keeps a worker busy.
+      // The replicated write is readable immediately, but applying it still occupies a worker for
+      // the usual service time.
       if world.settings.replication.replayOnWorkers,
         world.hosts[host.index].workers.urgent.count < world.settings.host.queue
       {

@@ -1,8 +1,8 @@
-/// The engine `multi-primary`: every server is a primary.
+/// The `multi-primary` storage engine, in which every server accepts writes.
 struct MultiPrimaryEngine: GroupEngine {
-  /// A write that is tracked to find out whether it gets lost. The write counts as deliberately
-  /// replaced if a primary receives a later write of the same key while it still stores this write.
-  /// Otherwise the write counts as lost once no primary stores it.
+  /// A write that is tracked to find out whether it gets lost. The write is overwritten normally if
+  /// a client writes the same key at a primary that still stores this write. If the write
+  /// disappears from all primaries in any other way, it is lost.
   struct OpenWrite {
     var key: UInt32
     var entry: Versioned
@@ -33,8 +33,8 @@ struct MultiPrimaryEngine: GroupEngine {
   var nodes: ContiguousArray<MultiPrimaryNode> = []
   /// For each replica group, the writes that are not yet known to be either replaced or lost.
   var open: [ContiguousArray<OpenWrite>]
-  /// For each leaving server, when it stopped accepting requests. Its writes are still being
-  /// shipped to the others.
+  /// For each server that is leaving, the time at which it stopped accepting requests. Such a
+  /// server stays until its writes have been replicated to the other primaries.
   var leavesSince: [Int: Int64] = [:]
   /// For each server, how much of the other servers' logs it had received at the start of its
   /// current disk sync interval (`GroupServers.Server.interval`).
@@ -50,8 +50,9 @@ struct MultiPrimaryEngine: GroupEngine {
   /// The number of writes, acknowledged or not, that were discarded in favor of a concurrent write.
   var conflicts = 0
   var untrackedWrites = 0
-  /// The values that were overwritten by a writer that had seen them. A retry may write such a
-  /// value again. Losing the value after that does not count as a lost write.
+  /// The values of writes that were overwritten normally, rather than by a concurrent write. A
+  /// client retry may write such a value again. If that duplicate is then discarded, it does not
+  /// count as a lost write.
   var outlived = RecentValues()
 
   init(_ servers: inout GroupServers, _ world: inout World) {
@@ -79,8 +80,8 @@ struct MultiPrimaryEngine: GroupEngine {
     auditGone(server, after: 0, .wiped, &servers, &world)
   }
 
-  /// Saves the current on-disk state as the point to which a crash rolls back. Only the first
-  /// change after a disk sync saves it.
+  /// Call this before a server writes to its disk. On the first write after a disk sync, it saves
+  /// the state to which a crash would roll back.
   mutating func noteDiskChange(
     _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -89,8 +90,8 @@ struct MultiPrimaryEngine: GroupEngine {
     syncedReceived[server] = nodes[server].disk.received
   }
 
-  /// Discards the writes that were not synced to disk from the log and the store. Their log
-  /// positions are not reused.
+  /// Handles a crash that lost unsynced writes. The server empties its log without reusing any log
+  /// positions, and later recovers through snapshots from the other primaries.
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     nodes[server].disk.base = nodes[server].last
     nodes[server].disk.entries.removeAll()

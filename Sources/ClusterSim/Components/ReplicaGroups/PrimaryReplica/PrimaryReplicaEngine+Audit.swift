@@ -12,9 +12,8 @@ extension PrimaryReplicaEngine {
   ) {
     let logPosition = LogPosition(time: write.version.time)
     let shard = Int(world.sharded!.shardOfKey[Int(operation.key)])
-    // A node with an outdated shard directory may send requests to the target group of a shard
-    // move. That replica group may serve the requests even before the current directory lists the
-    // group as the shard's owner.
+    // Find the replica group that handled the write. During a shard move, the target group may
+    // already serve the shard before the shard directory lists that group as the owner.
     let isMovingIn = Int(logPosition.generation) > world.sharded!.generation(of: shard)
     let group =
       isMovingIn
@@ -25,7 +24,8 @@ extension PrimaryReplicaEngine {
     let entry = AcknowledgedEntry(
       timeline: logPosition.timelineAndAuthor, position: logPosition.position, key: operation.key,
       coordinator: operation.server, value: operation.value, at: world.now.nanoseconds)
-    // The shard moved before the acknowledgment arrived, and this write moved with it.
+    // Don't track the write here if its shard has moved to another group in the meantime and took
+    // the write along.
     if Int(logPosition.generation) < world.sharded!.generation(of: shard),
       isLogged(entry, server: leading(group, servers), world)
     {
@@ -92,10 +92,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Hands the audit of a shard's acknowledged writes over to the shard's new replica group. Called
-  /// once the shard has moved, taking along all of its data from the old group's latest primary.
-  /// From then on, the audit tracks those writes at the position of the log entry that made the new
-  /// group the owner.
+  /// Moves the tracking of a shard's acknowledged writes to the shard's new replica group. Called
+  /// once all of the shard's data has been copied from the old group's primary. In the new group,
+  /// each write is tracked at the position of the log entry that made that group the shard's owner.
   mutating func handOver(
     shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
     _ world: inout World
@@ -119,14 +118,15 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// The group's acknowledged writes that are missing from this server's log but present in another
-  /// server's log.
+  /// Returns the number of acknowledged writes that are missing from this server's log but are
+  /// still in the log of another server in the group.
   func missingAcknowledgements(group: Int, at server: Int, _ world: World) -> Int {
     audits[group].count { !isLogged($0, server: server, world) }
   }
 
-  /// Stops tracking the acknowledged writes that every server in the group has in its log, because
-  /// no failover can lose them.
+  /// Stops tracking the acknowledged writes that are in the log of every server in their group,
+  /// because no failover can lose them. Also runs the periodic checks of the hosts that vote on
+  /// failovers.
   mutating func sampled(_ servers: inout GroupServers, _ world: inout World) {
     for group in audits.indices { trimAudit(group, servers) }
     pollVoters(&servers, &world)

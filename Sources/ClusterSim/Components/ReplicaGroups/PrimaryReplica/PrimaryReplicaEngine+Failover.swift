@@ -145,9 +145,9 @@ extension PrimaryReplicaEngine {
 
   // MARK: Manual promotion
 
-  /// Promotes the node to primary in each of its replica groups in which it believes that the
-  /// current primary is dead. If there is no such group, promotes the node in every group that has
-  /// it as a replica.
+  /// Promotes a node to primary. If `number` names a replica group, only that group is affected.
+  /// Otherwise the node takes over the groups whose primary it believes to be dead. If there are no
+  /// such groups, it takes over every group in which it is a replica.
   mutating func promote(
     _ nodeName: String, _ number: Int?, _ action: Action, _ who: LogEntry.Kind,
     _ servers: inout GroupServers, _ world: inout World

@@ -1,4 +1,4 @@
-// Servers that join and leave, and whether a group has recovered from a fault.
+// Adds and removes servers, and checks whether a replica group has recovered from a fault.
 extension PrimaryReplicaEngine {
   /// Adds an empty server without a vote.
   mutating func initializeServer(_ server: Int, _ servers: inout GroupServers, _ world: inout World)
@@ -40,8 +40,10 @@ extension PrimaryReplicaEngine {
       areFinal: node.membershipIsSettled, hasSuccessor: node.successor != nil)
   }
 
-  /// A server refers to the slots of its peers, and of the primaries whose timelines it may still
-  /// replay. Slot 0 is reserved for the first primary, to which `replication.fail_back` returns.
+  /// Returns a bit mask of the slots (server indexes within the replica group) that must not be
+  /// reused yet. These belong to the server's peers, and to former primaries whose log entries the
+  /// server may still replay. Slot 0 is always included, because `replication.fail_back` returns to
+  /// the original primary.
   func slots(knownTo server: Int) -> UInt32 {
     let node = nodes[server]
     let current = node.disk.log.timeline(at: node.applied + 1)

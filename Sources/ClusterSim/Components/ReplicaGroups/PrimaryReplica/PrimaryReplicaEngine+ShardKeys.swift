@@ -1,4 +1,4 @@
-// Handles the keys of moving shards as each server applies its log.
+// Stores and drops the keys of moving shards when a server applies the log entries of a shard move.
 extension PrimaryReplicaEngine {
   /// Whether a later shard move gave the key to another replica group that also has a server on
   /// this host. If so, the key's value on the host's disk belongs to that other group.
@@ -27,7 +27,7 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Whether a server on the host has the key.
+  /// Whether any server on the host has the whole shard that contains the key.
   func isServed(_ key: UInt32, on host: NodeID, _ servers: inout GroupServers, _ world: inout World)
     -> Bool
   {

@@ -1,6 +1,6 @@
-// Moves shards between replica groups. The steps of a move and the moved keys are replicated
-// through the log, like writes. This replication is always synchronous: a primary replies only once
-// no failover could lose the entries.
+// Moves shards between replica groups. Both the steps of a move and the moved keys are replicated
+// through the log, like writes. This replication is always synchronous: a primary confirms a step
+// only once no failover could lose its log entries.
 extension PrimaryReplicaEngine {
   static var maxShardMoves: Int { LogPosition.maxGeneration }
 
@@ -64,7 +64,8 @@ extension PrimaryReplicaEngine {
     var position = log.shardsChangedAt
     if !log.shards.hasApplied(command.step, of: command.move, command.shard) {
       let step = LogRecord.step(command)
-      // A shard move step that arrives out of order would change nothing, so it gets no reply.
+      // Ignore a step of the shard move that arrives out of order. Applying the step would change
+      // nothing, so don't confirm it.
       guard log.wouldApply(step), let written = propose([step], server, &servers, &world) else {
         return
       }

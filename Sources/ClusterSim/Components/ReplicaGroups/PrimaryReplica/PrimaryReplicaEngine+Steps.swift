@@ -104,9 +104,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Returns the version of a log entry, which is the same on every server. The version has two
-  /// parts: the entry's log position, and a host. The host is that of the primary whose promotion
-  /// started the entry's timeline.
+  /// Returns the value and version that a log entry writes. Every server computes the same version,
+  /// because it consists of the entry's log position and the host of the primary that created the
+  /// entry.
   func logged(
     _ entry: LogRecord, at position: UInt64, _ server: Int, _ servers: GroupServers
   ) -> Versioned {
@@ -156,8 +156,9 @@ extension PrimaryReplicaEngine {
     arm(server, &servers, &world)
   }
 
-  /// Syncs the host's disk at a moment when some log entries count as applied but are not yet
-  /// written to disk. A later crash undoes the entries after position `applied`.
+  /// Syncs the host's disk. The log entries after position `applied` may already be marked as
+  /// applied although their keys are not on disk yet. A later crash therefore rolls the server back
+  /// to `applied`.
   mutating func syncDisk(
     with server: Int, appliedTo applied: UInt64, _ servers: inout GroupServers, _ world: inout World
   ) {

@@ -28,8 +28,9 @@ extension PrimaryReplicaEngine {
     },
     settings: ["replication.", "storage.fsync", "storage.sync_interval", "ring.move_rate"])
 
-  /// Returns a version's rank among the versions of its key. The log position alone is enough,
-  /// because it already identifies the writer.
+  /// Returns a number that orders a version relative to the other versions of its key. The number
+  /// is the version's log position. No tiebreaker is needed, because the position also identifies
+  /// the primary that wrote the version.
   static func ordinal(of version: Version) -> Int64 { version.time }
 
   func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
@@ -66,8 +67,9 @@ extension Settings.Engine {
 }
 
 extension PrimaryReplicaNode {
-  /// Returns the number of the primary's entries after `position`, and the age of the first of them.
-  /// If both logs have trimmed that entry, the age of the nearest known entry stands in for it.
+  /// Returns the replication lag: how many entries the primary's log has after `position`, and the
+  /// age of the oldest such entry. If both logs have trimmed that entry, the age of the nearest
+  /// remaining entry is used.
   func lag(from position: UInt64, behind primary: ReplicationLog, at now: Instant) -> (
     entries: Int, age: SimDuration
   ) {

@@ -1,4 +1,5 @@
-/// The engine `primary-replica`: each group has one primary.
+/// The `primary-replica` storage engine, in which each replica group has one primary that accepts
+/// all writes.
 struct PrimaryReplicaEngine: LeaderEngine {
   /// A write that was acknowledged to its client.
   struct AcknowledgedEntry {
@@ -9,7 +10,7 @@ struct PrimaryReplicaEngine: LeaderEngine {
     var value: UInt64
     var at: Int64
   }
-  /// Where a node sends the requests of a group.
+  /// The primary to which a node sends a replica group's requests.
   struct Address {
     var host: UInt16
     var timeline: UInt32
@@ -57,7 +58,7 @@ struct PrimaryReplicaEngine: LeaderEngine {
     for _ in servers.groups { addGroup(&servers, &world) }
   }
 
-  /// Starts the next group. Its first server is its primary.
+  /// Creates the state for a new replica group. The group's first server becomes its primary.
   mutating func addGroup(_ servers: inout GroupServers, _ world: inout World) {
     let group = audits.count
     let members = servers.groups[group]
@@ -113,8 +114,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
     auditLosses(group: servers[server].group, .wiped, &servers, &world)
   }
 
-  /// Saves the current on-disk state as the point to which a crash rolls back. Only the first
-  /// change after a disk sync saves it.
+  /// Call this before a server writes to its disk. On the first write after a disk sync, it saves
+  /// the state to which a crash would roll back.
   mutating func noteDiskChange(
     _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -127,7 +128,7 @@ struct PrimaryReplicaEngine: LeaderEngine {
     nodes[server].trimFloor = nodes[server].applied
   }
 
-  /// Log entries that were not synced are lost.
+  /// Discards the log entries that had not been synced to disk when the server's host crashed.
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     nodes[server].disk.log.truncate(after: servers[server].syncedLast)
     nodes[server].applied = min(nodes[server].applied, nodes[server].trimFloor)
@@ -164,7 +165,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
   }
 }
 
-/// One change of a group's primary, with what it cost.
+/// A record of one failover of a replica group: how long each phase took, and how many acknowledged
+/// writes the new primary lacks.
 public struct Failover: Sendable, Equatable {
   public let group: Int
   public let from: NodeID
@@ -182,7 +184,7 @@ public struct Failover: Sendable, Equatable {
   /// The time by which all running nodes that could reach the new primary were routing requests to
   /// it.
   public internal(set) var redirectedAt: Instant?
-  /// Acknowledged writes that are not in the new primary's log.
+  /// The number of acknowledged writes that are not in the new primary's log.
   public internal(set) var missing = 0
 
   public var detection: SimDuration? {

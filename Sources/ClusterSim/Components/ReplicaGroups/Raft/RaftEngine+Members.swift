@@ -26,8 +26,9 @@ extension RaftEngine {
       areFinal: node.hasCommittedInTerm, hasSuccessor: node.successor != nil)
   }
 
-  /// A server refers to the slots of its peers, and of former voters that would be restored if its
-  /// uncommitted entries were overwritten.
+  /// Returns a bit mask of the slots (server indexes within the Raft group) that must not be reused
+  /// yet. These belong to the server's peers, and to former voters whose removal is not yet
+  /// committed and could be undone.
   func slots(knownTo server: Int) -> UInt32 {
     let node = nodes[server]
     return node.peers | (node.disk.log.voters(upTo: node.commit) ?? node.disk.baseVoters)
@@ -81,7 +82,8 @@ extension RaftEngine {
 
   // MARK: Leadership transfer
 
-  /// Makes the node leader of one group, or of every group it belongs to (dissertation 3.10).
+  /// Makes the node leader of one group, or of every group it belongs to (Ongaro's Raft
+  /// dissertation, section 3.10).
   mutating func transfer(
     to name: String, group: Int?, _ action: Action, _ who: LogEntry.Kind,
     _ servers: inout GroupServers, _ world: inout World

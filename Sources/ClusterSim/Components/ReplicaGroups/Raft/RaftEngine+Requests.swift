@@ -42,8 +42,8 @@ extension RaftEngine {
       if hint != .max { target = NodeID(hint) }
     }
     if let target, table.isNotDead(target) { return target }
-    // This node's own server in the group knows of no leader. So consider that server as a target
-    // only for the first attempt.
+    // No live leader is known, so try the group's servers in turn. If this node hosts one of them,
+    // that server doesn't know a live leader either, so include it only in the first attempt.
     let usable = servers.hosts(ofGroup: group).filter {
       table.isNotDead($0) && ($0 != node || attempt == 0)
     }

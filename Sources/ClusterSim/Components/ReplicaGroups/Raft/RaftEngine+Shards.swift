@@ -1,5 +1,5 @@
-// Moves shards between groups. Each step of a move is written to both groups' logs, and the keys
-// are copied from the source group to the target group.
+// Moves shards between Raft groups. The source group and the target group each record their steps
+// of the move in their own log. The keys are copied from the source group to the target group.
 extension RaftEngine {
   static var maxShardMoves: Int { .max }
 
@@ -30,7 +30,7 @@ extension RaftEngine {
     }
   }
 
-  /// Why a server refuses a pending request.
+  /// Returns the reason to report when a server rejects a pending request.
   func refusal(of request: GroupServers.Pending, _ world: inout World) -> GroupRefusal {
     switch shardEntry(of: request.key, request.server, &world).ownership {
     case .away: .moved

@@ -141,7 +141,8 @@ extension RaftEngine {
     if let before { countMoved(payload, before, nodes[server], &world) }
   }
 
-  /// Counts what a new server has received: the keys of a snapshot, then the writes in the log.
+  /// Adds the data that a new server has just received to the counts of moved keys and bytes. Both
+  /// the keys of a snapshot and the writes in the log count.
   private mutating func countMoved(
     _ payload: GroupServers.Payload<RaftMessage>, _ before: RaftNode, _ after: RaftNode,
     _ world: inout World

@@ -1,4 +1,4 @@
-/// The engine `raft`: each group elects a leader.
+/// The `raft` storage engine, in which each replica group elects a leader.
 struct RaftEngine: LeaderEngine {
   static let record = EngineRecord(
     name: "raft", title: "Raft",
@@ -23,7 +23,7 @@ struct RaftEngine: LeaderEngine {
 
   var elections = 0
   var snapshotsSent = 0
-  /// The number of requested leadership transfers.
+  /// The number of leadership transfers that were started.
   var transfers = 0
 
   /// The number of servers with which the first group began.
@@ -46,7 +46,7 @@ struct RaftEngine: LeaderEngine {
     }
   }
 
-  /// Starts the next group, which then elects a leader.
+  /// Creates the state for a new Raft group, which then elects a leader.
   mutating func addGroup(_ servers: inout GroupServers, _ world: inout World) {
     let members = servers.groups[groups]
     let voters = UInt32(1) << UInt32(members.count) - 1
