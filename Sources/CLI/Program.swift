@@ -3,9 +3,9 @@ import FileFormats
 import Platform
 import Scenarios
 
-/// Runs a command line and returns the exit code.
+/// The program's entry point, which parses the command line and runs the command.
 package enum Program {
-  /// The dashboard comes first: it runs if no other command is named.
+  /// All commands. The first one, the dashboard, runs if the user names no command.
   static let commands: [Command] = [
     .dashboard, .new, .grow, .lesson, .lessons, .verifyLessons, .review, .scenarios, .run, .compare,
     .sweep,

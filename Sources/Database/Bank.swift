@@ -56,7 +56,8 @@ public struct Bank: Sendable {
     try database.checkpoint()
   }
 
-  /// Which disk syncs a transfer waits for before it is acknowledged.
+  /// SQLite's `synchronous` setting, which controls whether data is synced to disk before a
+  /// transfer is acknowledged.
   public var synchronous: Database.Synchronous {
     get { database.synchronous }
     set { database.synchronous = newValue }
@@ -71,7 +72,7 @@ public struct Bank: Sendable {
   /// A hash that changes whenever any page of the database file does.
   public var fingerprint: UInt64 { database.fingerprint }
 
-  /// Moves money in one transaction. Returns the disk usage.
+  /// Moves money in one transaction. Returns the disk reads, writes and syncs that it took.
   @discardableResult
   public mutating func transfer(_ transfer: Transfer) throws(DatabaseError) -> Disk.Usage {
     let before = database.disk.usage
@@ -97,7 +98,8 @@ public struct Bank: Sendable {
     if (try? self.transfer(transfer)) != nil { acknowledged -= 1 }
   }
 
-  /// Makes the power fail after `steps` writes and syncs.
+  /// Schedules a power failure. It occurs after `steps` more disk operations, counting writes and
+  /// syncs.
   mutating func schedulePowerFailure(steps: Int) { database.schedulePowerFailure(steps: steps) }
 
   /// Simulates a power failure and restart. `random` returns a random number below its argument.

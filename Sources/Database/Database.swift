@@ -2,24 +2,26 @@ import CSQLite
 
 /// A SQLite database whose files are on a simulated disk.
 ///
-/// Like the disk, this is a value type, and the pages on the disk are its entire state. The SQLite
-/// connection is only a cache, and is reopened after a copy or a power failure.
+/// This is a value type, and the pages on the disk are its entire state. The SQLite connection is
+/// only a cache, and is reopened after a copy or a power failure.
 public struct Database: Sendable {
-  /// SQLite's `PRAGMA synchronous`: which syncs a transaction waits for before it is acknowledged.
+  /// SQLite's `PRAGMA synchronous`, which controls how much is synced to disk before a transaction
+  /// is acknowledged.
   public enum Synchronous: String, CaseIterable, Sendable {
     case full, normal, off
     /// Like `full`, but also syncs the deletion of a rollback journal.
     case extra
 
-    /// The settings to offer. `extra` is left out, because with a write-ahead log it is the same as
-    /// `full`.
+    /// The settings that the user can choose from. `extra` is left out, because with a write-ahead
+    /// log it is the same as `full`.
     public static let allCases: [Synchronous] = [.full, .normal, .off]
   }
 
   public enum Journal: String, Sendable {
     /// New pages are appended to a write-ahead log and checkpointed into the database later.
     case log = "WAL"
-    /// Old pages are kept in a journal until the new ones are written.
+    /// The original pages are saved in a rollback journal until the changed pages have been written
+    /// to the database.
     case rollback = "DELETE"
   }
 
@@ -43,7 +45,8 @@ public struct Database: Sendable {
     let connection = try connect()
     swap(&disk, &connection.driver.disk)
     defer {
-      // Empty SQLite's cache, so that it does not affect the cost of the next transaction.
+      // Empty SQLite's page cache, so that pages cached by this transaction don't make the next one
+      // cheaper.
       sqlite3_db_release_memory(connection.handle)
       swap(&disk, &connection.driver.disk)
     }
@@ -101,7 +104,8 @@ public struct Database: Sendable {
     self.disk = disk
   }
 
-  /// Makes the power fail after `steps` writes and syncs.
+  /// Schedules a power failure. It occurs after `steps` more disk operations, counting writes and
+  /// syncs.
   public mutating func schedulePowerFailure(steps: Int) { disk.stepsUntilFailure = steps }
 
   /// A hash that changes whenever any page of the database does. The log's contents are excluded,

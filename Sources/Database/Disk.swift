@@ -14,8 +14,9 @@ public struct Disk: Sendable {
 
   /// Counts of disk operations.
   public struct Usage: Equatable, Sendable {
-    /// The number of block reads that needed a seek. The next property counts sequential reads.
+    /// The number of block reads that needed a seek.
     public var randomReads = 0
+    /// The number of block reads that continued where the previous read ended.
     public var sequentialReads = 0
     /// The number of reads served from the page cache.
     public var hits = 0
@@ -68,8 +69,8 @@ public struct Disk: Sendable {
   private var cache: [Block] = []
   var cacheLimit: Int
   private var lastRead = Block(file: -1, number: -1)
-  /// The maximum unsynced bytes per file. Beyond that, the OS writes back the oldest data on its
-  /// own.
+  /// The maximum unsynced bytes per file. Beyond that limit, the oldest data is written to disk
+  /// without a sync, as an operating system would do.
   private static let pendingLimit = 4 << 20
   /// The number of writes and syncs left until the power fails, or nil if no failure is scheduled.
   public var stepsUntilFailure: Int?

@@ -3,8 +3,8 @@ import Platform
 
 /// Lets SQLite use a `Disk` instead of the system's files (https://www.sqlite.org/vfs.html).
 ///
-/// Time is simulated too. Each file's path starts with its driver's address, which is how the C
-/// callbacks find the driver.
+/// SQLite also gets a fixed clock instead of the real one. Each file's path starts with its
+/// driver's address, which is how the C callbacks find the driver.
 final class DiskDriver {
   var disk: Disk
 
@@ -28,7 +28,8 @@ final class DiskDriver {
     return (Unmanaged<DiskDriver>.fromOpaque(pointer).takeUnretainedValue(), String(parts[1]))
   }
 
-  /// SQLite's data for an open file. `base` must come first.
+  /// The state of a file that SQLite has open. `base` must be the first field, because SQLite
+  /// treats a pointer to this struct as a pointer to `sqlite3_file`.
   private struct OpenFile {
     var base = sqlite3_file()
     var driver: Unmanaged<DiskDriver>

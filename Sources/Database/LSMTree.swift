@@ -1,7 +1,7 @@
 /// A leveled LSM tree, as in LevelDB and RocksDB. New rows are collected in a memtable and flushed
 /// together. A full level is compacted into the next one, which is ten times as large.
 ///
-/// A row is just its key. All rows have the same size.
+/// The model stores only each row's key, and assumes that all rows have the same size.
 public struct LSMTree: Sendable {
   /// The number of keys in one flush or compaction.
   private static let batchSize = 100
@@ -20,7 +20,7 @@ public struct LSMTree: Sendable {
   /// The number of rows written so far, including every rewrite by a compaction.
   private var written = 0
 
-  /// Fills the tree, then updates each row three times on average.
+  /// Fills the tree with `rows` rows, and then updates random rows, three times per row on average.
   public init(rows: Int) {
     self.rows = rows
     for key in 0..<rows { write(key) }
@@ -86,8 +86,8 @@ extension [Int] {
   }
 }
 
-/// A set membership test with false positives but no false negatives. It saves an LSM tree from
-/// reading every level.
+/// A set membership test with false positives but no false negatives. An LSM tree uses it to skip
+/// the levels that don't contain a key.
 public struct BloomFilter: Sendable {
   private var bits: [Bool]
   /// The optimal number of hash functions, which is ln 2 (0.69) times the bits per key.

@@ -2,14 +2,15 @@
 public struct PowerFailureTrial: Sendable {
   public struct Outcome: Equatable, Sendable {
     public var failures = 0
-    /// The number of transfers that were acknowledged, and how many of those were lost.
+    /// The number of transfers that were acknowledged.
     public var acknowledged = 0
+    /// The number of acknowledged transfers that were lost.
     public var lost = 0
     /// The most transfers lost in one failure.
     public var maxLost = 0
-    /// The number of power failures that left the balances inconsistent, and the number that left
-    /// the file unreadable.
+    /// The number of power failures after which the account balances did not add up.
     public var unbalanced = 0
+    /// The number of power failures that left the database file unreadable.
     public var corrupt = 0
 
     public init() {}
@@ -25,8 +26,8 @@ public struct PowerFailureTrial: Sendable {
   }
 
   private let bank: Bank
-  /// The power fails after at most this many disk writes and syncs. With a write-ahead log, that is
-  /// about 330 transfers.
+  /// The power fails after a random number of disk writes and syncs, up to roughly this many. With
+  /// a write-ahead log, the maximum corresponds to about 330 transfers.
   private static let maxSteps = 2000
 
   public init(

@@ -1,12 +1,14 @@
 /// A table of posts, used to measure how table size affects reads and writes.
 public struct TableStudy: Sendable {
   public let rows: Int
-  /// The number of 4 kB pages, and the depth of the B-tree.
+  /// The number of 4 kB pages in the table.
   public let pages: Int
+  /// The depth of the table's B-tree.
   public let levels: Int
   private let database: Database
-  /// The size in bytes of a row, and of its text column.
+  /// The size of a row, in bytes.
   private static let rowBytes = 125
+  /// The size of a row's text column, in bytes.
   public static let textBytes = 116
 
   public init(rows: Int, text: Int = textBytes) throws(DatabaseError) {

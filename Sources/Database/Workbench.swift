@@ -4,9 +4,9 @@ public struct Workbench: Sendable {
   public struct Query: Sendable {
     public let name: String
     public let sql: String
-    /// The number of random user IDs that the query takes as parameters. The next property is the
-    /// number of post IDs.
+    /// The number of random user IDs that the query takes as parameters.
     let users: Int
+    /// The number of random post IDs that the query takes as parameters.
     let posts: Int
     public var isWrite = false
   }
@@ -16,7 +16,7 @@ public struct Workbench: Sendable {
     /// The database's query plan.
     public var plan: [String] = []
     public var rows = 0.0
-    /// Rows scanned because no index could be used.
+    /// The number of rows that were scanned because no index could be used.
     public var scanned = 0.0
     public var pagesRead = 0.0
     public var pagesWritten = 0.0
@@ -33,7 +33,7 @@ public struct Workbench: Sendable {
   /// The number of posts on a reader's feed page.
   private static let pageRows = 20
 
-  /// Fills the tables.
+  /// Creates a database with generated users, follows and posts.
   public init() throws(DatabaseError) {
     database = Database(synchronous: .normal)
     var random = random

@@ -130,7 +130,7 @@ extension Anomaly {
           """
       ) { $0.bothCommitted && !$0.read(5).isEmpty }),
     Anomaly(
-      name: "P4", title: "lost update: two change the same row, and one change is lost",
+      name: "P4", title: "lost update: two transactions update a row, and one update is lost",
       trial: Trial(
         steps: """
           T1 read 1

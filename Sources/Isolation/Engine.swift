@@ -17,7 +17,7 @@ protocol Engine {
 enum Progress: Equatable {
   case done(read: [Schedule.Row]?)
   case waits(for: [Int])
-  /// The statement finished one row and has more to do.
+  /// The SQL statement has processed one row and has more rows to process.
   case inProgress
   /// The statement failed. This aborts the transaction unless `transactionContinues` is true.
   case failed(String, transactionContinues: Bool = false)

@@ -34,9 +34,9 @@ struct InnoDB: Engine {
   private var readViews: [Int?]
   private var statements: [Statement?]
   private var changes: [Int]
-  /// The transactions that hold an intention lock on the table for reading. The next property holds
-  /// those with one for writing.
+  /// The transactions that hold a shared intention lock (IS) on the table.
   private var hasRead: Set<Int> = []
+  /// The transactions that hold an exclusive intention lock (IX) on the table.
   private var hasWritten: Set<Int> = []
 
   init(_ rows: [Schedule.Row], transactions: Int, level: Level) {
@@ -63,7 +63,8 @@ struct InnoDB: Engine {
       + (hasRead.contains(transaction) ? 1 : 0) + (hasWritten.contains(transaction) ? 1 : 0)
   }
 
-  /// Gap locks are needed only if a repeated read must find the same rows.
+  /// Whether this isolation level locks the gaps between rows. Gap locks are needed only if a
+  /// repeated read must find the same rows.
   private var locksGaps: Bool { level == .mysqlRepeatableRead || level == .mysqlSerializable }
 
   private func isVisible(_ view: Int, _ version: Version, by reader: Int?) -> Bool {

@@ -113,7 +113,8 @@ private struct Player<Database: Engine> {
       return false
     }
     let entry = waiting.remove(at: index)
-    // Unblocked statements take turns, one row at a time.
+    // Move the statement to the back of the queue, so that unblocked statements take turns, one row
+    // at a time.
     if progress == .inProgress {
       waiting.append(entry)
       return true

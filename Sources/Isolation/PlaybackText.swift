@@ -10,7 +10,8 @@ extension Level {
 }
 
 extension Playback {
-  /// Describes the playback at each isolation level, grouping the levels that have the same result.
+  /// Describes how the schedule ran at each isolation level. Levels with the same result are listed
+  /// together.
   public static func text(_ schedule: Schedule, _ playbacks: [Playback]) -> String {
     var blocks: [(titles: [String], lines: String)] = []
     for playback in playbacks {

@@ -26,7 +26,8 @@ struct PostgreSQL: Engine {
     var action: Schedule.Action
     var targets: [Int] = []
     var read: [Schedule.Row]?
-    /// The version of an inserted row, which is written before its key is checked.
+    /// For an insert, the index of the new row version. PostgreSQL writes the row first, and only
+    /// then checks that its key is unique.
     var inserted: Int?
     var failure: String?
   }
@@ -131,8 +132,8 @@ extension PostgreSQL {
     return .done(read: nil)
   }
 
-  /// The key is unique, so an insert waits for any transaction that is changing a row with the same
-  /// id.
+  /// Inserts a row. IDs must be unique, so the insert waits for any transaction that is changing a
+  /// row with the same ID.
   private mutating func insert(_ row: Schedule.Row, by current: Int) -> Progress {
     if statements[current]!.inserted == nil {
       if let failure = recordWrite(nil, by: current) { return .failed(failure) }

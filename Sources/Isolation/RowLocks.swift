@@ -45,7 +45,7 @@ struct RowLocks {
   }
 
   /// Requests a lock. Returns the transactions to wait for, or an empty array if the lock is
-  /// granted. A waiter calls it again to retry.
+  /// granted. A waiting transaction retries by calling this method again.
   mutating func lock(_ id: Int, _ scope: Scope, isExclusive: Bool, by owner: Int) -> [Int] {
     if let index = locks.firstIndex(where: { $0.owner == owner && $0.isWaiting }) {
       return blocking(locks[index], before: index)
@@ -156,7 +156,8 @@ struct RowLocks {
     return members.count
   }
 
-  /// Releases a lock on a row that did not match the condition.
+  /// Releases the lock that a statement has just taken on a row, because the row did not match the
+  /// statement's condition.
   mutating func releaseLast(_ id: Int, by owner: Int) {
     guard let last = locks.last, last.owner == owner, last.id == id else { return }
     remove { $0 == last }
@@ -170,8 +171,8 @@ struct RowLocks {
     }
   }
 
-  /// Handles the removal of a row. Transactions that had locked the row get a lock on the gap that
-  /// the row leaves.
+  /// Handles the removal of a row. At the isolation levels that use gap locks, each transaction
+  /// that had locked the row gets a lock on the gap where the row was.
   mutating func remove(_ id: Int, next: Int, _ level: Level) {
     let inherited = locks.filter { $0.id == id && $0.scope != .insertIntention }
     locks.removeAll { $0.id == id }

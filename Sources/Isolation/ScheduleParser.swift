@@ -64,7 +64,7 @@ extension Schedule {
       guard !rows.contains(where: { $0.id == Int(id) }) else {
         throw reader.error("row \(id) is given twice", "each row once")
       }
-      guard rows.count < 1000 else { throw reader.error("more than 1000 rows", "fewer") }
+      guard rows.count < 1000 else { throw reader.error("more than 1000 rows", "fewer rows") }
       rows.append(Row(id: Int(id), value: Int(value)))
     }
   }

@@ -51,7 +51,8 @@ struct SerializableConflicts {
   }
 }
 
-// These methods track reads. A table this small has one heap page and one index page.
+// These methods record what each transaction has read. They assume that the table is small enough
+// to have one heap page and one index page.
 extension SerializableConflicts {
   mutating func readTable(_ current: Int) { transactions[current].readTable = true }
 
@@ -189,7 +190,8 @@ extension PostgreSQL {
       hasLooked = !versions.isEmpty
       for index in versions.indices { writers += writer(of: index, isSeen: seen.contains(index)) }
     }
-    // A transaction that is marked to abort does not fail yet if its statement finds no rows.
+    // A transaction that has been marked for abort fails here, but only if its statement examined
+    // at least one row version.
     if hasLooked, conflicts.isDoomed(current) { return SerializableConflicts.failure }
     for writer in writers
     where writer != current && writer < states.count - 1

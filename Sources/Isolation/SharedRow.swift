@@ -1,5 +1,5 @@
-/// A row on which many clients run read-modify-write cycles, each in its own transaction. It
-/// behaves like a row in PostgreSQL.
+/// A row on which many clients run read-modify-write cycles, each in its own transaction.
+/// Concurrent access follows PostgreSQL's rules.
 public struct SharedRow: Sendable {
   public let level: Level
   private var database: PostgreSQL

@@ -3,10 +3,11 @@
 struct CyclePattern {
   typealias Kind = DependencyGraph.Kind
 
-  /// The kind of a cycle's first edge; nil for any.
+  /// The kind of dependency edge that a matching cycle must start with.
   let first: Kind?
-  /// The state after the first edge, and the state in which the cycle must end.
+  /// The state of the state machine after the cycle's first edge.
   let start: Int
+  /// The state that the state machine must be in after the cycle's last edge.
   let accept: Int
   /// The state machine's transition table. For each state, it gives the next state for each kind of
   /// dependency edge, in the order ww, wr, rw, time, on, seen (see `DependencyGraph`). The value -1
@@ -19,17 +20,19 @@ struct CyclePattern {
   /// A cycle in which each transaction depends on what another one wrote.
   static let information = CyclePattern(
     first: .wr, start: 0, accept: 0, next: [[0, 0, -1, -1, 0, -1]])
-  /// A cycle with exactly one stale read.
+  /// A cycle with exactly one read-write dependency, in which a transaction read a value that
+  /// another then replaced.
   static let single = CyclePattern(
     first: .rw, start: 1, accept: 0, next: [[0, 0, -1, -1, 0, 0], [0, 0, -1, -1, 1, 0]])
-  /// A cycle with stale reads, but never two in a row. Snapshot isolation forbids such cycles
-  /// (Fekete et al., "Making Snapshot Isolation Serializable", TODS 2005).
+  /// A cycle with read-write dependencies, but never two in a row. Snapshot isolation forbids such
+  /// cycles (Fekete et al., "Making Snapshot Isolation Serializable", TODS 2005).
   static let apart = CyclePattern(
     first: .rw, start: 1, accept: 0, next: [[0, 0, 1, -1, 0, 0], [0, 0, -1, -1, 1, 0]])
-  /// Like `apart`, this pattern matches cycles that have no two consecutive stale reads. Here,
-  /// however, the history shows only that some read in the cycle was stale, not which one.
+  /// A cycle with no two consecutive read-write dependencies, like `apart`. It starts with a
+  /// dependency that was inferred from a third transaction's reads. The history then shows that one
+  /// of those reads was stale, but not which one.
   static let torn = CyclePattern(first: .seen, start: 0, accept: 0, next: apart.next)
-  /// A cycle with two stale reads in a row.
+  /// A cycle with two consecutive read-write dependencies, as in write skew.
   static let adjacent = CyclePattern(
     first: .rw, start: 1, accept: 2,
     next: [

@@ -1,9 +1,9 @@
 /// Finds short dependency cycles, to show why a history violates an isolation level.
 struct CycleSearch {
   private let graph: DependencyGraph
-  /// For each pair of graph vertex and pattern state, the number of the last search that reached
-  /// that pair. The following arrays hold the cost of reaching the pair, and the edge and state
-  /// from which it was reached.
+  /// The search visits pairs of a graph vertex and a state of the `CyclePattern`. For each pair,
+  /// `met` holds the number of the last search that reached it. `cost` holds the length of the path
+  /// to the pair, and `through` and `from` hold the last edge and the previous state on that path.
   private var met: [Int32]
   private var cost: [Int32]
   private var through: [Int32]
@@ -24,7 +24,8 @@ struct CycleSearch {
 
   /// The edges of the smallest cycle found that fits the pattern.
   ///
-  /// - Parameter groups: the components of the graph. An edge between two of them is on no cycle.
+  /// - Parameter groups: The graph's strongly connected components. An edge between two components
+  ///   can't be on a cycle.
   mutating func smallest(_ pattern: CyclePattern, in groups: CyclicGroups) -> [Int]? {
     var best: [Int]?
     var spent = 0

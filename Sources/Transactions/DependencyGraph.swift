@@ -57,15 +57,16 @@ struct DependencyGraph {
     if edge.from != edge.to { edges.append(edge) }
   }
 
-  /// A transaction and the version it wrote.
+  /// A transaction and the value that it wrote.
   struct Writer {
     var transaction: Int32
     var value: Name
   }
 
-  /// Links every reader of the version `before` to every writer except itself.
+  /// Adds a read-write dependency from each transaction that read the version `before` to each
+  /// other transaction that overwrote it.
   ///
-  /// - Parameter writers: each once, in ascending order.
+  /// - Parameter writers: The writers, without duplicates and sorted by transaction index.
   mutating func link(readers: [Int32], of before: Name, to writers: [Writer], key: Int32) {
     guard !readers.isEmpty, !writers.isEmpty else { return }
     if min(readers.count, writers.count) <= 2 {

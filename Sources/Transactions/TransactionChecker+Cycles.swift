@@ -1,7 +1,8 @@
 /// Finds dependency cycles, in which each transaction must precede the next and the last must
 /// precede the first.
 extension TransactionChecker {
-  /// One anomaly of each kind, with the smallest cycle found.
+  /// Returns one anomaly for each kind of dependency cycle in the history. Each anomaly shows the
+  /// smallest cycle of its kind that was found.
   func cycles() -> [Anomaly] {
     var search = CycleSearch(graph)
     var found: [Anomaly] = []

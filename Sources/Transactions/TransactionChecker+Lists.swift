@@ -1,4 +1,5 @@
-/// Checks histories of lists, in which a single read reveals the order of all earlier appends.
+/// Checks histories in which transactions append to lists. A single read of a list reveals the
+/// order of all earlier appends.
 extension TransactionChecker {
   private struct Read {
     var transaction: Int

@@ -1,6 +1,6 @@
 /// Finds anomalies inside one transaction, or between one read and the write it saw.
 extension TransactionChecker {
-  /// What a transaction has done to a key so far.
+  /// The reads and writes that one transaction has made to one key so far.
   private struct Access {
     var transaction = -1
     /// The indices of the transaction's steps on this key. -1 means that there is no such step.
@@ -47,8 +47,8 @@ extension TransactionChecker {
         "T1 \($0.read(step)), which contradicts its own earlier steps"
       }
     }
-    // Skip a repeated read of a register if it returns what the transaction has already read or
-    // written, as most such reads do.
+    // Skip a read of a register if it returns the value that the same transaction has already read
+    // or written. This is the common case.
     if history.model == .register, !isFirst, agrees { return }
     if isFirst, let write = write(step.key, last(step)), write.transaction == transaction {
       find(.futureRead, [transaction]) { "T1 \($0.read(step)) before it wrote that" }
@@ -82,7 +82,7 @@ extension TransactionChecker {
     let value = last(step)
     guard value != NameTable.none else { return }
     guard let write = write(step.key, value) else {
-      // For lists, `addOrder` reports these anomalies instead.
+      // For lists, `addOrder` has already reported reads of values that nobody wrote.
       if history.model == .listAppend { return }
       find(.garbageRead, [transaction]) { "T1 \($0.read(step)), but nobody wrote that" }
       return

@@ -19,15 +19,16 @@ public struct TransactionChecker {
   /// A state of a key that a transaction may have read.
   struct Version {
     var key: Int32
-    /// The value written last; `none` for the initial state.
+    /// The most recently written value in this version of the key, or `NameTable.none` for the
+    /// initial state.
     var value: Name = NameTable.none
     /// The transaction that wrote this version. It is -1 if this is the initial state, if the
     /// writer aborted, or if the writer is not in the history.
     var writer: Int32 = -1
   }
 
-  /// A version and a transaction that read it. The transaction may also have written the key
-  /// afterward. Visits sort by version.
+  /// A record that a transaction read a version of a key. The transaction may also have written the
+  /// key afterward. The records sort by version.
   struct Visit: Comparable {
     var version: Int32
     var transaction: Int32
@@ -47,7 +48,7 @@ public struct TransactionChecker {
   /// Register reads that returned a different value than the same transaction had seen earlier.
   var laterReads: [Visit] = []
   var updates: [Visit] = []
-  /// The first anomaly of each kind, and how many there are.
+  /// For each kind of anomaly, the first example that was found and a count of all occurrences.
   private var findings: [Anomaly?]
 
   /// Checks the history. Throws if a value was written to a key twice, because a read could then

@@ -23,7 +23,7 @@ struct TransactionEvents {
   private static let noProcess = Int64.min
 
   mutating func append(_ event: HistoryEvent, _ forms: inout FormReader) throws(SyntaxError) {
-    guard let kind = event.kind else { throw event.missing("type", "how it ended", forms) }
+    guard let kind = event.kind else { throw event.missing("type", "the event's type", forms) }
     if event.time != nil { hasTimes = true }
     events.append(
       Event(
@@ -146,7 +146,7 @@ extension TransactionEvents {
       guard try !forms.advance(&step) else { throw forms.unexpected(expected) }
     }
     guard !isWrite || value != NameTable.none else {
-      throw SyntaxError(start, "nothing is written", expected: "a value")
+      throw SyntaxError(start, "a write without a value", expected: "a value")
     }
     guard history.elements.count < Int(Int32.max) else {
       throw SyntaxError(start, "more than two billion values", expected: "a shorter history")

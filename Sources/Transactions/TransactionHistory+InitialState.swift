@@ -1,8 +1,9 @@
 extension TransactionHistory {
-  /// The same history, with values that no transaction wrote treated as the initial state. For a
-  /// list, the initial state is the prefix of the longest read.
+  /// Returns a copy of the history in which values that no transaction wrote count as the initial
+  /// state of their key. For a list, the initial state is the longest run of such values at the
+  /// start of any read.
   ///
-  /// - Parameter value: the only such value; nil for any.
+  /// - Parameter value: If given, only this value may count as an initial value.
   public func withValuesBefore(_ value: String? = nil) -> TransactionHistory {
     var written: Set<UInt64> = []
     func code(_ key: Int32, _ value: Name) -> UInt64 {

@@ -33,7 +33,7 @@ public struct TransactionHistory: Sendable {
   public struct Step: Sendable {
     var isWrite: Bool
     var key: Int32
-    /// The value that was written, or that a register had.
+    /// The value that the step wrote, or the value that it read from a register.
     var value: Name
     /// The contents of the list that was read, as a range of `elements`.
     var list: Range<Int32>

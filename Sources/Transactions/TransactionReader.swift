@@ -32,7 +32,7 @@ public struct TransactionReader {
     return answer
   }
 
-  /// Takes the next bytes of the file. Throws if they are malformed.
+  /// Parses the next bytes of the file. Throws if they are malformed.
   public mutating func feed(_ bytes: some Sequence<UInt8>) throws(HistoryProblem) {
     var events = events
     self.events = TransactionEvents()

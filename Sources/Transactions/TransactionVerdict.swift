@@ -1,4 +1,5 @@
-/// What a history of transactions proves about the database it came from.
+/// The result of checking a history of transactions: the anomalies that were found, and the
+/// isolation levels that they rule out.
 public struct TransactionVerdict: Sendable {
   /// Isolation levels, weakest first. Each forbids everything that the weaker ones forbid.
   public enum Level: String, CaseIterable, Sendable {
@@ -73,7 +74,8 @@ public struct TransactionVerdict: Sendable {
     /// For a cycle, the reason why each transaction precedes the next. The reasons refer to the
     /// first transaction as T1.
     public var reasons: [String]
-    /// For a cycle, the kind of each dependency: ww, wr, rw or realtime.
+    /// For a cycle, the kind of each dependency: `ww`, `wr`, `rw`, `realtime` or `seen`.
+    /// `DependencyGraph.Kind` explains them.
     public var steps: [String] = []
   }
 

@@ -5,7 +5,8 @@ struct Arguments: Sendable {
   let operands: [String]
   private let values: [String: [String]]
 
-  /// Parses what follows the command's name: `--name value`, `--name=value`, `-h`, `--`.
+  /// Parses the words that follow the command's name. The accepted forms include `--name value`,
+  /// `--name=value`, `-h` and `--`.
   ///
   /// Throws `Failure` for an unknown option and suggests the closest known one.
   init(_ words: some Sequence<String>, for command: Command) throws(Failure) {
@@ -124,8 +125,8 @@ extension Arguments {
     return seed
   }
 
-  /// Returns the option's value as a number, which may start with `x`. Throws `Failure` if it is
-  /// invalid or out of `range`.
+  /// Returns the option's value as a number. A leading `x`, as in `x10`, is ignored. Throws
+  /// `Failure` if the value is invalid or out of `range`.
   func number(_ option: Option, in range: ClosedRange<Double>) throws(Failure) -> Double? {
     guard let text = text(option) else { return nil }
     let digits = text.hasPrefix("x") ? String(text.dropFirst()) : text

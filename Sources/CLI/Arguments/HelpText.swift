@@ -29,7 +29,7 @@ enum HelpText {
 
   private static let firstCommands: [(words: [String], summary: String)] = [
     (["lesson", "[ID]"], "Opens the lessons; `lesson cap` starts the CAP course"),
-    (["grow"], "Grows one server into a system for millions, step by step"),
+    (["grow"], "Scales one server to millions of users, step by step"),
     (["scenarios"], "Lists the built-in scenarios"),
     (["explain", "[WORD]"], "Prints a page of the manual, or defines a term"),
     (["new"], "Describes your own cluster as a scenario file"),

@@ -7,7 +7,7 @@ struct Option: Sendable {
   /// The value's placeholder in the help, or nil for a flag.
   let value: String?
   let meaning: String
-  /// The allowed values. If this is empty, any text is allowed.
+  /// The allowed values. If the list is empty, any text is allowed.
   let choices: [String]
   let isRepeatable: Bool
 

@@ -47,8 +47,9 @@ extension Bench {
   /// The number of slices of background work to time after each key press.
   private static let slicesPerKey = 40
 
-  /// Plays each sequence of keys from the same starting state. For each key press, returns the
-  /// user's wait in milliseconds and the keys pressed so far.
+  /// Presses each sequence of keyboard keys, always starting from the same dashboard state. For
+  /// each key press, returns the keys pressed so far and how long the user would wait, in
+  /// milliseconds.
   private static func waits(
     for sequences: [[Key]], in scenario: String, _ size: Size
   ) throws(Failure) -> [(keys: String, time: Double)] {

@@ -11,11 +11,12 @@ package struct Bench: Sendable {
     /// The CPU time of the part of the benchmark that is measured. Nil means that the whole
     /// benchmark is measured.
     var nanoseconds: Int64?
-    /// Extra counters for the output, by JSON key.
+    /// Extra counts for the benchmark's JSON output, each paired with its JSON key.
     var counts: [(String, Int)] = []
-    /// Extra metrics for the output, by JSON key. Each key names its unit.
+    /// Extra metrics for the benchmark's JSON output, each paired with its JSON key. The key
+    /// includes the unit, as in `start_ms`.
     var metrics: [(String, Double)] = []
-    /// Extra text for the output, by JSON key.
+    /// Extra strings for the benchmark's JSON output, each paired with its JSON key.
     var labels: [(String, String)] = []
 
     package init(
@@ -31,10 +32,12 @@ package struct Bench: Sendable {
   }
 
   let name: String
-  /// The default sizes, and the range allowed for `--size`.
+  /// The problem sizes to run if `--size` is not given.
   let sizes: [Int]
+  /// The values that `--size` accepts.
   let range: ClosedRange<Int>
-  /// The default number of operations, or nil if the benchmark determines it.
+  /// The default number of operations, or nil if the benchmark's workload determines how many it
+  /// runs.
   let operations: Int?
   let run: @Sendable (_ size: Int, _ operations: Int?, _ seed: UInt64) throws(Failure) -> Outcome
 
@@ -62,7 +65,8 @@ package struct Bench: Sendable {
     return Outcome(operations: outcome.operations, stateHash: outcome.stateHash.hex)
   }
 
-  /// Gossips heartbeats among `size` nodes. Each merged message counts as one operation.
+  /// Measures gossip of heartbeats among `size` nodes. Each gossip message that a node merges
+  /// counts as one operation.
   private static let gossip = Bench(
     name: "gossip", sizes: [10, 100, 1000, 10_000], range: 2...65_536,
     operations: 2_000_000
@@ -90,8 +94,9 @@ package struct Bench: Sendable {
   }
 
   /// Forks the default scenario after 30 simulated seconds, kills a node in the fork, and runs the
-  /// fork for 20 seconds, as `risks` does for each failure. Each fork counts as one operation.
-  /// Copying is lazy, so `start_ms` includes the fork's first 10ms of simulated time.
+  /// fork for 20 seconds, as `risks` does for each failure. Each fork counts as one operation. A
+  /// fork is copied lazily (copy-on-write), so the metric `start_ms` includes the fork's first 10ms
+  /// of simulated time.
   private static let fork = Bench(
     name: "fork", sizes: [8], range: 8...8, operations: 20
   ) { _, operations, seed throws(Failure) in
@@ -162,7 +167,7 @@ extension Bench {
   /// times and no cache. The transport is UDP, because TCP's ordering would change the latency
   /// distribution. Only a handful of operations are in flight, as in the reference implementation
   /// (a 4-ary heap in C++, which does 3.8M ops/s at this rate and 3.1M ops/s at 50,000 req/s). The
-  /// live consistency checker is off, because `bench verdict` measures it.
+  /// live consistency checker is off, because `bench verdict` measures that checker separately.
   static let quorum = Bench(
     name: "quorum", sizes: [3], range: 3...3, operations: 1_000_000
   ) { _, operations, seed in
@@ -192,9 +197,9 @@ extension Bench {
 
 extension Bench {
   /// Measures the memory of idle clusters of `size` nodes after ten simulated seconds, once for
-  /// each failure detector. Reports final and peak resident bytes per node, relative to a ten-node
-  /// cluster. All clusters stay alive until the last is measured, so that none reuses memory that
-  /// another freed. Each simulation event counts as one operation.
+  /// each failure detector. Reports final and peak resident bytes per node, after subtracting a
+  /// ten-node cluster. All clusters stay in memory until the end, so that no cluster reuses memory
+  /// that another one freed. Each simulation event counts as one operation.
   ///
   /// The heartbeat-based detectors keep n x n tables, and `phi` also stores the mean and variance
   /// of the intervals. With `--size 10000` they take 0.7 and 1.7 GB, which is too much for a

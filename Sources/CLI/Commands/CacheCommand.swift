@@ -26,7 +26,8 @@ extension Command {
     run: { arguments throws(Failure) in try CacheCommand(arguments).run() })
 }
 
-/// An eviction policy to compare: one that the cache servers offer, or the offline optimum.
+/// An eviction policy that `clustertop cache` compares. It is either a policy of the simulated
+/// cache servers, or Belady's optimal policy, which knows all future requests.
 enum ComparedPolicy: Equatable, Sendable {
   case online(Settings.Policy)
   case optimum

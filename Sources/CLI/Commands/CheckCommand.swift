@@ -35,7 +35,7 @@ extension Command {
       :txn`, which append to lists or write registers) are checked for isolation instead, using
       Elle's anomalies.
       Operations are ordered by :index, or else by line; in JSON, by time. If line order and time
-      order disagree, only what neither order explains counts as a violation.
+      order disagree, a violation is reported only if both orders show one.
       The exit code is 0 if everything holds, 1 if something is violated, and 2 if the answer is
       unknown or the history can't be read.
       """,
@@ -45,8 +45,8 @@ extension Command {
 /// Implements `clustertop check`.
 private struct CheckCommand {
   let arguments: Arguments
-  /// Each state that the checker visits takes about 24 bytes, so this limit keeps memory under
-  /// about 5 GB.
+  /// The largest allowed value of `--limit`, which caps the states that the checker visits. Each
+  /// state takes about 24 bytes, so this keeps memory use under about 5 GB.
   static let maxLimit = 100_000_000
 
   init(_ arguments: Arguments) { self.arguments = arguments }

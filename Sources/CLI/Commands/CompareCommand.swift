@@ -13,7 +13,8 @@ extension Option {
 }
 
 extension Command {
-  /// A table with more columns than this would be unreadable.
+  /// The maximum number of combinations of settings to compare. Each is a column, and a wider table
+  /// would be unreadable.
   private static let maxVariants = 64
 
   static let compare = Command(

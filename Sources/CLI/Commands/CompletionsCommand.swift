@@ -7,7 +7,7 @@ extension Command {
     "Prints the completion script for a shell", options: [],
     notes: """
       bash   add to ~/.bashrc: source <(clustertop completions bash)
-      zsh    clustertop completions zsh > a folder in your $fpath, as _clustertop
+      zsh    save the output as _clustertop in a folder on your $fpath
       fish   add to ~/.config/fish/config.fish: clustertop completions fish | source
       """,
     run: { arguments throws(Failure) in
@@ -27,7 +27,8 @@ enum Completions {
   private static var named: [Command] { Program.commands.filter { !$0.name.isEmpty } }
   private static var scenarios: String { Catalog.names.joined(separator: " ") }
 
-  /// Returns the operands that can follow `command`, other than file names.
+  /// Returns the words that the shell should offer as operands of `command`. File names are not
+  /// included.
   private static func operands(_ command: Command) -> String {
     switch command.name {
     case "lesson", "verify-lessons":
@@ -39,8 +40,8 @@ enum Completions {
     }
   }
 
-  /// Turns "Load balancer" into `load-balancer`, a form that the search accepts and that needs no
-  /// shell quoting.
+  /// Turns "Load balancer" into `load-balancer`, which needs no shell quoting and still matches the
+  /// topic's name.
   private static func slug(_ name: String) -> String {
     name.lowercased().split { !$0.isLetter && !$0.isNumber }.joined(separator: "-")
   }

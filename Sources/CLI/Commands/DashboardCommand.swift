@@ -67,8 +67,8 @@ extension Command {
       }
       let name = arguments.operands.first ?? "default"
       let scenario = try ScenarioLoader.loadOrCommand(name, arguments)
-      // An on-call scenario has no incident of its own, so start an on-call exercise (a "night") to
-      // give it one.
+      // An on-call scenario describes only a healthy system. Open it as an on-call exercise (a
+      // "night"), which adds an incident.
       return try open(
         scenario, lesson: Catalog.nights.contains(name) ? name : nil, menu: false, arguments)
     })
@@ -92,20 +92,20 @@ extension Command {
   static let grow = Command(
     "grow", "Guides you from one server to millions of users, on a budget",
     options: screenOptions,
-    notes: "At each stage you predict the bottleneck, change the system, and see what it bought.",
+    notes: "At each stage you predict the bottleneck, change the system, and measure the effect.",
     run: { arguments throws(Failure) in
       try open(
         try ScenarioLoader.load("default", arguments), lesson: "grow", menu: false, arguments)
     })
 
-  /// Opens the screen and runs until the user quits.
+  /// Opens the dashboard and runs it until the user quits. Returns the exit code.
   static func open(
     _ scenario: Scenario, lesson: String?, menu: Bool, _ arguments: Arguments
   ) throws(Failure) -> Int32 {
     let preferences = try preferences(arguments)
     let speed = try arguments.number(.speed, in: 0.1...100) ?? preferences.speed ?? 1
-    // When a recording is replayed, use the recording's seed instead of the seed in the
-    // configuration.
+    // When a recording is replayed, ignore the seed in the user's configuration file, because the
+    // recording has its own seed.
     let seed = try arguments.seed() ?? (scenario.recording == nil ? preferences.seed : nil)
     if let name = arguments.text(.theme) { _ = try ThemeStore.source(of: name) }
     var configuration = scenario.configuration
@@ -169,7 +169,8 @@ extension Command {
     }
     if let problem { session.state.message = Message(.error, problem) }
     let code = session.run()
-    // Save the recording and the asciicast independently, so that one failure doesn't lose both.
+    // Save the session recording and the asciinema screen recording independently, so that an error
+    // in one doesn't lose the other.
     var problems: [String] = []
     if let file = arguments.text(.record) {
       do throws(Failure) { try session.saveRecording(at: file) } catch {
@@ -210,8 +211,8 @@ extension Command {
     } catch { throw Failure(error.description) }
   }
 
-  /// Returns the theme from `--theme`, else from the configuration, else the last one used. The
-  /// result is nil if there is none.
+  /// Returns the theme that the user chose, or nil if there is none. `--theme` takes precedence,
+  /// then the configuration file, and then the theme of the last session.
   private static func chosenTheme(
     _ arguments: Arguments, _ preferences: Preferences
   ) -> Result<ThemeStore.Entry?, Failure> {

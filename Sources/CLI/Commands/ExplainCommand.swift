@@ -65,8 +65,8 @@ enum Explanation {
     return nil
   }
 
-  /// Prints the search results for a term: its definition, lessons, interview questions and claims
-  /// from the course review. Each claim is checked by simulation before it is printed.
+  /// Prints the search results for a term: its definition, and the related lessons, interview
+  /// questions and system design claims. Each claim is tested in a simulation before it is printed.
   static func print(_ found: Course.SearchResults) throws(Failure) {
     var sections = found.definitions.map(text(of:))
     if !found.lessons.isEmpty {

@@ -4,12 +4,14 @@ import Scenarios
 
 /// The learner's progress in each lesson, stored in the state folder.
 struct LessonProgress {
-  /// The highest number of steps completed in each lesson. Stored as lines of `ID STEPS`.
+  /// The highest number of steps completed in each lesson, by lesson ID. The file stores one line
+  /// of the form `ID STEPS` for each lesson.
   private var steps: [String: Int] = [:]
   /// The lessons that were played to the end. A lesson stays finished even if a step is added to it
   /// later.
   private var finished: Set<String> = []
-  /// The latest predictions, by lesson and step. Stored as lines of tab-separated fields.
+  /// The learner's latest answer to each "predict what happens" question, by lesson ID and step
+  /// number. The answers are stored as lines of tab-separated fields.
   private var predictions: [String: [Int: PredictionRecord]] = [:]
 
   private enum File: String { case progress, finished, predictions }

@@ -22,8 +22,8 @@ enum LessonStore {
     do { return try builtIn.get() } catch { throw Failure(error.description) }
   }
 
-  /// Returns the lessons in the configuration folder by file name. If a lesson can't be read, its
-  /// result holds the error.
+  /// Returns the user's own lessons from the configuration folder. Each lesson's ID is its file
+  /// name. If a file can't be read, its result holds the error.
   static func userLessons() -> [(id: String, lesson: Result<Entry, Failure>)] {
     userFiles().compactMap { name, path in
       do throws(Failure) {
@@ -59,8 +59,8 @@ enum LessonStore {
   }
 
   /// Finds an on-call exercise, called a night, by its ID. The ID `night` picks a random exercise,
-  /// `night-4711` picks exercise number 4711, and `night-shop` picks a new exercise in the `shop`
-  /// scenario.
+  /// and `night-4711` picks exercise number 4711. The name of an on-call scenario, such as
+  /// `night-shop`, picks a random exercise in that scenario.
   private static func night(_ id: String) throws(Failure) -> Entry? {
     let number: UInt64?
     let random = UInt64(Clock.wall / 1000 % 9000) + 1000
@@ -94,8 +94,8 @@ enum LessonStore {
     return Entry(id: id, scenario: scenario, lesson: lesson)
   }
 
-  /// Returns the review topics in the configuration folder. Unreadable files are skipped here
-  /// because the lesson list reports them.
+  /// Returns the review topics in the configuration folder. Unreadable files are skipped silently,
+  /// because the list of lessons already shows their errors.
   static func userReviewTopics() -> [ReviewTopic] {
     userFiles().compactMap { (try? Scenario.load(path: $0.path))?.review }
   }
@@ -137,7 +137,7 @@ final class LessonMenu {
     return entries
   }
 
-  /// Clears the cache. Call this when progress has changed.
+  /// Clears the cached menu rows. Call this when the learner's progress has changed.
   func invalidate() { cached = nil }
 }
 

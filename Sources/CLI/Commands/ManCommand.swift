@@ -34,8 +34,8 @@ enum ManPage {
     return page
   }
 
-  /// Escapes `text` for roff, which would treat a line that starts with a dot or a quote as a
-  /// request.
+  /// Escapes `text` for roff. Without escaping, roff would treat a line that starts with a dot or
+  /// an apostrophe as a formatting command.
   private static func lines(_ text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
       let safe = escaped(String(line))

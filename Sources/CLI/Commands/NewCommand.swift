@@ -14,10 +14,10 @@ extension Option {
   static let write = Option("write", value: "LEVEL", "write consistency level; for Kafka, acks")
   static let voters = Option(
     "voters", value: "DC=COUNT,…",
-    "Sentinels, Patroni's etcd members, arbiters or Kafka controllers on hosts of their own")
+    "Sentinels, Patroni's etcd members, arbiters or Kafka controllers on dedicated hosts")
   static let racks = Option("racks", value: "COUNT", "racks or zones in each data center")
   static let shardLayout = Option(
-    "shards", value: "COUNT", "shards, or each one's nodes with its leader first: n1+n4,n2+n5")
+    "shards", value: "COUNT", "shard count, or each shard's nodes, leader first: n1+n4,n2+n5")
   static let minInSync = Option("min-insync", value: "COUNT", "Kafka's min.insync.replicas")
   static let uncleanElection = Option(
     "unclean-election", value: "true|false", "Kafka's unclean.leader.election.enable")
@@ -43,8 +43,8 @@ extension Command {
       var cluster = UserCluster()
       if let name = arguments.operands.first { cluster.name = try checked(name) }
       let options = answers.filter { arguments.has($0.option) }
-      // If `--nodes` is given, don't read standard input, because no pasted description of the
-      // cluster is needed.
+      // Standard input may hold the output of a command such as `nodetool status`. Don't read it if
+      // `--nodes` already describes the cluster.
       if !arguments.has(.nodeCounts), !FileDescriptor.standardInput.isTerminal,
         try !paste(to: &cluster),
         options.isEmpty
@@ -68,16 +68,15 @@ extension Command {
       return ExitCode.success
     })
 
-  /// One line for each kind of database, with the names that `--kind` takes.
+  /// The database names that `--kind` accepts, with one line for each kind of database.
   fileprivate static var productLists: [String] {
     Product.Kind.allCases.map { "\($0.rawValue): \($0.products.map(\.id).joined(separator: ", "))" }
   }
 
   typealias Answer = @Sendable (inout UserCluster, String) throws(AnswerError) -> Void
 
-  /// The options that describe the user's cluster, in the order of their questions. The order
-  /// matters because later answers depend on earlier ones. The questionnaire skips an option that
-  /// has no question.
+  /// The options that describe the user's cluster, each with its interactive question, if it has
+  /// one. Keep this order, because later answers depend on earlier ones.
   fileprivate static let answers:
     [(option: Option, question: UserCluster.Question?, apply: Answer)] = [
       (.kind, .product, { cluster, text throws(AnswerError) in try cluster.apply(product: text) }),
@@ -112,8 +111,9 @@ extension Command {
     return plain
   }
 
-  /// Reads pasted command output from standard input and applies it. Returns false if the input is
-  /// empty, and throws `Failure` if it is not recognized.
+  /// Reads the output of a command such as `nodetool status` from standard input, and fills in
+  /// `cluster` from it. Returns false if the input is empty. Throws `Failure` if the format is not
+  /// recognized.
   private static func paste(to cluster: inout UserCluster) throws(Failure) -> Bool {
     var input = try InputFile("-")
     guard let bytes = try input.readAll(limit: PastedCluster.limit) else {
@@ -135,7 +135,8 @@ extension Command {
   }
 }
 
-/// Asks the questions on `/dev/tty`, because standard input and output may be redirected.
+/// Asks the user about their cluster. It uses `/dev/tty`, because standard input and output may be
+/// redirected.
 private struct Questionnaire: ~Copyable {
   private let terminal: FileDescriptor
 
@@ -195,7 +196,7 @@ private struct Questionnaire: ~Copyable {
       let counts = cluster.voters.map { "\($0.name)=\($0.nodes)" }.joined(separator: ",")
       return product.voters.map {
         (
-          "   Where are the \($0.name)s that have hosts of their own?", [],
+          "   Where are the \($0.name)s that run on dedicated hosts?", [],
           counts.isEmpty ? "0" : counts
         )
       }

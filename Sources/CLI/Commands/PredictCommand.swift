@@ -123,7 +123,8 @@ private struct PredictCommand {
     return times
   }
 
-  /// Rounds to six significant digits, because the trials are no more precise than that.
+  /// Rounds to six significant digits, because the Monte Carlo results are no more precise than
+  /// that.
   private static func rounded(_ value: Double) -> Double {
     guard value > 0, value.isFinite else { return value }
     var scale = 1.0

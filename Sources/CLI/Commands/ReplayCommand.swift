@@ -60,7 +60,8 @@ extension Command {
     if let file = arguments.text(.metrics) {
       try OutputFile.replace(file, with: OpenMetrics.text(run.simulation))
       if isReportReplaced, outcome(run) == ExitCode.checkFailed {
-        // This code path prints no report, so the error message must explain the exit code.
+        // The metrics replace the report on standard output, so only an error message can tell the
+        // user why the exit code is 1.
         throw .checkFailed(
           "the replay differs from the recording: state hash \(run.simulation.stateHash)")
       }

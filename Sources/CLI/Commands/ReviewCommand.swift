@@ -36,18 +36,18 @@ extension Command {
   }
 }
 
-/// A claim from the course review, with the values that were measured to check it. The values come
-/// from simulating the claim's clusters with the first seed.
+/// A claim about system design from `clustertop review`, with the values that were measured to test
+/// it. The values come from simulating two clusters with one fixed seed.
 struct MeasuredStatement: Sendable {
   let statement: Statement
   let values: [Double?]
-  /// The measured values of the metric that shows the downside of the claim's trade-off.
+  /// The values of a second metric, which shows what the claimed benefit costs. There is one value
+  /// for each of the two simulated clusters.
   let tradeoffs: [Double?]
-  /// Whether the measured values support the course review's claim. Nil if the claim has nothing to
-  /// measure.
+  /// Whether the measured values support the claim. Nil if the claim has no experiment.
   let holds: Bool?
 
-  /// Checks the course review's claims by simulation, using all cores, and passes each result to
+  /// Runs the experiment of each claim (`Statement`), using all cores, and passes the results to
   /// `body` in order.
   static func each(
     _ statements: [Statement], _ body: (MeasuredStatement) throws(Failure) -> Void

@@ -20,10 +20,10 @@ extension Command {
     options: [.failure, .failureTime, .failureDuration, .seed, .set, .textOrJSON],
     notes: """
       Each failure in the dashboard's `x` menu is tried on every node, zone, data center, cache and
-      tier, in a fork of the cluster. Failed requests, stale reads and lost writes are counted relative to
-      a baseline run without the failure. Each fork runs on until the cluster has settled, which
-      gives the recovery time and the lost writes. The scenario's own actions happen only if they
-      come before --at.
+      tier, in a fork of the cluster. Failed requests, stale reads and lost writes are counted
+      relative to a baseline run without the failure. Each fork runs until the cluster has settled,
+      which gives the recovery time and the lost writes. The scenario's own actions happen only if
+      they come before --at.
       The exit code is 1 if any failure makes the scenario miss an objective.
       """,
     run: { arguments throws(Failure) in try RisksCommand(arguments).run() })
@@ -96,9 +96,8 @@ private struct RisksCommand {
     return RiskStudy(simulation, simultaneous: actions, for: span, objectives: scenario.objectives)
   }
 
-  /// Returns the scenario's own actions that come before the injected failure or, if `before` is
-  /// false, the rest of its actions. Only the actions before the failure are applied in the
-  /// simulation.
+  /// If `before` is true, returns the scenario's actions that are scheduled before the injected
+  /// failure. Only these are simulated. If `before` is false, returns the remaining actions.
   private func plannedActions(before: Bool) -> [TimedAction] {
     scenario.configuration.actions.filter { ($0.at < .zero + at) == before }
   }
@@ -190,7 +189,7 @@ private struct RisksCommand {
     }
   }
 
-  /// The first few items, and how many more there are.
+  /// Joins the first three items with commas, and adds "and N more" if there are others.
   private static func list(_ items: [String]) -> String {
     items.prefix(3).joined(separator: ", ")
       + (items.count > 3 ? " and \(NumberFormat.count(items.count - 3)) more" : "")

@@ -36,8 +36,8 @@ extension Command {
 /// Implements `clustertop run`.
 private struct RunCommand {
   let arguments: Arguments
-  /// The maximum number of history, event or trace lines to buffer in memory. Further lines are
-  /// rejected. History records stay in the buffer until they are final.
+  /// The maximum number of history, event or trace lines to buffer in memory. If there are more,
+  /// the run fails. A history record stays in the buffer until it can no longer change.
   static let recordLimit = 2_000_000
 
   init(_ arguments: Arguments) { self.arguments = arguments }
@@ -68,16 +68,16 @@ private struct RunCommand {
     if let overload = run.simulation.overload { throw Failure("\(scenario.name): \(overload)") }
     try files.finish(&run)
     if streamed == nil { try Descriptor.print(report(run)) }
-    // Warn about actions scheduled after the run's end, unless the text report has just shown that
-    // warning on the terminal.
+    // Warn about actions that are scheduled after the end of the run. Skip the warning if the text
+    // report went to the terminal, because the report includes it.
     if streamed != nil || arguments.text(.textOrJSON) == "json"
       || !FileDescriptor.standardOutput.isTerminal
     {
       ScenarioLoader.warnOfLateActions(scenario, for: length)
     }
     guard run.holds == false else { return ExitCode.success }
-    // No report is printed when output is streamed, so the error message must explain the exit
-    // code.
+    // When an output file goes to standard output, no report is printed. An error message must then
+    // tell the user which objectives were missed.
     if streamed != nil { throw .checkFailed(missed(run)) }
     return ExitCode.checkFailed
   }
@@ -136,8 +136,8 @@ private struct RunFiles: ~Copyable {
     if arguments.has(.trace) { simulation.recordReads(limit: limit) }
   }
 
-  /// Writes the records that are new since the last call. History records are held back until they
-  /// are final.
+  /// Writes the records that are new since the last call. A history record is written only once it
+  /// can no longer change.
   mutating func writePending(_ run: inout ScenarioRun) throws(Failure) {
     try write(run.simulation.drainSettledHistory())
     if events != nil { try events?.write(EventLines.text(run.simulation.drainLog())) }

@@ -31,8 +31,8 @@ enum ScenarioLoader {
   }
 
   /// Prints a note on standard error for each `PATH=VALUE` override that has no effect, or a
-  /// surprising effect, in any of the scenarios. In a user's scenario (`isUserDefined`), all other
-  /// settings are checked too. Built-in scenarios are trusted.
+  /// surprising effect, in any of the scenarios. If the user wrote the scenario (`isUserDefined`),
+  /// also prints the warnings about the scenario's own settings.
   static func noteIgnored(_ changes: [String], _ scenarios: [Scenario], isUserDefined: Bool = false)
   {
     var messages: [String] = []
@@ -55,9 +55,9 @@ enum ScenarioLoader {
     for note in messages { Descriptor.printError(note) }
   }
 
-  /// Warns on standard error if the scenario has actions scheduled after its end. With `--for`
-  /// there is no warning, because the user chose the end time; the report still mentions those
-  /// actions.
+  /// Warns on standard error about actions that are scheduled after the end of the run. There is no
+  /// warning if the actions are missed only because `--for` shortens the run, since the user chose
+  /// that.
   static func warnOfLateActions(_ scenario: Scenario, for length: SimDuration?) {
     guard scenario.lateActionsWarning(for: nil) != nil,
       let warning = scenario.lateActionsWarning(for: length)

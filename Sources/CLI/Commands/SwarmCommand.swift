@@ -2,8 +2,8 @@ import ClusterSim
 import Platform
 import Scenarios
 
-/// Extra commands for developers of the simulator, which other modules supply. `--help` doesn't
-/// list these commands.
+/// Extra commands and benchmarks for developers of the simulator. Another module supplies them, and
+/// `--help` doesn't list them.
 package struct DeveloperTools: Sendable {
   let swarm: @Sendable (_ seed: UInt64) -> SwarmRun
   let benches: [Bench]
@@ -14,11 +14,12 @@ package struct DeveloperTools: Sendable {
   }
 }
 
-/// The result of one random run.
+/// The result of one simulation with random settings and faults, as run by `clustertop swarm`.
 package struct SwarmRun: Sendable {
   let seed: UInt64
-  /// The invariants that were violated. `actionLog` has the settings and actions that led to them.
+  /// The invariants that were violated.
   let violations: [String]
+  /// The settings and actions of the run, which show how to reproduce a violation.
   let actionLog: [String]
   let stateHash: String
   let events: Int

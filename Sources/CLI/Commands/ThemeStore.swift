@@ -13,7 +13,7 @@ enum ThemeStore {
     /// The path of the user's file, or nil for a bundled theme.
     let path: String?
     let theme: Theme
-    /// Notes on the parts of the theme file that were left out.
+    /// Messages for the user about the parts of the theme file that were ignored.
     var notes: [String] = []
   }
 
@@ -22,7 +22,8 @@ enum ThemeStore {
 
   private static let suffixes = [".yaml", ".yml", ".theme"]
 
-  /// The names of the bundled themes, in the order that the theme key cycles through them.
+  /// The names of the bundled themes, in the order in which the keyboard shortcut for themes cycles
+  /// through them.
   static var bundledNames: [String] { EmbeddedFile.themes.map(\.name) }
 
   /// Alternative spellings of the bundled themes' names.
@@ -31,8 +32,8 @@ enum ThemeStore {
       ($0, "colour-blind-safe")
     })
 
-  /// Finds a theme: a file, one in the user's folder, or a bundled one. Throws `Failure` if there is
-  /// none, or if it can't be read.
+  /// Loads a theme. `text` is a file path, the name of a theme in the user's theme folder, or the
+  /// name of a bundled theme. Throws `Failure` if the theme doesn't exist or can't be read.
   static func find(_ text: String) throws(Failure) -> Entry {
     switch try source(of: text) {
     case .file(let path): return try load(path)

@@ -8,10 +8,11 @@ extension Command {
     options: [],
     notes: """
       Without an ID, it tests all built-in lessons and statements. For each step and statement it
-      prints what was measured over several seeds: median [lowest .. highest]. It also presses the
-      footer's keys before and instead of the action, and idles for 40s. A prediction that teaches
-      little gets a warning. The two sides of a statement may differ in only one way, unless it
-      declares more in `varies`. The exit code is 1 if a lesson or statement fails.
+      prints what was measured over several seeds: median [lowest .. highest]. It also tries the
+      keys in the footer, both before the right action and in place of it, and a 40s wait before it.
+      A prediction that teaches little gets a warning. The two runs that a statement compares may
+      differ in only one way, unless the statement declares more in `varies`. The exit code is 1 if
+      a lesson or statement fails.
       """,
     run: { arguments throws(Failure) in
       var scenarios: [(id: String, scenario: Scenario)] = []
@@ -73,7 +74,8 @@ extension Command {
     } catch { return (false, "\(id): \(error.message)\n") }
   }
 
-  /// Returns the review topic with this name, if there is one.
+  /// Returns the review topic with this name, or nil if there is none or if `name` is a lesson or a
+  /// file path.
   private static func topic(_ name: String) -> ReviewTopic? {
     guard !Catalog.lessonNames.contains(Catalog.canonicalName(name)), !name.contains("/") else {
       return nil

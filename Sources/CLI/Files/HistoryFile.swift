@@ -4,8 +4,8 @@ import Platform
 // Opens history files, and detects when the user has passed another file of a Jepsen run by
 // mistake.
 extension InputFile {
-  /// Opens a history file. If `path` is a Jepsen run's folder or another of its files, throws a
-  /// `Failure` that points to the history.
+  /// Opens a history file. If `path` is the folder of a Jepsen run, or a file of that run other
+  /// than the history, throws a `Failure` that names the right file.
   init(history path: String) throws(Failure) {
     if FileSystem.status(path)?.kind == .folder {
       if FileSystem.names(in: path).contains(where: {
@@ -23,7 +23,7 @@ extension InputFile {
       let folder = path.dropLast(name.count)
       let history = Self.history(in: folder.isEmpty ? "." : String(folder))
       throw Failure(
-        "\(path): is not the history; that is \(history ?? "history.edn, in the same folder")")
+        "\(path): is not a history file; use \(history ?? "history.edn, in the same folder")")
     }
     try self.init(path)
   }
@@ -60,7 +60,8 @@ extension InputFile {
     }
   }
 
-  /// Prints notes on the parts of the history that the parser skipped or treated as equal.
+  /// Prints the parser's notes, for example that it skipped a truncated operation or treated `7`
+  /// and `"7"` as equal.
   func printNotes(_ notes: [HistoryNote]) {
     for note in notes { Descriptor.note("\(name):\(note)") }
   }

@@ -9,7 +9,7 @@ extension Option {
     "column with the keys, by name or number, if the file is a table; 0 for whole lines")
 }
 
-/// A file of keys that is read with a progress bar. See `KeyReader`.
+/// Reads a file of cache or database keys with `KeyReader`, and shows a progress bar meanwhile.
 struct KeyFile: ~Copyable {
   private let name: String
   private var reader: KeyReader
@@ -45,7 +45,7 @@ struct KeyFile: ~Copyable {
     }
   }
 
-  /// Calls `body` with each key's bytes, valid during the call.
+  /// Calls `body` with each key's bytes. The bytes are valid only during that call.
   ///
   /// Throws `Failure` if reading fails, a line is too long, a signal arrives, or `body` throws.
   mutating func forEachKey(

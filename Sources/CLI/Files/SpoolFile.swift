@@ -6,7 +6,7 @@ struct SpoolFile: ~Copyable {
   private let file: FileDescriptor
   private let what: String
 
-  /// - Parameter name: the source of the bytes, for messages.
+  /// - Parameter name: The name of the input, for use in error messages.
   init(of name: String) throws(Failure) {
     let folder = Environment.variable("TMPDIR") ?? "/tmp"
     let what = "\(name): can't be stored in \(folder) while it is checked"
@@ -20,7 +20,7 @@ struct SpoolFile: ~Copyable {
     do { try file.write(bytes) } catch { throw Failure(what, error) }
   }
 
-  /// Returns a source of the stored bytes.
+  /// Returns a `ByteSource` that reads the stored bytes from the start.
   func openForReading() throws(Failure) -> ByteSource {
     let copy: FileDescriptor
     do {

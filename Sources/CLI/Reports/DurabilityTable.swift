@@ -85,12 +85,12 @@ struct DurabilityTable {
       SQLite can't read. A disk either forgets all writes since the last sync, or reorders them and
       tears some.
 
-      WAL with NORMAL syncs only when it empties its log, here after about 33 transfers. Whatever
+      WAL with NORMAL syncs only at a checkpoint, here about every 33 transfers. Whatever
       came later is lost. The power fails after 170 transfers on average; if it fails less often,
       the same loss is a smaller share.
 
       A rollback journal is deleted to commit. FULL doesn't sync that deletion, so a power failure
-      right after it undoes the last transfer. EXTRA does.
+      right after it undoes the last transfer. EXTRA syncs the deletion too.
 
       """
   }

@@ -4,7 +4,8 @@ import FileFormats
 import Formatting
 import Scenarios
 
-/// The summary that `clustertop ring` prints for all keys.
+/// The summary that `clustertop ring` prints: how evenly the keys are spread over the nodes, and
+/// how many keys move.
 struct RingReport {
   private let tally: RingTally
   private let virtualNodes: Int
@@ -31,8 +32,8 @@ struct RingReport {
     hasAny ? ShareSpread(amounts, weights: before.nodes.map(\.weight)) : nil
   }
 
-  /// The deviation in load between nodes that theory predicts. Nil for consistent hashing with
-  /// bounded loads, for which there is no formula.
+  /// The standard deviation of the nodes' loads, as predicted by theory. Nil for consistent hashing
+  /// with bounded loads, for which there is no formula.
   private var expectedDeviation: Double? {
     guard hasAny, tally.bounded == nil else { return nil }
     return before.expectedDeviation(virtualNodes: virtualNodes, keys: isSample ? nil : tally.count)
@@ -54,15 +55,15 @@ struct RingReport {
     return text + hashText + movesText
   }
 
-  /// A warning that explains why nearly all keys go to one server when the hash function has few
-  /// possible values.
+  /// A warning for the user if the hash function has too few possible values for ketama, which
+  /// sends nearly all keys to one server. It is empty otherwise.
   private var hashText: String {
     guard before.scheme == .ketama, let hash = before.hash, hash.valueCount < 1 << 32 else {
       return ""
     }
     return """
       \(hash.function.rawValue) has only \(hash.valueCount) values in twemproxy, and ketama spreads \
-      the nodes over 4294967296: use crc32a, or modulo
+      the nodes over 4294967296 values; use crc32a or modulo
 
       """
   }

@@ -11,8 +11,9 @@ struct StorageTable {
 
   private struct Section: Sendable {
     let title: String
-    /// The JSON keys of the columns. `headings` has their titles in the text output.
+    /// The JSON keys of the columns.
     let keys: [String]
+    /// The titles of the columns in the text output.
     let headings: [String]
     let rows: [Row]
   }
@@ -53,7 +54,7 @@ struct StorageTable {
     })
 
   private static let changes = Section(
-    title: "Updating single rows of 100,000: bytes written, and space used, per byte of data",
+    title: "Single-row updates, 100,000 rows: bytes written and stored per byte of data",
     keys: ["store", "log", "table", "space"], headings: ["store", "log", "table", "space"],
     rows: [
       {

@@ -4,7 +4,7 @@ import Formatting
 import Platform
 import Scenarios
 
-/// A terminal that also writes what it shows as an asciinema recording, version 2
+/// A terminal wrapper that also records its output to a file in asciinema's format, version 2
 /// (docs.asciinema.org/manual/asciicast/v2).
 final class AsciicastTerminal: Terminal {
   private let inner: any Terminal
@@ -24,8 +24,8 @@ final class AsciicastTerminal: Terminal {
       do throws(Failure) { try file.write(value.text + "\n") } catch { failure = error }
     }
 
-    /// Finishes the file. After a write error, such as a full disk, keeps the complete lines and
-    /// throws.
+    /// Finishes the file. After a write error, such as a full disk, keeps the lines that were
+    /// written in full, and then throws that error.
     mutating func finish() throws(Failure) {
       do throws(Failure) {
         if failure == nil { return try file.finish() }
@@ -38,7 +38,7 @@ final class AsciicastTerminal: Terminal {
     }
   }
 
-  /// Throws `Failure` if nothing can be written at `path`.
+  /// Starts recording to `path`. Throws `Failure` if that file can't be written.
   init(_ inner: any Terminal, _ theme: Theme, path: String, title: String) throws(Failure) {
     self.inner = inner
     self.theme = theme
@@ -60,7 +60,7 @@ final class AsciicastTerminal: Terminal {
     inner.present(grid, cursor: cursor, cursorVisible: cursorVisible)
     if let shown, shown.size != grid.size { add("r", "\(grid.width)x\(grid.height)") }
     let text = grid.escapes(after: shown, theme)
-    // Hide the cursor, which would flicker.
+    // Hide the cursor in the first frame, because it would flicker during playback.
     if !text.isEmpty { add("o", (shown == nil ? "\u{1B}[?25l" : "") + text) }
     shown = grid
   }
@@ -71,7 +71,8 @@ final class AsciicastTerminal: Terminal {
     shown = nil
   }
 
-  /// Moves the finished file into place. Throws `Failure` if some of it could not be written.
+  /// Renames the temporary file to its final path. Throws `Failure` if part of the recording could
+  /// not be written.
   func finish() throws(Failure) { try writer.finish() }
 
   var size: Size { inner.size }

@@ -4,7 +4,7 @@ import Dashboard
 import Platform
 import Scenarios
 
-// Executes the commands that the reducer returns.
+// Executes the commands that `AppReducer` returns in response to key presses.
 extension DashboardSession {
   mutating func perform(_ command: AppCommand) {
     switch command {
@@ -49,14 +49,16 @@ extension DashboardSession {
     }
   }
 
-  /// At the end of a recording, pauses and shows the outcome once.
+  /// When a replay reaches the end of its recording, pauses the dashboard and shows whether the
+  /// replay matched. This happens only once per replay.
   mutating func showReplayOutcome() {
     guard let outcome = timeline.consumeReplayOutcome() else { return }
     state.isPaused = true
     state.message = Message(outcome.matches ? .done : .error, outcome.text)
   }
 
-  /// Shows the result of the user's manual read or write once it has completed.
+  /// Shows the result of a read or write that the user issued by hand, once that operation has
+  /// completed.
   mutating func showOperationResult() {
     guard let asked = state.pendingOperation, let answer = timeline.simulation.resultText(to: asked)
     else {

@@ -16,7 +16,8 @@ extension DashboardSession {
         + " v switches to the original, V compares them.")
   }
 
-  /// Undoes an action that has no inverse by rewinding to just before it.
+  /// Undoes an action by rewinding the simulation to just before that action. This is for actions
+  /// that no other action can reverse.
   mutating func undoByRewinding(_ record: UndoRecord) {
     guard timeline.rewind(record.action, at: record.at) else {
       state.message = Message(.error, "\(record.action.text) was done in the other fork")
@@ -49,13 +50,13 @@ extension DashboardSession {
     pacer.reset()
     updateLesson()
     state.message = Message(
-      .done, "The other fork, at the same time. v switches back, V compares.")
+      .done, "Switched to the other fork. v switches back, V compares.")
   }
 
-  /// Shows the CAP trade-off by comparing two runs since the latest fault: the real run, and a copy
-  /// that makes the opposite choice between consistency and availability. If the cluster has no
-  /// settings for that choice, the copy runs without the fault instead. The copies must have caught
-  /// up with the real run before this is called.
+  /// Shows the CAP trade-off by comparing two runs since the latest fault. One is the real run. The
+  /// other is a copy that makes the opposite choice between consistency and availability. If the
+  /// cluster has no settings for that choice, the copy omits the fault instead. Call this only
+  /// after the background copies have caught up with the real run.
   mutating func compareCAPSettings() {
     let (simulation, counterfactuals) = (timeline.simulation, timeline.counterfactuals)
     guard let fault = counterfactuals.latestFaultBaseline?.cost,

@@ -4,10 +4,11 @@ import FileFormats
 import Platform
 import Scenarios
 
-// Runs the simulations that check the claims on the course review pages.
+// The review pages make claims about system design. This extension runs the simulations that test
+// those claims.
 extension DashboardSession {
-  /// Schedules the simulations that check the claims on the current page of the course review. Call
-  /// this after every key press, because the key may have changed the page.
+  /// Schedules the simulations that test the system design claims on the open review page. Call
+  /// this after every key press, because the user may have moved to another page.
   mutating func scheduleStatementTrials() {
     guard state.top != nil else { return }
     if !hasLoadedCourse, keepsProgress {
@@ -18,8 +19,8 @@ extension DashboardSession {
     statementTrials = statementTrials ?? OnHeap(wrappedValue: StatementTrials())
   }
 
-  /// Briefly advances the simulations that check the claims on the current page of the course
-  /// review.
+  /// Runs one short slice of the simulations that test the system design claims on the open review
+  /// page. Returns false if none are scheduled.
   mutating func advanceStatementTrials() -> Bool {
     guard var trials = statementTrials.take()?.wrappedValue else { return false }
     let (menu, progress) = (menu, progress)
@@ -31,8 +32,8 @@ extension DashboardSession {
     return true
   }
 
-  /// Opens the cluster that was simulated to check a claim in the course review. The cluster is
-  /// paused at the end of that simulation and shows the latest failed or stale request.
+  /// Opens the cluster that was used to test a system design claim, and runs it for `span`. Then
+  /// pauses, and shows the details of a request that failed or read stale data.
   mutating func openIncident(
     _ cluster: ClusterConfiguration, _ name: String, after span: SimDuration
   ) {
@@ -45,7 +46,7 @@ extension DashboardSession {
     if let incident { state.overlays = [.details(.why(incident.number))] }
   }
 
-  /// Saves the measured values for the claim that the course review is showing.
+  /// Saves the values that were measured for the system design claim on the open review page.
   private mutating func saveSeenStatement() {
     guard let (sentence, metrics) = state.shownValues, state.learn.seen[sentence] != metrics else {
       return
@@ -58,8 +59,8 @@ extension DashboardSession {
   }
 }
 
-/// Stores the measured values for the claims that the learner has seen in the course review. The
-/// values are kept in the state folder.
+/// Stores the measured values of the system design claims that the learner has viewed on the review
+/// pages. The file is in the state folder.
 enum SeenStatements {
   private static let file = "statements"
 

@@ -8,15 +8,16 @@ struct ActiveLesson {
   var runner: LessonRunner
   /// The cluster as it was when the step began.
   @OnHeap var start: Timeline
-  /// The time at which the current lesson step's solution began to play. `pendingActions` holds the
-  /// actions that the solution has yet to take.
+  /// The simulated time at which playback of the current lesson step's solution began.
   private var solutionStart = Instant.zero
+  /// The actions of the step's solution that have not been played yet.
   private var pendingActions: ArraySlice<TimedAction> = []
-  /// The search for the weakest point of the system that the learner has grown. It begins when the
-  /// lesson is done.
+  /// Tries single failures on the system that the learner has built, to find the most harmful one.
+  /// The study begins when the lesson is done.
   @OnHeap var weakestPointStudy: RiskStudy? = nil
 
-  /// Throws `Failure` if there is no such lesson, or if its cluster cannot be built.
+  /// Loads the lesson and builds its cluster. Throws `Failure` if the lesson doesn't exist or its
+  /// cluster cannot be built.
   init(_ id: String, seed: UInt64?) throws(Failure) {
     let entry = try LessonStore.find(id)
     var configuration = entry.scenario.configuration
@@ -34,18 +35,19 @@ struct ActiveLesson {
   mutating func next(_ timeline: inout Timeline) {
     do {
       if let fresh = try runner.next(in: timeline.simulation) { timeline = Timeline(fresh) }
-    } catch { preconditionFailure("a cluster that was read cannot be built: \(error.message)") }
+    } catch { preconditionFailure("a lesson's cluster cannot be built: \(error.message)") }
     start = timeline
     if runner.stage == .done, runner.lesson.isGrowth {
       weakestPointStudy = Architecture(timeline.simulation).riskStudy(of: timeline.simulation)
     }
   }
 
-  /// Applies the load that is due in a growth stage, and checks the goals.
+  /// Applies any increase in traffic that the lesson has scheduled for now, and then checks the
+  /// lesson's goals.
   mutating func update(_ timeline: inout Timeline) {
     for action in runner.takeDueLoad(at: timeline.simulation.now) {
-      // The learner's system may reject some of the load's actions, such as a change to a setting
-      // that the system doesn't use.
+      // Ignore errors. The lesson's traffic increase may change a setting that the learner's system
+      // doesn't use, and such a change is rejected.
       _ = try? timeline.inject(action)
     }
     runner.update(timeline.simulation)
@@ -81,8 +83,8 @@ struct ActiveLesson {
       }
       update(&timeline)
       if pendingActions.isEmpty, runner.isBlocked(timeline.simulation) { break }
-      // Advance the simulation by whole frames, so that the result does not depend on the playback
-      // speed.
+      // Advance the simulation in steps of a fixed length, so that the result does not depend on
+      // the playback speed.
       if runner.isRunning {
         timeline.advance(to: timeline.simulation.now + LessonProof.frame)
       }
@@ -131,8 +133,8 @@ extension DashboardSession {
     recordProgress()
   }
 
-  /// Begins a lesson, or resumes it with its cluster. If that fails, shows the error and keeps the
-  /// current cluster.
+  /// Starts a lesson, or resumes a suspended lesson with its saved cluster. If the lesson can't be
+  /// started, shows the error and keeps the current cluster.
   mutating func startLesson(_ id: String) {
     let onPath = LessonStore.lesson(onPath: id, progress)
     if onPath != nil { state.learn.path = id }
@@ -174,8 +176,9 @@ extension DashboardSession {
     }
     while activeLesson.playSolution(&timeline, while: mayContinue) {
       guard activeLesson.runner.stage == .concluding else {
-        // A growth stage's solution may not work on the system that the learner has built. It does
-        // work after the solutions of the earlier stages, so play those too.
+        // In a lesson where the learner builds up a system, a step's solution may fail on the
+        // learner's own design. In that case, restart the lesson and play the solutions of all
+        // steps up to this one.
         if steps == nil, activeLesson.runner.lesson.isGrowth,
           var fresh = try? ActiveLesson(activeLesson.id, seed: seed), fresh.startSolution(&timeline)
         {
@@ -200,7 +203,8 @@ extension DashboardSession {
     return false
   }
 
-  /// Runs one slice of the search for the weakest point while the lesson's last page is open.
+  /// While the lesson's last page is open, runs one short slice of the search for the failure that
+  /// would hurt the learner's system most.
   mutating func advanceWeakestPointStudy() -> Bool {
     guard state.overlays.last?.kind == .lessonEnd else { return false }
     let isRunning = activeLesson?.weakestPointStudy?.advance() == true

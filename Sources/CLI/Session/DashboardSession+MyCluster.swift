@@ -5,8 +5,8 @@ import Scenarios
 
 // Describes and tests the user's own cluster.
 extension DashboardSession {
-  /// Shows the form in which the user describes their own cluster, along with any test results that
-  /// are already known.
+  /// Shows the form in which the user describes their own cluster. If that cluster has already been
+  /// tested against failures, shows the results too.
   mutating func showMyClusterForm() {
     let hasResults = state.own.results?.isDone == true
     state.own.updatePreview()
@@ -50,8 +50,8 @@ extension DashboardSession {
     } catch { state.message = Message(.error, "not saved: \(error.message)") }
   }
 
-  /// Opens the user's own cluster on the dashboard. `failure` is injected at the same simulated
-  /// time as in the trial runs that measured its impact.
+  /// Opens the user's own cluster on the dashboard. If `failure` is given, it is injected at the
+  /// same simulated time as when its impact was measured.
   mutating func openMyCluster(_ failure: Action?) {
     do throws(ScenarioError) {
       var configuration = try state.own.cluster.scenario().configuration
@@ -64,7 +64,7 @@ extension DashboardSession {
       state.message = Message(
         .note,
         failure.text
-          + " at \(StepText.clock(ResilienceTrial.faultTime)). O, My own cluster: back to the list."
+          + " at \(StepText.clock(ResilienceTrial.faultTime)). O, then My own cluster, goes back."
       )
     } catch { state.message = Message(.error, error.message) }
   }

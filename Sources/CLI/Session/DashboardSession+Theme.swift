@@ -16,8 +16,8 @@ extension DashboardSession {
       show(next)
       if keepsProgress { try StateFolder.write(ThemeStore.stateFile, name + "\n") }
     } catch {
-      // Advance to the next theme even if it failed to load, so that the theme key doesn't get
-      // stuck on a broken file.
+      // Make the broken theme the current one, but keep the old colors. Otherwise the next key
+      // press would try the same broken file again.
       if theme.name != name { show(ThemeStore.Entry(name: name, path: nil, theme: theme.theme)) }
       state.message = Message(.error, error.message)
     }

@@ -18,26 +18,29 @@ struct DashboardSession {
   var engineTrials: OnHeap<EngineComparison>?
   /// Measures the impact of each fault while the fault menu is open.
   var faultStudy: OnHeap<RiskStudy>?
-  /// Measures each possible change while the list of improvements is open.
+  /// Measures how much each possible change to the system would help. It runs while the list of
+  /// improvements is open.
   var improvementStudy: OnHeap<ImprovementStudy>?
-  /// The background simulations that check the claims on the course review pages, or nil if there
-  /// is nothing to check.
+  /// The background simulations that test the system design claims on the open review page, or nil
+  /// if there is nothing to test.
   var statementTrials: OnHeap<StatementTrials>?
-  /// Whether the saved review data has been loaded into `state.learn`.
+  /// Whether the learner's saved results and own topics for the review pages have been loaded into
+  /// `state.learn`.
   var hasLoadedCourse = false
-  /// Runs failure trials on the user's own cluster while its page is open.
+  /// Tests the user's own cluster against failures while the page with the results is open.
   var myClusterTrial: OnHeap<ResilienceTrial>?
   /// The lessons that the user switched away from, by ID, each saved with its cluster.
   var suspendedLessons: [String: (activeLesson: ActiveLesson, timeline: Timeline)] = [:]
   let menu = LessonMenu()
   var progress = LessonProgress.load()
-  /// Whether the session loads and saves the user's progress and saves the theme. It is false when
-  /// rendering pictures.
+  /// Whether the session loads and saves the user's progress and saves the theme. It is false in a
+  /// session without a terminal, such as `clustertop picture`.
   var keepsProgress = true {
     didSet { if !keepsProgress { progress = LessonProgress() } }
   }
   var theme: ThemeStore.Entry
-  /// Whether the theme follows the terminal's background because the user chose none.
+  /// Whether to pick a light or dark theme to match the terminal's background. This is true if the
+  /// user has not chosen a theme.
   var followsBackground = false
   var scenarioName: String
   /// The clusters that the user left, with the most recent last.
@@ -59,7 +62,8 @@ struct DashboardSession {
   /// memory.
   private var spare = CellGrid(width: 0, height: 0)
   var exitCode: Int32?
-  /// Lets the tests check that the terminal is restored after a crash.
+  /// Whether pressing F12 crashes the program on purpose. Tests use this to check that the terminal
+  /// is restored after a crash.
   private let trapsOnF12 = Environment.variable("CLUSTERTOP_TEST_TRAP") != nil
 
   init(
@@ -77,7 +81,8 @@ struct DashboardSession {
     focusPathIfTiered()
   }
 
-  /// Focuses the system diagram if the cluster has tiers in front of its web servers.
+  /// Gives the keyboard focus to the system diagram if requests pass through other tiers, such as a
+  /// CDN, before they reach the web servers.
   mutating func focusPathIfTiered() {
     if !timeline.simulation.tierMembers.before.isEmpty { state.focus = .path }
   }
@@ -110,7 +115,8 @@ struct DashboardSession {
   @inline(__always)
   private var isTimeStopped: Bool { state.isPaused || activeLesson?.runner.isPaused == true }
 
-  /// Waits for a key until the next frame is due, or indefinitely while time is stopped.
+  /// Waits for a key press, and does background work meanwhile. The wait ends when the next frame
+  /// is due. While simulated time is stopped, the wait may be unlimited.
   private mutating func nextKey() -> Key? {
     if !pendingKeys.isEmpty { return pendingKeys.removeFirst() }
     if isBusy { return terminal.readKey(milliseconds: 0) }
@@ -125,8 +131,8 @@ struct DashboardSession {
     // redrawn to show that progress.
     if hasWorked, isTimeStopped || isMeasuringPage { return nil }
     if isTimeStopped {
-      // Wait for a key with a timeout only during a lesson, because a lesson offers a hint when the
-      // user is idle.
+      // Outside a lesson, wait for a key press indefinitely. During a lesson, use a timeout, so
+      // that a hint can be offered to an idle user.
       let limit = activeLesson == nil || state.isWaiting ? nil : Self.hintDelay
       let key = terminal.readKey(milliseconds: limit)
       state.isWaiting = key == nil && limit != nil && terminal.pendingSignal == nil
@@ -139,7 +145,8 @@ struct DashboardSession {
   /// The idle time in milliseconds after which a lesson offers a hint.
   private static let hintDelay = 25_000
 
-  /// Handles a key and all others that have already arrived, before the screen is drawn.
+  /// Handles a key press and the presses queued behind it, up to 64 in all, so that the screen is
+  /// drawn only once for all of them.
   mutating func handleKeys(_ first: Key) {
     var key: Key? = first
     lastKey = Clock.wall
@@ -154,7 +161,8 @@ struct DashboardSession {
       key = count < 64 ? terminal.readKey(milliseconds: 0) : nil
     }
     if wasTimeStopped != isTimeStopped {
-      // Reset the pacer, so that the simulation doesn't try to make up for the time spent paused.
+      // Resynchronize simulated time with the wall clock, so that the simulation doesn't try to
+      // make up for the time spent paused.
       _ = pacer.target(wall: Clock.wall, now: timeline.simulation.now, speed: 0)
       frames.restart(at: Clock.wall)
       state.speedReached = nil
@@ -216,7 +224,8 @@ struct DashboardSession {
     refresh()
   }
 
-  /// Continues a pending seek (a jump in simulated time) or long task for about one frame.
+  /// Continues a pending seek (a jump in simulated time) or other long-running work for about the
+  /// duration of one frame.
   private mutating func continueSeek() {
     work(since: Clock.wall) { $0.resume(while: $1) }
     pacer.reset()
@@ -240,7 +249,8 @@ struct DashboardSession {
     if let early { pendingKeys.append(early) }
   }
 
-  /// Finishes a running seek or long task, unless `mayContinue` returns false.
+  /// Finishes the current seek (a jump in simulated time) or `LongTask`. Stops early if
+  /// `mayContinue` returns false.
   mutating func finishPendingWork(while mayContinue: () -> Bool) {
     guard isBusy else { return }
     resume(while: mayContinue)
@@ -259,7 +269,8 @@ struct DashboardSession {
     }
   }
 
-  /// Advances simulated time by `span` without pacing, unless `mayContinue` returns false first.
+  /// Advances simulated time by `span` as fast as possible. Stops early if `mayContinue` returns
+  /// false.
   mutating func advance(_ span: SimDuration, while mayContinue: () -> Bool = { true }) {
     // Advance in short steps, so that the lesson checks its goals as often as it would in a live
     // session.

@@ -1,6 +1,6 @@
 /// Decides when the next frame is due. All times are wall-clock nanoseconds.
 struct FrameClock {
-  /// Ten frames per second.
+  /// The normal time between frames, in nanoseconds. It gives ten frames per second.
   static let interval: Int64 = 100_000_000
   /// The time between frames. It is longer for a large cluster, which takes longer to draw.
   private(set) var interval = Self.interval
@@ -21,8 +21,9 @@ struct FrameClock {
 
   func isDue(at wall: Int64) -> Bool { wall >= next }
 
-  /// Schedules the next frame. It is due one interval after the current frame was due, unless that
-  /// moment is already in the past. Call this at the start of a frame.
+  /// Schedules the next frame for one interval after the current frame was due. If the current
+  /// frame is late, the next one still waits at least a quarter of an interval. Call this at the
+  /// start of a frame.
   mutating func tick(at wall: Int64) {
     next = max(next + interval, wall + interval / 4)
     if next - wall > interval { next = wall + interval }

@@ -4,12 +4,12 @@ import Dashboard
 import Scenarios
 
 /// A dashboard session without a terminal. The caller supplies keys and time and receives the
-/// frames. It is used for pictures and for tests with millions of random keys.
+/// frames. It is used for screenshots and for tests that press millions of random keys.
 package struct HeadlessDashboard {
   private let terminal: HeadlessTerminal
   private var session: DashboardSession
-  /// The maximum number of chunks of simulation events to run for one key press or one wait. Any
-  /// further work is skipped.
+  /// Limits the simulation work for one call of `press` or `advance`, counted in batches of events.
+  /// The call returns early when it reaches the limit.
   package var maxChunks = Int.max
 
   init(
@@ -23,7 +23,8 @@ package struct HeadlessDashboard {
 
   mutating func startLesson(_ id: String) { session.startLesson(id) }
 
-  /// Opens a built-in scenario with changes in the form of `--set`. Throws if they are not valid.
+  /// Opens a built-in scenario and applies `changes`, each of the form `PATH=VALUE`. Throws if a
+  /// change is invalid.
   package init(_ name: String, _ changes: [String], size: Size) throws {
     let scenario = try Catalog.find(name, folder: nil).applying(overrides: changes)
     self.init(
@@ -31,7 +32,7 @@ package struct HeadlessDashboard {
       theme: try ThemeStore.find(ThemeStore.bundledNames[0]), size: size)
   }
 
-  /// False once a key has ended the session.
+  /// Whether the session is still running. It is false once the user has quit.
   package var isOpen: Bool { session.exitCode == nil }
 
   package mutating func press(_ key: Key) {
@@ -55,7 +56,8 @@ package struct HeadlessDashboard {
     while session.doBackgroundWork() {}
   }
 
-  /// Handles a key without finishing the seek or long task that it may start.
+  /// Handles a key press. Unlike `press`, this doesn't finish any long-running work that the key
+  /// starts, such as a jump in simulated time.
   mutating func handle(_ key: Key) { session.handleKeys(key) }
 
   /// Does the work that a live session would do between two keyboard polls. Returns false if there

@@ -11,7 +11,8 @@ enum LongTask {
   /// Lets the background simulations catch up, then compares the run with a copy that makes the
   /// opposite choice between consistency and availability.
   case compareCAP
-  /// Runs one fork without a change and one with it, up to the time at which they are compared.
+  /// Previews a change by running two copies of the simulation, one without the change and one with
+  /// it, until the given time.
   case preview([Fork], until: Instant)
   /// Plays the solution of the current lesson step. If `until` is set, keeps playing solutions
   /// until that many steps are done.
@@ -19,11 +20,12 @@ enum LongTask {
 }
 
 extension DashboardSession {
-  /// Whether a seek or a long task is running.
+  /// Whether a seek (a jump in simulated time) or a `LongTask` is in progress.
   @inline(__always)
   var isBusy: Bool { timeline.destination != nil || longTask != nil }
 
-  /// Works on a seek or a long task until it is done or `mayContinue` returns false.
+  /// Continues the current seek (a jump in simulated time) or `LongTask` until it is done or
+  /// `mayContinue` returns false.
   mutating func resume(while mayContinue: () -> Bool) {
     guard timeline.destination == nil else { return timeline.continueSeek(while: mayContinue) }
     let longTask = longTask
@@ -55,7 +57,7 @@ extension DashboardSession {
     case .show(var steps):
       guard !playSolutions(until: &steps, while: mayContinue) else { return }
       self.longTask = .show(until: steps)
-      state.message = Message(.note, "Playing the solution. Esc takes over.")
+      state.message = Message(.note, "Playing the solution. Esc stops it.")
     case nil: break
     }
   }

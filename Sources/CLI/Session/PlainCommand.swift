@@ -1,6 +1,7 @@
 import ClusterSim
 
-/// The commands of `--plain`, other than the actions in the fault catalog.
+/// The commands of the line-based interface (`--plain`). Actions on the cluster, such as `kill n3`,
+/// are in `FaultCatalog` instead.
 enum PlainCommand: String, CaseIterable {
   case run, back, step, status, nodes, faults, settings, lessons, lesson, hint, answer, skip, help,
     quit
@@ -44,9 +45,10 @@ enum PlainCommand: String, CaseIterable {
 /// The most recently printed list. The user can choose an entry by its number.
 enum PlainMenu {
   case none
-  /// A list of partial actions. The user picks one and completes it with further choices.
+  /// A list of actions, which may be incomplete, such as `kill` without a node. The user picks one
+  /// and then chooses the missing parts.
   case actions([String])
-  /// Lesson IDs.
+  /// A list of lessons, given by their IDs.
   case lessons([String])
 
   var isOpen: Bool {

@@ -53,7 +53,8 @@ extension PlainSession {
     try printLines(["Type a number, or Enter to leave the list."])
   }
 
-  /// Handles a number: an entry of the open list, or one of the lesson's choices.
+  /// Handles a number that the user typed. The number selects an entry of the open list, or answers
+  /// the lesson's current question.
   mutating func choose(_ number: Int) throws(Failure) {
     switch menu {
     case .none:
@@ -110,7 +111,7 @@ extension PlainSession {
         + PlainText.lesson(lesson))
   }
 
-  /// Handles a typed prediction.
+  /// Handles the answer that the user typed to the lesson's "predict what happens" question.
   mutating func answer(_ text: String) throws(Failure) {
     guard let runner = activeLesson?.runner, runner.stage == .asking,
       let asked = runner.step?.predict
@@ -133,8 +134,8 @@ extension PlainSession {
   }
 
   /// Checks the lesson's goals against the cluster, unless the timeline is rewound. When a step is
-  /// done, prints its result and advances immediately, since time is stopped between commands
-  /// anyway.
+  /// done, prints its result and starts the next step. There is no need to pause first, because
+  /// simulated time is stopped between commands.
   mutating func updateLesson() throws(Failure) {
     guard !timeline.isBehind, var activeLesson else { return }
     activeLesson.update(&timeline)

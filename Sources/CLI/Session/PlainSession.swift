@@ -22,7 +22,8 @@ struct PlainSession {
   private var replayDiverged = false
 
   private static let defaultLength = SimDuration.seconds(1)
-  /// The interval at which a lesson checks the cluster. It is the same as on the dashboard.
+  /// The simulated time between two checks of a lesson's goals. The dashboard uses the same
+  /// interval.
   private static let checkInterval = SimDuration.milliseconds(100)
 
   init(_ simulation: Simulation, _ scenario: Scenario, seed: UInt64?) {
@@ -193,7 +194,7 @@ extension PlainSession {
     if activeLesson?.runner.stepIndex != steps { try printLesson() }
   }
 
-  /// Switches to another simulation and prints its log from the start.
+  /// Switches to another simulation. Its events will be printed from the start of its log.
   mutating func begin(_ timeline: Timeline) {
     self.timeline = timeline
     printedEventCount = 0

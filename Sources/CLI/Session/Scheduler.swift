@@ -9,8 +9,8 @@ private enum Job: CaseIterable {
     quorumSweep, gossipSpread
 }
 
-// Schedules all background work. A job does one slice of about a millisecond at a time, and the main
-// loop runs slices only while no key is pending and no frame is due.
+// Schedules all background work. Each job works in slices of about a millisecond. The main loop
+// runs a slice only if no key press is waiting and no frame is due.
 extension DashboardSession {
   /// Runs one slice of the most urgent job. Returns false if no job has anything to do.
   mutating func doBackgroundWork() -> Bool { Job.allCases.contains { advance($0) } }

@@ -1,12 +1,12 @@
 import Scenarios
 
-/// A session serialized as a scenario file for `clustertop replay`.
+/// A dashboard session, serialized as a scenario file that `clustertop replay` can play back.
 struct SessionRecording {
   let text: String
   /// The reason why the recording is truncated, or nil if the recording is complete.
   let note: String?
 
-  /// Throws `Failure` if the session can't be recorded.
+  /// Serializes the session's timeline. Throws `Failure` if the session can't be recorded.
   init(_ timeline: Timeline) throws(Failure) {
     let configuration = timeline.simulation.configuration
     let maxActions = max(0, RecordingText.maxActions - configuration.actions.count)

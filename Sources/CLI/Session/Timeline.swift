@@ -11,14 +11,14 @@ struct Timeline {
   /// cost.
   private(set) var counterfactuals = Counterfactuals()
 
-  /// The scenario's objectives. The list of improvements (the `I` key) uses them to measure the
-  /// system's capacity after each change.
+  /// The scenario's objectives, such as a latency target. The list of suggested improvements (the
+  /// `I` key) uses them to decide how much load the system can handle.
   var objectives: [Condition] = []
 
   private var log: [Recording.Entry] = []
   /// The number of entries in the action log that have been applied so far.
   private var position = 0
-  /// The latest moment of the run.
+  /// The furthest point that the run has reached. Rewinding does not change it.
   private var edge: (now: Instant, events: Int)
   /// The checkpoints in time order. The first is the start of the run and is never dropped.
   private var checkpoints: [Checkpoint]
@@ -37,9 +37,9 @@ struct Timeline {
   /// The minimum number of events between two checkpoints. Replaying this many events takes about
   /// 20ms.
   static let minEvents = 50_000
-  /// The maximum number of checkpoints. Together, the checkpoints may use about `maxBytes` of
-  /// memory.
+  /// The maximum number of checkpoints to keep.
   static let maxCheckpoints = 24
+  /// The approximate limit, in bytes, on the memory of all checkpoints together.
   static let maxBytes = 4 << 20
 
   /// A recording that is being replayed. The replay lasts until the recording ends or the user
@@ -51,7 +51,8 @@ struct Timeline {
   private var replay: Replay?
   /// The outcome of the replay, set when its end is reached.
   private var replayOutcome: ReplayOutcome?
-  /// The target of a running seek.
+  /// The destination of the seek (a jump in simulated time) that is in progress, or nil if there is
+  /// none.
   private var seekTarget: (now: Instant, events: Int)?
 
   /// - Parameters:
@@ -98,7 +99,7 @@ struct Timeline {
     return original != nil
   }
 
-  /// Drops everything after the current moment.
+  /// Discards the logged actions and the checkpoints that lie after the current moment.
   private mutating func truncate() {
     seekTarget = nil
     replay = nil
@@ -130,8 +131,8 @@ struct Timeline {
     }
   }
 
-  /// Runs the simulation to the next event that single-stepping shows, and returns that event. If a
-  /// logged action comes first, applies the action and returns nil.
+  /// Takes a single step: runs to the next event that is worth showing to the user, and returns
+  /// that event. If a logged action is due first, applies the action and returns nil.
   mutating func step() -> StepView? {
     var trial = simulation
     var trialCounterfactuals = counterfactuals
@@ -151,18 +152,19 @@ struct Timeline {
     return nil
   }
 
-  /// Seeks by `span`, which may be negative, stopping at the start of the run.
+  /// Jumps forward or backward in simulated time by `span`. A backward jump stops at the start of
+  /// the run.
   mutating func seek(by span: SimDuration) {
     startSeek(by: span)
     continueSeek()
   }
 
-  /// The target time of a running seek; otherwise nil.
+  /// The simulated time that the timeline is jumping to, or nil if no jump is in progress.
   @inline(__always)
   var destination: Instant? { seekTarget?.now }
 
-  /// Begins a seek; call `continueSeek` to make progress. If a seek is already running, adds `span`
-  /// to its target.
+  /// Begins a seek, which is a jump in simulated time by `span`. Call `continueSeek` to make
+  /// progress. If a seek is already in progress, `span` is added to its target.
   mutating func startSeek(by span: SimDuration) {
     startSeek(to: (max(.zero, (seekTarget?.now ?? simulation.now) + span), .max))
   }
@@ -177,7 +179,7 @@ struct Timeline {
     }
   }
 
-  /// Continues a seek until it arrives or `mayContinue` returns false.
+  /// Continues a jump in simulated time until the target is reached or `mayContinue` returns false.
   mutating func continueSeek(while mayContinue: () -> Bool = { true }) {
     guard let seekTarget else { return }
     if advance(to: seekTarget.now, events: seekTarget.events, while: mayContinue) {
@@ -215,8 +217,8 @@ struct Timeline {
     return replayOutcome
   }
 
-  /// Runs to the last recorded event and compares state hashes. Returns false if `mayContinue`
-  /// stopped it first.
+  /// Runs to the last recorded event and compares the state hash with the recorded one. Returns
+  /// false if `mayContinue` stopped the run early.
   private mutating func finishReplay(while mayContinue: () -> Bool) -> Bool {
     guard run(to: .end(edge.now, after: edge.events), while: mayContinue) else { return false }
     edge = (simulation.now, simulation.eventsProcessed)
@@ -231,7 +233,8 @@ struct Timeline {
     return true
   }
 
-  /// Runs up to a log entry and applies it again. Returns false if `mayContinue` stopped it first.
+  /// Runs the simulation up to a logged action, and applies that action again. Returns false if
+  /// `mayContinue` stopped the run early.
   private mutating func run(to entry: Recording.Entry, while mayContinue: () -> Bool) -> Bool {
     guard run(to: entry.moment, while: mayContinue) else { return false }
     do { try counterfactuals.inject(entry.done.action, &simulation) } catch {
@@ -252,7 +255,8 @@ struct Timeline {
     counterfactuals.run(&simulation, until: end, maxEvents: maxEvents)
   }
 
-  /// Runs up to a recorded moment. Returns false if `mayContinue` stopped it first.
+  /// Runs the simulation up to a moment of the recording. Returns false if `mayContinue` stopped
+  /// the run early.
   private mutating func run(to moment: Recording.Moment, while mayContinue: () -> Bool) -> Bool {
     while !run(until: moment.settled, maxEvents: Pacer.chunk) {
       guard mayContinue() else { return false }
@@ -261,8 +265,8 @@ struct Timeline {
     return true
   }
 
-  /// Spends a few milliseconds advancing the counterfactuals, which are copies of the run without
-  /// the user's actions. Returns false if they have nothing to do.
+  /// Does one short slice of work on the counterfactuals, which are copies of the run without the
+  /// user's actions. Returns false if they have nothing to do.
   mutating func advanceCounterfactuals() -> Bool { counterfactuals.advance(simulation) }
 
   /// Returns a fork that starts at the last checkpoint before `moment` and replays the run up to
@@ -375,8 +379,8 @@ extension Timeline {
   /// hardly differ.
   private static let minComparisonDelay = SimDuration.seconds(20)
 
-  /// Returns the two branches of the run, the current one first. Each has started a seek to the
-  /// time at which they will be compared.
+  /// Returns the two branches of the run, the current one first. Both are set to run to the time at
+  /// which they will be compared. Call `continueSeek` on each to get there.
   func forksToCompare() -> [Timeline] {
     guard let other = savedForks.first else { return [] }
     let moment = max(simulation.now, other.branchPoint.at + Self.minComparisonDelay)

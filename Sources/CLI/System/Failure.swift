@@ -1,7 +1,7 @@
 import FileFormats
 import Platform
 
-/// An error that ends the program, with one line for standard error.
+/// An error that ends the program. It has an exit code and a one-line message for standard error.
 package struct Failure: Error {
   let message: String
   let code: Int32
@@ -42,7 +42,7 @@ package struct Failure: Error {
 }
 
 extension StopSignal {
-  /// Throws if a signal has arrived.
+  /// Throws a `Failure` if a signal such as SIGINT has asked the program to stop.
   static func check() throws(Failure) {
     if let number = pending { throw .signal(number) }
   }

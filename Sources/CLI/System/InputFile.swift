@@ -1,8 +1,8 @@
 import FileFormats
 import Platform
 
-/// A file, or standard input for `-`, that is read and decompressed in chunks, so that it can be of
-/// any size.
+/// Reads a file, or standard input if the path is `-`. The input is read and decompressed in
+/// chunks, so it can be of any size.
 struct InputFile: ~Copyable {
   let name: String
   private var source: ByteSource

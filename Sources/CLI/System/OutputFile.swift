@@ -64,7 +64,7 @@ struct OutputFile: ~Copyable {
     return flushed.lines + part[..<end].count { $0 == UInt8(ascii: "\n") }
   }
 
-  /// Moves the finished file into place.
+  /// Flushes the output and renames the temporary file to its final path.
   mutating func finish() throws(Failure) {
     try flush()
     do { try replacement?.commit() } catch { throw Failure(name, error) }

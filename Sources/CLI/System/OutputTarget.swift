@@ -41,7 +41,8 @@ struct OutputTarget {
   /// The maximum number of symbolic links that the kernel follows.
   private static let maxLinks = 40
 
-  /// Throws `Failure` for a folder, a loop of links, or a file that may not be written.
+  /// Resolves `path`. Throws `Failure` if it is a folder, a loop of symbolic links, or a
+  /// write-protected file.
   init(_ path: String) throws(Failure) {
     if path == "-" {
       self.path = path

@@ -12,8 +12,8 @@ struct TypedLines {
 
   init(_ file: FileDescriptor = .standardInput) { self.file = file }
 
-  /// The next line without its line feed; nil at the end, or once INT or TERM has arrived. A line
-  /// that is too long is skipped as a whole, with a note on standard error.
+  /// The next line without its line feed; nil at the end of the input, or after SIGINT or SIGTERM.
+  /// A line that is too long is skipped entirely, with a note on standard error.
   mutating func next() -> String? {
     var isTooLong = false
     while true {

@@ -6,8 +6,8 @@
 struct CausalCheck {
   enum Result: Equatable {
     case holds
-    /// Causal consistency is violated. The values are the pattern of the violation and the numbers
-    /// of the operations that form it.
+    /// Causal consistency is violated. The payload is the kind of violation and the indices of the
+    /// operations involved.
     case broken(CausalOrder.Pattern, [Int32])
     case unknown(CausalUnknownReason)
   }
@@ -35,9 +35,10 @@ struct CausalCheck {
   private var fedWrites: [Written: Int32] = [:]
   /// Maps each session's number in the history to its number in `order`.
   private var sessions: [Int32: Int32] = [:]
-  /// `parked` holds the queued events of each session that is blocked until a write has been
-  /// processed. The next property lists the sessions that are waiting for each value.
+  /// The queued events of each session that is blocked until a write has been processed.
   private var parked: [Int32: [Event]] = [:]
+  /// For each value whose write has not been processed yet, the sessions that are waiting for that
+  /// write.
   private var waiting: [Written: [Int32]] = [:]
 
   static func result(
@@ -100,7 +101,8 @@ struct CausalCheck {
   }
 
   /// Passes a session's events to the causal order checker until an event has to wait for an
-  /// unprocessed write. Then does the same for every session that these events unblocked.
+  /// unprocessed write. Then processes the queued events of every other session that was waiting
+  /// for one of these writes.
   private mutating func feed(_ events: [Event], of session: Int32) {
     var ready = [(session, events)]
     while let (session, events) = ready.popLast() {
@@ -120,8 +122,8 @@ struct CausalCheck {
     }
   }
 
-  /// Passes the event to the causal order and returns nil. If the event depends on a write that has
-  /// not been passed yet, returns that write instead.
+  /// Passes the event to the causal order checker and returns nil. If the event read a value whose
+  /// write has not been processed yet, returns that key and value instead.
   private mutating func feed(_ event: Event) -> Written? {
     let operation = operations[Int(event.number)]
     let value = Written(key: operation.key, value: operation.value)

@@ -27,10 +27,10 @@ struct CausalOrder: Sendable {
 
   enum Finding: Equatable, Sendable {
     case holds
-    /// A violation. The values are its pattern and the caller's identifiers (`name`) for the
-    /// operations that form it, in order.
+    /// Causal consistency is violated. The payload is the kind of violation and the caller's
+    /// identifiers for the operations involved, in order.
     case broken(Pattern, [Int32])
-    /// The clocks would exceed their memory limit.
+    /// The check gave up because the vector clocks would exceed their memory limit.
     case tooLong
   }
 
@@ -39,7 +39,7 @@ struct CausalOrder: Sendable {
     var slot: Int32 = -1
     /// The number of the session's writes that were acknowledged.
     var writes: Int32 = 0
-    /// The session's write in progress; -1 for none.
+    /// The index of the session's write that is in progress, or -1 if there is none.
     var pending: Int32 = -1
     /// The writes that causally precede the session's next operation.
     var clock: ContiguousArray<Int32> = []
@@ -61,14 +61,15 @@ struct CausalOrder: Sendable {
     var clock: ClockLog.Handle
   }
 
-  /// Writes to one key that were acknowledged or read, by session and in order.
+  /// The writes to one key that have been acknowledged or read. They are grouped by the session
+  /// that made them, and are in order within each group.
   private struct KeyWrites: Sendable {
     var newest: Int32 = -1
     var slots: ContiguousArray<(slot: Int32, writes: ContiguousArray<Int32>)> = []
   }
 
-  /// The memory, in machine words, that each write or session needs in addition to its vector
-  /// clock. This includes the caller's bookkeeping.
+  /// The memory, in 4-byte words, that each write or session needs in addition to its vector clock.
+  /// This includes the caller's bookkeeping.
   private static let overhead = 40
 
   private(set) var finding = Finding.holds
@@ -83,8 +84,9 @@ struct CausalOrder: Sendable {
   private var keys: ContiguousArray<KeyWrites> = []
 
   /// - Parameters:
-  ///   - wordLimit: memory limit for all clocks together, in words of 4 bytes.
-  ///   - writerLimit: the most sessions whose writes may be tracked. Each clock has an entry for every one.
+  ///   - wordLimit: The memory limit for all vector clocks together, in 4-byte words.
+  ///   - writerLimit: The maximum number of sessions that write. Every vector clock has an entry
+  ///     for each such session.
   init(wordLimit: Int, writerLimit: Int = .max) {
     self.wordLimit = wordLimit
     self.writerLimit = writerLimit
@@ -146,8 +148,8 @@ struct CausalOrder: Sendable {
     if writes[Int(write)].reader >= 0 { stop(.thinAirRead, [writes[Int(write)].reader]) }
   }
 
-  /// Whether the caller must remember the next read of this write's value. That read is reported as
-  /// a violation if the write later fails.
+  /// Whether the caller must keep the details of the next read of this write's value. The details
+  /// are needed if the write later fails, because that read is then reported as a violation.
   func wantsReader(_ write: Int32) -> Bool {
     !isFinished && write >= 0 && writes[Int(write)].isPending && writes[Int(write)].reader < 0
   }
@@ -171,9 +173,9 @@ struct CausalOrder: Sendable {
       know(session, source.slot, source.index)
       return
     }
-    // The session had already seen this write. The read is then stale if the session has also seen
-    // a causally later write of the key. A causally later write always becomes visible later, so a
-    // read of the key's newest visible write is never stale.
+    // The session had already seen this write. The read is stale if the session has also seen a
+    // causally later write to the key. Writes become visible in causal order, so there is no such
+    // write if this one is the key's newest visible write.
     if keys[Int(key)].newest == write { return }
     let other = newestKnown(session, key) { other in
       other != write && clocks.entry(writes[Int(other)].clock, source.slot) >= source.index
@@ -188,8 +190,8 @@ struct CausalOrder: Sendable {
 
   // MARK: Clocks
 
-  /// Makes a write visible, meaning that other sessions may have seen it from now on. Called when
-  /// the write is first read or acknowledged.
+  /// Marks a write as visible to other sessions. Called when the write is first read or
+  /// acknowledged.
   private mutating func publish(_ number: Int32) {
     if writes[Int(number)].isPublished { return }
     writes[Int(number)].isPublished = true

@@ -1,14 +1,15 @@
 /// Stores immutable vector clocks. Each entry of a clock counts one session's earlier writes.
 /// Entries beyond a clock's length count as 0.
 struct ClockLog: Sendable {
-  /// Where a clock is stored.
+  /// The position of a stored vector clock.
   struct Handle: Sendable {
     var chunk: Int32
     var offset: Int32
     var length: Int32
   }
 
-  /// Words per chunk; a longer clock gets a chunk of its own.
+  /// The number of 4-byte words in each chunk of storage. A vector clock that is longer gets a
+  /// chunk of its own.
   private static let chunkWords = 8192
   private var chunks: ContiguousArray<ContiguousArray<Int32>> = []
 

@@ -2,7 +2,7 @@
 extension FormReader {
   static func isDigit(_ byte: UInt8) -> Bool { byte >= 0x30 && byte <= 0x39 }
 
-  /// Whether a word or a number ends before this byte.
+  /// Whether this byte is a delimiter, which ends a word or a number.
   static func endsWord(_ byte: UInt8) -> Bool {
     switch byte {
     case 0...0x20, UInt8(ascii: ","), UInt8(ascii: "("), UInt8(ascii: ")"), UInt8(ascii: "["),
@@ -64,7 +64,7 @@ extension FormReader {
     switch try scalar() {
     case .keyword(let word): word
     case .text(let text):
-      // Compare bytes rather than characters, which is ten times as fast.
+      // Compare bytes, which is ten times as fast as comparing characters.
       ": ".utf8.contains(text.utf8.first ?? 0) || text.utf8.last == UInt8(ascii: " ")
         ? String(text.drop { $0 == ":" || $0 == " " }.prefix { $0 != " " }) : text
     default: nil
@@ -251,7 +251,7 @@ extension FormReader {
     guard case .decimal(let number)? = try? form.atom() else { return unexpected(start, expected) }
     let isLarge = number.magnitude >= 0x1p63
     return SyntaxError(
-      start, "\(shown(from: start)) is \(isLarge ? "too large for 64 bits" : "not whole")",
+      start, "\(shown(from: start)) is \(isLarge ? "too large for 64 bits" : "fractional")",
       expected: expected)
   }
 
@@ -263,7 +263,8 @@ extension FormReader {
     return words.dropLast().joined(separator: ", ") + " or " + words.last!
   }
 
-  /// The text at an offset, shortened and safe to print.
+  /// The token that begins at `start`, quoted for an error message. It is shortened, and its
+  /// control characters are replaced.
   public func shown(from start: Int) -> String {
     if start >= bytes.count { return "end of text" }
     var end = endOfWord(start + 1)

@@ -1,12 +1,12 @@
 /// Reads JSON (RFC 8259) and EDN (edn-format/edn) from bytes in memory. A form is one complete
 /// value in either format.
 ///
-/// Both have the same structure: brackets, words, numbers and strings. In EDN commas are white
-/// space, and comments, tags and discarded forms are skipped.
+/// JSON and EDN have the same structure: brackets, words, numbers and strings. In EDN commas are
+/// white space, and comments, tags and discarded forms are skipped.
 public struct FormReader {
   public let bytes: UnsafeBufferPointer<UInt8>
   public let isJSON: Bool
-  /// The next byte to read.
+  /// The offset of the next byte to read.
   public var at: Int
   private let maximumDepth: Int
 
@@ -23,7 +23,7 @@ public struct FormReader {
     case other
   }
 
-  /// A collection being read.
+  /// The parser's state inside a list, vector, set or map.
   public struct Items: Sendable {
     let closing: UInt8
     var isFirst = true
@@ -41,7 +41,8 @@ public struct FormReader {
   @inline(__always)
   public var isAtEnd: Bool { at >= bytes.count }
 
-  /// The next byte, or 0 at the end: neither format allows a 0 byte.
+  /// The next byte, or 0 at the end of the input. This is unambiguous, because neither JSON nor EDN
+  /// allows a 0 byte.
   @inline(__always)
   public var next: UInt8 { at < bytes.count ? bytes[at] : 0 }
 
@@ -125,16 +126,16 @@ extension FormReader {
     return true
   }
 
-  /// Reads a map key and advances to the key's value. Returns the key without its colon or quotes,
-  /// or an empty string if the key is neither a keyword nor a string.
+  /// Reads a map key and advances to the key's value. Returns the key without its colon or quotes.
+  /// For an EDN key that is not a keyword, returns an empty string.
   public mutating func key() throws(SyntaxError) -> String {
     var quoted = self
     let range = try keyRange()
     return isJSON ? try quoted.text() : try string(range.lowerBound, range.upperBound)
   }
 
-  /// Reads a map key and returns its index in `names`, or nil. This is much faster than comparing
-  /// strings.
+  /// Reads a map key and returns its index in `names`, or nil if it is not listed. It compares
+  /// bytes, which is much faster than comparing strings.
   mutating func key(among names: [[UInt8]]) throws(SyntaxError) -> Int? {
     let range = try keyRange()
     return names.firstIndex { name in

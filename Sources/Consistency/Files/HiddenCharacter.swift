@@ -1,6 +1,6 @@
 /// A character that is invisible or looks like a different one, as often found in text from a web
-/// page or a word processor. Parsers treat it as a letter, so their own error message would be
-/// confusing.
+/// page or a word processor. The parser treats such a character as a letter, so its usual error
+/// message would be confusing.
 struct HiddenCharacter {
   let offset: Int
   private let name: String
@@ -47,7 +47,7 @@ extension FormReader {
     if start < rest, let hidden = HiddenCharacter(in: bytes[start..<rest]) { return hidden.fault }
     if start + 1 < rest, bytes[start] == UInt8(ascii: "{"), bytes[start + 1] == UInt8(ascii: "'") {
       return SyntaxError(
-        start + 1, "a single quote", expected: "a double one, as `json.dumps` writes")
+        start + 1, "a single quote", expected: "a double quote, as `json.dumps` writes")
     }
     // If the error is at the start of a line that begins a new operation, then the previous
     // operation is missing a closing bracket.

@@ -6,14 +6,16 @@ public struct HistoryEvent {
   public var line = 1
   public var column = 1
   public internal(set) var process: Int64?
-  /// False for fault injectors such as `:nemesis`, which perform no operations.
+  /// Whether a client produced the event. It is false for Jepsen's fault injector (`:nemesis`),
+  /// which performs no reads or writes.
   public internal(set) var isClient = true
   public internal(set) var kind: OperationRecord.Kind?
   /// The operation, such as `read` or `txn`.
   public internal(set) var function: String?
   var functionOffset = 0
-  /// The offset of the event's value in the text, and the value itself unless it is a collection.
+  /// The offset in the text at which the event's value begins.
   public internal(set) var value: Int?
+  /// The event's parsed value, or nil if the value is a collection.
   var atom: FormReader.Atom?
   /// The offsets of the event's first byte and of its end. A missing field is reported at the end
   /// offset.
@@ -32,7 +34,7 @@ public struct HistoryEvent {
   /// The first syntax error in the event's fields. It is reported only for client events, because
   /// Jepsen's fault injector (the nemesis) may log anything.
   var fault: SyntaxError?
-  /// The event may be truncated, because the file ends after it without a newline.
+  /// Whether the event may be cut short, because the file ends right after it without a newline.
   var mayBeTruncated = false
   private var seen: UInt16 = 0
 
@@ -53,7 +55,8 @@ public struct HistoryEvent {
 
 // These initializers parse the supported notations of an event.
 extension HistoryEvent {
-  /// The fields that the reader uses. The first four are in the order of Jepsen's log.
+  /// The event fields that the parser understands. The first four are in the same order as the
+  /// columns of Jepsen's log.
   private enum Field: Int, CaseIterable {
     case process, type, f, value, time, index, key, version, siblings, unordered, clock
 
@@ -81,8 +84,8 @@ extension HistoryEvent {
     end = forms.at - 1
   }
 
-  /// Reads a line of Jepsen's log, starting at the process field: `3  :invoke  :write  4`. The rest
-  /// of the line says why an operation failed.
+  /// Reads a line of Jepsen's log, starting at the process field: `3  :invoke  :write  4`. Any text
+  /// after the value, such as the reason for a failure, is ignored.
   init(logged forms: inout FormReader) throws(SyntaxError) {
     start = forms.at
     for field in Field.allCases.prefix(4) {
@@ -102,7 +105,8 @@ extension HistoryEvent {
     _ field: Field, _ forms: inout FormReader, _ start: Int
   ) throws(SyntaxError) {
     guard seen & 1 << field.rawValue == 0 else {
-      throw SyntaxError(start, "\(forms.spelled("\(field)")) is given twice", expected: "it once")
+      throw SyntaxError(
+        start, "\(forms.spelled("\(field)")) is given twice", expected: "each field once")
     }
     seen |= 1 << field.rawValue
     let offset = forms.at

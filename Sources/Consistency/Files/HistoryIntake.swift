@@ -12,7 +12,7 @@ public struct HistoryIntake: Sendable {
     reader = HistoryReader(limits: limits)
   }
 
-  /// Takes the next bytes of the file. Throws if they are malformed.
+  /// Parses the next bytes of the file. Throws if they are malformed.
   public mutating func feed(_ bytes: some Sequence<UInt8>) throws(HistoryProblem) {
     // Move the builder to a local variable so that the reader's callback can mutate it. The
     // callback passes each event directly to the builder instead of buffering it, because records
@@ -37,7 +37,8 @@ public struct HistoryIntake: Sendable {
     self.builder = builder
   }
 
-  /// Call at the end of the file. Throws if the history is incomplete or contradicts itself.
+  /// Returns the parsed history and its format. Call this at the end of the file. Throws if the
+  /// history is incomplete or contradicts itself.
   public mutating func history() throws(HistoryProblem) -> (History, HistoryReader.Format) {
     let (histories, format) = try histories()
     return (histories[0], format)
@@ -61,7 +62,7 @@ public struct HistoryIntake: Sendable {
     } else {
       try append(records)
     }
-    // The builder is missing only if the file's format is unknown, and in that case `finish` has
+    // `builder` is nil only if the file's format is unknown, and in that case `reader.finish` has
     // already thrown.
     let whole = builder!
     // Release the builder, so that only one copy of the events is in memory.
@@ -95,7 +96,7 @@ extension HistoryReader {
     public var column: Int
     /// The record's position among all events of the run, if the file states it.
     var index: Int64?
-    /// The file ends right after the record's value, which may therefore be truncated.
+    /// Whether the file ends right after the record's value, so that the value may be cut short.
     var mayBeTruncated = false
 
     public init(record: OperationRecord, line: Int, column: Int) {
@@ -116,7 +117,7 @@ extension HistoryReader {
     }
   }
 
-  /// Call at the end of the file.
+  /// Parses the input that is still buffered. Call this at the end of the file.
   public mutating func finish(into records: inout [LocatedRecord]) throws(HistoryProblem) {
     var types = WrittenTypes()
     try finish { (event, forms) throws(SyntaxError) in

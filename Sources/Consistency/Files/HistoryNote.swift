@@ -1,4 +1,5 @@
-/// A note that tells the user which parts of a history file the parser skipped or treated as equal.
+/// A message for the user about how a history file was interpreted. For example, a truncated
+/// operation was skipped, or `7` and `"7"` were treated as equal.
 public struct HistoryNote: Equatable, Sendable, CustomStringConvertible {
   public let line: Int
   public let column: Int

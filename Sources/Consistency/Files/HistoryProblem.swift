@@ -21,7 +21,8 @@ public struct HistoryProblem: Error, Equatable, Sendable, CustomStringConvertibl
   public var description: String { "\(line):\(column): \(problem); expected \(expected)" }
 }
 
-/// An error inside a chunk of text, before its position in the file is known.
+/// A syntax error in one chunk of a file. It has only a byte offset, which is later converted to a
+/// line and column.
 public struct SyntaxError: Error {
   /// The offset in bytes from the beginning of the chunk.
   public let offset: Int
@@ -35,7 +36,8 @@ public struct SyntaxError: Error {
   }
 }
 
-/// The line and column of an offset, both from 1. Columns count characters (Unicode scalars).
+/// Tracks the line and column of a byte offset in a file. Both count from 1, and columns are
+/// counted in Unicode scalars.
 struct FilePosition {
   var offset = 0
   private(set) var line = 1
@@ -76,7 +78,7 @@ struct FilePosition {
   }
 }
 
-/// Limits for untrusted histories.
+/// Limits that keep a malformed or huge history file from exhausting memory or the stack.
 public struct HistoryLimits: Sendable {
   /// The maximum length of one operation's text, in bytes.
   public var operationBytes = 1 << 20

@@ -14,7 +14,8 @@ public struct HistoryReader: Sendable {
     public var keepsOrder: Bool { self == .edn || self == .log }
   }
 
-  /// Receives each event, with the text that the event's offsets refer to.
+  /// A callback for each parsed event. It also gets a reader for the text that contains the event,
+  /// so that it can parse the event's value.
   public typealias EventHandler = (HistoryEvent, inout FormReader) throws(SyntaxError) -> Void
 
   /// The detected format; nil until enough has been read to tell.
@@ -25,9 +26,11 @@ public struct HistoryReader: Sendable {
   /// Bytes that are not consumed yet. They begin at `position`.
   var pending: [UInt8] = []
   private var position = FilePosition()
-  /// The number of pending bytes to wait for before parsing continues.
+  /// Parsing resumes only when at least this many bytes are buffered. This avoids parsing an
+  /// incomplete operation again after every small chunk.
   private var awaited = 0
-  /// The bracket that encloses all operations, or nil if no such bracket is open.
+  /// The parser's state inside the outer list that wraps all operations, or nil if no such list is
+  /// open.
   private var outerBracket: FormReader.Items?
   private var isClosed = false
   private var events = 0
@@ -43,7 +46,7 @@ public struct HistoryReader: Sendable {
     if pending.count >= awaited { try proceed(isEnd: false, handler) }
   }
 
-  /// Call at the end of the file.
+  /// Parses the input that is still buffered. Call this at the end of the file.
   public mutating func finish(_ handler: EventHandler) throws(HistoryProblem) {
     try proceed(isEnd: true, handler)
     if events == 0, !isClosed {
@@ -92,7 +95,8 @@ public struct HistoryReader: Sendable {
 
 // This extension reads the JSON and EDN formats, one value at a time.
 extension HistoryReader {
-  /// Reads the next event or bracket. False if there is none, or if more text is needed.
+  /// Reads the next event, or a bracket of the outer list that wraps all events. Returns false at
+  /// the end of the file, or if more input is needed.
   private mutating func readForm(
     _ forms: inout FormReader, _ isEnd: Bool, _ handler: EventHandler
   ) throws(HistoryProblem) -> Bool {
@@ -136,8 +140,9 @@ extension HistoryReader {
     }
   }
 
-  /// Skips the opening bracket if the file wraps all its operations in one outer list. A list whose
-  /// first item is a process is not such a wrapper, but a single operation.
+  /// Skips the opening bracket if the file wraps all its operations in one outer list. A list that
+  /// starts with a process ID, such as `[3 :invoke :read nil]`, is a single operation and is not
+  /// skipped.
   private mutating func enter(
     _ forms: inout FormReader, _ isEnd: Bool
   ) throws(SyntaxError) -> Bool {
@@ -180,8 +185,8 @@ extension HistoryReader {
     truncatedAt = (here.line, here.column)
   }
 
-  /// Whether a later line begins with the same bracket as the one at offset `start`, in the same
-  /// column.
+  /// Whether another operation seems to follow the one at `start`. That is so if a later line
+  /// begins with the same kind of bracket in the same column.
   private func hasLineLike(_ start: Int, _ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
     guard start < bytes.count else { return false }
     let indent = position.moved(to: start, in: bytes).column - 1
@@ -208,7 +213,8 @@ extension HistoryReader {
     }
   }
 
-  /// Whether the value at the end of a line is certainly complete.
+  /// Whether the value at the end of a line cannot have been cut short, because it is `nil` or ends
+  /// with a bracket or a quote.
   private func isWhole(_ value: Int?, _ line: Slice<UnsafeBufferPointer<UInt8>>) -> Bool {
     guard let value, let last = line.last else { return false }
     return "])}\"".utf8.contains(last) || line[value...].elementsEqual("nil".utf8)
@@ -218,7 +224,7 @@ extension HistoryReader {
     _ bytes: UnsafeBufferPointer<UInt8>, _ line: Range<Int>, _ handler: EventHandler
   ) throws(HistoryProblem) {
     guard let start = log.operation(in: bytes[line]) else {
-      // A malformed last line may merely be truncated.
+      // Don't report a malformed last line, because the file may simply have been cut off there.
       guard line.upperBound < bytes.count || events == 0, let fault = log.fault(in: bytes[line])
       else { return }
       throw position.moved(to: fault.offset, in: bytes).problem(fault)

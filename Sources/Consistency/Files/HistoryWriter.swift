@@ -1,6 +1,6 @@
-/// Writes records in both formats that `HistoryReader` reads.
+/// Writes history records as JSON Lines or as EDN. `HistoryReader` can read both formats.
 public enum HistoryWriter {
-  /// One line of JSON Lines, without a line feed.
+  /// Formats a record as one line of JSON, without a line feed.
   public static func json(_ record: OperationRecord) -> String {
     var line = "{\"process\": \(record.process), \"type\": \"\(record.kind.rawValue)\""
     line += ", \"f\": \"\(record.function.rawValue)\", \"key\": "
@@ -54,8 +54,8 @@ public enum HistoryWriter {
     line += "]"
   }
 
-  /// One operation as Jepsen writes it, without a line feed. The value is `[key value]` unless the
-  /// key is empty.
+  /// Formats a record as one line of EDN, as Jepsen does, without a line feed. If the record has a
+  /// key, `:value` has the form `[key value]`.
   public static func edn(_ record: OperationRecord) -> String {
     var line = "{:process \(record.process), :type :\(record.kind.rawValue)"
     line += ", :f :\(record.function.rawValue), :value "
@@ -95,7 +95,8 @@ public enum HistoryWriter {
   }
 
   private static func edn(_ value: HistoryValue?, to line: inout String) {
-    // Keywords are stored as texts that begin with a colon: write them back as keywords.
+    // EDN keywords are stored as strings that begin with a colon, so write such strings without
+    // quotes.
     if case .text(let text) = value, isKeyword(text) {
       line += text
     } else {
@@ -141,10 +142,11 @@ public enum HistoryWriter {
   }
 }
 
-// Adds details of how the store handled an operation to the operation's completion line. Both
-// formats use the same keys.
+// Writes the details of how the database handled an operation, such as which replicas responded.
+// The details go on the operation's completion line, with the same keys in JSON and EDN.
 extension HistoryWriter {
-  /// Appends `, "coordinator": …` and so on. Missing fields are left out.
+  /// Appends the fields of `path`, such as the coordinator, to the line. Fields without a value are
+  /// left out.
   static func path(_ path: OperationPath, asEDN isEDN: Bool, to line: inout String) {
     var fields = Fields(isEDN: isEDN)
     fields.text("cache", path.cache, &line)
@@ -174,7 +176,7 @@ extension HistoryWriter {
   /// Writes the fields of a JSON object or an EDN map.
   private struct Fields {
     let isEDN: Bool
-    /// The next field is the first, so it needs no comma.
+    /// Whether no field has been written yet. The first field needs no comma before it.
     var isFirst = false
 
     private mutating func key(_ name: String, _ line: inout String) {

@@ -37,8 +37,8 @@ extension OperationRecord {
       form = atom == .null ? .null : HistoryValue(atom).map { .value($0) } ?? .other
     }
 
-    /// Reads an operation's value, descending into at most two levels of nested lists, as in `[key
-    /// [from to]]`.
+    /// Reads an operation's value, descending into at most two levels of nested lists, as in
+    /// `[key [from to]]`.
     static func read(_ forms: inout FormReader, levels: Int = 2) throws(SyntaxError) -> Item {
       let offset = forms.at
       if let atom = try forms.atom() { return Item(offset, atom) }
@@ -51,7 +51,7 @@ extension OperationRecord {
       return Item(offset, .list(list))
     }
 
-    /// Two values, such as `[from to]`.
+    /// The item's two values if it is a pair such as `[from to]`, or nil otherwise.
     var pair: (from: HistoryValue?, to: HistoryValue?)? {
       guard case .list(let items) = form, items.count == 2, items.allSatisfy(\.isPlain) else {
         return nil
@@ -78,8 +78,10 @@ extension OperationRecord {
     guard let process = event.process else {
       throw event.missing("process", "a whole number", forms)
     }
-    guard let kind = event.kind else { throw event.missing("type", "how it ended", forms) }
-    guard let function = event.function else { throw event.missing("f", "what was done", forms) }
+    guard let kind = event.kind else { throw event.missing("type", "the event's type", forms) }
+    guard let function = event.function else {
+      throw event.missing("f", "the operation's name", forms)
+    }
     guard let word = Word(rawValue: function) else {
       throw forms.unexpected(event.functionOffset, forms.spelled(Word.allCases.map(\.rawValue)))
     }
@@ -134,15 +136,15 @@ extension OperationRecord {
         (self.value, hasValue) = (value, true)
       } else if item.pair != nil, kind == .invoke || kind == .ok {
         throw SyntaxError(
-          item.offset, "two values for a \(word)", expected: "a whole number, a text or nothing")
+          item.offset, "two values for a \(word)", expected: "a whole number, a string or nothing")
       } else if case .null = item.form, function != .read, kind == .invoke {
         throw SyntaxError(
           item.offset, "\(word == .append ? "an" : "a") \(word) without a value",
-          expected: "a whole number or a text")
+          expected: "a whole number or a string")
       } else if !item.isPlain, !mayLackValue(item) {
         throw forms.notWhole(
           item.offset,
-          "a whole number, a text or \(forms.isJSON ? "null" : "nil"), alone or as [key value]")
+          "a whole number, a string or \(forms.isJSON ? "null" : "nil"), alone or as [key value]")
       }
     }
   }
@@ -156,7 +158,7 @@ extension OperationRecord {
 }
 
 extension HistoryValue {
-  /// Keywords are stored as texts that begin with a colon.
+  /// Converts a parsed JSON or EDN value. An EDN keyword becomes a string that begins with a colon.
   init?(_ atom: FormReader.Atom) {
     switch atom {
     case .integer(let number): self = .integer(number)

@@ -46,8 +46,8 @@ public enum UncheckedHistory: String, Sendable {
       }
       return isReport ? .etcdReport : nil
     }
-    // A transaction's operation field may contain any name. Detect a transaction by the first step
-    // in the event's value instead.
+    // In a transaction, the `:f` field may have any name. Identify the workload by the
+    // transaction's first step instead, which is in the event's value.
     if let value = event.value {
       forms.at = value
       if var steps = try forms.open(), try forms.advance(&steps), var step = try forms.open(),

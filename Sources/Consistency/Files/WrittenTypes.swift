@@ -1,5 +1,6 @@
-/// Records which types a history uses for its keys and values. The checkers treat some types as
-/// equal, because many stores return every value as a string.
+/// Records which types a history uses for its keys and values, so that the user can be told about
+/// mixed types. The checkers treat `7` and `"7"` as equal, for example, because many stores return
+/// every value as a string.
 public struct WrittenTypes: Sendable {
   public enum Role: Int, CaseIterable, Sendable { case key, value }
 
@@ -9,8 +10,8 @@ public struct WrittenTypes: Sendable {
     case word
   }
 
-  /// A bit set of the types seen so far, with one bit for each combination of a type and its role
-  /// (such as key or value).
+  /// A bit set of the types seen so far, with separate bits for the types of keys and the types of
+  /// values.
   private var seen: UInt32 = 0
   private var firstPositions: [Int: (line: Int, column: Int)] = [:]
 

@@ -2,7 +2,8 @@
 public enum Answer: String, Equatable, Sendable {
   case yes, no, unknown
 
-  /// `no` if either is `no`; otherwise `unknown` if either is `unknown`.
+  /// Combines two answers. The result is `no` if either is `no`, `yes` if both are `yes`, and
+  /// `unknown` otherwise.
   static func && (left: Answer, right: Answer) -> Answer {
     if left == .no || right == .no { return .no }
     return left == .yes && right == .yes ? .yes : .unknown

@@ -22,8 +22,9 @@ struct SessionCheck {
   /// All operations of the key.
   private let all: [Int32]
 
-  /// `numbers` lists the operations of one key, in order of invocation. Pass `isLinearizable` if
-  /// the key is known to be linearizable, which implies all session guarantees.
+  /// Runs the check. `numbers` holds the indices of one key's operations, in order of invocation.
+  /// Pass `isLinearizable` if the key is known to be linearizable, which implies all session
+  /// guarantees.
   init(
     _ operations: ContiguousArray<HistoryOperation>, _ numbers: [Int32], initial: ValueTable.ID,
     isLinearizable: Bool
@@ -36,8 +37,8 @@ struct SessionCheck {
     self.initial = initial
     answers = Dictionary(uniqueKeysWithValues: SessionGuarantee.allCases.map { ($0, .yes) })
     if self.numbers.contains(where: { operations[Int($0)].isUnordered }) {
-      // Even without an order of versions, operations that have vector clocks can still prove a
-      // violation.
+      // Some versions have no known order, so the guarantees can't be confirmed. Operations that
+      // have vector clocks can still prove a violation.
       checkByClock()
       markUnknown(SessionGuarantee.allCases)
       return
@@ -150,8 +151,8 @@ extension SessionCheck {
     if version > session.newestWrite?.version ?? .min { session.newestWrite = (version, number) }
   }
 
-  /// Maps values to versions, for records without a version. Values with several versions are left
-  /// out.
+  /// Returns the version of each value, so that a record without a version can be looked up by its
+  /// value. A value that appears with several versions is left out.
   private func versionsByValue() -> [ValueTable.ID: Int64] {
     var versions: [ValueTable.ID: Int64] = [initial: .min]
     var doubtful: Set<ValueTable.ID> = []

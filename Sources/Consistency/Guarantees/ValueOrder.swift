@@ -99,9 +99,9 @@ struct ValueOrder {
       if reads[value] == nil {
         constraints.add(node: all, value, number)
       } else {
-        // The session is writing a value that it read earlier. The shared graph node for all
-        // earlier reads includes that value, so an edge from it would make the value older than
-        // itself. Add a separate edge from each of the other values instead.
+        // The session is writing a value that it read earlier. The graph node `all` stands for
+        // every value read so far, including this one, so an edge from `all` would make this value
+        // older than itself. Add a separate edge from each of the other values instead.
         for (old, read) in reads.sorted(by: { $0.value < $1.value }) {
           constraints.add(old, value, [read, number])
         }
@@ -109,7 +109,8 @@ struct ValueOrder {
     }
   }
 
-  /// The session's earlier writes must not be newer than the value it reads.
+  /// Adds the constraints for read-your-writes: no earlier write of the session may be newer than
+  /// the value that the session reads.
   private func readYourWrites(_ session: [Int32], _ constraints: inout Constraints) {
     // For each of the session's writes, a graph node that stands for that write and all earlier
     // ones.
@@ -134,7 +135,7 @@ struct ValueOrder {
   }
 }
 
-/// A graph of "older than" requirements.
+/// A directed graph of a key's values. An edge from A to B means that A must be older than B.
 private struct Constraints {
   private var nodes: [ValueTable.ID: Int] = [:]
   private var edges: [[(to: Int, because: [Int32])]] = []

@@ -1,4 +1,4 @@
-/// An event that may have a timestamp or an index.
+/// An event of a history that can be sorted by its timestamp or by its sequence number.
 public protocol OrderedEvent {
   var process: Int64 { get }
   var isInvocation: Bool { get }
@@ -22,7 +22,8 @@ public enum EventOrder: Equatable, Sendable {
 
   /// The orders in which the events may have happened, most likely first.
   ///
-  /// - Parameter keepsOrder: the file was written event by event, as Jepsen does.
+  /// - Parameter keepsOrder: Whether the events were written to the file as they happened, as
+  ///   Jepsen does.
   public static func candidates(
     _ events: ContiguousArray<some OrderedEvent>, keepsOrder: Bool, hasTimes: Bool
   ) -> [EventOrder] {

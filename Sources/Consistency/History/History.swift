@@ -5,7 +5,8 @@ public struct History: Sendable {
   let values: ValueTable
   /// The operations, in order of invocation.
   let operations: ContiguousArray<HistoryOperation>
-  /// Operation numbers grouped by key, in order within each key.
+  /// The indices of all operations, grouped by key. Within each key, they are in order of
+  /// invocation.
   private let byKey: ContiguousArray<Int32>
   /// The operations of key `k` are `byKey[bounds[k]..<bounds[k + 1]]`.
   private let bounds: ContiguousArray<Int32>

@@ -3,7 +3,8 @@
 ///
 /// `EventOrder` determines the order in which the records happened.
 public struct HistoryBuilder: Sendable {
-  /// A record with its key and values replaced by numbers.
+  /// A compact form of a history record, in which the key and the values are interned as integer
+  /// IDs.
   private struct Event: OrderedEvent, Sendable {
     var process: Int64
     var kind: OperationRecord.Kind
@@ -57,7 +58,7 @@ public struct HistoryBuilder: Sendable {
     guard events.count < limits.records else {
       throw HistoryProblem(
         line: located.line, column: located.column,
-        "more than \(limits.records) events in one history", expected: "a shorter part of it")
+        "more than \(limits.records) events in one history", expected: "a shorter history")
     }
     if record.function == .cas, model == .register {
       throw HistoryProblem(
@@ -81,17 +82,18 @@ public struct HistoryBuilder: Sendable {
       throw HistoryProblem(
         line: located.line, column: located.column,
         "more than \(limits.textBytes) bytes of different keys and values",
-        expected: "a shorter part of the history")
+        expected: "a shorter history")
     }
   }
 
-  /// Adds a record that does not come from a file. Its position, counted from 1, serves as its line
-  /// number.
+  /// Adds a record that does not come from a file. In error messages, the record's position in the
+  /// history, counted from 1, is used as its line number.
   public mutating func add(_ record: OperationRecord) throws(HistoryProblem) {
     try add(HistoryReader.LocatedRecord(record: record, line: events.count + 1, column: 1))
   }
 
-  /// Whether the record's value is a proper prefix of another value in the history.
+  /// Whether the record's value may have been cut short by the end of the file. That is so if the
+  /// value is missing, or is a proper prefix of another value in the history.
   func hasLonger(_ record: OperationRecord) -> Bool {
     guard let text = record.value?.text.utf8 else { return true }
     return values.values.contains {
@@ -109,8 +111,8 @@ public struct HistoryBuilder: Sendable {
     return number
   }
 
-  /// The paired history, in the most likely order. Throws at the first event that contradicts an
-  /// earlier one.
+  /// Pairs invocations with completions, using the most likely order of the events. Throws at the
+  /// first event that contradicts an earlier one.
   public consuming func history() throws(HistoryProblem) -> History { try histories()[0] }
 
   /// Returns one history for each possible order of the events, the most likely order first.

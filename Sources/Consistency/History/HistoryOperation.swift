@@ -1,4 +1,5 @@
-/// An invocation paired with its completion. Keys and values are numbers from the history's tables.
+/// One operation of a history: an invocation paired with its completion. Its key and values are
+/// interned as integer IDs.
 struct HistoryOperation: Sendable {
   enum Outcome: UInt8, Sendable {
     /// The operation took effect between its invocation and its completion.
@@ -17,8 +18,8 @@ struct HistoryOperation: Sendable {
   var session: Int32
   var function: OperationRecord.Function
   var outcome: Outcome
-  /// Whether this is a read that found several concurrent values. Such a read counts as failed. The
-  /// check of its key can then report a violation or `unknown`, but can't pass.
+  /// Whether this is a read that found several concurrent values. The checker ignores such a read.
+  /// The result for its key is then either a violation or `unknown`.
   var hasSiblings = false
   /// True if the version that was read or written cannot be ordered relative to the key's other
   /// versions.
@@ -39,7 +40,8 @@ struct HistoryOperation: Sendable {
   // fields are ordered to avoid padding.
   private var times = (Self.unknown, Self.unknown)
   private var knownVersion = Self.unknown
-  /// For stores with vector clocks: the clock of the version written, or of all versions found.
+  /// If the database uses vector clocks, the clock of the version that was written, or the merged
+  /// clock of all versions that were read.
   var clock: VersionClock?
 
   static let never = Int32.max
@@ -72,6 +74,6 @@ struct HistoryOperation: Sendable {
     set { knownVersion = newValue ?? Self.unknown }
   }
 
-  /// Whether the operation certainly set the register.
+  /// Whether the operation is a write, append or compare-and-set that succeeded.
   var isSetter: Bool { function != .read && outcome == .ok }
 }

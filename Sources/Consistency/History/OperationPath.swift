@@ -21,7 +21,7 @@ public struct OperationPath: Equatable, Sendable {
     /// The version that the server found. It is given as a log index, or as a timestamp in
     /// nanoseconds from the node that coordinated the write.
     public var stamp: Int64?
-    /// The server had an older version and was sent the newer one.
+    /// Whether read repair sent this server a newer version than the one it had.
     public var isRepaired: Bool
 
     public init(
@@ -51,12 +51,13 @@ public struct OperationPath: Equatable, Sendable {
     }
   }
 
-  /// The cache server that received the request. The next property says whether that server had the
-  /// object, and is nil if the server did no lookup.
+  /// The cache server that received the request.
   public var cache: String?
+  /// Whether the cache server had the object, or nil if it did no lookup.
   public var cacheHadIt: Bool?
   public var coordinator: String?
-  /// R or W: how many answers the coordinator waited for.
+  /// The size of the quorum (R or W), which is the number of responses that the coordinator waited
+  /// for.
   public var needed = 0
   public var asked: [Asked] = []
   /// The number of additional servers that are omitted from `asked`.
@@ -64,9 +65,9 @@ public struct OperationPath: Equatable, Sendable {
   /// When the coordinator responded, in nanoseconds; nil if it did not.
   public var repliedAt: Int64?
   public var replicas: [ReplicaAcknowledgment] = []
-  /// Hints kept for replicas that missed the write.
+  /// The number of hints that were stored (hinted handoff) for replicas that missed the write.
   public var hints = 0
-  /// Stale replicas that the read repaired.
+  /// The number of stale replicas that read repair updated.
   public var repairs = 0
   /// The reason why the operation failed.
   public var reason: String?

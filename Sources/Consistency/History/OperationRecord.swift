@@ -9,7 +9,7 @@ public struct OperationRecord: Equatable, Sendable {
   public var process: Int64
   public var kind: Kind
   public var function: Function
-  /// Empty if the history has a single unnamed register.
+  /// The operation's key. It is empty if the history has a single unnamed register.
   public var key: String
   /// The value written or read, or the new value of a compare-and-set. It is nil in three cases: on
   /// a read's invocation, if the read found nothing, and if a completion does not repeat the value.
@@ -19,29 +19,33 @@ public struct OperationRecord: Equatable, Sendable {
   /// Whether the line has a value. Without this flag, a compare-and-set from nil to nil would look
   /// like a completion that omits its values.
   public var hasValue: Bool
-  /// Nanoseconds; nil if the line has no time, as in some of Jepsen's histories.
+  /// The event's time in nanoseconds. It is nil if the line has no time, as in some of Jepsen's
+  /// histories.
   public var time: Int64?
-  /// For a successful operation, the position of the version that it read or wrote, in the order
-  /// that the store gives the key's versions.
+  /// The version number that a successful operation read or wrote. The database numbers each key's
+  /// versions in increasing order.
   public var version: Int64?
   /// Whether this is a successful read that found several concurrent values, of which `value` is
-  /// one. A register never returns several values, so the checker ignores the read. The check of
-  /// the key can then report a violation or `unknown`, but can't pass.
+  /// one. A register never returns several values, so the checker ignores the read. The result for
+  /// the key is then either a violation or `unknown`.
   public var hasSiblings = false
   /// Whether this successful operation read or wrote a version that has no known position among the
   /// key's versions. This happens, for example, when a retried write creates two concurrent
   /// versions. The session guarantees are then reported as `unknown`, unless a violation is found.
   public var isUnordered = false
 
-  /// On `ok`, for stores with vector clocks: the clock of the version written, or of all versions
-  /// found. The session guarantees use it in place of `version`.
+  /// For a successful operation on a database with vector clocks, the clock of the version that was
+  /// written, or the merged clock of all versions that were read. The check of the session
+  /// guarantees uses this clock in place of `version`.
   public var clock: VersionClock?
-  /// On a completion: how many requests the client sent. Exported but not read back, because the
-  /// checks do not need it.
+  /// The number of requests that the client sent, including retries. It is written to the history
+  /// file with the completion, but is ignored when a file is read.
   public var attempts = 1
-  /// The operation's retries and leader lookups. They are exported but not read back.
+  /// The operation's retries and leader lookups. They are written to the history file, but are
+  /// ignored when a file is read.
   public var steps: [Step] = []
-  /// On a completion, how the store handled the operation. This is exported but not read back.
+  /// How the database handled the operation. It is written to the history file with the completion,
+  /// but is ignored when a file is read.
   public var path: OperationPath?
 
   /// A retry by the client, or a coordinator's attempt to find the leader.

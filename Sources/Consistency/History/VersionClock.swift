@@ -1,6 +1,6 @@
 /// The vector clock of a version. For each node, it covers all writes up to some number, plus
-/// individual later writes. A version is older than or equal to another if the other's clock covers
-/// it.
+/// individual later writes. Version A is no newer than version B if B's clock covers every write
+/// that A's clock covers.
 ///
 /// The text `n1=4 n2=7 n2+9` means writes 1 to 4 of n1, writes 1 to 7 of n2, and write 9 of n2.
 public struct VersionClock: Equatable, Sendable {
@@ -21,7 +21,7 @@ public struct VersionClock: Equatable, Sendable {
 
   public init(_ entries: [Entry] = []) { self.entries = entries }
 
-  /// Nil if the text is malformed.
+  /// Parses a vector clock such as `n1=4 n2=7 n2+9`. Returns nil if the text is malformed.
   public init?(text: String) {
     entries = []
     for part in text.utf8.split(separator: UInt8(ascii: " ")) {

@@ -10,7 +10,8 @@ struct ConfigurationSet: Sendable {
   private(set) var width: Int
   private(set) var count = 0
   private var words: ContiguousArray<UInt64> = []
-  /// Hash table of configuration numbers (open addressing). Small sets are scanned instead.
+  /// An open-addressing hash table of the indices of the stored configurations. It is unused while
+  /// the set is small enough for a linear scan.
   private var table: ContiguousArray<Int32> = []
 
   private static let scanned = 12
@@ -51,7 +52,7 @@ struct ConfigurationSet: Sendable {
     for word in 0..<stride { scratch[word] = words[start + word] }
   }
 
-  /// Adds a configuration unless it exists already.
+  /// Adds the search configuration in `scratch`, unless the set already contains it.
   mutating func insert(_ scratch: ContiguousArray<UInt64>) {
     if count < Self.scanned {
       for number in 0..<count where equals(number, scratch) { return }

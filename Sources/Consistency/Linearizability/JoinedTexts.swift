@@ -13,7 +13,8 @@ struct JoinedTexts: Sendable {
   /// The prefixes of observed strings that don't themselves occur as values in the history. Their
   /// IDs come after the IDs of the history's values.
   private var more: [[UInt8]] = []
-  /// Maps a state and an appended text to the resulting state.
+  /// A cache of the results of appends. The key combines the register's state with the ID of the
+  /// appended text, and the value is the register's next state.
   private var joined: [UInt64: ValueTable.ID] = [:]
 
   init(_ values: ValueTable, found ids: some Sequence<ValueTable.ID>) {

@@ -18,8 +18,8 @@ struct LinearizabilityCheck: Sendable {
   /// A callback that the search polls to learn whether to continue. Once it returns false, the
   /// search's results are meaningless.
   let mayContinue: @Sendable () -> Bool
-  /// For each value, the sequence number of the latest check that included an operation that could
-  /// have observed the value.
+  /// Marks the values that some operation could have observed. A value is marked if its entry
+  /// equals `checks`, the number of the current check, so the array never needs clearing.
   private var observed: ContiguousArray<Int32>
   private var checks: Int32 = 0
   /// The number of states that the last check tried, or 0 if the fast `ZoneCheck` gave the answer
@@ -39,7 +39,8 @@ struct LinearizabilityCheck: Sendable {
     observed = ContiguousArray(repeating: 0, count: values.values.count)
   }
 
-  /// Converts an operation for the search; nil if it constrains nothing.
+  /// Converts an operation to the form that the linearizability search uses. Returns nil if the
+  /// operation can't affect the result, as with a failed write.
   static func search(
     _ operation: HistoryOperation, _ options: CheckOptions
   ) -> SearchOperation? {
@@ -89,7 +90,8 @@ struct LinearizabilityCheck: Sendable {
     options.usesZones ? ZoneCheck(operations, parts, initial: initial) : nil
   }
 
-  /// The full search: works for any values, but may reach the limit.
+  /// Checks linearizability by searching for a valid order. Unlike `ZoneCheck`, this works for any
+  /// history, but it may reach the limit on states.
   mutating func search(
     _ operations: [HistoryOperation], _ parts: [SearchOperation?]
   ) -> Answer {

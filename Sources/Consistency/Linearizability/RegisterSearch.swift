@@ -1,4 +1,4 @@
-/// A register operation as the search sees it.
+/// An operation on a register, reduced to what the linearizability search needs.
 struct SearchOperation: Equatable, Sendable {
   enum Kind: UInt8, Sendable {
     /// The operation must find `value`.
@@ -6,9 +6,9 @@ struct SearchOperation: Equatable, Sendable {
     /// The operation must find anything other than `value`. This is a failed compare-and-set that
     /// counts as an observation.
     case avoid
-    /// Sets `value`.
+    /// The operation sets the register to `value`.
     case write
-    /// Finds `from` and sets `value`.
+    /// The operation must find `from` in the register, and replaces it with `value`.
     case cas
     /// Appends `value` to the current text.
     case append
@@ -38,9 +38,9 @@ struct SearchOperation: Equatable, Sendable {
 /// - A configuration is dropped if another with the same state can explain every continuation that
 ///   it can. For example, a write that nothing can observe is never ordered between two others.
 struct RegisterSearch: Sendable {
-  /// The number of states that the search has tried so far. The next field is the limit on that
-  /// number.
+  /// The number of states that the search has tried so far.
   private(set) var tried = 0
+  /// The maximum number of states to try.
   let limit: Int
   /// The index in `slots` of the operation whose completion the search is trying to explain, or nil
   /// between searches. One search may take several calls of `proceed`.
@@ -143,9 +143,9 @@ struct RegisterSearch: Sendable {
       }
       expand(turn, towards: slot, operation)
       turn += 1
-      // The search will have to try every queued configuration. If that would exceed the limit on
-      // states, give up now, before the configurations fill the memory. The set `next` uses memory
-      // in the same way, so it has the same limit.
+      // Give up now if trying all queued configurations would exceed the limit on states. Otherwise
+      // they could fill the memory first. The same limit applies to the configurations in `next`,
+      // for the same reason.
       if tried + seen.count - turn > limit || next.count > limit {
         isExhausted = true
         goal = nil
@@ -168,8 +168,8 @@ struct RegisterSearch: Sendable {
   }
 
   private mutating func keepScratch(without slot: Int) {
-    // Copy word by word. Assigning the array would share its storage and copy it at the next
-    // change.
+    // Copy word by word. Assigning the array would share its storage, and the next write would then
+    // allocate a copy.
     for word in scratch.indices { final[word] = scratch[word] }
     final[1 + slot >> 6] &= ~(1 << (slot & 63))
     final[1 + width + slot >> 6] &= ~(1 << (slot & 63))

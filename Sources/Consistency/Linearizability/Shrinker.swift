@@ -12,9 +12,9 @@ struct Shrinker {
   private var check: LinearizabilityCheck
   private let options: CheckOptions
 
-  /// The base limit on the states that one check may try while a violation is being shrunk. Each
-  /// check of a subset may try this many states, plus twice the number that the whole history
-  /// needed. Slower checks are not worth the time.
+  /// Limits the work of each linearizability check during shrinking. A check may try this many
+  /// states, plus twice the number that the check of the whole history needed. Slower checks are
+  /// not worth the time.
   private static let statesPerPart = 100_000
   /// The remaining work budget for shrinking the violation. It starts at
   /// `CheckOptions.shrinkSteps`.
@@ -103,7 +103,8 @@ struct Shrinker {
     return check.isViolated(operations)
   }
 
-  /// Removes as many of the operations in `range` as can be removed together.
+  /// Returns the operations without those in `range`. An operation in `range` is kept if a
+  /// remaining operation could have read the value that it wrote.
   mutating func without(_ range: Range<Int>, _ operations: [HistoryOperation]) -> [HistoryOperation]
   {
     let candidates = LastWriters(operations, initial: check.initial)
@@ -129,9 +130,10 @@ struct Shrinker {
 
 /// Finds the operations that may have written the value that an observation, such as a read, found.
 private struct LastWriters {
-  /// The completion events of the writes that definitely happened, in sorted order. For each of
-  /// them, `latest` holds the latest invocation among the writes that had completed by then.
+  /// The positions of the completions of all successful writes, in ascending order.
   private var completions: [Int32] = []
+  /// For each entry of `completions`, the latest invocation among the writes that had completed by
+  /// then.
   private var latest: [Int32] = []
   private var setters: [ValueTable.ID: [Int]] = [:]
   private var allSetters: [Int] = []
@@ -201,7 +203,8 @@ private struct LastWriters {
     }
   }
 
-  /// The one value that the operation found; nil for a write and for a failed cas.
+  /// The value that the operation read from the register. It is nil for a write, an append or a
+  /// failed compare-and-set.
   private func found(_ operation: HistoryOperation) -> ValueTable.ID? {
     switch (operation.function, operation.outcome) {
     case (.read, _): operation.value

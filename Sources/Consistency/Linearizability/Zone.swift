@@ -1,9 +1,9 @@
 /// The time span of a block of operations. A block consists of a write and the reads that returned
 /// its value. These operations must be adjacent in every valid order.
 struct Zone: Sendable {
-  /// The event at which the block's first operation ended.
+  /// The position in the history of the earliest completion among the write and its reads.
   var firstEnd: Int
-  /// The event at which the block's last operation began.
+  /// The position in the history of the latest invocation among the write and its reads.
   var lastStart: Int
 
   mutating func add(_ other: Zone) {
@@ -20,14 +20,15 @@ struct Zone: Sendable {
 }
 
 extension [Zone] {
-  /// Whether any two zones contradict each other, in O(n log n).
+  /// Whether any two of these blocks of operations would each have to come before the other. Takes
+  /// O(n log n) time.
   var hasContradiction: Bool {
     let zones = sorted { $0.firstEnd < $1.firstEnd }
     // Element `i` is the latest start among the time spans (zones) at indices 0 through `i`.
     var latest: [Int] = []
     for zone in zones {
-      // Find the blocks that could contradict this block of operations. A candidate's `firstEnd`
-      // must be earlier than both this block's `firstEnd` and its `lastStart`.
+      // Use binary search to find the zones that could contradict this one. Their `firstEnd` must
+      // be earlier than both this zone's `firstEnd` and its `lastStart`.
       let limit = Swift.min(zone.firstEnd, zone.lastStart)
       var (low, high) = (0, latest.count)
       while low < high {

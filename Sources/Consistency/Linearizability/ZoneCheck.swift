@@ -55,7 +55,8 @@ struct ZoneCheck {
         reads[found, default: zone(index)].add(zone(index))
       case .cas:
         found = part.from
-        // Only one cas can directly follow the write of a value.
+        // Each value is written only once, so at most one successful compare-and-set can have
+        // replaced it.
         if swaps.updateValue(index, forKey: found) != nil { return false }
       }
       guard let writer = writers[found] else { return false }

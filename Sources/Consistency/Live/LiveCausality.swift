@@ -33,7 +33,7 @@ struct LiveCausality: Sendable {
   /// For each value, the number of its write in `order` and the index of that write in
   /// `observations`. Either is -1 if there is none.
   private var writes = GrowingLog<Value>()
-  /// The session of each process; -1 for none.
+  /// For each process ID, the number of the process's session in `order`, or -1 if it has none.
   private var sessions = GrowingLog<Int32>()
   /// The operations that prove the violation, once found.
   private(set) var shown: [Observation] = []
@@ -148,7 +148,8 @@ struct LiveCausality: Sendable {
     shown[index].hasFailed = outcome == .fail
   }
 
-  /// Once the check is over, keeps only the operations that prove a violation.
+  /// If the causality check has finished, keeps the operations that prove its violation, if any,
+  /// and frees all others.
   private mutating func settle(_ reader: Observation? = nil) {
     guard order.isFinished else { return }
     if case .broken(_, let names) = order.finding {
@@ -197,13 +198,14 @@ extension LiveChecker {
     return isBlind && causality.answer == .yes ? .unknown : causality.answer
   }
 
-  /// Why `causal` is `unknown`; nil if it is not.
+  /// The reason why causal consistency could not be decided, or nil if it was decided.
   public var causalDoubt: CausalUnknownReason? {
     guard causal == .unknown else { return nil }
     return causality.unknownReason ?? .idTooLarge
   }
 
-  /// The bad pattern, if causality is violated.
+  /// The name of the kind of causal consistency violation, such as "thin air read", or nil if none
+  /// was found.
   public var causalPattern: String? { causal == .no ? causality.pattern?.rawValue : nil }
 
   /// The causality violation, if any. `name` maps a key's number to its name.

@@ -14,7 +14,8 @@ extension LiveChecker {
     if window >= 0 { windows[window].recent.append(kept, limit: limits.recentOverlapping) }
   }
 
-  /// The smallest subset of the retained operations that is not linearizable.
+  /// Builds the violation for a key. It shows the smallest subset of the key's recent operations
+  /// that is not linearizable.
   func evidence(_ key: UInt32, at time: Int64) -> Violation {
     var kept = recents[Int(key)].all
     let window = Int(registers[Int(key)].window)
@@ -30,9 +31,9 @@ extension LiveChecker {
           tag: operation.tag))
     }
     kept.sort { $0.begin < $1.begin }
-    // Reads may be retained longer than writes. If a read began before the oldest retained write
-    // ended, it may have preceded or overlapped a discarded write. Such a read proves nothing about
-    // the discarded write.
+    // Only recent operations are kept, and a read may outlive the write whose value it returned.
+    // Drop such a read if it began before the oldest kept write ended. It may have overlapped the
+    // discarded write, so it proves nothing.
     let writes = kept.filter(\.isWrite)
     if recents[Int(key)].hasForgotten,
       let oldest = writes.filter({ $0.outcome == .ok }).map(\.end).min()

@@ -35,7 +35,7 @@ public struct LiveChecker: Sendable {
     /// The caller's tag for each operation in the violation. The tag is 0 if the operation is a
     /// discarded write and only its value is still known.
     public var tags: [UInt64]
-    /// How many operations the key had in all.
+    /// The total number of operations on the key.
     public var outOf: Int
     /// False if the operations that prove the violation were discarded. `operations` then holds the
     /// key's most recent operations.
@@ -59,7 +59,7 @@ public struct LiveChecker: Sendable {
   public internal(set) var keysChecked = 0
   public internal(set) var keysViolated = 0
   public internal(set) var keysUnknown = 0
-  /// Keys for which a read found several concurrent values.
+  /// The number of keys for which a read found several concurrent values.
   public internal(set) var keysWithSiblings = 0
   /// When the first violation occurred, in nanoseconds.
   public internal(set) var violatedSince: Int64?
@@ -185,8 +185,8 @@ public struct LiveChecker: Sendable {
 
   public var hasOpenOperations: Bool { freeOpen.count < open.count }
 
-  /// A copy of the checker as if the history ended here: operations in progress may or may not
-  /// happen.
+  /// Returns a copy of the checker in which the history has ended. Operations that are still in
+  /// progress are treated as having an unknown outcome.
   public func concluded() -> LiveChecker {
     var last = self
     for key in registers.indices where registers[key].window >= 0 {

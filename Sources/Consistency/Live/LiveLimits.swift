@@ -8,14 +8,14 @@ public struct LiveLimits: Equatable, Sendable {
   public var unseenWrites = 16_384
   /// The maximum number of tracked sessions. There is one session per pair of process and key.
   public var sessions = 1 << 20
-  /// The number of operations of each kind (see `RecentOperations`) that are kept for each key in
-  /// order to explain a violation.
+  /// How many recent operations are kept for each key in order to explain a violation. The limit
+  /// applies separately to reads, successful writes and writes with an unknown outcome.
   public var recent = 6
-  /// How many operations of each kind are kept to explain a violation, for a key whose operations
-  /// overlap in time. `recent` is the limit for other keys.
+  /// Like `recent`, the number of operations kept to explain a violation, but for a key whose
+  /// operations overlap in time.
   public var recentOverlapping = 200
-  /// The memory limit of the causality check, in 4-byte words. It is lower than
-  /// `CheckOptions.causalWords`, because a dashboard stays open all day.
+  /// The memory limit of the causality check, in 4-byte words. It is lower than the limit for
+  /// checking a file (`CheckOptions.causalWords`), because the dashboard may run for hours.
   public var causalWords = 8 << 20
   /// The maximum number of clients whose writes are tracked for causality. With more clients, each
   /// write takes so much memory that the limit `causalWords` would be reached within minutes.

@@ -17,14 +17,15 @@ struct LiveRegister: Sendable {
   /// The index of the key's `LiveWindow`, or -1 if it has none. A key needs a window while
   /// operations overlap or several values are possible.
   var window: Int32 = -1
-  /// Index in `LiveChecker.open` of the only operation in progress; -1 for none.
+  /// If the key has exactly one operation in progress and no `LiveWindow`, the index of that
+  /// operation in `LiveChecker.open`. Otherwise -1.
   var lone: Int32 = -1
   var standing = Standing.explained
   /// The key's position, counted from 1, when keys are sorted by their first operation. It is 0 if
   /// the key has had no operation.
   var order: Int32 = 0
   var operations: Int32 = 0
-  /// A read found several concurrent values.
+  /// Whether a read of this key found several concurrent values.
   var hasSiblings = false
   /// Whether the key can't be confirmed as linearizable even though no violation has been found.
   var isLeftOpen: Bool { hasSiblings && standing == .explained }

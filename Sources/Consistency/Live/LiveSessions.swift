@@ -1,5 +1,6 @@
-/// Checks the session guarantees while a history is being recorded, by the rules of `SessionCheck`. It
-/// keeps the newest version written and read for each process and key.
+/// Checks the session guarantees, such as read your writes, while a history is being recorded. It
+/// applies the same rules as `SessionCheck`. For each process and key, it keeps the newest version
+/// written and the newest version read.
 struct LiveSessions: Sendable {
   private struct Session: Sendable {
     var process: Int64

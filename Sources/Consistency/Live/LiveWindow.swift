@@ -56,7 +56,8 @@ struct LiveWindow: Sendable {
     recent.removeAll()
   }
 
-  /// Whether the limit on waiting events is reached.
+  /// Whether too many events are queued behind an operation whose outcome is not known yet. The
+  /// limit is `LiveLimits.waiting`.
   var isFull: Bool { events.count - next >= limits.waiting }
 
   /// Begins an operation and returns the entry to pass to `complete`. `value` is the value to
@@ -80,7 +81,8 @@ struct LiveWindow: Sendable {
     events.append(Event(entry: entry, isEnd: true, time: time))
   }
 
-  /// Call at the end of a history: operations in progress may happen at any time or never.
+  /// Marks every operation in progress as having an unknown outcome. Call this at the end of a
+  /// history.
   mutating func abandonPending() {
     for slot in entries.indices where entries[slot].isUsed && entries[slot].outcome == .pending {
       entries[slot].outcome = .open
@@ -170,9 +172,9 @@ struct LiveWindow: Sendable {
     let oldest = entries.reduce(Self.never) {
       $1.isUsed && $1.start >= 0 ? min($0, $1.start) : $0
     }
-    // Each value has a time span, which must be compared with the latest start time among all the
-    // other spans. Find the two latest start times, because the span that starts last needs the
-    // second latest.
+    // A value is outdated if its time span (zone) ends before another value's span starts. Find the
+    // two latest start times, because the span that starts last must be compared with the second
+    // latest.
     var (latest, second, holder) = (-1, -1, -1)
     for (slot, item) in zones.enumerated() where item.zone.firstEnd < oldest {
       if item.zone.lastStart > latest {

@@ -36,7 +36,7 @@ struct UnseenWrites: Sendable {
     order.oldest = (order.oldest + 1) % limit
   }
 
-  /// Removes the write. False if it was not stored.
+  /// Removes the write of `value` to `key`. Returns false if that write was not stored.
   mutating func remove(_ value: ValueTable.ID, _ key: UInt32) -> Bool {
     held.isEmpty ? false : held.remove(Self.name(value, key)) != nil
   }

@@ -50,8 +50,8 @@ public struct DelayModel: Equatable, Sendable {
   }
 }
 
-/// xoshiro256** (Blackman and Vigna 2018), seeded by SplitMix64: the same seed gives the same
-/// predictions.
+/// A deterministic random number generator: xoshiro256** (Blackman and Vigna 2018), seeded by
+/// SplitMix64. The same seed always gives the same predictions.
 struct Draws: Sendable {
   private var state: (UInt64, UInt64, UInt64, UInt64)
 
@@ -81,15 +81,15 @@ struct Draws: Sendable {
     return result
   }
 
-  /// Uniform in [0, 1).
+  /// Returns a uniformly distributed random number in [0, 1).
   @inline(__always)
   mutating func unit() -> Double { Double(next() >> 11) * 0x1p-53 }
 
-  /// Exponential with mean 1.
+  /// Returns an exponentially distributed random number with a mean of 1.
   @inline(__always)
   mutating func exponential() -> Double { -log(Double((next() >> 11) + 1) * 0x1p-53) }
 
-  /// Standard normal (Marsaglia's polar method).
+  /// Returns a random number from the standard normal distribution, using Marsaglia's polar method.
   mutating func gaussian() -> Double {
     while true {
       let x = 2 * unit() - 1
@@ -99,7 +99,7 @@ struct Draws: Sendable {
     }
   }
 
-  /// Uniform in 0..<bound; the bias is below bound / 2^64.
+  /// Returns a uniformly distributed random integer in `0..<bound`. The bias is below bound / 2^64.
   @inline(__always)
   mutating func below(_ bound: Int) -> Int {
     Int(truncatingIfNeeded: next().multipliedFullWidth(by: UInt64(bound)).high)

@@ -1,5 +1,5 @@
-/// The four one-way delays of the WARS model: write request, acknowledgment, read request and
-/// response, each drawn anew for every replica and operation.
+/// The four one-way message delays of the WARS model: write request, acknowledgment, read request
+/// and response. Each is sampled independently for every replica and operation.
 public struct LatencyModel: Equatable, Sendable {
   public var write: DelayModel
   public var acknowledgment: DelayModel
@@ -71,8 +71,8 @@ public enum PublishedFit: String, CaseIterable, Sendable {
     switch self {
     case .linkedInSSD: "LinkedIn's Voldemort on solid-state disks"
     case .linkedInDisk: "LinkedIn's Voldemort on spinning disks"
-    case .yammer: "Yammer's Riak, with the tail that gives the published results"
-    case .yammerAsPrinted: "Yammer's Riak, with the tail that the paper prints"
+    case .yammer: "Yammer's Riak, with the tail parameter behind the published results"
+    case .yammerAsPrinted: "Yammer's Riak, with the tail parameter as printed in the paper"
     case .wideArea: "lnkd-disk with one replica per data center, 75ms apart"
     }
   }

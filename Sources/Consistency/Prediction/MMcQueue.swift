@@ -1,8 +1,10 @@
-/// M/M/c: Poisson arrivals, exponential service, c servers, one unbounded queue (Erlang 1917).
+/// Formulas for an M/M/c queue, which has Poisson arrivals, exponential service times, c servers
+/// and one unbounded queue (Erlang 1917).
 public enum MMcQueue {
   /// The probability that an arrival waits (Erlang C).
   ///
-  /// - Parameter load: arrivals per mean service time, below `servers`.
+  /// - Parameter load: The offered load, in arrivals per mean service time. It must be below
+  ///   `servers`.
   public static func waits(load: Double, servers: Int) -> Double {
     // Compute Erlang B with its recurrence, which does not overflow, and then derive Erlang C from
     // it.
@@ -14,8 +16,8 @@ public enum MMcQueue {
     return blocked / (1 - utilization * (1 - blocked))
   }
 
-  /// The queue length that is exceeded with a probability of one in a million. A longer queue means
-  /// that work arrived in bursts.
+  /// The queue length that is exceeded with a probability of one in a million. If a longer queue is
+  /// observed, the arrivals were almost certainly burstier than Poisson.
   public static func longest(load: Double, servers: Int) -> Int {
     // Return early when the load is close to 100%, because the loop below would run for minutes.
     guard load < 0.999 * Double(servers) else { return .max }

@@ -18,12 +18,12 @@ public struct QuorumLatency: Sendable {
   /// one data center.
   private let far: Double
 
-  /// The latency of a read: the R-th response.
+  /// Models the latency of a quorum read, which is the time until the R-th response arrives.
   public init(readOf model: LatencyModel, n: Int, r: Int) {
     self.init(n, r, model.read, model.response, model.remote)
   }
 
-  /// The latency of a write: the W-th acknowledgement.
+  /// Models the latency of a quorum write, which is the time until the W-th acknowledgment arrives.
   public init(writeOf model: LatencyModel, n: Int, w: Int) {
     self.init(n, w, model.write, model.acknowledgment, model.remote)
   }
@@ -66,7 +66,7 @@ public struct QuorumLatency: Sendable {
       low = high
       high *= 2
     }
-    // 36 bisections give ten digits.
+    // Bisect 36 times, which gives a precision of ten decimal digits.
     for _ in 0..<36 {
       let middle = (low + high) / 2
       if self.probability(within: middle) < probability { low = middle } else { high = middle }
@@ -88,7 +88,8 @@ public struct QuorumLatency: Sendable {
   static func atLeast(_ count: Int, of n: Int, _ p: Double) -> Double {
     if count <= 0 { return 1 }
     if count > n { return 0 }
-    // Build the distribution trial by trial. This adds only positive terms, so nothing cancels.
+    // Build the binomial distribution one trial at a time. This adds only positive terms, which
+    // avoids floating-point cancellation.
     var row = [Double](repeating: 0, count: n + 1)
     row[0] = 1
     for trial in 1...n {

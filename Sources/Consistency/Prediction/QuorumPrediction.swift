@@ -34,7 +34,8 @@ public struct QuorumPrediction: Sendable {
     draws = Draws(seed: seed)
   }
 
-  /// Adds trials. Splitting them over several calls does not change the result.
+  /// Runs more Monte Carlo trials. Splitting the trials over several calls does not change the
+  /// result.
   public mutating func run(trials more: Int) {
     trials += more
     var write = ContiguousArray<Double>(repeating: 0, count: n)

@@ -12,8 +12,8 @@ public struct HistoryChecker: Sendable {
   private var operationsJudged = 0
   private var result = Verdict()
 
-  /// - Parameter mayContinue: polled during the search. Once it returns false, the rest ends
-  ///   quickly and the verdict is meaningless.
+  /// - Parameter mayContinue: A callback that the search polls. If it returns false, the check
+  ///   stops as soon as it can, and the verdict is meaningless.
   public init(
     _ history: History, _ options: CheckOptions = CheckOptions(),
     while mayContinue: @escaping @Sendable () -> Bool = { true }
@@ -29,7 +29,7 @@ public struct HistoryChecker: Sendable {
     result.operations = history.operationCount
   }
 
-  /// The share of keys checked so far, from 0 to 1.
+  /// The fraction of the history's operations that have been checked so far, from 0 to 1.
   public var progress: Double {
     history.operationCount == 0 ? 1 : Double(operationsJudged) / Double(history.operationCount)
   }
@@ -144,7 +144,7 @@ public struct HistoryChecker: Sendable {
     }
   }
 
-  /// Call after all keys are checked.
+  /// Returns the verdict for the whole history. Call this after all keys have been checked.
   public consuming func verdict() -> Verdict {
     if result.keysViolated > 0 {
       result.linearizable = .no

@@ -1,4 +1,4 @@
-/// What keys held before the history began.
+/// The values that the keys held before the history began.
 public enum InitialValue: Equatable, Sendable {
   case all(HistoryValue)
   /// Each key may have started with a different, arbitrary value.

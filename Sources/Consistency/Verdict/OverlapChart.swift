@@ -3,11 +3,11 @@
 /// The horizontal axis shows the order of the events and is not a time scale: every invocation and
 /// completion gets its own column. A bar that ends in `...` is an operation whose end is unknown.
 public enum OverlapChart {
-  /// Rows without line feeds: at most `limit` operations, then one row that says how many are left
-  /// out.
+  /// Returns the rows of the chart, without line feeds. At most `limit` operations are drawn, and a
+  /// final row says how many were left out.
   ///
-  /// - Parameter width: available columns. If the times do not fit beside the bars, they follow in
-  ///   rows of their own.
+  /// - Parameter width: The number of columns available. If the operations' times don't fit beside
+  ///   the bars, they are listed below the chart.
   public static func rows(
     _ operations: [Violation.Operation], limit: Int = 40, width availableWidth: Int = .max
   ) -> [String] {
@@ -66,7 +66,8 @@ public enum OverlapChart {
     }
   }
 
-  /// A text from the file, shortened and safe to print.
+  /// Makes text from a history file safe to print. Control characters are replaced, and the text is
+  /// shortened to `limit` characters.
   public static func visible(_ text: String, limit: Int = 60) -> String {
     var result = String.UnicodeScalarView()
     for scalar in text.unicodeScalars.prefix(limit) { result.append(visible(scalar)) }
@@ -91,7 +92,7 @@ public enum OverlapChart {
     return "\(milliseconds(begin)) to \(end) ms, line \(operation.line)"
   }
 
-  /// Nanoseconds as milliseconds with three decimals.
+  /// Formats a time in nanoseconds as milliseconds with three decimals.
   public static func milliseconds(_ nanoseconds: Int64) -> String {
     let micro = nanoseconds.magnitude / 1000
     let digits = "\(micro % 1000)"

@@ -1,4 +1,5 @@
-/// What a history shows about the consistency its clients got.
+/// The result of checking a history: which consistency guarantees held, and the evidence for each
+/// violation.
 public struct Verdict: Equatable, Sendable {
   /// Linearizability is checked per key, which is equivalent to checking all keys together (Herlihy
   /// and Wing 1990).
@@ -8,10 +9,10 @@ public struct Verdict: Equatable, Sendable {
   /// The keys that could not be decided. Either the search reached its limit, or the key's only
   /// problem is a read that found several values.
   public var keysUnknown: [String] = []
-  /// Keys for which a read found several concurrent values.
+  /// The number of keys for which a read found several concurrent values.
   public var keysWithSiblings = 0
-  /// Keys that are not linearizable; `violations` has at most `CheckOptions.shownViolations` of
-  /// them.
+  /// The number of keys that are not linearizable. `violations` describes at most
+  /// `CheckOptions.shownViolations` of them.
   public var keysViolated = 0
   /// The violations, in the order in which their keys appear.
   public var violations: [Violation] = []
@@ -22,7 +23,7 @@ public struct Verdict: Equatable, Sendable {
   /// Whether the history is causally consistent. If the history is not linearizable, this can be
   /// checked only if no value is written to the same key twice.
   public var causal: Answer = .yes
-  /// Why `causal` is `unknown`; nil if it is not.
+  /// The reason why causal consistency could not be decided, or nil if it was decided.
   public var causalDoubt: CausalUnknownReason?
   /// The first violation of each guarantee.
   public var sessionViolations: [SessionViolation] = []
@@ -31,12 +32,12 @@ public struct Verdict: Equatable, Sendable {
   /// nil if there is no such value.
   public var initialThatExplains: InitialValue?
   public var operations = 0
-  /// States tried by all searches.
+  /// The total number of states that the linearizability searches tried.
   public var statesTried = 0
 
   public init() {}
 
-  /// The verdict if nothing could be checked.
+  /// A verdict in which every guarantee is `unknown`, for a run that was not checked.
   public static var unknown: Verdict {
     var verdict = Verdict()
     verdict.linearizable = .unknown

@@ -42,7 +42,7 @@ public enum VerdictText {
   private static func hint(_ initial: InitialValue) -> String {
     let what =
       initial == .any
-      ? "keys had values before the history began" : "\(initial.text) was there before"
+      ? "keys had values before the history began" : "the initial value was \(initial.text)"
     return "It is linearizable if \(what): try --initial \(initial.text)\n"
   }
 

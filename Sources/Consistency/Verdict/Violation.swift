@@ -1,6 +1,6 @@
 /// The smallest part of one key's history that is not linearizable.
 public struct Violation: Equatable, Sendable {
-  /// One operation, as it is shown.
+  /// One operation of a violation, with the details that are shown to the user.
   public struct Operation: Equatable, Sendable {
     public var process: Int64
     public var function: OperationRecord.Function
@@ -9,7 +9,7 @@ public struct Violation: Equatable, Sendable {
     public var kind: OperationRecord.Kind
     /// The value read or written, or the new value of a cas.
     public var value: HistoryValue?
-    /// What a cas expected.
+    /// The value that a compare-and-set expected to find.
     public var from: HistoryValue?
     /// The positions of the operation's invocation and completion among all events of the history.
     /// `end` is nil if the operation never completed.
@@ -26,7 +26,7 @@ public struct Violation: Equatable, Sendable {
   public var key: String
   /// The operations, in order of invocation.
   public var operations: [Operation]
-  /// How many operations the key has in all.
+  /// The total number of operations on the key.
   public var outOf: Int
   /// Whether these operations are a minimal violation. It is false if a limit stopped the shrinking
   /// early.

@@ -1,7 +1,7 @@
 /// The relational model: one table per kind of record, with indexes. The database does the joins.
 struct RelationalModel: DataModel {
   static let name = "tables"
-  static let useCases = "ad hoc queries; money"
+  static let useCases = "ad hoc queries; transactions"
   private let users: RecordStore<User>
   private let friendships: RecordStore<[Int]>
   private let posts: RecordStore<Post>
@@ -42,7 +42,7 @@ struct RelationalModel: DataModel {
 /// The key-value model. Values are opaque to the database, so the client has to search them.
 struct KeyValueModel: DataModel {
   static let name = "key-value"
-  static let useCases = "sessions, carts, caches: you know the key"
+  static let useCases = "lookups by key: sessions, carts, caches"
   private let users: RecordStore<User>
   private let posts: RecordStore<Post>
 
@@ -108,8 +108,8 @@ struct DocumentModel: DataModel {
     return users.get(user, &cost).posts.map(\.id)
   }
 
-  /// Count the cost of reading each matching document in full, because the index points to
-  /// documents, not to the posts inside them.
+  /// Finds the posts with a tag. Each matching document is read in full, because the index points
+  /// to documents, not to the posts inside them.
   func posts(with tag: Int, _ cost: inout DataModels.Cost) -> [Int] {
     cost.roundTrips += 1
     let posts = users.get(byTag.get(tag, &cost), &cost).flatMap(\.posts)
@@ -128,7 +128,7 @@ struct DocumentModel: DataModel {
   }
 }
 
-/// The columnar model, which stores each column separately: all authors, then all tags.
+/// The columnar model, which stores all values of one column together.
 struct ColumnarModel: DataModel {
   static let name = "columns"
   static let useCases = "aggregates over all rows: analytics"

@@ -16,7 +16,7 @@ public enum DataModels {
     public let cost: Cost
   }
 
-  /// The work that a query took.
+  /// The cost of running one query, in lookups, round trips and bytes.
   public struct Cost: Equatable, Sendable {
     /// The number of lookups. A scan counts as one.
     public var reads = 0
@@ -169,7 +169,7 @@ struct RecordStore<Record: Sized>: Sendable {
     indices.map { get($0, &cost) }
   }
 
-  /// Reads all records: one lookup, then everything in sequence.
+  /// Reads all records. The cost is one lookup plus a sequential read of all bytes.
   func scan(_ cost: inout DataModels.Cost) -> [Record] {
     cost.reads += 1
     cost.bytes += records.bytes
