@@ -1,7 +1,7 @@
 /// A queue of pending timeouts of one kind. Nearly all timeouts have the same length, so their
 /// deadlines arrive in order and a FIFO queue can replace a heap. The simulation's event queue
-/// holds one wake-up event for all these timeouts. That event fires no later than the earliest
-/// deadline that still applies.
+/// holds a single wake-up event for this whole queue. That event fires no later than the earliest
+/// deadline of an unfinished request.
 struct DeadlineQueue {
   /// The kind of request that timed out. The wake-up event carries this value.
   enum Kind: UInt32 { case operations, coordinations, fetches, forwards, calls }
@@ -11,7 +11,7 @@ struct DeadlineQueue {
     var handle: UInt64
   }
   private var entries = Fifo<Entry>()
-  /// Whether the event queue has a wake-up for these timeouts.
+  /// Whether an event is scheduled that will check this queue for expired timeouts.
   var armed = false
 
   @inline(__always)
@@ -39,7 +39,7 @@ struct DeadlineQueue {
     while let entry = entries.first, !slab.contains(entry.handle) { entries.removeFirst() }
   }
 
-  /// Makes sure that the event queue has a wake-up for the first deadline.
+  /// Schedules an event for the earliest deadline in this queue, unless one is already scheduled.
   @inline(__always)
   mutating func arm<Element>(
     _ kind: Kind, of slab: ExclusiveSlab<Element>, _ queue: inout EventQueue, at now: Instant

@@ -1,7 +1,7 @@
 import Platform
 
-/// A probability distribution of durations, which may be a mixture of two basic distributions. It
-/// is a trivial value, so link rules and settings can be copied without reference counting.
+/// A probability distribution of durations, which may be a mixture of two basic distributions. The
+/// type holds no references, so copying it needs no reference counting.
 public struct Distribution: Hashable, Sendable {
   public enum Shape: Hashable, Sendable {
     case constant(SimDuration)
@@ -217,7 +217,7 @@ extension Distribution: CustomStringConvertible {
 
   private static var allForms: String { "one of: " + forms.joined(separator: ", ") }
 
-  /// Consumes the words of a text one at a time.
+  /// Parses the text of a distribution, one word at a time.
   private struct WordReader {
     var words: [String]
     private var position = 1

@@ -6,9 +6,9 @@ enum EventKind: UInt8, CaseIterable {
   /// A host's worker has finished a job. `a` is the host's epoch, which changes on restart, and `b`
   /// is the message that the worker handled.
   case jobDone
-  /// The clients of location `a` begin their next operation.
+  /// The clients in a location begin their next operation. `a` is the location's index.
   case arrival
-  /// The clients of location `a` ping their servers.
+  /// The clients in a location ping their servers. `a` is the location's index.
   case pingRound
   /// A timeout is due: `a` is its `DeadlineQueue.Kind`.
   case deadline
@@ -41,7 +41,7 @@ enum EventKind: UInt8, CaseIterable {
   case movement
   /// Nodes drop the keys for which they are no longer replicas.
   case cleanup
-  /// An event of the `bench hold` benchmark.
+  /// An event of `clustertop bench hold`, the benchmark of the event queue.
   case hold
   /// A node's heartbeat is due in the `bench gossip` benchmark.
   case benchHeartbeat
@@ -51,7 +51,7 @@ enum EventKind: UInt8, CaseIterable {
   /// A cache server flushes its dirty keys. `a` is the server's epoch, which changes on restart.
   case cacheFlush
   /// A replica has replayed a log entry. `a` is the host's epoch, which changes on restart, and `b`
-  /// is the server's index.
+  /// is the index of the replica's server.
   case replay
   /// A primary announces itself to all nodes. `a` is its host's epoch, which changes on restart.
   /// `b` holds the server's index and its timeline number.
@@ -77,8 +77,8 @@ enum EventKind: UInt8, CaseIterable {
   /// A web server's timeout for a cache or database call fires after being postponed while the
   /// server was frozen. `b` is the call's handle.
   case webDue
-  /// A timer of a `Tier` fires. `a` packs together the tier, the timer and the host's epoch. The
-  /// tier may use `b` for any purpose.
+  /// A timer of a `Tier` (such as the CDN) fires. `a` packs together the tier's index, the kind of
+  /// timer and the host's epoch, which changes on restart. The tier may use `b` for any purpose.
   case tier
 
   /// Whether the event is postponed while its host is frozen.

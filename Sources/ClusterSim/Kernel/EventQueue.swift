@@ -3,7 +3,7 @@
 /// This is a 4-ary heap of 16-byte keys. The payloads are in a second table and never move, so
 /// sifting moves half as many bytes and a key's four children share one cache line. A pop leaves
 /// the root empty for the next push to fill, because most events schedule another event. Events
-/// that are pushed in time order can skip the heap and wait in a ring buffer called the lane.
+/// that are pushed in time order can skip the heap and wait in a ring buffer, `lane`.
 ///
 /// The queue is a value type, so a copy serves as a checkpoint. However, pushes skip the
 /// copy-on-write check. Call `makeUnique()` once before changing a copy; debug builds verify this.
@@ -31,7 +31,8 @@ struct EventQueue {
 
   private(set) var keys: UnsafeMutablePointer<Key>
   private var payloads: UnsafeMutablePointer<Payload>
-  /// The number of heap positions in use, including the root if a pop has left it empty.
+  /// The number of positions in use in the event heap. A pop leaves the root empty until the next
+  /// push, and an empty root still counts.
   private var used = 0
   /// If the last pop left the heap's root empty, this is the index of the popped event's payload.
   /// Otherwise it is `noSlot`.
@@ -86,8 +87,8 @@ struct EventQueue {
   /// The size in bytes of the initialized part of the key and payload tables.
   var bytes: Int { EventTables.bytes(capacity: initializedCount) }
 
-  /// Gives this queue its own storage if it shares storage with a copy. Call it before first
-  /// changing a copied queue.
+  /// Gives this queue its own storage if it shares storage with a copy. After copying a queue, call
+  /// this before the first change.
   mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&tables) { move(to: capacity) }
   }
@@ -136,8 +137,8 @@ struct EventQueue {
     return Self.time(keys[0]) <= limit ? popRoot() : nil
   }
 
-  /// Visits all events in pop order. This sorts a copy of the keys, so use it only for state hashes
-  /// and debugging.
+  /// Visits all events in the order in which they would be popped. This sorts every event, which is
+  /// slow, so use it only for state hashes and debugging.
   func forEachSorted(_ body: (Event) -> Void) {
     let first = holeSlot < 0 ? 0 : 1
     var events = (first..<max(first, used)).map { (keys[$0], event(keys[$0])) }
@@ -146,7 +147,7 @@ struct EventQueue {
   }
 }
 
-// The heap operations.
+// The operations on the 4-ary heap that orders the events.
 extension EventQueue {
   @inline(__always)
   static func time(_ key: Key) -> Int64 { Int64(truncatingIfNeeded: key >> 64) }
@@ -232,8 +233,8 @@ extension EventQueue {
     keys[position] = key
   }
 
-  /// Fills the heap's root with the last key, if a pop left the root empty and no push has filled
-  /// it.
+  /// If the last pop left the heap's root empty, moves the last key there and restores the heap
+  /// order.
   @inline(__always)
   private mutating func fillHole() {
     if holeSlot >= 0 { removeHole() }
@@ -302,9 +303,10 @@ extension EventQueue {
 /// `makeUnique()` is called, and that method checks for uniqueness atomically.
 extension EventQueue: @unchecked Sendable {}
 
-// A fast path, called the lane, for events that are pushed in time order because they have a fixed
-// delay. An example is a message from a host to itself. These events wait in a ring buffer, which
-// costs one extra comparison per pop. The heap would move a dozen keys for each of them.
+// A fast path for events that are pushed in time order because they have a fixed delay, such as a
+// message from a host to itself. These events wait in a ring buffer, `lane`, instead of the heap.
+// The buffer costs one extra comparison per pop, whereas the heap would move a dozen keys per
+// event.
 extension EventQueue {
   struct LaneEntry {
     var key: Key
@@ -338,9 +340,9 @@ extension EventQueue {
   @inline(__always)
   var laneKey: Key { laneCount == 0 ? Self.never : lane[laneHead].key }
 
-  /// Whether the next event is in the ring buffer of in-order events rather than in the heap.
-  /// Before reading this, refill the heap's root if a pop left it empty. The root of an empty heap
-  /// is the sentinel `never`.
+  /// Whether the next event is in the ring buffer of in-order events rather than in the heap. A pop
+  /// may leave the heap's root empty, so call `fillHole()` before reading this. If the heap is
+  /// empty, its root holds the sentinel `never`, which sorts last.
   @inline(__always)
   var laneComesFirst: Bool { laneCount > 0 && lane[laneHead].key < keys[0] }
 

@@ -1,7 +1,7 @@
 /// The memory of an `EventQueue`, freed with the last copy of the queue.
 ///
-/// Unsafe memory is used only here and in the other tables that a simulation owns (`makeTablesUnique`):
-/// array subscripts would halve the speed of the queue.
+/// The queue uses unsafe pointers because array subscripts would halve its speed. The other tables
+/// that use them are listed in `makeTablesUnique`.
 final class EventTables {
   /// The heap's keys, with the root at position 0. The children of each position are aligned to 64
   /// bytes. The queue initializes keys as it grows, so unused memory is never touched.

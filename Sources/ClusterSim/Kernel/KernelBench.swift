@@ -6,8 +6,8 @@ public enum KernelBench {
   /// The number of operations, and a hash that is the same for all runs with the same seed.
   public typealias Outcome = (operations: Int, stateHash: StateHash)
 
-  /// The hold model: `size` events are pending, and each popped event schedules a new one at now +
-  /// exponential(1s).
+  /// Runs the classic "hold" benchmark for priority queues. `size` events are pending, and each
+  /// popped event schedules a new one after an exponential delay with a mean of 1s.
   ///
   /// - Parameters:
   ///   - size: pending events, at least 1.
@@ -28,9 +28,9 @@ public enum KernelBench {
     return (operations, hash)
   }
 
-  /// Every virtual second, each node sends its heartbeat counter to a random other node, which
-  /// merges it after a uniform delay of 0.5ms to 1.5ms. Each merged message counts as one
-  /// operation.
+  /// Runs a gossip benchmark. Every virtual second, each node sends its heartbeat counter to
+  /// another node, chosen at random. The message arrives after a uniform delay of 0.5ms to 1.5ms,
+  /// and counts as one operation.
   ///
   /// - Parameter nodes: 2 to 65,536.
   public static func gossip(nodes: Int, seconds: Int, seed: UInt64) -> Outcome {

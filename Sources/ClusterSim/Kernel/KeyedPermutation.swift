@@ -1,10 +1,10 @@
 /// A permutation of 0..<count determined by a key. Elements are computed on demand, so unlike a
 /// shuffled list it needs no memory.
 ///
-/// It is a Feistel network over two digits in base ceil(sqrt(count)), reapplied while the result is
-/// out of range (Black and Rogaway, "Ciphers with Arbitrary Finite Domains", CT-RSA 2002, sections
-/// 4 and 5). It is a bijection for every key. At most 2^64 of the possible orders can occur, which
-/// does not matter in practice.
+/// It is a Feistel network over two digits in base ceil(sqrt(count)), which is applied again as
+/// long as the result is out of range (Black and Rogaway, "Ciphers with Arbitrary Finite Domains",
+/// CT-RSA 2002, sections 4 and 5). It is a bijection for every key. At most 2^64 of the possible
+/// orders can occur, which does not matter in practice.
 struct KeyedPermutation {
   let count: Int
   private let radix: UInt64

@@ -1,8 +1,8 @@
 /// A latency histogram with 64 buckets per power of two (HdrHistogram's layout).
 ///
-/// From 1us to 9 minutes, a quantile is off by at most 0.8% (half a bucket); below 1us, by 8ns.
-/// Anything above 9 minutes counts as the maximum seen. Nothing is allocated before the first
-/// sample.
+/// For latencies from 1us to 9 minutes, a quantile is off by at most 0.8% (half a bucket). Below
+/// 1us, it is off by at most 8ns. All latencies above 9 minutes share the last bucket. No memory is
+/// allocated before the first sample.
 public struct LatencyHistogram: Equatable, Sendable {
   private var counts: ContiguousArray<UInt32> = []
   private var total: UInt64 = 0
@@ -38,8 +38,8 @@ public struct LatencyHistogram: Equatable, Sendable {
     precondition(nanoseconds >= 0)
     if counts.isEmpty { counts = ContiguousArray(repeating: 0, count: Self.bucketCount) }
     let bucket = Self.bucket(nanoseconds)
-    // A bucket saturates instead of overflowing; after 4 x 10^9 samples that hardly affects a
-    // quantile.
+    // A bucket's count stops at its maximum instead of overflowing. That takes 4 x 10^9 samples, so
+    // it hardly affects a quantile.
     counts[bucket] &+= counts[bucket] == .max ? 0 : 1
     total &+= 1
     sum &+= UInt128(UInt64(bitPattern: nanoseconds))
@@ -67,7 +67,7 @@ public struct LatencyHistogram: Equatable, Sendable {
   /// The `q` quantile in milliseconds.
   public func milliseconds(_ q: Double) -> Double? { quantile(q).map { Double($0) / 1e6 } }
 
-  /// Adds the other histogram's records.
+  /// Adds the samples of `other` to this histogram.
   public mutating func merge(_ other: LatencyHistogram) {
     if other.isEmpty { return }
     if counts.isEmpty { counts = ContiguousArray(repeating: 0, count: Self.bucketCount) }

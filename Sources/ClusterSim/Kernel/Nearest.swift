@@ -1,8 +1,8 @@
 /// Suggests the known name that the user most likely meant by a misspelled word.
 ///
-/// A wrong suggestion is worse than none, because following it produces a valid file with the wrong
-/// meaning. So suggestions are made only for typos: `kind` does not suggest `ring`, and `n9` does
-/// not suggest `n1`.
+/// A wrong suggestion is worse than none, because a user who follows it gets a valid file with the
+/// wrong meaning. So suggestions are made only for typos: `kind` does not suggest `ring`, and `n9`
+/// does not suggest `n1`.
 public enum Nearest {
   /// Returns the name in `names` that the misspelled `word` was meant to be. Returns nil unless
   /// exactly one name is close enough.

@@ -1,4 +1,4 @@
-/// Logarithm, exponential and power from additions, multiplications and divisions alone.
+/// Implements the logarithm, exponential and power functions with basic arithmetic only.
 ///
 /// The C library picks a variant of `log` and `exp` for each CPU, and the variants differ in the
 /// last bit, which would break determinism. These are the algorithms of Sun's fdlibm (`e_log.c`,

@@ -1,5 +1,5 @@
-/// SplitMix64 (Steele, Lea, Flood, OOPSLA 2014; constants of Vigna's `splitmix64.c`): spreads a
-/// seed over the state of the stream.
+/// The SplitMix64 generator (Steele, Lea, Flood, OOPSLA 2014, with the constants of Vigna's
+/// `splitmix64.c`). It expands a 64-bit seed into the state of a `RandomStream`.
 struct SplitMix64 {
   private var state: UInt64
 
@@ -18,9 +18,10 @@ struct SplitMix64 {
 
 /// One independent stream of random numbers: xoshiro256** 1.0 (Blackman and Vigna 2018).
 ///
-/// Each purpose (network, workload, each node) draws from its own stream, so an extra draw in one
-/// does not shift the others. The sampling functions are implemented here because the standard
-/// library's may change between releases, which would break determinism.
+/// Each purpose (network, workload, each node) draws from its own stream, so an extra draw from one
+/// stream does not change the numbers of the others. The sampling functions are implemented here
+/// because the standard library's versions may change between releases, which would break
+/// determinism.
 public struct RandomStream: Hashable, Sendable {
   private var s0: UInt64
   private var s1: UInt64
@@ -119,14 +120,15 @@ public struct RandomStream: Hashable, Sendable {
     }
   }
 
-  /// Exponential with mean 1, by inversion. It uses one draw, and the result is at most 36.8.
+  /// Draws from the exponential distribution with mean 1, by inverse transform sampling. It
+  /// consumes one random number, and the result is at most 36.8.
   @inline(__always)
   public mutating func exponential() -> Double {
     UnitLogarithm.negative(Int64(bitPattern: next() >> 11) &+ 1)
   }
 
-  /// Standard normal, by Marsaglia's polar method. The second value is discarded, so that the
-  /// stream needs no other state.
+  /// Draws from the standard normal distribution, by Marsaglia's polar method. The method yields
+  /// two values. The second is discarded, so that the stream has nothing more to store.
   public mutating func gaussian() -> Double {
     while true {
       let x = 2 * unit() - 1

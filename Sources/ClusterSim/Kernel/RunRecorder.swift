@@ -1,4 +1,5 @@
-/// Buffers the items of a run until they are drained. Items beyond `limit` are dropped and counted.
+/// Buffers items that a run records, such as log lines, until the caller drains them. Items beyond
+/// `limit` are dropped and counted.
 struct RunRecorder<Item: Sendable>: Sendable {
   let limit: Int
   private(set) var items: [Item] = []
@@ -14,7 +15,7 @@ struct RunRecorder<Item: Sendable>: Sendable {
     items.append(item)
   }
 
-  /// Removes and returns the items at the front that are ready.
+  /// Removes and returns the oldest items, up to the first one for which `isReady` is false.
   mutating func drain(while isReady: (Item) -> Bool) -> [Item] {
     let drained = Array(items.prefix(while: isReady))
     items.removeFirst(drained.count)

@@ -1,4 +1,5 @@
-/// What a random stream is used for. Adding a purpose never shifts the other streams.
+/// What a stream of random numbers is used for. Each purpose has its own stream, so adding a
+/// purpose does not change the numbers that the others draw.
 enum StreamPurpose: UInt64 {
   case network = 1
   case workload, arrivals, host
@@ -8,17 +9,17 @@ enum StreamPurpose: UInt64 {
   case split = 601
   /// Chooses when multi-key queries arrive and which keys they read.
   case queries = 602
-  /// Draws the election timeouts of Raft servers. The next two cases are for randomized tests of
-  /// Raft outside a cluster.
+  /// Draws the election timeouts of Raft servers.
   case raft = 401
+  /// `raftTrial` and `raftElection` are for randomized tests of Raft outside a cluster.
   case raftTrial = 33
   case raftElection = 402
   /// Chooses the targets of SWIM's pings and indirect pings. Each node has its own stream.
   case membership = 501
   case cacheLifetimes = 40
-  /// How long clients back off before a retry.
+  /// Draws the random part of a client's backoff before a retry.
   case retries = 701
-  /// When jobs arrive at the message queue.
+  /// Draws the times at which jobs arrive at the message queue.
   case jobs = 901
   /// Chooses when updates for browsers are created, and when each browser first polls for them.
   case deferred = 902

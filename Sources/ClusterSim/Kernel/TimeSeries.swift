@@ -4,7 +4,7 @@ public struct TimeSeries: Sendable {
   /// The maximum number of samples kept.
   public let capacity: Int
   private var samples: ContiguousArray<Double> = []
-  /// Where the next sample goes once the ring is full.
+  /// The index of the oldest sample. Once the buffer is full, the next sample overwrites it.
   private var oldest = 0
   /// How many samples were ever appended.
   public private(set) var appended = 0

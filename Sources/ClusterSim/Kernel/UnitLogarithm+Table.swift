@@ -1,6 +1,6 @@
-/// The lookup table of `UnitLogarithm`. For interval i, entry 2i is 1 / c and entry 2i + 1 is -ln(1
-/// / c). The values are literals, so they need neither initialization code nor a
-/// lazy-initialization check. `UnitLogarithmTests` recomputes them.
+/// The lookup table of `UnitLogarithm`. If c is the midpoint of interval i, then entry 2i is
+/// `1 / c` and entry 2i + 1 is `-ln(1 / c)`. The values are literals, so they need neither
+/// initialization code nor a lazy-initialization check. `UnitLogarithmTests` recomputes them.
 extension UnitLogarithm {
   static let intervals: InlineArray<256, Double> = [
     0x1.724287f46debcp+0, -0x1.79e26687cfb3dp-2,

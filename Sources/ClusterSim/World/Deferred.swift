@@ -1,14 +1,15 @@
 /// Work that one component leaves for the others, to be run right after the current event.
 struct Deferred {
   var isEmpty = true
-  /// The messages that the network duplicated or lost, if another component owns their payload.
-  /// That component must be notified.
+  /// The duplicated or lost messages that some component must be told about, for example to free a
+  /// payload that it stores for them.
   var fates: [MessageFate] = []
   /// The queued jobs and requests that can start now. A job can start when its host has a free
   /// worker. A request can start when its host has the capacity to coordinate it.
   var jobs: [(message: UInt64, host: NodeID)] = []
   var requests: [(message: UInt64, host: NodeID)] = []
-  /// Keys that just lost a replica.
+  /// The keys for which a replica's data was lost during the current event, with the cause of each
+  /// loss.
   var losses: [(keys: ContiguousArray<UInt32>, cause: LostWrite.Cause)] = []
   /// Writes that a cache server acknowledged before the database had them.
   var writtenBack: [(key: UInt32, version: Version)] = []
@@ -19,9 +20,10 @@ struct Deferred {
   var userResults: [(operation: UInt64, values: Int)] = []
   /// Failed attempts and stale reads whose cause has not been determined yet.
   var symptoms: [(operation: Operation, symptom: Symptom)] = []
-  /// Set when links, nodes, settings or roles have changed.
+  /// Whether network links, nodes, settings or the roles of servers changed during the current
+  /// event.
   var topologyChanged = false
-  /// Set when clients or load balancers have stopped using a server.
+  /// Whether clients or load balancers stopped or resumed using a server during the current event.
   var trafficMoved = false
 }
 
@@ -75,7 +77,8 @@ extension World {
     deferred.isEmpty = false
   }
 
-  /// Schedules the replay of a write for one of the host's servers on the host's next free worker.
+  /// Schedules a job in which a replica replays one write from its log. The job runs on the next
+  /// free worker of `host`. `server` is the index of the replica's server.
   mutating func beginReplayJob(of server: Int, at host: NodeID) {
     let job = messages.insert(
       Message(kind: .logReplay, from: host.rawValue, to: host.rawValue, tag: UInt64(server)))

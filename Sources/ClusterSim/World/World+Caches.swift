@@ -40,7 +40,7 @@ extension World {
     return nil
   }
 
-  /// The server that owns the key while all servers are up.
+  /// Returns the cache server that owns the key in a location, regardless of which servers are up.
   @inline(__always)
   func ownerCache(for key: UInt32, location: Int) -> NodeID {
     guard let ring = clients[location].cacheRing else {
@@ -59,7 +59,8 @@ extension World {
       && settings.cache.servers > 1
   }
 
-  /// The server that gets a location's next request for a key; nil if none is up.
+  /// Returns the cache server to which a location's clients send their next request for a key, or
+  /// nil if no cache server is up.
   @inline(__always)
   mutating func chooseCache(for key: UInt32, location: Int) -> NodeID? {
     boundsCacheLoads
@@ -84,7 +85,7 @@ extension World {
     preconditionFailure("all cache servers of a location are over the average")
   }
 
-  /// Counts a request that is sent to a cache server.
+  /// Counts the operation as in flight to a cache server, for the per-server load limit.
   @inline(never)
   mutating func openCacheRequest(_ operation: inout Operation, at server: NodeID) {
     operation.openAt = server.rawValue
@@ -97,7 +98,8 @@ extension World {
       isOverflow: server != cacheServer(for: key, location: location))
   }
 
-  /// Ends the operation's open request at a cache server, if it has one.
+  /// Stops counting the operation as in flight to a cache server. Does nothing if it was not being
+  /// counted.
   @inline(__always)
   mutating func closeCacheRequest(_ operation: Operation) {
     guard operation.openAt != .max else { return }

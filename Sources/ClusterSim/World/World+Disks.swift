@@ -26,8 +26,8 @@ extension World {
     }
   }
 
-  /// The index of the current interval between two syncs of a node's disk. Nodes sync at staggered
-  /// times.
+  /// Returns the number of the sync interval that a node's disk is in now. The number increases
+  /// each time the disk syncs. Different nodes sync at different times.
   func syncInterval(of node: NodeID) -> Int64 {
     let length = settings.storage.syncInterval.nanoseconds
     return (now.nanoseconds + Self.phase(of: node, length)) / length
@@ -99,7 +99,9 @@ extension World {
   mutating func lose(_ write: LostWrite) {
     lostWrites.append(write)
     let won =
-      write.winner.map { ": write \($0) of \(name(write.winnerCoordinator!)) has a later clock" }
+      write.winner.map {
+        ": write \($0) by \(name(write.winnerCoordinator!)) has a later timestamp"
+      }
       ?? (write.cause == .clocks ? "" : ": no replica is left (\(write.cause.name))")
     note(
       .storage,

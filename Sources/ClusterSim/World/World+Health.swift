@@ -17,8 +17,9 @@ extension World {
     clients[location].isUp[server.index] = true
   }
 
-  /// Runs one ping round. Marks silent servers as down, then pings every storage node and the
-  /// location's caches and edge servers.
+  /// Runs one round of health checks for a location's clients. Servers that have not responded
+  /// recently are marked as down. Then every storage node is pinged, along with the location's
+  /// caches and edge servers.
   mutating func pingServers(location: Int) {
     let host = clients[location].host
     let limit = now.nanoseconds - settings.client.downAfter.nanoseconds
@@ -69,8 +70,8 @@ extension World {
     clients[location].coordinators = ContiguousArray((near.isEmpty ? usable : near).map(\.rawValue))
   }
 
-  /// Whether the node accepts requests, which it does once it has joined the ring and until it is
-  /// drained.
+  /// Whether the node accepts requests. It does from when it has joined the ring until it has
+  /// handed over its keys, except during a planned restart.
   func serves(_ node: NodeID) -> Bool {
     switch hosts[node.index].ringRole {
     case .member: hosts[node.index].phase != .restarting

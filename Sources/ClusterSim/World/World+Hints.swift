@@ -74,7 +74,7 @@ extension World {
     }
   }
 
-  /// The key's position in the current mapping of keys to replicas.
+  /// Returns the index of the key's precomputed list of replicas in the current `placement`.
   @inline(__always)
   func position(of key: UInt32) -> Int {
     placement.slot(of: key, token: keys.tokens[Int(key)])

@@ -4,7 +4,8 @@ extension World {
 
   var locationNames: [String] { locations.map(\.name) }
 
-  /// The zones of all locations. A host's `zone` is an index into this list.
+  /// The names of the zones in all locations. `Host.zone` counts from 1, so zone z is at index z -
+  /// 1.
   var zoneNames: [String] { configuration.zones.map(\.name) }
 
   /// Whether messages can currently pass in both directions.
@@ -80,7 +81,8 @@ struct EntryPoint {
 }
 
 extension World {
-  /// Puts the current tier on a location's request path, in catalog order.
+  /// Adds hosts of `currentTier` to the path that a location's requests take. The tiers on that
+  /// path stay in the order of `TierCatalog`.
   mutating func addEntryPoint(
     _ hosts: [NodeID], in location: Int, holder: NodeID? = nil, isPinged: Bool = false
   ) {
@@ -89,8 +91,8 @@ extension World {
       at: entryPoints[location].count { $0.tier < currentTier })
   }
 
-  /// Keeps a machine in its tier's entry point while the machine is serving. Does nothing if the
-  /// tier has no entry point.
+  /// Updates the list of hosts that accept requests for the machine's tier, so that the machine is
+  /// listed only while it is serving. Does nothing if the tier has no such list.
   mutating func updateEntryPoint(of id: NodeID) {
     let (location, tier) = (Int(hosts[id.index].location), hosts[id.index].tier)
     guard let index = entryPoints[location].firstIndex(where: { $0.tier == tier }) else { return }
@@ -98,9 +100,10 @@ extension World {
     if hosts[id.index].phase == .serving { entryPoints[location][index].hosts.append(id) }
   }
 
-  /// Returns the next host for a request that is in `location` and has passed the tier with this
-  /// catalog index. A request first passes the resolvers and CDN edges near the users. It then
-  /// passes the reverse proxy and the load balancer of the data center that serves `origin`.
+  /// Returns the host that a request goes to next. The request is in `location`, and `tier` is the
+  /// index in `TierCatalog` of the last tier that it passed. A request first passes the DNS
+  /// resolvers and CDN edges near the users. It then passes the reverse proxy and the load balancer
+  /// of the data center that serves `origin`.
   func nextHop(after tier: Int, in location: Int, toward origin: Int, for request: UInt32) -> NodeID
   {
     for entryPoint in entryPoints[location]

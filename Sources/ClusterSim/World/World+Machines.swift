@@ -1,13 +1,15 @@
 // Looks up machines by kind and location.
 extension World {
-  /// Adds a host to the current tier, as a machine that can be removed and resized.
+  /// Adds a host for a tier such as the CDN, and marks it as a machine that the user can remove or
+  /// resize.
   mutating func addMachine(_ name: String, _ kind: MachineKind, location: Int) -> NodeID {
     let id = addHost(name, .tier, location: location)
     hosts[id.index].machineKind = kind
     return id
   }
 
-  /// The machines of one kind that have not left, oldest first.
+  /// The machines of one kind that are still part of the system, oldest first. This includes
+  /// machines that are starting or draining.
   func machines(_ kind: MachineKind, in location: Int? = nil) -> [NodeID] {
     hosts.indices.filter {
       hosts[$0].machineKind == kind && hosts[$0].state != .left
@@ -30,7 +32,8 @@ extension World {
     staying(kind, in: location).filter { hosts[$0.index].phase != .starting }
   }
 
-  /// The largest number of installed machines of one kind in any location.
+  /// Counts the machines of one kind that have started and have not been removed, and returns the
+  /// highest count of any location.
   func installedPerLocation(_ kind: MachineKind) -> Int {
     clients.indices.map { installed(kind, in: $0).count }.max() ?? 0
   }

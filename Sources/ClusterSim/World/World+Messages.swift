@@ -15,8 +15,9 @@ extension World {
     dispatch(handle, message.kind, from: NodeID(message.from), to: NodeID(message.to))
   }
 
-  /// This function is not inlined, so that all senders share one copy of its code. It runs for
-  /// every message and should stay in the instruction cache.
+  /// Routes a stored message over the simulated network. This function is not inlined, so that all
+  /// senders share one copy of its code. It runs for every message and should stay in the
+  /// instruction cache.
   @inline(never)
   private mutating func dispatch(
     _ handle: UInt64, _ kind: MessageKind, from: NodeID, to: NodeID

@@ -78,7 +78,8 @@ extension World {
     }
   }
 
-  /// The replicas that a key will have once the current rebalancing has finished.
+  /// The replicas that a key will have once the current rebalancing has finished. Empty if no
+  /// rebalancing is in progress.
   func pendingReplicas(of key: UInt32) -> [NodeID] {
     pendingPlacement.map { replicas(of: key, in: $0) } ?? []
   }
@@ -115,7 +116,9 @@ extension World {
 
   // MARK: Availability
 
-  /// Whether a location's clients reach every node, and the ring isn't changing.
+  /// Whether every key is equally available to a location's clients. That is so if they can reach
+  /// every node, no rebalancing is in progress, and the consistency levels don't depend on
+  /// locations.
   func reachesAllNodes(for location: Int) -> Bool {
     pendingPlacement == nil && reach[location].count == ringMemberCount
       && settings.storage.requiredResponses(.read) != nil

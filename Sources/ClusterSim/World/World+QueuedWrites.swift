@@ -33,8 +33,8 @@ extension World {
     if let write = queuedWrites.store(key: key, value: value, storage) { finishIfComplete(write) }
   }
 
-  /// Called when neither the queue nor a consumer has a write anymore. The write is lost unless the
-  /// database has stored it.
+  /// Called when a write is no longer held by the message queue or by any consumer. The write is
+  /// lost unless the database has stored it.
   mutating func dropQueuedWrite(key: UInt32, value: UInt64) {
     guard let acknowledgment = queuedWrites.drop(key: key, value: value)?.acknowledgment else {
       return
@@ -42,7 +42,8 @@ extension World {
     reportLoss(key: key, value: value, acknowledged: acknowledgment.at)
   }
 
-  /// A write that is both acknowledged and stored is tracked like any other acknowledged write.
+  /// Once a queued write is both acknowledged to its client and stored in the database, starts
+  /// tracking it like any other acknowledged write.
   private mutating func finishIfComplete(_ write: QueuedWrites.Write) {
     guard let client = write.acknowledgment, let storage = write.storage else { return }
     let operation = Operation(

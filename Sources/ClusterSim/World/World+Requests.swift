@@ -59,8 +59,8 @@ extension World {
 
   // MARK: Traces and samples
 
-  /// Records the coordinator in the request's trace. Returns the trace, or 0 if the client has
-  /// given up.
+  /// Records the coordinator in the request's trace. Returns the trace's ID. Returns 0 if the
+  /// client has given up, unless the history is being exported.
   @inline(__always)
   mutating func traceCoordination(_ request: Message, by node: NodeID, needed: Int) -> UInt64 {
     guard !traces.hasEnded(request.trace) else {
@@ -90,7 +90,8 @@ extension World {
   /// The name of a key by its number.
   func keyName(_ key: UInt32) -> String { keys.names[Int(key)] }
 
-  /// Records a step of the operation with this handle, if it is still in progress.
+  /// Adds a step to the trace of the operation with this handle, if the operation is still in
+  /// progress.
   mutating func traceStep(
     _ operation: UInt64, _ what: TraceStep.Kind, by host: NodeID, to: NodeID? = nil
   ) {
@@ -100,7 +101,8 @@ extension World {
       operations[operation].trace, what, by: host, to: to, at: now.nanoseconds)
   }
 
-  /// Records a hop of the operation with this handle, if it is still in progress.
+  /// Adds a hop to the route of the operation with this handle, if the operation is still in
+  /// progress.
   mutating func extendRoute(of operation: UInt64, from sender: NodeID, to receiver: NodeID) {
     guard operations.contains(operation) else { return }
     operations[operation].route.extend(from: sender, to: receiver)

@@ -18,9 +18,8 @@ struct World {
   var hosts = ExclusiveArray<Host>()
   var members: ContiguousArray<Member?> = []
   var census = BeliefCensus()
-  /// For each location, the working storage nodes that the location's clients can use. The clients
-  /// use the best coordinator that they can reach, so these are the nodes that this coordinator can
-  /// reach.
+  /// For each location, the working storage nodes that its clients can use. These are the nodes
+  /// that are reachable from the best coordinator available to those clients.
   var reach: [NodeSet] = []
   /// For each location, the location of the best coordinator available to its clients.
   var coordinatorLocations: [Int] = []
@@ -40,13 +39,16 @@ struct World {
   /// The catalog indexes of the tiers that web servers call for each request, in ascending order.
   var calledTiers: [UInt16] = []
   var writeQueue: WriteQueue?
-  /// Each user's sticky web server. Empty without sticky sessions.
+  /// For each user, the web server to which a sticky session binds that user. Empty without sticky
+  /// sessions.
   var cookies: [NodeID?] = []
-  /// The work that the current event has deferred.
+  /// Follow-up work that components have requested during the current event. It runs when the event
+  /// ends.
   var deferred = Deferred()
   /// When the last fault ended, in nanoseconds, or `.max` while a fault is active.
   var faultFreeSince: Int64 = 0
-  /// The tier that is running now; messages and timers that it creates are addressed to it.
+  /// The index of the tier whose code is executing now. New tier messages and timers are addressed
+  /// to this tier.
   var currentTier: UInt16 = 0
 
   var network = Network()
@@ -57,9 +59,9 @@ struct World {
   var networkStream: RandomStream
   var replicaDelayStream: RandomStream
   var messageCount = MessageCount()
-  /// The number of stream segments that were retransmitted. Datagrams that arrived twice are
-  /// counted in `duplicates`.
+  /// The number of times that a message was retransmitted over a connection.
   var retransmissions = 0
+  /// The number of datagrams that the network duplicated.
   var duplicates = 0
 
   // Clients and their requests in flight.

@@ -1,6 +1,7 @@
-/// ARC (Megiddo and Modha, FAST 2003, Figure 4). T1 holds objects requested once recently, and T2
-/// those requested again. B1 and B2 hold the keys evicted from them (ghosts). A miss on a ghost
-/// shifts T1's target size `p` in favor of the list that evicted the key.
+/// The Adaptive Replacement Cache, ARC (Megiddo and Modha, FAST 2003, Figure 4). The list T1 holds
+/// objects that were requested once recently, and T2 holds objects that were requested again. The
+/// ghost lists B1 and B2 hold the keys that were evicted from T1 and T2. A miss on a key in a ghost
+/// list gives more space to the list that evicted that key.
 struct AdaptiveReplacement: EvictionPolicy {
   private var links = LinkedNumbers()
   private var recent = LinkedNumbers.List()

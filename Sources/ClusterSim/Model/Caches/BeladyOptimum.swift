@@ -4,7 +4,7 @@
 public struct BeladyOptimum {
   private let requests: ContiguousArray<UInt32>
   private let keyCount: Int
-  /// For each request, the index of the next request for the same key, or `never`.
+  /// For each request, the index of the next request for the same key, or `never` if there is none.
   private let next: ContiguousArray<UInt32>
   private static let never = UInt32.max
 

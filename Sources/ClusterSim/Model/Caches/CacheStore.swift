@@ -13,7 +13,8 @@ struct CacheStore {
   private var slotByKey: ContiguousArray<Int32> = []
   private var eviction: Eviction
   private var victims: ContiguousArray<Int32> = []
-  /// Evicted keys that have not been popped yet; recorded only while `recordsEvictions` is set.
+  /// The evicted keys that `popEvicted` has not returned yet. Keys are added only while
+  /// `recordsEvictions` is set.
   private var evicted: ContiguousArray<UInt32> = []
   var recordsEvictions = false
   private(set) var count = 0
@@ -26,8 +27,8 @@ struct CacheStore {
 
   init(policy: Settings.Policy = .lru) { eviction = Eviction(policy) }
 
-  /// Looks up a key. An object that has reached the age `ttl` is dropped and counts as a miss. A
-  /// change of policy takes effect at once.
+  /// Looks up a key. An object that has reached the age `ttl` is dropped and counts as a miss. If
+  /// `policy` differs from the current eviction policy, the cache switches to it first.
   @inline(__always)
   mutating func get(
     _ key: UInt32, now: Int64, ttl: Int64, policy: Settings.Policy
@@ -49,7 +50,7 @@ struct CacheStore {
     return slots[Int(slotIndex)].entry
   }
 
-  /// Stores an object fetched after a miss, with age zero.
+  /// Stores an object that was fetched after a miss. Its TTL starts at `now`.
   @inline(__always)
   mutating func fill(_ key: UInt32, _ entry: Versioned, now: Int64, capacity: Int) {
     let present = slotIndex(of: key)
@@ -104,8 +105,8 @@ struct CacheStore {
   /// Removes and returns one of the recorded evicted keys.
   mutating func popEvicted() -> UInt32? { evicted.popLast() }
 
-  /// Counts a read served from the write buffer as a hit, and tells the eviction policy if the
-  /// object is still cached.
+  /// Counts a hit for a read that was served from a write-back cache's buffer of dirty keys. If the
+  /// key is also in the cache, the eviction policy is told of the hit.
   mutating func recordBufferHit(_ key: UInt32) {
     hits += 1
     let slotIndex = slotIndex(of: key)
@@ -125,8 +126,8 @@ struct CacheStore {
     count = 0
   }
 
-  /// Switches the policy and keeps the objects, inserting them in the order in which they were
-  /// stored.
+  /// Switches the eviction policy and keeps the cached objects. The new policy is told of the
+  /// objects in the order in which they were stored.
   private mutating func change(to policy: Settings.Policy) {
     eviction = Eviction(policy)
     let present = slots.indices.filter { slotByKey[Int(slots[$0].key)] == Int32($0) }

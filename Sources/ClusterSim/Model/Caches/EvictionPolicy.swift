@@ -16,7 +16,8 @@ protocol EvictionPolicy {
   /// Called when a stored object is requested.
   mutating func hit(_ slot: Int32)
 
-  /// Evicts objects, usually one. Called until a slot is free, and never on an empty cache.
+  /// Evicts objects, usually one. The cache calls this repeatedly until it has room, and never
+  /// while it is empty.
   mutating func evict(capacity: Int, into victims: inout ContiguousArray<Int32>)
 
   /// Called when an object expires or is invalidated by a write.
@@ -115,7 +116,7 @@ extension Settings.Policy {
     case .lru: "evicts the least recently used object"
     case .fifo: "evicts the oldest object"
     case .lfu: "evicts the object with the fewest requests since it was cached"
-    case .clock: "like fifo, but an object that was requested gets a second chance"
+    case .clock: "like fifo, but an object that had a hit gets a second chance"
     case .sieve:
       "scans from oldest to newest, and evicts objects that had no hit since the last scan"
     case .s3fifo: "new objects enter a small queue; only those requested again reach the main one"

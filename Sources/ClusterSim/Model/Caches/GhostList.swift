@@ -1,4 +1,4 @@
-/// Keys of evicted objects, oldest first, without the objects.
+/// The keys of recently evicted objects, oldest first. The objects themselves are not kept.
 struct GhostList {
   private var links = LinkedNumbers()
   private var queue = LinkedNumbers.List()

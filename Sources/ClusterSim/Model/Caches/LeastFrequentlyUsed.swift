@@ -47,8 +47,8 @@ struct LeastFrequentlyUsed: EvictionPolicy {
     if groups[Int(group)].queue.count == 0 { removeGroup(group) }
   }
 
-  /// Finds or creates the group of objects with this request count. In the list of groups, it
-  /// belongs right after `before`.
+  /// Finds or creates the group of objects with this request count. Groups are sorted by count, and
+  /// `before` is the group that must precede this one.
   private mutating func group(of count: Int, after before: Int32) -> Int32 {
     let next = before == LinkedNumbers.none ? minGroup : groups[Int(before)].higher
     if next != LinkedNumbers.none, groups[Int(next)].count == count { return next }

@@ -73,8 +73,8 @@ struct TwoQueues {
     hits[Int(slot)] = 0
   }
 
-  /// Evicts the oldest object in the main queue whose counter is 0. Older objects have their
-  /// counter decremented and move to the back of the queue.
+  /// Evicts the oldest object in the main queue whose hit counter is 0. Each object that is passed
+  /// over has its counter decremented and moves to the back of the queue.
   mutating func evictMain(into victims: inout ContiguousArray<Int32>) {
     guard main.count > 0 else { return }
     while hits[Int(main.oldest)] > 0 {

@@ -21,7 +21,7 @@ public enum Action: Hashable, Sendable {
   case partition(PartitionShape)
   /// Every host of a location, or of a zone, dies at once.
   case outage(location: String)
-  /// Ends the fault with this number; nil ends every link fault and outage.
+  /// Ends the fault with this number. If `fault` is nil, ends every link fault and every outage.
   case heal(fault: Int?)
   // The cases from `coldCache` to `hotKey` change the load.
   case coldCache(location: String?)
@@ -38,7 +38,8 @@ public enum Action: Hashable, Sendable {
   /// Makes the node the primary of a group. If `group` is nil, promotes the node in each of its
   /// groups that lost its primary, or in all of its groups if none did.
   case promote(node: String, group: Int?)
-  /// Splits a hot key into `replicas` subkeys to spread its reads. A value of 1 ends the split.
+  /// Splits a hot key into `replicas` subkeys to spread its reads. Setting `replicas` to 1 undoes
+  /// the split.
   case split(key: String, replicas: Int)
   /// Splits a shard in two. Both halves stay in the same replica group. Shards are numbered from 1,
   /// and nil means the busiest shard.
@@ -59,8 +60,9 @@ public enum Action: Hashable, Sendable {
   case tier(verb: String)
   /// Changes `workload.rate` linearly until it reaches `rate`, and then leaves it there.
   case ramp(rate: Double, length: SimDuration)
-  // Changes a setting. The cases after this one perform a single read or write.
+  // Changes a setting.
   case set(path: String, value: String)
+  /// `read` and `write` perform a single client operation on a key.
   case read(key: String, via: String?)
   case write(key: String, via: String?)
 
@@ -117,7 +119,7 @@ public enum Action: Hashable, Sendable {
   }
 }
 
-// Classification of actions.
+// These properties tell which category an action belongs to.
 extension Action {
   public var endsFault: Bool {
     switch self {
@@ -126,7 +128,8 @@ extension Action {
     }
   }
 
-  /// Whether the action leaves all hosts and links unchanged.
+  /// Whether the action only changes a setting or performs a single read or write. Such an action
+  /// leaves all hosts and links unchanged.
   public var isSetting: Bool {
     switch self {
     case .ramp, .set, .read, .write: true

@@ -22,7 +22,7 @@ public enum Amount: Hashable, Sendable {
     value == value.rounded() && abs(value) < 1e15 ? "\(Int(value))" : "\(value)"
   }
 
-  /// The placeholder shown in the help.
+  /// The placeholder that stands for this amount in help text, such as `[xFACTOR]`.
   var form: String {
     switch self {
     case .factor: "[xFACTOR]"
@@ -46,8 +46,8 @@ public enum Amount: Hashable, Sendable {
     switch self {
     case .factor(let factor): (2...1000).contains(factor) ? nil : "a factor from x2 to x1000"
     case .share(let share): share > 0 && share <= 1 ? nil : "a share up to 100%"
-    case .time(let time): time > .zero && time <= .seconds(60) ? nil : "a time up to 60s"
-    case .offset(let time): abs(number) <= 3.6e12 ? nil : "at most an hour, not \(time)"
+    case .time(let time): time > .zero && time <= .seconds(60) ? nil : "a duration up to 60s"
+    case .offset(let time): abs(number) <= 3.6e12 ? nil : "an offset up to 1h, not \(time)"
     case .drift(let drift): abs(drift) <= 0.1 ? nil : "a drift up to 100000ppm"
     }
   }

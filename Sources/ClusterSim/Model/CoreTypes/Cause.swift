@@ -29,7 +29,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     case slow
     /// The host had more work than its workers could do.
     case overloaded
-    /// The host's queue filled while its workers waited for another data center.
+    /// The host's queue filled up because its workers were waiting for responses from another data
+    /// center.
     case distance
     case rateLimited = "rate-limited"
     /// A service that the web server called returned an error or timed out.
@@ -63,7 +64,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   }
 
   public private(set) var kind: Kind
-  /// Whether the request failed in a queue that was full of other requests with this cause.
+  /// Whether the request failed indirectly: it met a full queue, and this cause is what had filled
+  /// that queue with other requests.
   public internal(set) var isQueued = false
   private let hostNumber: UInt16
   private let faultNumber: Int16
@@ -103,7 +105,7 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   }
 }
 
-/// How many requests had one cause.
+/// The number of requests that failed or were stale for one particular cause.
 public struct CauseCount: Equatable, Sendable {
   public let cause: Cause
   public let count: Int

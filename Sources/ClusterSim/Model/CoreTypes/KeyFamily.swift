@@ -18,8 +18,8 @@ public enum KeyFamily: Int, CaseIterable, Sendable {
     self = family
   }
 
-  /// Returns the replica groups that store this family of keys, out of `count` groups. `count` must
-  /// be at least the number of families.
+  /// Returns the replica groups that store this family of keys (such as users or orders). `count`
+  /// is the total number of groups, and must be at least the number of families.
   func groups(of count: Int) -> [Int] {
     Array(stride(from: rawValue, to: count, by: Self.allCases.count))
   }

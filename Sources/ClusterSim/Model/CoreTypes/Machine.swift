@@ -4,7 +4,7 @@ public enum MachineKind: String, CaseIterable, Sendable {
   case sessionStore = "session-store"
   case dataCenter = "data-center"
 
-  /// The kind's name in a sentence.
+  /// The name of this kind of machine as it is written in messages, such as `web server`.
   public var noun: String {
     switch self {
     case .web: "web server"
@@ -18,7 +18,8 @@ public enum MachineKind: String, CaseIterable, Sendable {
     }
   }
 
-  /// The tier that the kind's machines belong to. A data center has machines of several tiers.
+  /// The tier that machines of this kind belong to. It is nil for a data center, which has machines
+  /// of several tiers.
   public var tier: SystemTier? {
     switch self {
     case .web: .web
@@ -51,11 +52,12 @@ public enum MachinePhase: UInt8, Sendable {
   case starting, serving
   /// The machine is being resized: it finishes its requests, stops and boots again.
   case restarting
-  /// The machine has been removed. It finishes its requests and then leaves.
+  /// The machine is being removed. It finishes its current requests and then leaves the system.
   case draining
 }
 
-/// The sizes in which machines can be rented. Each has twice the workers of the one before.
+/// The sizes in which machines can be rented. Each size has twice as many workers as the previous
+/// size.
 public enum MachineSize: String, CaseIterable, Sendable {
   case small, medium, large, xlarge
 

@@ -19,7 +19,7 @@ enum MessageKind: UInt8 {
   case treeRequest, treeReply, treeKeys, treeWanted
   // Messages between coordinators and replica groups.
   case raftRequest, logRead, logWrite, groupReply, groupRefused
-  /// A message between the servers of a group.
+  /// A replication or election message between the servers of a replica group.
   case log
   /// Messages that carry log entries, which the receiver must write to disk. The receiver of a
   /// `logShip` message applies its entries later.
@@ -115,7 +115,8 @@ extension MessageKind {
     }
   }
 
-  /// Whether another component must be notified when the message is duplicated or lost.
+  /// Whether the simulation must be told when the network duplicates or loses this message. That
+  /// applies to client writes, and to messages whose payload is stored elsewhere.
   var needsDeliveryTracking: Bool { isWriteRequest || carriesGossip || isBetweenServers }
 }
 
@@ -133,8 +134,8 @@ struct Message {
   /// In a cache server's reply, whether the value came from a database fetch that another request
   /// had started.
   var shared: Bool
-  /// The handle of the coordinated request, hint or transfer that the message belongs to. In a
-  /// client's request, it holds the operation's trace ID instead.
+  /// The handle of the coordinated request, hint or data transfer that the message belongs to. In a
+  /// client's request, this field holds the operation's trace ID instead.
   var handle: UInt64
   /// A handle chosen by the sender of a request, which comes back in the reply. In a gossip
   /// message, the tag identifies the payload instead. In a write to a replica, it holds the
@@ -192,13 +193,13 @@ extension Message {
   var waited: Int64? { handle > 0 ? Int64(truncatingIfNeeded: handle) - 1 : nil }
   /// The handle of the web server's record for the request that it is working on.
   var call: UInt64 { handle }
-  /// Whether the write has only reached the message queue so far. This applies to the successful
-  /// reply to a write.
+  /// In the successful reply to a write, whether the write is only in the message queue and has not
+  /// reached the database yet.
   var isQueued: Bool { entry.version == .none }
-  /// Whether the request reads a static file. This applies to a client's request to the web tier.
+  /// In a client's request to the web tier, whether the request is for a static file.
   var isStatic: Bool { shared }
-  /// The location that DNS chose. This applies to a client's request until it reaches a load
-  /// balancer.
+  /// The data center to which DNS directed a client's request. The value is valid only until the
+  /// request reaches a load balancer.
   var origin: Int? {
     get { slot == 0 ? nil : Int(slot) - 1 }
     set { slot = newValue.map { UInt8($0 + 1) } ?? 0 }
@@ -214,7 +215,7 @@ extension Message {
   /// replica's place, the node stores it as a hint.
   var intendedReplica: UInt16 { other }
   var writeTrace: UInt64 { tag }
-  /// When the replica replied.
+  /// In a replica's reply, the time at which the reply was sent, in nanoseconds.
   var repliedAt: Int64 { Int64(truncatingIfNeeded: tag) }
   var hint: UInt64 { handle }
   var transfer: UInt64 { handle }
@@ -229,7 +230,7 @@ extension Message {
   /// `.max` if it knows of none.
   var leader: UInt16 { other }
   var isReadRequest: Bool { other == 0 }
-  /// The snapshot transfer that the message belongs to.
+  /// The handle of the snapshot transfer that the message belongs to.
   var stream: UInt64 { handle }
 }
 
@@ -241,6 +242,6 @@ extension Message {
   var subject: UInt16 { other }
   /// In a SWIM message, the sequence number that matches an ack to its ping.
   var sequence: UInt64 { handle }
-  /// The incarnation of the node that the message is about.
+  /// In a membership message, the incarnation number of the node that the message is about.
   var incarnation: UInt64 { handle }
 }

@@ -1,8 +1,8 @@
 /// A set of hosts, iterated in ascending order of their numbers.
 ///
 /// The set uses one bit per host. Hosts below 64 are stored inline, so the sets of a small cluster
-/// allocate nothing. The array of further 64-bit words never ends in a zero word, so equal sets
-/// have equal representations.
+/// allocate nothing. The bits of higher-numbered hosts are in an array of 64-bit words. That array
+/// never ends in a zero word, so equal sets have equal representations.
 public struct NodeSet: Hashable, Sendable {
   private var low: UInt64 = 0
   private var high: ContiguousArray<UInt64> = []

@@ -36,7 +36,8 @@ extension EventKind {
 }
 
 extension MessageKind {
-  /// A short label for the message, and whether the key's name should follow it.
+  /// A short label for this kind of message. `isAboutKey` is true if the key's name should be shown
+  /// after the label.
   var summary: (text: String, isAboutKey: Bool) {
     switch self {
     case .clientRead, .cacheGet, .replicaRead, .pathRead, .webRead, .logRead: ("read", true)
@@ -58,8 +59,8 @@ extension MessageKind {
     case .pong, .probeReply, .swimAck: ("ping ack", false)
     case .swimNack: ("nack: also unreachable from here", false)
     case .gossip: ("heartbeats", false)
-    case .confirmRequest: ("is it still alive?", false)
-    case .confirmReply: ("its last known status", false)
+    case .confirmRequest: ("confirm suspicion", false)
+    case .confirmReply: ("last known status", false)
     case .log, .logAppend, .logShip, .logAnnounce, .logReplay: ("log entries", false)
     case .transfer, .snapshotChunk, .shardCopy: ("key transfer", false)
     case .transferAck, .snapshotAck: ("transfer ack", false)

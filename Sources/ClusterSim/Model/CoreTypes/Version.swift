@@ -1,12 +1,13 @@
-/// A last-write-wins version: a timestamp from the coordinator's clock, with its ID to break ties.
+/// A last-write-wins version: a timestamp from the coordinator's clock, with the coordinator's ID
+/// to break ties.
 struct Version: Comparable, Hashable {
   /// Nanoseconds on the clock of the coordinator that accepted the write.
   var time: Int64
   var node: UInt16
 
-  /// Lower than every version: the key does not exist.
+  /// The version of a key that does not exist. It sorts before every other version.
   static let none = Version(time: -1, node: 0)
-  /// The value that every key holds before the first write.
+  /// The version that every key has before its first write.
   static let initial = Version(time: 0, node: 0)
 
   @inline(__always)
@@ -14,8 +15,8 @@ struct Version: Comparable, Hashable {
     left.time != right.time ? left.time < right.time : left.node < right.node
   }
 
-  /// A single number that sorts like the version, for histories. It overflows after 13 virtual
-  /// days.
+  /// A single number that sorts in the same order as the version. Histories of operations use it.
+  /// It overflows after 13 days of virtual time.
   var ordinal: Int64 { time << 13 | Int64(node & 0x1FFF) }
 }
 

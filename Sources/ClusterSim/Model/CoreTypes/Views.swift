@@ -3,7 +3,8 @@
 
 public enum HostKind: UInt8, Sendable { case storage, cache, clients, balancer, web, tier, voter }
 
-/// The true state of a host, which nothing inside the simulation knows.
+/// The true state of a host. The other simulated hosts cannot see it, and must infer it from
+/// messages.
 public enum HostState: UInt8, Sendable {
   case up, killed, frozen
   /// The host has been drained and is no longer part of the system.
@@ -58,23 +59,23 @@ public struct HostView: Sendable {
   public let ringShare: Double
   /// The number of keys on the host's disk or, for a cache server, the number of objects in memory.
   public let keys: Int
-  /// The number of hints that this host holds for other hosts. The next field counts the hints that
-  /// other hosts hold for this one.
+  /// The number of hints that this host holds for other hosts.
   public let hintsHeld: Int
+  /// The number of hints that other hosts hold for this host.
   public let hintsAwaited: Int
-  /// The number of requests waiting in the host's queue. The next field counts the requests being
-  /// processed.
+  /// The number of requests waiting in the host's queue.
   public let queue: Int
+  /// The number of requests that the host is processing.
   public let busy: Int
   /// The fraction of time that the host's workers spent working rather than waiting, over roughly
   /// the last second.
   public let utilization: Double
   public let messagesIn: Int
   public let messagesOut: Int
-  /// The reads and writes that the host served as a replica, both in total and per second during
-  /// the last sampling interval.
+  /// The total numbers of reads and writes that the host has served as a replica.
   public let reads: Int
   public let writes: Int
+  /// The requests per second that the host served as a replica, averaged over three seconds.
   public let servedPerSecond: Double
   /// The requests per second that this node coordinated to completion during the last sampling
   /// interval.
@@ -83,8 +84,8 @@ public struct HostView: Sendable {
   /// sampling interval, or nil if none completed.
   public let p99: Double?
 
-  /// Hides the host's own faults from this view. To other hosts, a host that is slow, in gray
-  /// failure or has a skewed clock still appears healthy.
+  /// Makes this view show the host as other hosts see it. To them, a host appears healthy even if
+  /// it is slow, is in gray failure or has a skewed clock.
   public mutating func hideHostFault() {
     (slowFactor, gray, clockAhead) = (1, false, .zero)
   }
@@ -101,14 +102,16 @@ public struct CacheView: Sendable {
   public let evictions: Int
   public let expired: Int
   public let invalidated: Int
-  /// Misses that shared another request's fetch.
+  /// The number of cache misses that waited for another request's database fetch instead of
+  /// starting their own.
   public let coalesced: Int
   /// The number of values that this cache server stored although a newer write of the key had
   /// already been acknowledged.
   public let staleFills: Int
   /// For a write-back cache, the number of keys whose latest write the database has not yet
-  /// acknowledged. The next field counts the flushes sent to the database.
+  /// acknowledged.
   public let dirty: Int
+  /// The number of dirty keys that a write-back cache has sent to the database.
   public let flushes: Int
   /// The hit ratio in the last sampling interval, or NaN if there were no requests.
   public let recentRatio: Double
@@ -127,11 +130,11 @@ public struct FaultTimeline: Sendable {
   /// The time of the first correct suspicion: a live node suspected a host that it could not reach
   /// because of the fault.
   public internal(set) var firstSuspicion: Instant?
-  /// The time by which every live node had declared dead all the hosts that it could not reach
-  /// because of the fault.
+  /// The time by which the live nodes agreed on the fault: each had declared dead every host that
+  /// the fault had made unreachable from it.
   public internal(set) var agreement: Instant?
-  /// When the clients in every location had stopped using the servers that the fault made
-  /// unreachable.
+  /// The time by which clients in every location had stopped using the servers that were
+  /// unreachable because of the fault.
   public internal(set) var trafficMoved: Instant?
   /// The time at which recovery was complete: the fault had ended, every live node considered all
   /// reachable nodes alive, and no hints remained.

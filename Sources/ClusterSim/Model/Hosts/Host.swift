@@ -1,7 +1,7 @@
 /// A simulated process on its own machine. Killing the process loses its memory but not its disk.
 struct Host {
-  // The fields from here on are accessed for every message. They are declared first so that they
-  // share a cache line.
+  // The fields from `state` to `workerCount` are accessed for every message. They are declared
+  // first so that they share a cache line.
   var state = HostState.up
   let kind: HostKind
   let location: UInt16
@@ -13,10 +13,12 @@ struct Host {
   var epoch: UInt32 = 0
   var messagesIn = 0
   var messagesOut = 0
-  /// The machine's size. On a cache server, it scales the number of objects that fit.
+  /// The number of workers, which is the measure of a machine's size. On a cache server, it also
+  /// scales the number of objects that fit.
   var workerCount = MachineSize.small.workers
 
-  /// The kind of machine that `add` uses for this host, or nil if such hosts can't be added.
+  /// The kind of machine that this host is, as named in the `add` action. Nil if `add` can't create
+  /// hosts like this one.
   var machineKind: MachineKind?
   var phase = MachinePhase.serving
   let name: String
@@ -25,7 +27,7 @@ struct Host {
   var cacheIndex = 0
   /// A web server's index among all web servers.
   var webIndex = 0
-  /// The tier that the host belongs to, if its kind is `tier`.
+  /// The index in `TierCatalog` of the host's tier. It is valid only if `kind` is `.tier`.
   var tier: UInt16 = 0
   /// The host's index in its tier's own tables. For a cache server, this is its index among its
   /// location's cache servers.
@@ -50,11 +52,12 @@ struct Host {
   // The keys and values on the host's disk.
   var store = ReplicaStore()
   var hints = HintStore()
-  /// The writes that a kill would undo; empty if `storage.fsync` is on.
+  /// The writes that are not yet synced to disk, and are lost if the host is killed. Empty if
+  /// `storage.fsync` is on.
   var unsynced = UnsyncedWrites()
   var writes = WriteCounters()
-  /// The highest incarnation number that the host has used, so that it can restart with a higher
-  /// one.
+  /// The highest incarnation number that the host has used in the membership protocol. After a
+  /// restart, the host uses a higher number.
   var incarnation: UInt32 = 1
   /// The timestamp of the last version that this host issued as a coordinator. A coordinator never
   /// issues the same timestamp twice.
@@ -63,15 +66,16 @@ struct Host {
   /// The number of reads and writes that the host served as a replica.
   var readsServed = 0
   var writesServed = 0
-  /// The total number of requests that the host had served when metrics were last sampled. The next
-  /// field holds the counts of the last six sampling intervals, latest first.
+  /// The total number of requests that the host had served when metrics were last sampled.
   var servedBefore = 0
+  /// The number of requests served in each of the last six sampling intervals, latest first.
   var recentlyServed = SIMD8<UInt32>()
   /// Requests served per second: a three-second average, updated once a second.
   var lastServed = 0.0
-  /// Whether a hint replay is already scheduled.
+  /// Whether an event is already scheduled that will send this host's stored hints.
   var hintDrainArmed = false
-  /// The requests coordinated to completion since the last sample, and their latencies.
+  /// The number of requests that this host has finished coordinating since metrics were last
+  /// sampled. `coordinationTimes` holds their latencies.
   var coordinated = 0
   var coordinationTimes = RecentLatencies()
   var lastRate = 0.0
@@ -85,7 +89,8 @@ struct Host {
   /// The total work that the host's workers had started as of the last metrics sample, in
   /// nanoseconds.
   var sampledWork: Int64 = 0
-  /// When the work accepted by `World.spend` will be done, in nanoseconds.
+  /// The time in nanoseconds at which the host will have finished the CPU work that `World.spend`
+  /// has charged to it.
   var busyUntil: Int64 = 0
 
   init(
@@ -119,9 +124,10 @@ struct Host {
 struct ServicePool {
   var busy = 0
   var waiting = Fifo<UInt64>()
-  /// Replication jobs, which get the next free server ahead of the requests in `waiting`.
+  /// Replication jobs, which get the next free worker ahead of the requests in `waiting`.
   var urgent = Fifo<UInt64>()
-  /// The jobs started since `resetCounters`, and their total service time in nanoseconds.
+  /// The number of jobs started since `resetCounters` was last called. `worked` is their total
+  /// service time in nanoseconds.
   private(set) var begun = 0
   private(set) var worked: Int64 = 0
   /// The service time of the jobs started since the last sample, in nanoseconds.
@@ -196,7 +202,7 @@ struct ServicePool {
 struct HostClock {
   /// Nanoseconds ahead of true time.
   var offset: Int64 = 0
-  /// Nanoseconds gained per nanosecond.
+  /// The clock's drift rate: how many extra nanoseconds it gains per nanosecond of true time.
   var drift = 0.0
   var since: Int64 = 0
   /// The total time that the clock gained under earlier drift rates. Only the monotonic clock

@@ -8,7 +8,7 @@
 /// This is a class because Swift copies a large struct even when the struct is only read.
 public final class ClusterPlacement: Equatable, Sendable {
   public let scheme: PlacementScheme
-  /// The members, and their tokens.
+  /// The cluster's members and their tokens on the hash ring.
   let ring: HashRing
   /// The key ranges, or nil unless the scheme is `range`.
   let ranges: KeyRanges?
@@ -21,8 +21,9 @@ public final class ClusterPlacement: Equatable, Sendable {
   private let shares: [Double]
   /// The length of each precomputed preference list.
   let depth: Int
-  /// The points shown in the ring diagram: tokens in ascending order, each with its node. With the
-  /// `ring` scheme they are the virtual nodes. With other schemes they are the hashes of the keys.
+  /// The points of the ring diagram, as tokens in ascending order. `owners` holds each point's
+  /// node. With the `ring` scheme, the points are the virtual nodes. With other schemes, they are
+  /// the hashes of the keys.
   public let tokens: ContiguousArray<UInt64>
   public let owners: ContiguousArray<UInt16>
 
@@ -49,7 +50,8 @@ public final class ClusterPlacement: Equatable, Sendable {
     }
   }
 
-  /// - Parameter ranges: the ranges to keep; nil divides the keys again.
+  /// - Parameter ranges: the key ranges to use with the `range` scheme. If nil, new ranges are
+  ///   computed.
   convenience init(
     _ members: [HashRing.Member], _ rules: Rules, keys: KeyTable, ranges: KeyRanges? = nil
   ) {
@@ -61,7 +63,8 @@ public final class ClusterPlacement: Equatable, Sendable {
 
   /// Creates the placement from an existing ring of the members.
   ///
-  /// - Parameter known: the same placement with fewer keys, whose replicas are reused.
+  /// - Parameter known: an earlier version of this placement that covers fewer keys. Its replica
+  ///   lists are reused.
   init(
     _ ring: HashRing, _ rules: Rules, keys: KeyTable, ranges: KeyRanges? = nil,
     reusing known: ClusterPlacement? = nil
@@ -100,7 +103,8 @@ public final class ClusterPlacement: Equatable, Sendable {
     owners = ContiguousArray(order.map { replicas[$0 * depth] })
   }
 
-  /// The same placement, extended with the replicas of newly added keys.
+  /// Returns this placement extended with the replicas of any keys that were added since it was
+  /// built.
   func extended(_ keys: KeyTable) -> ClusterPlacement {
     scheme == .ring || slotCount == keys.count
       ? self : ClusterPlacement(ring, rules, keys: keys, ranges: ranges, reusing: self)
@@ -182,8 +186,8 @@ extension ClusterPlacement {
   private func changed(
     _ rules: Rules, keys: KeyTable, ring: HashRing, _ change: (KeyRanges) -> KeyRanges
   ) -> ClusterPlacement {
-    // Recompute the key ranges if they are still the initial, even division of the keys. Keep the
-    // existing ranges if any of them has been split.
+    // If the key ranges are still the initial, even division of the keys, they are recomputed.
+    // Otherwise the existing ranges are kept and adjusted.
     let kept = ranges.flatMap { $0.isDivided ? nil : change($0) }
     if rules.depth == self.rules.depth && rules.spread == self.rules.spread
       && rules.replicasPerLocation == self.rules.replicasPerLocation
@@ -209,7 +213,7 @@ extension ClusterPlacement {
     return HashRing(ring.members, depth, rules.spread, rules.replicasPerLocation, sorted: points)
   }
 
-  /// The ring that the members would have with another `ring.vnodes`.
+  /// Returns the hash ring that the same members would have if `ring.vnodes` were `tokensPerNode`.
   func ring(tokensPerNode: Int) -> HashRing {
     let members = ring.members.map { member in
       var member = member
@@ -220,7 +224,8 @@ extension ClusterPlacement {
       members, depth: depth, spread: rules.spread, replicasPerLocation: rules.replicasPerLocation)
   }
 
-  /// How uneven the members' shares of the ring would be with another `ring.vnodes`.
+  /// Returns how uneven the members' shares of the hash ring would be if `ring.vnodes` were
+  /// `tokensPerNode`.
   public func spread(tokensPerNode: Int) -> ShareSpread {
     let ring = tokensPerNode == rules.virtualNodes ? ring : ring(tokensPerNode: tokensPerNode)
     return ShareSpread(ring.members.map { ring.share(of: $0.node) }, weights: nodes.map(\.weight))

@@ -24,13 +24,14 @@ struct GroupShards: Equatable {
   }
   struct Entry: Equatable {
     let shard: Int
-    /// The number of shards that existed when this log entry was proposed. A child shard with a
-    /// lower number had already been split off by then, so the entry does not apply to that child.
+    /// The number of shards that existed when this log entry was proposed. The entry applies to its
+    /// shard and to shards that were split off later. Those shards have this number or a higher
+    /// one.
     var known = 0
     var ownership: Ownership
-    /// The number of the shard's latest move. The next field holds the last step of that move that
-    /// this replica group has applied.
+    /// The number of the shard's latest move.
     var move: UInt32
+    /// The last step of the shard's latest move that this replica group has applied.
     var step: Step
     /// The number of the move that brought the shard to this replica group, or 0 if the shard has
     /// never moved. Log positions in different groups are not comparable. This number makes
@@ -48,7 +49,7 @@ struct GroupShards: Equatable {
   /// always kept. An older entry is kept as long as it still applies to a child shard that was
   /// split off.
   private(set) var entries: [Entry] = []
-  /// The highest shard number that any entry has referred to.
+  /// The highest shard number for which this group has ever stored an entry.
   private(set) var maxShard = -1
 
   /// Creates the state of an initial group, which owns the shard with the group's own number.
@@ -57,8 +58,8 @@ struct GroupShards: Equatable {
   /// Creates the state of a group that owns no shard.
   init() { firstShard = nil }
 
-  /// The group's latest entry for a shard. If there is none, returns the entry that covered its
-  /// parent at the time of the split.
+  /// The group's latest entry for a shard. If there is none, returns the entry that applied to the
+  /// parent shard when this shard was split off.
   ///
   /// - Parameter parents: for each shard, the shard that it was split from.
   func entry(of shard: Int, parents: ContiguousArray<UInt16>) -> Entry {
@@ -93,9 +94,10 @@ struct GroupShards: Equatable {
     return own.move > move || own.move == move && own.step.rawValue >= step.rawValue
   }
 
-  /// Applies a step of a move; ignored if it is not the next one.
+  /// Applies one step of a shard move. A step that is repeated or out of order is ignored.
   ///
-  /// - Parameter generation: the generation that `own` begins; nil for the move's number.
+  /// - Parameter generation: for the `own` step, the shard's new `Entry.generation`. If nil, the
+  ///   move's number is used.
   mutating func apply(
     _ step: Step, of move: UInt32, _ shard: Int, known: Int, parents: ContiguousArray<UInt16>,
     generation: UInt32? = nil

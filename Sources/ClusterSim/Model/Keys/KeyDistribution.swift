@@ -120,7 +120,7 @@ public struct KeySampler: Sendable {
 }
 
 extension Settings {
-  /// The distributions that a setting can select.
+  /// The values of the `workload.distribution` setting.
   public enum KeyChoice: String, CaseIterable, Sendable { case zipf, uniform, hot }
 }
 

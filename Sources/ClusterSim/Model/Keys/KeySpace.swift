@@ -42,7 +42,7 @@ public struct KeySpace: Sendable {
   public static func position(ofToken token: UInt64) -> Double { Double(token >> 11) * 0x1p-53 }
 }
 
-/// A change of the placement that is in progress or has finished.
+/// A change in which nodes store which keys. The change may be in progress or finished.
 public struct Rebalance: Sendable {
   /// The joining node and the leaving node. Both are nil if the scheme was changed or a range was
   /// split.

@@ -1,4 +1,5 @@
-/// The names of keys and their tokens on the ring. Everywhere else a key is a small number.
+/// The names of keys and their tokens on the ring. The rest of the simulation identifies a key by
+/// its index in this table.
 struct KeyTable {
   /// The maximum number of keys in a cluster.
   static let limit = 2_000_000
@@ -25,7 +26,7 @@ struct KeyTable {
     }
   }
 
-  /// Keys with these names, which must be distinct.
+  /// Creates a table of keys with these names, which must be distinct.
   init(names: some Sequence<String>) {
     for name in names { _ = intern(name) }
   }

@@ -25,9 +25,10 @@ struct ShardDirectory: Equatable, Sendable {
   /// Shard numbers, sorted by start position.
   private(set) var order: [Int] = []
 
-  /// Starts with one shard per group.
+  /// Creates a directory with one shard per replica group.
   ///
-  /// - Parameter names: the existing keys, which `range` divides evenly.
+  /// - Parameter names: the names of the existing keys. Range sharding divides them evenly among
+  ///   the groups.
   init(_ sharding: Settings.Sharding, groups: Int, names: ContiguousArray<String>) {
     precondition(groups > 0)
     self.sharding = sharding

@@ -9,7 +9,8 @@ extension ShardedKeys {
   }
 
   /// Returns the next move that spreads the keys more evenly over the first `groups` groups, or nil
-  /// if the spread is within 2% of even. The remaining groups give away all of their shards.
+  /// if the spread is within 2% of even. Groups with higher numbers are being removed, so they give
+  /// away all of their shards.
   func nextTransfer(toBalance groups: Int) -> Transfer? {
     let sizes = sizes
     var held = [Int](repeating: 0, count: directory.groups)
@@ -29,8 +30,9 @@ extension ShardedKeys {
     } else if wanted <= 0 || !canSplit {
       return Transfer(shard: own[0], keys: nil, target: target)
     }
-    // Moving a whole shard keeps the directory small. A group that stays must not fall below its
-    // share, or it would take the same keys back.
+    // Prefer to move a whole shard, because a split enlarges the directory. Unless the source group
+    // is being removed, it must keep its fair share of the keys. Otherwise the next move would
+    // return the same keys to it.
     let limit = min(wanted + tolerance, leaving == nil ? held[source] - share : .max)
     if let whole = own.last(where: { sizes[$0] <= limit && (sizes[$0] > 0 || leaving != nil) }) {
       return Transfer(shard: whole, keys: nil, target: target)

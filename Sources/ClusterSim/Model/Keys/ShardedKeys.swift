@@ -2,17 +2,18 @@
 /// shard directory, but a node may hold a stale copy.
 struct ShardedKeys {
   private(set) var directory: ShardDirectory
-  /// The shard directory that is known to every host, and the latest directory that each host has
-  /// received (nil if it has received none).
+  /// The shard directory that a host uses until it receives a newer one.
   private var first: ShardDirectory
+  /// The latest shard directory that each host has received, or nil if the host has received none.
   private(set) var routes: ContiguousArray<ShardDirectory?> = []
   /// Each key's shard, indexed by key number.
   private(set) var shardOfKey: ContiguousArray<UInt16> = []
   /// For each shard, the groups that have owned it, ending with the current owner.
   private var owners: [[UInt16]] = []
 
-  /// For each shard: the requests served in total, the total as of the last sample, and the rate
-  /// per second during that sample.
+  /// Request counts, indexed by shard. `served` is the current total, and `servedBefore` is the
+  /// total when metrics were last sampled. `rates` holds the requests per second in the last
+  /// sampling interval.
   private var served: [Int] = []
   private var servedBefore: [Int] = []
   private(set) var rates: [Double] = []
@@ -39,7 +40,7 @@ struct ShardedKeys {
     return route(of: node).group(of: Int(shardOfKey[Int(key)]), parents: directory)
   }
 
-  /// The directory as a node knows it.
+  /// Returns a node's own copy of the shard directory, which may be stale.
   func route(of node: NodeID) -> ShardDirectory {
     node.index < routes.count ? routes[node.index] ?? first : first
   }
@@ -58,7 +59,8 @@ struct ShardedKeys {
     ContiguousArray(directory.shards.map { UInt16($0.parent) })
   }
 
-  /// The keys of a shard, in the order in which a split divides them.
+  /// Returns the keys of a shard, sorted by their position in the key space. A split divides the
+  /// shard in this order.
   func keys(of shard: Int, _ keys: KeyTable) -> [UInt32] {
     let own = shardOfKey.indices.filter { shardOfKey[$0] == shard }.map { UInt32($0) }
     let positions = own.map { (key: $0, position: position(of: $0, keys)) }
@@ -92,8 +94,8 @@ struct ShardedKeys {
 
   mutating func addGroup() { directory.groups += 1 }
 
-  /// Removes the last group, which must own no shard. Every host gets the current directory,
-  /// because a stale one could name that group.
+  /// Removes the last group, which must own no shard. Every host gets the current shard directory
+  /// at once, because a stale copy could route requests to the removed group.
   mutating func removeLastGroup() {
     directory.groups -= 1
     first = directory

@@ -1,7 +1,7 @@
 /// How a load balancer chooses among the web servers that it considers healthy.
 ///
 /// To add a policy, implement `BalancerRule` in a new file and add a case here and to `rule`. The
-/// setting, its help and the tests follow from the cases.
+/// setting's values, its help text and the tests are derived from the list of cases.
 public enum BalancerPolicy: String, CaseIterable, Sendable {
   case roundRobin = "round-robin"
   case random
@@ -63,7 +63,8 @@ struct BalancerPool {
 
   mutating func markUnhealthy(_ index: Int) { healthy.removeAll { $0 == index } }
 
-  /// The next healthy server after the last one, wrapping around.
+  /// Returns the next healthy server after the one that was chosen last, wrapping around at the
+  /// end.
   mutating func nextRoundRobin() -> Int {
     last = healthy.first { $0 > last } ?? healthy[0]
     return last

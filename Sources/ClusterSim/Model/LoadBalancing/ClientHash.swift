@@ -1,6 +1,6 @@
-/// Pins each client to one server by rendezvous hashing (Thaler and Ravishankar 1998): the healthy
-/// server with the highest score for that client. When a server is marked unhealthy, only its
-/// clients move.
+/// Pins each client to one server by rendezvous hashing (Thaler and Ravishankar 1998). Each client
+/// gets the healthy server with the highest hash score for that client. When a server is marked
+/// unhealthy, only that server's clients move.
 enum ClientHash: BalancerRule {
   static let meaning = "a client always gets the same server, unless that server is down"
 

@@ -23,7 +23,8 @@ struct CauseRecord: Equatable, Sendable {
         return
       }
     }
-    // Expired entries are dropped in batches, because each removal moves all the others.
+    // Expired entries are dropped in batches, because each removal shifts all the remaining
+    // entries.
     if let first = entries.first, Int(first.slice) < slice - OutcomeRecord.capacity * 5 / 4 {
       entries.removeAll { Int($0.slice) <= slice - OutcomeRecord.capacity }
     }

@@ -3,7 +3,8 @@ public enum FailureReason: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   /// The coordinator believed too few replicas were alive and did not try, so the operation had no
   /// effect.
   case notEnoughReplicas
-  /// Too few replicas replied to the coordinator in time. Some may have applied a write.
+  /// Too few replicas replied to the coordinator in time. If the request was a write, some replicas
+  /// may still have applied it.
   case timeout
   /// The client timed out waiting for a response.
   case noAnswer
@@ -58,9 +59,9 @@ public struct ClientMetrics: Sendable {
   /// The staleness of stale reads: the time from when the returned value was overwritten to when
   /// the read began.
   public internal(set) var staleness = LatencyHistogram()
-  /// The maximum number of completed versions by which a stale read lagged.
+  /// The largest number of acknowledged writes that any one stale read missed.
   public internal(set) var versionsBehind = 0
-  /// A histogram of stale reads by how many completed versions they were behind: 1, 2, and so on,
+  /// A histogram of stale reads by how many acknowledged writes each one missed: 1, 2, and so on,
   /// up to 8 or more.
   public internal(set) var staleByVersions = [Int](repeating: 0, count: AcknowledgedWrites.depth)
   /// The number of writes that were acknowledged although last-write-wins had already discarded
@@ -68,9 +69,10 @@ public struct ClientMetrics: Sendable {
   public internal(set) var conflicts = 0
   /// Failure counts, indexed by `FailureReason.rawValue`.
   public internal(set) var failures = [Int](repeating: 0, count: FailureReason.allCases.count)
-  /// Failures and stale reads, indexed by `Cause.Kind.index`.
+  /// The number of failures and stale reads for each kind of cause, indexed by `Cause.Kind.index`.
   var causes = [Int](repeating: 0, count: Cause.Kind.allCases.count)
-  /// Retries sent, and retries that the retry budget denied.
+  /// The number of retries sent. `retriesRefused` counts the retries that were not sent because the
+  /// retry budget was used up.
   public internal(set) var retries = 0
   public internal(set) var retriesRefused = 0
   public internal(set) var cacheHits = 0

@@ -56,8 +56,8 @@ struct DelaySamples {
   }
 
   /// The delay histograms, indexed by the type of message (write, acknowledgment, read or response)
-  /// and then by pair of locations. Each type has one extra entry at the end, for a replica on the
-  /// coordinator's own host.
+  /// and then by pair of locations. After the pairs, each type has one more histogram, for replicas
+  /// that are on the coordinator's own host.
   private var histograms: ContiguousArray<Histogram> = []
   private var locations = 1
 

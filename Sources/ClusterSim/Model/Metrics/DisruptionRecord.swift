@@ -1,9 +1,9 @@
 /// Records when each location's clients were disrupted. It is used in forks (copies of the run),
 /// and starts recording when the fork is created.
 ///
-/// A request is disrupted if its first attempt fails or if it stalls. Counting only failed requests
-/// would miss a pause or report it far too late, because database drivers hide a failover behind
-/// long timeouts and retries.
+/// A request is disrupted if its first attempt fails or if it takes longer than `stallTime`.
+/// Counting only failed requests would miss a pause or report it far too late, because database
+/// drivers hide a failover behind long timeouts and retries.
 struct DisruptionRecord: Sendable {
   struct Slice: Sendable {
     var sent = 0
@@ -31,8 +31,8 @@ struct DisruptionRecord: Sendable {
     count(\.sent, of: operation, at: operation.invoked)
   }
 
-  /// Records a successful request. If the request had stalled, the outage that delayed it is taken
-  /// to end now.
+  /// Records a successful request. If its first attempt took longer than `stallTime`, the request
+  /// also counts as disrupted at `now`, which is taken as the end of the outage.
   @inline(never)
   mutating func succeeded(_ operation: Operation, at now: Int64) {
     count(\.succeeded, of: operation, at: now)
@@ -41,8 +41,9 @@ struct DisruptionRecord: Sendable {
     }
   }
 
-  /// Records a failed attempt. If the request had stalled, the disruption is dated to when the
-  /// request was sent, because the failure says nothing about later times.
+  /// Records a failed first attempt as a disruption. If the attempt took `stallTime` or longer, the
+  /// disruption is recorded at the time of sending. Such a slow failure does not show that the
+  /// outage lasted until `now`.
   @inline(never)
   mutating func attemptFailed(_ operation: Operation, at now: Int64) {
     guard operation.attempt == 0 else { return }

@@ -3,7 +3,7 @@ public struct LogEntry: Sendable, Equatable {
   public let at: Instant
   public let kind: Kind
   public let text: String
-  /// The trace of the related operation, if any.
+  /// The trace number of the client operation that this line is about, if any.
   public var operation: UInt64?
 
   public enum Kind: UInt8, Sendable {
@@ -34,7 +34,8 @@ public struct EventLog: Sendable {
   static let capacity = 512
   private var ring: [LogEntry] = []
   private var start = 0
-  /// Buffers every entry until it is drained; nil unless the log is being recorded.
+  /// A buffer that keeps log entries until they are exported. It is nil unless the log is being
+  /// recorded.
   var recorder: RunRecorder<LogEntry>?
   /// The number of entries ever logged.
   public private(set) var total = 0

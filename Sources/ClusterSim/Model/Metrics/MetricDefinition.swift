@@ -17,10 +17,12 @@ public struct MetricDefinition<Owner>: Sendable {
   /// The name used in conditions.
   public let name: String
   /// The metric's path in the JSON report. For example, `failures.timeout` is the key `timeout` in
-  /// the object `failures`. The path is empty if other JSON fields already hold this value.
+  /// the object `failures`. The path is empty if the report omits the metric because other fields
+  /// already give its value.
   public let key: String
   /// The metric's name in the exported metrics file, with any labels, such as
-  /// `operations{outcome=ok}`. The name is empty if other metrics already hold this value.
+  /// `operations{outcome=ok}`. The name is empty if the file omits the metric because other metrics
+  /// already give its value.
   public let metric: String
   public let unit: MetricUnit
   /// Whether the value only ever increases.
@@ -62,8 +64,9 @@ public struct MetricDefinition<Owner>: Sendable {
     MetricDefinition(name, .count, key: key, metric: metric, meaning) { Double(value($0)) }
   }
 
-  /// Defines quantiles or the mean of a histogram: `reads.p50`, `reads.p99`. The metrics file
-  /// exports histograms as summaries instead.
+  /// Defines one metric for each requested statistic of a latency histogram, such as `reads.p50`
+  /// and `reads.p99`. These metrics are left out of the exported metrics file, which has a summary
+  /// of the histogram instead.
   static func latencies(
     _ name: String, _ parts: [String] = ["p50", "p99", "p999"], key: String, _ meaning: String,
     _ histogram: @escaping @Sendable (Owner) -> LatencyHistogram

@@ -23,7 +23,8 @@ public struct Metrics: Sendable {
   public private(set) var droppedPhases = 0
   public private(set) var recentTotal = RecentSeries()
   public private(set) var recent: [RecentSeries]
-  /// Latencies of the requests that replicas served.
+  /// The client-side latencies of the reads that the database served, as opposed to a cache.
+  /// `writing` holds the same for writes.
   private(set) var reading = LatencyTotals()
   private(set) var writing = LatencyTotals()
   private(set) var servedByCaches = 0
@@ -68,7 +69,8 @@ public struct Metrics: Sendable {
     current = Phase(from: .zero, label: "before", locations: count)
   }
 
-  /// Starts collecting metrics for a new location. Its history shows no requests.
+  /// Starts collecting metrics for a new location. The time before the location existed is recorded
+  /// as having no requests.
   mutating func addLocation() {
     past.append(ClientMetrics())
     windows.append(Window())

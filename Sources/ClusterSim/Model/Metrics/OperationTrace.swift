@@ -17,11 +17,13 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public struct Target: Sendable, BitwiseCopyable {
     private enum Kind: UInt8 { case none, acknowledged, found, refused }
     public internal(set) var node: NodeID
-    /// The replica that this node is a fallback for, or the node itself if it is a replica.
+    /// The replica that the request was meant for. It differs from `node` only if `node` is a
+    /// fallback that stands in for that replica.
     public internal(set) var intendedReplica: NodeID
     private var kind = Kind.none
     /// Whether the reply counts toward the read or write quorum. It doesn't count if the node is a
-    /// future replica that is still receiving the key's data.
+    /// future replica that is still receiving the key's data, or if the consistency level counts
+    /// only replicas in the coordinator's location and the node is elsewhere.
     public internal(set) var counts: Bool
     /// Whether the coordinator later sent this replica a read repair.
     public internal(set) var repaired = false
@@ -88,7 +90,7 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var needed: UInt8 = 0
   /// How many replicas were contacted; only the first `Self.maxTargets` are recorded.
   public internal(set) var targetCount: UInt8 = 0
-  /// The client's failed attempts before the current one.
+  /// The number of attempts that failed before the current attempt.
   public internal(set) var attempt: UInt8 = 0
   /// The index of the last `TraceStep` recorded for this operation, or -1 if there is none.
   var lastStep: Int32 = -1

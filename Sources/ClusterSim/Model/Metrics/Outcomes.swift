@@ -16,8 +16,8 @@ public struct Outcomes: Equatable, Sendable {
   /// The number of retries. Every attempt after an operation's first attempt is a retry.
   public internal(set) var retries = 0
 
-  /// The grace period: the `old_reads` and `old_share` metrics ignore reads that are stale by no
-  /// more than this.
+  /// The staleness that some metrics tolerate. The `old_reads` and `old_share` metrics count a
+  /// stale read only if its value had been overwritten for longer than this.
   public static let grace = SimDuration.milliseconds(100)
   public static let slowAfter = SimDuration.milliseconds(100)
 

@@ -6,18 +6,19 @@ public struct PastAction: Sendable {
   public let isPlanned: Bool
   /// The request outcomes in all locations, from the start of the run until the action.
   public let before: Outcomes
-  /// The number of keys whose replicas had diverged, and the number of writes that nodes had
-  /// missed, just before the action.
+  /// The number of keys whose replicas had diverged just before the action.
   public let differingKeys: Int
+  /// The number of hints that were waiting for delivery just before the action.
   public let pendingHints: Int
   /// The number of acknowledged writes that had been lost before the action.
   public let lostWrites: Int
-  /// The total of `Simulation.lostWork` before the action. The total includes work lost by tiers.
+  /// The value of `Simulation.lostWork` just before the action. It includes work that was lost
+  /// outside the database, in tiers such as the message queue.
   public let lostWork: Int
   /// The number of key replicas that had been moved before this action because nodes joined or
   /// left.
   public let keysMoved: Int
 
-  /// How many actions are kept.
+  /// The maximum number of past actions that the simulation remembers.
   static let capacity = 64
 }

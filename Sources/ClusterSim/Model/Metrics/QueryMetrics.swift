@@ -3,7 +3,7 @@ public struct QueryMetrics: Sendable, Equatable {
   public internal(set) var begun = 0
   public internal(set) var ok = 0
   public internal(set) var failed = 0
-  /// The subqueries of finished queries, and how many of them succeeded.
+  /// The total number of subqueries in all finished queries. `partsOk` counts those that succeeded.
   public internal(set) var parts = 0
   public internal(set) var partsOk = 0
   /// The total number of messages between hosts for all successful queries. `groups` is the total

@@ -1,8 +1,8 @@
 /// A cache of the failure causes found for earlier requests, so that later requests with the same
 /// problem can reuse them.
 struct RecentCauses {
-  /// The cause of each host's request backlog, as of the start of the time interval numbered
-  /// `slice`.
+  /// For each host, the cause of its request backlog. The entries are valid only during the time
+  /// interval whose number is in `slice`.
   var backlogs: [NodeID: Cause?] = [:]
   /// The latest cause of failure for each key. A request may be waiting for another request to
   /// fetch the same key. If the waiting request fails, it is given this cause.

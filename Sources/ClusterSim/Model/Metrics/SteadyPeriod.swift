@@ -3,16 +3,18 @@
 /// current settings.
 public struct SteadyPeriod: Sendable, Equatable {
   public internal(set) var since = Instant.zero
-  /// Finished reads and writes, and how many of them succeeded.
+  /// The numbers of finished reads and writes. `readsOK` and `writesOK` count those that succeeded.
   public internal(set) var reads = 0
   public internal(set) var readsOK = 0
   public internal(set) var writes = 0
   public internal(set) var writesOK = 0
-  /// Successful reads that no cache served, and how many of them were stale.
+  /// The number of successful reads that the database served, as opposed to a cache. `staleReads`
+  /// counts those that were stale.
   public internal(set) var storeReads = 0
   public internal(set) var staleReads = 0
 
-  /// The client-side latencies of the requests that replicas served.
+  /// The client-side latencies of the reads that the database served, as opposed to a cache.
+  /// `writing` holds the same for writes.
   public internal(set) var reading = LatencyTotals()
   public internal(set) var writing = LatencyTotals()
   /// The number of reads that wrote their value back to the replicas before responding.

@@ -11,7 +11,7 @@ final class TraceChunk {
   }
   let cells: Cells
 
-  /// Creates empty traces for the ring to overwrite.
+  /// Creates a block of empty traces, which `TraceRing` later overwrites.
   init() {
     cells = Cells(first: .allocate(capacity: Self.size))
     cells.first.initialize(repeating: OperationTrace(), count: Self.size)

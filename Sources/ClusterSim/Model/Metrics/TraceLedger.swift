@@ -1,8 +1,8 @@
 /// Keeps the trace of every operation until that operation has been written to the exported
 /// history. `TraceRing` can't serve this purpose, because it keeps only the latest operations.
 ///
-/// An operation is written to the history, and its trace removed, a fixed delay after it ends. The
-/// oldest operation held here therefore began at most that delay plus the client timeout ago.
+/// An operation is written to the history, and its trace removed, a fixed delay after it ends. No
+/// trace is therefore older than that delay plus the client timeout.
 struct TraceLedger: Sendable {
   /// Records that one server in a replica group has received a write.
   struct ReplicaAck: Sendable {
@@ -19,7 +19,8 @@ struct TraceLedger: Sendable {
 
   /// The traces, in order of operation number, starting with operation number `oldest`.
   private var entries: ContiguousArray<Entry> = []
-  /// The index of the oldest live entry; earlier entries are waiting to be removed.
+  /// The index of the oldest entry that is still needed. Entries before it have been exported, and
+  /// are removed in batches.
   private var first = 0
   private var oldest: UInt64 = 0
   /// The number of hints that are missing from the exported history. Such a hint was stored after
@@ -45,7 +46,8 @@ struct TraceLedger: Sendable {
 
   func entry(_ number: UInt64) -> Entry? { index(number).map { entries[$0] } }
 
-  /// Updates an operation's trace, unless the client has abandoned the given attempt.
+  /// Updates an operation's trace. Does nothing if `attempt` is no longer the client's current
+  /// attempt.
   mutating func change(
     _ number: UInt64, attempt: UInt8, _ body: (inout OperationTrace) -> Void
   ) {

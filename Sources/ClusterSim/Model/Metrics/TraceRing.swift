@@ -44,8 +44,8 @@ public struct TraceRing: Sendable {
     (chunks, owned, steps, notable, ledger, capacity) = ([], [], [], [], nil, 0)
   }
 
-  /// Determines which chunks of traces are not shared with a copy of this ring. Call it before
-  /// first changing a copied ring.
+  /// Determines which chunks of traces are not shared with a copy of this ring. After copying a
+  /// ring, call this before the first change.
   mutating func makeUnique() {
     for index in chunks.indices {
       owned[index] = isKnownUniquelyReferenced(&chunks[index]) ? chunks[index].cells : nil
@@ -143,8 +143,8 @@ public struct TraceRing: Sendable {
     return count
   }
 
-  /// Saves the trace of a normal operation alongside the traces of failed, slow and stale
-  /// operations, which are kept longer.
+  /// Keeps the trace of an ordinary, successful operation for longer than usual, by storing it with
+  /// the traces of failed, slow and stale operations.
   mutating func remember(_ trace: OperationTrace) { if !isNotable(trace) { keep(trace) } }
 
   @inline(never)
@@ -191,8 +191,8 @@ public struct TraceRing: Sendable {
   /// Extracts the trace's number from an attempt ID.
   static func number(_ attemptID: UInt64) -> UInt64 { attemptID & (1 << attemptShift - 1) }
 
-  /// Starts another attempt, clears the previous attempt's coordinator data, and returns the new
-  /// attempt ID.
+  /// Starts a retry in an operation's trace, and returns the new attempt's ID. What the trace
+  /// recorded about the previous attempt's coordinator is cleared.
   mutating func beginAttempt(_ attemptID: UInt64) -> UInt64 {
     if ledger != nil { ledger!.clearReplicaAcks(Self.number(attemptID)) }
     change(attemptID) {
@@ -206,7 +206,8 @@ public struct TraceRing: Sendable {
     return attemptID &+ 1 << Self.attemptShift
   }
 
-  /// Whether the attempt is over. False if its trace is no longer kept.
+  /// Whether this attempt of a client operation has ended. Returns false if the operation's trace
+  /// is no longer stored.
   func hasEnded(_ attemptID: UInt64) -> Bool {
     guard isHeld(Self.number(attemptID)) else { return false }
     let trace = held(Self.number(attemptID))
@@ -232,7 +233,7 @@ public struct TraceRing: Sendable {
     trace.pointee.lastStep = Int32(nextStep)
   }
 
-  /// Records the single server that a coordinator forwards the request to.
+  /// Records that the coordinator forwarded the request to just one server.
   mutating func asked(_ attemptID: UInt64, only server: NodeID) {
     change(attemptID) {
       $0.targetCount = 1

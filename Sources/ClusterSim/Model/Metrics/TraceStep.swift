@@ -18,8 +18,9 @@ public struct TraceStep: Sendable, Equatable {
     case asked
     /// No Raft leader is known, so the coordinator waits briefly before trying again.
     case noLeader
-    /// The load balancer sends the request to the web server `to`, or has no healthy web server.
+    /// The load balancer sent the request to the web server `to`.
     case balanced
+    /// The load balancer had no healthy web server to send the request to.
     case noWebServer
     /// The web server rejected the request because its queue was full.
     case queueFull
@@ -31,12 +32,12 @@ public struct TraceStep: Sendable, Equatable {
     case forwarded(worked: Int64)
     /// The web server responds to the load balancer.
     case responded
-    /// The request reached a host in front of the load balancer, or the response came back to that
-    /// host.
+    /// `passed` means that the request reached a host in front of the load balancer, such as a CDN
+    /// edge. `returned` means that the response came back to that host.
     case passed
     case returned
 
-    /// The name in history files.
+    /// The step's name in exported history files.
     public var name: String {
       switch self {
       case .failed(let reason): reason.name
@@ -58,13 +59,12 @@ public struct TraceStep: Sendable, Equatable {
     }
   }
   public let kind: Kind
-  /// The host that performed the step: the clients' host or the coordinator.
+  /// The host that performed the step, such as a client, a web server or a coordinator.
   public let by: NodeID
   public let to: NodeID?
   /// Virtual time in nanoseconds.
   public let at: Int64
-  /// The number of the operation that this step belongs to, or 0 if this buffer entry has never
-  /// been used.
+  /// The number of the operation that this step belongs to.
   let number: UInt64
   /// The index of the operation's previous step; -1 for the first.
   let previous: Int32

@@ -1,10 +1,11 @@
-/// The requests of one tier, either as totals or per second.
+/// The request counts of one tier, such as the CDN or the database. Depending on the source, the
+/// values are totals or rates per second.
 public struct TierTraffic: Sendable, Equatable {
   public internal(set) var arriving = 0.0
   /// The requests that the CDN, the proxy or the cache answered from its own memory.
   public internal(set) var hits = 0.0
   public internal(set) var rejected = 0.0
-  /// The arriving requests that are writes. Only the database counts them.
+  /// The number of arriving requests that are writes. It is counted only for the database tier.
   public internal(set) var writes = 0.0
 }
 
@@ -17,7 +18,8 @@ struct TrafficHistory {
     if samples.count > 5 { samples.removeFirst() }
   }
 
-  /// Returns nil until the tier has been sampled twice.
+  /// Returns a tier's recent request rates per second, or nil until the tier has been sampled
+  /// twice.
   func rates(of tier: SystemTier) -> TierTraffic? {
     let totals = samples.compactMap { $0[tier] }
     guard totals.count > 1, samples.last?[tier] != nil else { return nil }

@@ -11,7 +11,7 @@ struct LinkRule {
     /// Datagrams are delayed by up to this many nanoseconds.
     case reorder(Int64)
   }
-  /// The fault that installed the rule; healing that fault removes it.
+  /// The number of the fault that created this rule. Healing that fault removes the rule.
   let fault: Int
   private(set) var from: NodeSet
   private(set) var to: NodeSet
@@ -55,7 +55,8 @@ struct Network {
     rules.contains { $0.effect == .blocked && $0.covers(sender, receiver) }
   }
 
-  /// Randomly decides whether a message is lost, given the rules and the general loss rate.
+  /// Randomly decides whether a message is lost, given the rules and `general`, the loss rate that
+  /// applies to all links.
   @inline(__always)
   func loses(
     _ sender: NodeID, _ receiver: NodeID, general: Double, _ stream: inout RandomStream

@@ -1,4 +1,5 @@
-/// Tracks when each connection's last message arrives, so that streams deliver in order.
+/// Tracks when the latest message on each connection arrives, so that a connection delivers its
+/// messages in the order in which they were sent.
 struct StreamOrder {
   /// The largest number of hosts for which a table of all pairs is kept. Larger clusters track only
   /// the pairs that exchange messages.
@@ -42,8 +43,8 @@ struct StreamOrder {
     hosts = count
   }
 
-  /// Reserves capacity for more hosts. Growing once per host dominated the startup time of clusters
-  /// with a few hundred hosts.
+  /// Enlarges the table of host pairs, with room to spare. Enlarging it for every new host took
+  /// most of the startup time in clusters with a few hundred hosts.
   private mutating func widen(to larger: Int) {
     var wide = ContiguousArray<Int64>(repeating: 0, count: larger * larger)
     for from in 0..<hosts {

@@ -24,9 +24,10 @@ struct CacheLoads {
     total -= 1
   }
 
-  /// The maximum number of requests that a server may have in flight, including the one about to be
-  /// sent: ceil(c m / n) for m requests and n servers (Mirrokni, Thorup, Zadimoghaddam, arXiv
-  /// 1608.01350). A bound below 1 counts as 1, so that at least one server is always below it.
+  /// Returns the maximum number of requests that one cache server may have in flight, including the
+  /// request about to be sent. The limit is `ceil(bound * m / n)` for m requests and n servers
+  /// (Mirrokni, Thorup, Zadimoghaddam, arXiv 1608.01350). A `bound` below 1 is treated as 1, so
+  /// that at least one server always has room.
   func maxLoad(bound: Double, servers: Int) -> Int {
     Int((max(1, bound) * Double(total + 1) / Double(servers)).rounded(.up))
   }

@@ -1,7 +1,7 @@
 /// The coordinator's state for one request in progress (Dynamo, section 4.5): which replicas were
 /// contacted and which have responded.
 ///
-/// It knows nothing of messages or time; `QuorumStore` sends the messages.
+/// This type only keeps the state. `QuorumStore` sends the messages and handles the timeouts.
 struct Coordination {
   enum Kind: UInt8 { case read, write }
   /// The maximum number of replicas that one request can contact. N is at most 16, and a joining or
@@ -10,9 +10,9 @@ struct Coordination {
 
   let kind: Kind
   let coordinator: UInt16
-  /// The client or cache server that is waiting for the response. The next field is that
-  /// requester's own handle for the request.
+  /// The client or cache server that is waiting for the response.
   let requester: UInt16
+  /// The handle by which the client or cache server identifies this request.
   let requesterTag: UInt64
   let key: UInt32
   private(set) var needed: UInt8
@@ -23,7 +23,8 @@ struct Coordination {
   var entry: Versioned
   private(set) var targetCount: UInt8 = 0
   /// The number of contacted replicas that count toward the quorum. They come first in the list.
-  /// The remaining entries are future replicas that are still receiving data.
+  /// The rest are future replicas that are still receiving data, or replicas in other locations
+  /// when the consistency level is local.
   private(set) var countedTargets: UInt8 = 0
   private(set) var targets: InlineArray<32, UInt16> = InlineArray(repeating: 0)
   /// For each contacted node, the replica that it stands in for. This is the node itself unless it
@@ -40,10 +41,10 @@ struct Coordination {
   private(set) var refusedMask: UInt32 = 0
   /// Whether the request needs a majority in every location instead of a fixed number of replies.
   var waitsForEach = false
-  /// The client operation's trace; 0 if it is no longer known.
+  /// The ID of the client operation's trace, or 0 if the client had already given up.
   var trace: UInt64 = 0
-  /// The number of messages exchanged with other hosts for this request, not counting messages to
-  /// and from replicas. `remote` tracks those.
+  /// The number of messages that this request has exchanged with other hosts. Messages to and from
+  /// replicas are not included, because they are derived from the bit mask `remote`.
   var hops: UInt8 = 0
   private(set) var remote: UInt32 = 0
   /// Whether the response has been sent to the requester.
@@ -75,7 +76,7 @@ struct Coordination {
     if counts { countedTargets += 1 }
   }
 
-  /// Records that the request was sent to a target on another host.
+  /// Records that the replica at `index` is on a different host than the coordinator.
   @inline(__always)
   mutating func markRemote(_ index: Int) { remote |= 1 << UInt32(index) }
 
@@ -121,8 +122,9 @@ struct Coordination {
   /// How many replicas have returned the newest version seen so far.
   var currentCount: Int { (current & (1 << UInt32(countedTargets) - 1)).nonzeroBitCount }
 
-  /// Ends the read phase and returns a bit mask of the replicas to write the value back to. From
-  /// now on, a reply counts only if its replica has stored the latest version seen, or a newer one.
+  /// Starts the write-back phase of a read. Returns a bit mask of the replicas to which the latest
+  /// value must be written. From now on, a replica counts toward the quorum only if it has stored
+  /// that value or a newer one.
   mutating func beginWriteBack(to quorum: Int) -> UInt32 {
     writesBack = true
     needed = UInt8(quorum)
@@ -193,11 +195,11 @@ struct Coordination {
   /// A bit mask of the replicas that responded without rejecting the request.
   var accepted: UInt32 { responded & ~refusedMask }
 
-  /// For a read: whether any replica returned a version older than the latest seen.
+  /// Whether this is a read to which some replica responded without the latest version seen.
   @inline(__always)
   var needsReadRepair: Bool { kind == .read && responded & ~current != 0 }
 
-  /// Whether this replica answered a read with a version older than the latest one seen.
+  /// Whether the replica at `index` responded to a read without the latest version seen.
   func isStale(_ index: Int) -> Bool {
     hasResponded(index) && current >> UInt32(index) & 1 == 0
   }

@@ -22,11 +22,11 @@ struct Operation {
   /// The cache server whose reply this operation is waiting for, or `.max` if there is none. It is
   /// used only when there are several cache servers.
   var openAt = UInt16.max
-  /// With vector versions: the versions that the client had read when the operation began.
+  /// With vector clocks, the set of versions that the client had read when the operation began.
   var context: UInt32 = 0
-  /// Attempts that failed before the current one.
+  /// The number of attempts that failed before the current attempt.
   var attempt: UInt8 = 0
-  /// For a write: whether a failed attempt may have been applied.
+  /// Whether this is a write that the database may have applied during an earlier, failed attempt.
   var mayHaveHappened = false
   /// Whether the web tier rejected the current attempt, which therefore had no effect.
   var rejectedAtEntry = false
@@ -41,9 +41,9 @@ struct Operation {
   /// The coordinator that the request was sent to, or that the cache server was told to use; `.max`
   /// if none was reachable.
   var coordinator: UInt16 = .max
-  /// The ID of the operation's current attempt in the traces. The next field is the operation's ID
-  /// in the history checker.
+  /// The ID of the operation's current attempt in the traces.
   var trace: UInt64 = 0
+  /// The operation's ID in the consistency checker.
   var checkerID: Int32 = -1
   /// The query that the operation is part of; 0 for none.
   var query: UInt64 = 0
@@ -52,8 +52,9 @@ struct Operation {
   /// Why the previous attempt failed.
   var earlierCause: Cause?
 
-  /// Which of the location's 1,023 users sends the request. Activity is skewed: the busiest user
-  /// sends a tenth of all requests. The greedy client is user 0.
+  /// The ID of the user who sends the request. Each location has 1,023 regular users, and the
+  /// busiest of them sends a tenth of the requests. Each location's user 0 is the greedy client,
+  /// which sends extra load.
   var user: UInt16 {
     if isGreedy { return UInt16(location & 63) << 10 }
     var hash = StateHash()
@@ -83,24 +84,26 @@ struct CacheFetch {
   let coordinator: UInt16
   /// The cache server's epoch when the fetch began; a restart invalidates the fetch.
   let epoch: UInt32
-  /// The next request that is waiting for this fetch's result.
+  /// The next request in the linked list of requests that are waiting for the same database fetch.
   var follower: UInt64?
 }
 
-/// All clients of one location. They share connections, so they also share their knowledge of the
-/// servers.
+/// All clients of one location. They share connections, so they also share their view of which
+/// servers are up.
 struct ClientGroup {
   let host: NodeID
   /// Every cache server that the location has had, including those that were removed.
   private(set) var caches: [NodeID]
-  /// The cache servers that get requests, and the ring that divides the keys among them (nil for
-  /// fewer than two servers).
+  /// The cache servers that currently get requests.
   var activeCaches: [NodeID]
+  /// The hash ring that divides keys among the active cache servers. Nil with fewer than two
+  /// servers.
   var cacheRing: HashRing?
   var loads: CacheLoads
   var weight: Double
   var arrivals: RandomStream
-  /// When each host last responded to a ping. Servers start as if they had just responded.
+  /// For each host, when it last responded to a ping. A new server is treated as if it had just
+  /// responded.
   var lastPong: ContiguousArray<Int64> = []
   /// Whether each host responded within `client.down_after`.
   var isUp: ContiguousArray<Bool> = []
@@ -156,7 +159,7 @@ struct ClientGroup {
     return next - 1
   }
 
-  /// Makes the process available again. As in Jepsen, a process must never be reused after an
-  /// operation with an unknown outcome.
+  /// Makes a logical client process available for another operation. As in Jepsen, never call this
+  /// after an operation whose outcome is unknown.
   mutating func release(process: UInt32) { idle.append(process) }
 }

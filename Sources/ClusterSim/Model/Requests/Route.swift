@@ -19,8 +19,8 @@ struct Route {
   }
 }
 
-/// The place where a request was rejected or abandoned. This information is returned to the client
-/// with the failure.
+/// The hosts involved when a request was rejected or timed out. This information is returned to the
+/// client with the failure.
 struct FailureSite {
   let reporter: NodeID
   /// The host that rejected the request, or the host that the reporting host was waiting for. It is

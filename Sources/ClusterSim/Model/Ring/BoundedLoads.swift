@@ -1,14 +1,14 @@
-/// Consistent hashing with bounded loads (Mirrokni, Thorup, Zadimoghaddam, arXiv 1608.01350): no
-/// node owns more than `ceil(c * m * share)` of m keys, and the excess goes to the next node
-/// clockwise with spare capacity. Keys are assigned in arrival order. They must be distinct: a
-/// repeated key keeps its owner and must not be assigned again.
+/// Consistent hashing with bounded loads (Mirrokni, Thorup, Zadimoghaddam, arXiv 1608.01350). With
+/// m keys and a load factor c, no node owns more than `ceil(c * m * share)` keys. The excess goes
+/// to the next node clockwise with spare capacity. Keys are assigned in arrival order. They must be
+/// distinct: a repeated key keeps its owner and must not be assigned again.
 public struct BoundedLoads {
   public let capacities: [Int]
   public private(set) var loads: [Int]
   private let ring: HashRing
 
   /// - Parameters:
-  ///   - placement: a ring; shares are by weight.
+  ///   - placement: must use the `ring` scheme. Each node's share is proportional to its weight.
   ///   - factor: c, at least 1.
   ///   - keys: m, how many distinct keys will be placed.
   public init?(_ placement: Placement, factor: Double, keys: Int) {

@@ -1,5 +1,6 @@
-/// Consistent hashing (Karger et al. 1997) with virtual nodes, as Dynamo uses it: a key belongs to
-/// the first token at or after its own, clockwise; its replicas are the next distinct nodes.
+/// Consistent hashing (Karger et al. 1997) with virtual nodes, as in Dynamo. A key is hashed to a
+/// position on the ring, and belongs to the node with the first token at or after that position.
+/// The key's other replicas are the next distinct nodes clockwise.
 ///
 /// Changes return a new ring, so that the old and new rings can be compared (`DataMovement`).
 public struct HashRing: Equatable, Sendable {
@@ -42,7 +43,7 @@ public struct HashRing: Equatable, Sendable {
 
   /// - Parameters:
   ///   - members: distinct nodes; those without virtual nodes own nothing.
-  ///   - depth: how many replicas to precompute for each key; longer lists walk the ring.
+  ///   - depth: how many replicas to precompute for each key. Longer lists are computed on demand.
   ///   - spread: which failure domains the replicas are spread over.
   ///   - replicasPerLocation: how many replicas each location holds; empty if not configured.
   init(_ members: [Member], depth: Int = 5, spread: Spread = .none, replicasPerLocation: [Int] = [])
@@ -58,7 +59,7 @@ public struct HashRing: Equatable, Sendable {
     self.init(members, depth, spread, replicasPerLocation, sorted: points)
   }
 
-  /// A ring with the given tokens, which must be sorted.
+  /// Creates a ring with the given tokens, which must be sorted.
   init(
     _ members: [Member], _ wantedDepth: Int, _ spread: Spread, _ replicasPerLocation: [Int],
     sorted points: [(token: UInt64, node: UInt16)]
@@ -230,7 +231,7 @@ extension HashRing {
     node.index < points.count ? points[node.index] : 0
   }
 
-  /// Counts every node's points in one pass.
+  /// Computes how many of the ring's 2^64 positions each node owns.
   private mutating func countPoints() {
     if tokens.count == 1 {
       points[Int(owners[0])] = 1 << 64

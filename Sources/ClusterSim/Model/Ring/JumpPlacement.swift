@@ -4,8 +4,9 @@
 /// buckets.
 ///
 /// To choose further replicas, the token is rehashed with SplitMix64 repeatedly, and each node not
-/// chosen yet becomes a replica. Replicas, too, therefore move only to a newly added bucket. After
-/// 64 attempts per node, the remaining nodes are added in order.
+/// chosen yet becomes a replica. When a bucket is added, replicas therefore also move only to that
+/// bucket. If 64 attempts per requested replica find too few nodes, the missing nodes are taken in
+/// list order.
 struct JumpPlacement: PlacementTable {
   let slots: WeightedSlots
 

@@ -55,13 +55,14 @@ struct KetamaPlacement: PlacementTable {
     return Int(Float(Double(part) * 40.0 * Double(Float(count))).rounded(.down))
   }
 
-  /// A key's point on libketama's continuum, scaled to the 64 bits of a ring token.
+  /// Returns a key's position on libketama's 32-bit hash ring, scaled to 64 bits like other ring
+  /// tokens.
   static func token(of key: String) -> UInt64 {
     var key = key
     return UInt64(key.withUTF8 { word(md5(KeyBytes($0)), 0) }) << 32
   }
 
-  /// The number of points on the continuum.
+  /// The number of points on the ketama hash ring.
   var pointCount: Int { points.count }
 
   var shares: [Double] {
@@ -108,7 +109,7 @@ struct KetamaPlacement: PlacementTable {
     return UInt32(truncatingIfNeeded: half >> UInt64(start % 8 * 8))
   }
 
-  /// The 16 bytes of the MD5 (RFC 1321; libmd) as two words, low byte first.
+  /// Returns the MD5 digest (RFC 1321) as two little-endian 64-bit words. It uses libmd.
   static func md5(_ bytes: KeyBytes) -> (UInt64, UInt64) {
     var context = MD5_CTX()
     MD5Init(&context)

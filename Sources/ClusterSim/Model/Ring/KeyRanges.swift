@@ -7,11 +7,11 @@
 struct KeyRanges: Equatable, Sendable {
   /// The key name at which each range begins. The first range begins before every name.
   private(set) var starts: [String]
-  /// The node of each range.
+  /// The node that owns each key range.
   private(set) var owners: [UInt16]
   /// Members in the order in which they were added.
   private(set) var members: [UInt16]
-  /// Whether the ranges are still the initial even division; false after any split.
+  /// Whether the keys were divided evenly among the nodes and no range has been split since.
   private(set) var isDivided: Bool
 
   /// Divides the key names into one range per node, in proportion to the nodes' weights.
@@ -68,7 +68,8 @@ struct KeyRanges: Equatable, Sendable {
     return ranges
   }
 
-  /// Returns the ranges with a member removed. The member's successor takes over its ranges.
+  /// Returns the ranges with a member removed. The next member in the list takes over the removed
+  /// member's ranges.
   func removing(_ node: UInt16) -> KeyRanges {
     var ranges = self
     guard let index = members.firstIndex(of: node) else { return self }

@@ -29,7 +29,7 @@ struct MaglevPlacement: PlacementTable {
     nodeCount = nodes.count
   }
 
-  /// A node's permutation of the table.
+  /// Iterates over the entries of the Maglev table in the order in which one node prefers them.
   private struct Walk {
     private(set) var index: Int
     private let skip: Int

@@ -4,20 +4,20 @@ public struct PlacementMoves: Sendable {
   /// The number of keys compared, and the number whose owner changed.
   public private(set) var keys = 0
   public private(set) var moved = 0
-  /// The number of keys that moved to a new node. The next two fields count the keys that moved off
-  /// a removed node, and the keys that moved between two nodes that exist both before and after the
-  /// change.
+  /// The number of keys that moved to a newly added node.
   public private(set) var toAddedNodes = 0
+  /// The number of keys that moved off a removed node.
   public private(set) var fromRemovedNodes = 0
+  /// The number of keys that moved between two nodes that exist both before and after the change.
   public private(set) var betweenExistingNodes = 0
-  /// The number of replicas after the change, including owners, and how many of them are on a node
-  /// that did not hold the key before.
+  /// The total number of replicas of all keys after the change, including each key's first replica.
   public private(set) var replicas = 0
+  /// The number of replicas that are on a node that did not hold their key before the change.
   public private(set) var replicasMoved = 0
 
-  /// For each node in the new node list, its index in the old list, or -1 if the node is new. The
-  /// next property says whether each node in the old list stays.
+  /// For each node in the new node list, its index in the old list, or -1 if the node is new.
   private let before: [Int]
+  /// For each node in the old node list, whether it is also in the new list.
   private let stays: [Bool]
 
   public init(from old: Placement, to new: Placement) {
@@ -54,9 +54,9 @@ public struct PlacementMoves: Sendable {
     let before = new.nodes.map { oldIndices[$0.name] ?? -1 }
     switch new.scheme {
     case .ring, .ketama, .rendezvous, .maglev:
-      // A node that is in both rings may gain or lose ring points, but its other points don't move.
-      // So even if a key's nearest point exists in only one ring, the same node may own the key in
-      // both rings.
+      // A node whose weight changes gains or loses ring points, but its other points don't move. So
+      // a key can keep its owner even if its nearest point exists in only one of the two rings.
+      // That happens when its nearest point in the other ring belongs to the same node.
       var (common, same) = (0, 0.0)
       for (index, node) in new.nodes.enumerated() where before[index] >= 0 {
         let (was, now) = (old.nodes[before[index]].weight, node.weight)

@@ -9,10 +9,10 @@ public enum PlacementScheme: String, CaseIterable, Sendable {
     case .ring: "the first virtual node clockwise, by SHA-1 (Karger et al. 1997, Dynamo)"
     case .ketama: "as in libketama, by MD5: 160 points per node at equal weights"
     case .modulo: "the key's hash modulo the number of nodes"
-    case .range: "equal ranges of sorted keys: of the given keys, or of the whole key space"
+    case .range: "equal ranges of the sorted keys, or of the whole key space if no keys are given"
     case .jump: "jump consistent hash (Lamping and Veach 2014)"
     case .rendezvous: "the node with the highest score for the key (Thaler and Ravishankar 1998)"
-    case .maglev: "a lookup table that nodes fill in turn, 65,537 entries (Eisenbud et al. 2016)"
+    case .maglev: "a 65,537-entry lookup table that nodes fill in turn (Eisenbud et al. 2016)"
     }
   }
 }
@@ -61,7 +61,8 @@ public struct Placement: Sendable {
   /// - Parameters:
   ///   - nodes: 1 to 10000, in the order in which `modulo`, `range` and `jump` number them.
   ///   - virtualNodes: tokens per unit of weight on the ring, 1...4096; other schemes have none.
-  ///   - keys: the keys that `range` divides evenly; nil divides the space of names.
+  ///   - keys: the keys that `range` divides evenly. If nil, it divides the space of all possible
+  ///     names.
   ///   - hash: with `ketama` and `modulo`, places keys as twemproxy does.
   /// - Throws: `ParseError` for no nodes, too many, the same name twice, or a weight out of range.
   public init(

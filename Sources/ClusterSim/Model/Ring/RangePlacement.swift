@@ -4,8 +4,8 @@
 ///
 /// If keys are given, the distinct keys are divided among the nodes in proportion to the nodes'
 /// weights. Otherwise, the possible values of a name's first eight bytes are divided into equal
-/// parts. Real names fill that space very unevenly, which is why range-partitioned stores split
-/// their ranges as they grow.
+/// parts. Real key names are spread very unevenly over those values, which is why range-partitioned
+/// stores split their ranges as they grow.
 struct RangePlacement: PlacementTable {
   /// The key name at which each node's range begins. The first node's range is omitted.
   private let bounds: [[UInt8]]

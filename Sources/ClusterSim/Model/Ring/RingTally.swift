@@ -15,9 +15,9 @@ package struct RingTally {
   package private(set) var count = 0
   /// The number of keys read, repeated ones included.
   package private(set) var lines = 0
-  /// The number of keys that each node owns before nodes are added or removed. The next field
-  /// counts the replicas that each node holds.
+  /// The number of keys that each node owns before nodes are added or removed.
   package private(set) var owned: [Int]
+  /// The number of replicas that each node holds before nodes are added or removed.
   package private(set) var replicaCounts: [Int]
   package private(set) var moves: PlacementMoves?
   /// The owners of the last key assigned, as indices into `names`.
@@ -27,7 +27,8 @@ package struct RingTally {
   package let namesAfter: [[UInt8]]
 
   /// - Parameters:
-  ///   - bound: the factor of bounded loads, for `keys` distinct keys.
+  ///   - bound: the load factor for consistent hashing with bounded loads, or nil for no bound.
+  ///   - keys: the number of distinct keys, which only `bound` needs.
   package init(_ before: Placement, _ after: Placement?, replicas: Int, bound: Double?, keys: Int) {
     self.before = before
     self.after = after
@@ -51,7 +52,8 @@ package struct RingTally {
     tally()
   }
 
-  /// Assigns a key with bounded loads. A repeated key keeps its owner and is not counted again.
+  /// Assigns a key by consistent hashing with bounded loads. A repeated key keeps its owner and is
+  /// not counted again.
   ///
   /// - Parameter number: the key's index among the distinct ones, in order of first appearance.
   package mutating func assignWithinBounds(_ key: KeyBytes, number: Int) {

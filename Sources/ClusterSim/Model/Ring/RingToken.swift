@@ -28,7 +28,7 @@ enum RingToken {
     token("\(name)#\(index)")
   }
 
-  /// The 20 bytes of the SHA-1 of the UTF-8 text (FIPS 180-4; libmd).
+  /// Returns the 20-byte SHA-1 digest (FIPS 180-4) of the text's UTF-8 bytes. It uses libmd.
   static func sha1(_ text: String) -> [UInt8] {
     var text = text
     return text.withUTF8 { bytes in

@@ -6,8 +6,8 @@ public struct ShareSpread: Equatable, Sendable {
   public let largest: Double
 
   /// - Parameters:
-  ///   - amounts: what each node has, in any unit; not all zero.
-  ///   - weights: what each should have, in any unit.
+  ///   - amounts: each node's actual share, in any unit. They must not all be zero.
+  ///   - weights: each node's target share, in any unit.
   public init(_ amounts: [Double], weights: [Int]) {
     let total = amounts.reduce(0, +)
     let weight = Double(weights.reduce(0, +))
@@ -19,9 +19,10 @@ public struct ShareSpread: Equatable, Sendable {
 }
 
 extension ShareSpread {
-  /// Returns the deviation expected by chance for nodes with these weights and `virtualNodes`
-  /// random tokens per unit of weight. A node's share follows Beta(v, T - v), which gives `sqrt((n
-  /// - 1) / (n V + 1))` for equal weights.
+  /// Returns the `deviation` to expect from randomly placed tokens, for nodes with these weights
+  /// and `virtualNodes` tokens per unit of weight. The share of a node with v of the T tokens
+  /// follows Beta(v, T - v). For n equal nodes with V tokens each, this gives
+  /// `sqrt((n - 1) / (n V + 1))`.
   public static func expected(weights: [Int], virtualNodes: Int) -> Double {
     let weight = Double(weights.reduce(0, +))
     let tokens = weight * Double(virtualNodes)
@@ -34,11 +35,12 @@ extension ShareSpread {
 }
 
 extension Placement {
-  /// The deviation expected by chance, in the units of `ShareSpread`.
+  /// Returns the `ShareSpread.deviation` that this placement is expected to have by chance alone.
   ///
-  /// A node with v of T random tokens owns a share of Beta(v, T - v): of variance p (1 - p) /
-  /// (T + 1) with p = v / T, which for n equal nodes is the relative deviation
-  /// `sqrt((n - 1) / (n V + 1))`. Keys that are placed at random add a binomial variance.
+  /// The share of a node with v of T random tokens follows Beta(v, T - v). Its variance is
+  /// `p (1 - p) / (T + 1)`, where p = v / T. For n equal nodes with V tokens each, the relative
+  /// deviation is `sqrt((n - 1) / (n V + 1))`. Hashing a finite number of keys adds a binomial
+  /// variance.
   ///
   /// - Parameters:
   ///   - virtualNodes: tokens per unit of weight on the ring.

@@ -8,7 +8,7 @@ public enum Spread: String, CaseIterable, Sendable {
   case location
 }
 
-/// Where a node is. Nodes in the same domain fail together.
+/// A node's location and zone. Nodes in the same failure domain can fail together.
 struct FailureDomain: Equatable, Sendable {
   var location: UInt16 = 0
   /// Zones are numbered from 1 across all locations. 0 means no zone; such nodes share one implicit
@@ -21,8 +21,8 @@ struct FailureDomain: Equatable, Sendable {
 extension Spread {
   /// The first `count` nodes, in the order in which they become replicas.
   ///
-  /// Walks the list from the start and defers nodes whose domain is used more than another domain
-  /// that still has nodes, so every domain gets one replica before any gets a second. Cassandra's
+  /// Each step takes the first remaining node from the failure domains that have the fewest
+  /// replicas so far. Every domain therefore gets one replica before any gets a second. Cassandra's
   /// NetworkTopologyStrategy does this for the racks of a data center, and Dynamo (section 4.6)
   /// skips positions until the list spans data centers.
   ///

@@ -1,7 +1,7 @@
 /// Warnings about combinations of settings that are valid but probably unintended. Such
 /// combinations are still accepted, because the user may want to demonstrate what goes wrong.
 extension ClusterConfiguration {
-  /// Each warning, with the settings that it is about.
+  /// The warnings for this configuration. Each comes with the paths of the settings involved.
   public var warnings: [(paths: [String], text: String)] {
     var warnings: [(paths: [String], text: String)] = []
     let (storage, workload, raft) = (settings.storage, settings.workload, settings.raft)
@@ -12,7 +12,7 @@ extension ClusterConfiguration {
         (
           ["storage.n"],
           "storage.n is \(storage.n), but there are only \(nodes.count) nodes: every key has only "
-            + "\(nodes.count) replicas, and quorums still count \(storage.n)"
+            + "\(nodes.count) replicas, and quorums are still sized for \(storage.n)"
         ))
     }
     if storage.engine == .leaderless {

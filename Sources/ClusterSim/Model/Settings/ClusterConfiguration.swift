@@ -132,10 +132,10 @@ extension ClusterConfiguration {
     }
     if storage.engine == .leaderless { return "storage.engine leaderless has no shards" }
     if storage.shards != shards.count {
-      return "\(shards.count) are listed, but storage.shards is \(storage.shards)"
+      return "the list has length \(shards.count), but storage.shards is \(storage.shards)"
     }
     let isUniform = shards.allSatisfy { $0.count == storage.n }
     return isUniform || storage.engine == .primaryReplica
-      ? nil : "with storage.engine \(storage.engine.rawValue), each needs storage.n nodes"
+      ? nil : "with storage.engine \(storage.engine.rawValue), each shard needs storage.n nodes"
   }
 }

@@ -27,7 +27,7 @@ extension SettingKind {
       values.append(.init(location, try parse(Self.trimmed(part[part.index(after: colon)...]))))
     }
     guard !values.isEmpty else {
-      throw SettingError("no location; expected e.g. \(locationExample)")
+      throw SettingError("no location given; expected e.g. \(locationExample)")
     }
     return values
   }

@@ -30,8 +30,8 @@ public enum ReplicaDelays: String, CaseIterable, Sendable {
         0.38, .pareto(.microseconds(1050), alpha: 1.51), .exponential(Self.mean(perMs: 0.183)),
         &stream)
     case .yammer:
-      // Use 3.5 for this parameter. Bailis et al. computed their results with 3.5, although their
-      // paper prints 3.35.
+      // The Pareto alpha is 3.5 on purpose. The paper by Bailis et al. prints 3.35, but its results
+      // were computed with 3.5.
       Self.mixture(
         0.939, .pareto(.milliseconds(3), alpha: 3.5), .exponential(Self.mean(perMs: 0.0028)),
         &stream)

@@ -13,7 +13,7 @@ public struct SettingDefinition: Sendable {
   /// The setting's dotted name as the manual shows it. Reports and stored files use `path` instead.
   public var standardPath: String { SettingCatalog.standardPaths[path] ?? path }
 
-  /// Every path that names the setting, the standard one first.
+  /// All names that are accepted for this setting. The name that the manual uses comes first.
   public var spellings: [String] {
     (standardPath == path ? [path] : [standardPath, path])
       + SettingCatalog.synonyms[path, default: []]
@@ -32,8 +32,8 @@ public enum SettingCatalog {
     + workload
     + observe
 
-  /// The current names of the settings that have been renamed since their release. The old and new
-  /// names are both accepted everywhere.
+  /// Maps the released path of each renamed setting to its current name. Both names are accepted
+  /// everywhere.
   static let standardPaths = [
     "membership.rumour_mult": "membership.rumor_mult",
     "path.feed.copy": "path.feed.denormalize",
@@ -62,7 +62,7 @@ public enum SettingCatalog {
     integer("storage.w", \.storage.w, 1...16, "acknowledgments a write waits for (W)"),
     choice(
       "storage.quorum", \.storage.quorum,
-      "strict: only a key's own replicas count; sloppy: the first healthy nodes on the ring do"),
+      "strict: only a key's own replicas count; sloppy: other nodes can stand in for them"),
     choice(
       "storage.read_targets", \.storage.readTargets,
       "all: a read asks every replica; quorum: only R of them, chosen at random"),
@@ -74,7 +74,7 @@ public enum SettingCatalog {
       "a read writes its value to W replicas before returning (not with per-location levels)"),
     choice(
       "storage.versions", \.storage.versions,
-      "last-write-wins: the latest clock wins; vector: concurrent writes are all kept, as siblings",
+      "last-write-wins: the latest timestamp wins; vector: concurrent writes are kept as siblings",
       live: false),
     choice(
       "storage.merge", \.storage.merge,
@@ -91,11 +91,12 @@ public enum SettingCatalog {
       "time between disk syncs while fsync is off"),
     choice(
       "storage.read_level", \.storage.readLevel,
-      "count: any R; local_…: only replicas in the coordinator's location count; each_quorum: a "
-        + "majority in each"),
+      "read consistency level. count: any R replicas; local_…: only replicas in the "
+        + "coordinator's location; each_quorum: a majority in every location"),
     choice(
       "storage.write_level", \.storage.writeLevel,
-      "count: any W; local_… and each_quorum count only a key's own replicas, as strict does"),
+      "write consistency level. count: any W replicas; local_… and each_quorum always use a "
+        + "strict quorum"),
     span("storage.timeout", \.storage.timeout, "how long a coordinator waits for replicas"),
     flag("storage.read_repair", \.storage.readRepair, "a read repairs the stale replicas it finds"),
     flag(
@@ -138,7 +139,8 @@ public enum SettingCatalog {
       live: false),
     choice(
       "raft.reads", \.raft.reads,
-      "how reads stay fresh. log: through the log; index: by asking a majority; lease: by a leader lease"
+      "how a leader avoids stale reads. log: logs each read; index: asks a majority (ReadIndex); "
+        + "lease: relies on a leader lease"
     ),
     integer(
       "raft.snapshot_after", \.raft.snapshotAfter, 1...1_000_000,
@@ -166,8 +168,8 @@ public enum SettingCatalog {
     ),
     number(
       "cache.bound", \.cache.bound, 0...16,
-      "max requests in flight per cache server, relative to the average; 0: no limit (not "
-        + "write-back)"),
+      "max requests in flight per cache server, as a multiple of the average; 0: no limit; "
+        + "ignored with write-back"),
     share(
       "cache.ttl_jitter", \.cache.ttlJitter,
       "each TTL is shortened by a random share of at most this value"),
@@ -248,7 +250,7 @@ public enum SettingCatalog {
       anySpan),
     span(
       "membership.phi_local_pause", \.membership.phiLocalPause,
-      "phi: a node that itself paused for this long suspects nobody for the same time"),
+      "phi: after a pause longer than this, a node suspends failure detection for this long"),
   ]
 
   private static let ring: [SettingDefinition] = [
@@ -273,8 +275,10 @@ public enum SettingCatalog {
     span("network.local", \.network.local, "one-way base latency inside a location", anySpan),
     span("network.zone", \.network.zone, "one-way base latency inside a zone", anySpan),
     latencies("network.between", "one-way base latency between locations, or between each pair"),
-    distribution("network.local_jitter", \.network.localJitter, "added inside a location"),
-    distribution("network.between_jitter", \.network.betweenJitter, "added between locations"),
+    distribution(
+      "network.local_jitter", \.network.localJitter, "random extra latency inside a location"),
+    distribution(
+      "network.between_jitter", \.network.betweenJitter, "random extra latency between locations"),
     share("network.loss", \.network.loss, "share of all messages that are lost"),
     choice(
       "network.transport", \.network.transport,
@@ -282,7 +286,8 @@ public enum SettingCatalog {
         + "reordered"),
     choice(
       "network.replica_delays", \.network.replicaDelays,
-      "replica delays. links: from the network settings; other values: measured in production (PBS, 2012)"
+      "latency between coordinators and replicas. links: from the network settings; other "
+        + "values: measured in production (Bailis et al. 2012)"
     ),
     span(
       "network.retransmit", \.network.retransmit,
@@ -466,7 +471,7 @@ extension SettingCatalog {
       "share of requests that are queries, which read several keys in parallel"),
     integer(
       "workload.fan_out", \.workload.fanOut, 1...128,
-      "keys a query reads; with families: a user, an order and products"),
+      "keys that a query reads; with families: one user, one order and then products"),
     flag(
       "workload.query_all_groups", \.workload.queryAllGroups,
       "a query reads one key from every group instead of fan_out keys (scatter-gather)"),
@@ -492,7 +497,7 @@ extension SettingCatalog {
     ),
     choice(
       "replication.failover", \.replication.failover,
-      "manual: only by `promote`; hot: a replica takes over at once; cold: after start_up"),
+      "manual: only by `promote`; hot: a replica takes over at once; cold: it must start up first"),
     span(
       "replication.start_up", \.replication.startUp, "how long a cold standby takes to start"),
     choice(
@@ -519,7 +524,7 @@ extension SettingCatalog {
       "a replica that is silent for this long leaves the in-sync set"),
     flag(
       "replication.unclean_election", \.replication.uncleanElection,
-      "if no in-sync replica is left, promote another one and lose writes"),
+      "if no in-sync replica is left, promote an out-of-sync one, which can lose writes"),
     flag(
       "replication.fencing", \.replication.fencing,
       "a promotion needs a majority, and a primary without a majority stops when its lease ends"),
@@ -542,7 +547,7 @@ extension SettingCatalog {
       "log entries kept for lagging replicas; one that is further behind needs a full snapshot"),
     flag(
       "replication.replay_on_workers", \.replication.replayOnWorkers,
-      "replaying a write takes one of a replica's workers; add replica and add shard turn this on"),
+      "a replica needs a worker to replay a write; `add replica` and `add shard` turn this on"),
   ]
 }
 

@@ -1,8 +1,8 @@
 /// A condition that must hold for a setting to have any effect.
 private enum SettingRequirement {
-  /// Another setting has one of these values, in text form.
+  /// The setting at the given path must have one of these values, which are in text form.
   case setting(String, [String])
-  /// Another setting does not have this value.
+  /// The setting at the given path must not have this value.
   case not(String, String)
 
   func holds(in settings: Settings) -> Bool {
@@ -42,7 +42,8 @@ extension SettingDefinition {
     ignored(in: settings).map { "\($0): \(meaning)" } ?? meaning
   }
 
-  /// Only the first unmet requirement is shown.
+  /// The conditions under which settings have an effect, as pairs of setting paths and a condition.
+  /// Order matters, because the user is shown only the first condition that is not met.
   private static let requirements =
     clusterRequirements
     + TierCatalog.switches.map { first, others in

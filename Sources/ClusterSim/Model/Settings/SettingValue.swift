@@ -11,8 +11,8 @@ public enum SettingKind: Equatable, Sendable {
   case choice([String])
   case distribution
   /// A setting that takes either a single value or one value per location. If integers are given
-  /// per location, their sum is the total. If durations are given per location, a `default` entry
-  /// covers the rest.
+  /// per location, their sum is the total. If durations are given per location, the entry named
+  /// `default` applies wherever no other entry does.
   indirect case byLocation(SettingKind)
 
   /// The kind of a single value, even if the setting allows one per location.
@@ -46,7 +46,7 @@ public enum SettingValue: Equatable, Sendable {
   case distribution(Distribution)
   case byLocation([LocationValue<SettingValue>])
 
-  /// Canonical text: what `set` accepts and the screen shows.
+  /// The value as text, in the form that the `set` command accepts and the screen shows.
   public var text: String {
     switch self {
     case .integer(let value): "\(value)"

@@ -19,15 +19,15 @@ extension Settings {
     /// How long a web server waits for the cache or database.
     public var timeout = SimDuration.milliseconds(800)
     public var policy = BalancerPolicy.roundRobin
-    /// Whether health checks run. The thresholds are HAProxy's defaults (`fall` 3, `rise` 2); its
-    /// default interval is 2s.
+    /// Whether health checks run. The defaults of `unhealthy` and `healthy` are HAProxy's (`fall`
+    /// 3, `rise` 2). HAProxy's default interval of 2s is longer than the one here.
     public var checks = true
     public var probe = HealthProbe.process
     public var checkInterval = SimDuration.milliseconds(1000)
     public var checkTimeout = SimDuration.milliseconds(500)
-    /// The number of consecutive failed health checks that mark a server unhealthy. The next
-    /// setting is the number of passed checks that mark it healthy again.
+    /// The number of consecutive failed health checks that mark a server unhealthy.
     public var unhealthy = 3
+    /// The number of consecutive passed health checks that mark a server healthy again.
     public var healthy = 2
 
     /// Whether there is a web tier.
@@ -72,7 +72,7 @@ extension SettingCatalog {
       "the load balancer probes its web servers and stops using those that fail"),
     choice(
       "path.health.probe", \.path.probe,
-      "what a health check tests. process: that the server runs; worker: that it also serves its queue"
+      "what a health check needs. process: a running server; worker: a free worker as well"
     ),
     span("path.health.interval", \.path.checkInterval, "time between two probes of a web server"),
     span(

@@ -24,11 +24,11 @@ public struct Settings: Equatable, Sendable {
     public var shards = 8
     public var sharding = Sharding.hash
     static let maxShards = 64
-    /// How many keys per second a live shard move copies, and how long it may stall before it is
-    /// canceled.
+    /// How many keys per second are copied while a shard moves.
     public var shardCopyRate = 400
+    /// How long a shard move may make no progress before it is canceled.
     public var shardMoveTimeout = SimDuration.seconds(5)
-    /// How many keys per second are copied while `add` or `remove` changes the groups.
+    /// How many keys per second are copied when a replica or a shard is added or removed.
     public var cloneRate = 2500
     /// The replication factor (N). A read waits for R replies, and a write for W acknowledgments.
     public var n = 3
@@ -72,7 +72,8 @@ public struct Settings: Equatable, Sendable {
     /// The number of levels below the root of a Merkle tree. The tree has 2^depth leaves.
     public var treeDepth = 8
 
-    /// Whether a replica simply keeps the newest version, without undo records or siblings.
+    /// Whether a replica can simply overwrite a key with its newest version. That is not enough if
+    /// it must be able to undo unsynced writes, or must keep concurrent versions.
     @inline(__always)
     var keepsOnlyLatest: Bool { fsync && versions == .lastWriteWins }
   }
@@ -110,7 +111,8 @@ public struct Settings: Equatable, Sendable {
   public struct Cache: Equatable, Sendable {
     public var enabled = true
     public var policy = Policy.lru
-    /// The maximum number of objects in one cache server.
+    /// The maximum number of objects in a cache server of the smallest size. Larger servers hold
+    /// proportionally more.
     public var capacity = 200
     public var ttl = SimDuration.seconds(3)
     /// Which caches a client invalidates after it writes a key.
@@ -163,16 +165,18 @@ public struct Settings: Equatable, Sendable {
     /// The maximum number of table entries in one gossip message.
     public var packet = 1024
 
-    /// The SWIM settings. The defaults are memberlist's for a local network.
+    /// The length of SWIM's protocol period. The defaults of all SWIM settings are those that
+    /// HashiCorp's memberlist uses on a local network.
     public var swimPeriod = SimDuration.milliseconds(1000)
     public var pingTimeout = SimDuration.milliseconds(500)
     /// How many other nodes are asked to ping an unresponsive one (k).
     public var indirect = 3
     public var swimOrder = ProbeOrder.roundRobin
-    /// The multipliers that scale SWIM with the number of members, n. Each membership update
-    /// (rumor) is sent mult * ceil(log10(n + 1)) times. A suspicion lasts mult * max(1, log10 n)
-    /// protocol periods.
+    /// SWIM sends each membership update (rumor) `rumorMult * ceil(log10(n + 1))` times in a
+    /// cluster of n members.
     public var rumorMult = 4
+    /// A SWIM suspicion lasts `suspicionMult * max(1, log10 n)` protocol periods in a cluster of n
+    /// members.
     public var suspicionMult = 4
     /// The longest suspicion timeout under SWIM's Lifeguard extension, as a multiple of the
     /// shortest timeout.
@@ -191,8 +195,9 @@ public struct Settings: Equatable, Sendable {
     /// from a peer. Intervals longer than this are left out of the detector's statistics.
     public var phiFirst = SimDuration.seconds(2)
     /// The minimum standard deviation of heartbeat intervals in the phi accrual detector's `normal`
-    /// model. The next setting is the length of a pause that this model always tolerates.
+    /// model.
     public var phiMinDeviation = SimDuration.milliseconds(100)
+    /// The extra time without a heartbeat that the phi accrual detector's `normal` model tolerates.
     public var phiPause = SimDuration.seconds(3)
     /// A node that has been paused for longer than this cannot trust its phi detector's timing. The
     /// node therefore suspends failure detection for this length of time after it resumes.
@@ -223,10 +228,11 @@ public struct Settings: Equatable, Sendable {
   public enum Ranges: String, CaseIterable, Sendable { case even, one }
 
   public struct Network: Equatable, Sendable {
-    /// One-way base latency inside a location and between locations.
+    /// One-way base latency inside a location.
     public var local = SimDuration.microseconds(300)
     /// One-way base latency inside a zone.
     public var zone = SimDuration.microseconds(300)
+    /// One-way base latency between locations.
     public var between = SimDuration.milliseconds(8)
     /// The pairs of locations, such as `east/west`, whose latency overrides the default.
     public var pairs: [LocationValue<SimDuration>] = []
@@ -241,17 +247,18 @@ public struct Settings: Equatable, Sendable {
     /// They replace the simulated link latency and in-order delivery.
     public var replicaDelays = ReplicaDelays.links
     /// The delay before a lost message is first retransmitted. The delay doubles with each
-    /// retransmission. The next setting is the timeout that breaks a connection.
+    /// retransmission.
     public var retransmit = SimDuration.milliseconds(200)
+    /// A connection breaks if a message cannot be delivered within this time.
     public var streamTimeout = SimDuration.seconds(10)
   }
 
   public enum Transport: String, CaseIterable, Sendable { case tcp, udp }
 
   public struct Host: Equatable, Sendable {
-    /// The number of workers that a node uses to serve reads and writes as a replica. The next
-    /// setting is the number of workers that it uses to coordinate requests.
+    /// The number of workers that a node uses to serve reads and writes as a replica.
     public var workers = 8
+    /// The maximum number of requests that a node coordinates at once.
     public var coordinators = 128
     /// The maximum number of requests that may wait for a worker. Further requests are rejected
     /// because the node is overloaded.
@@ -279,10 +286,10 @@ public struct Settings: Equatable, Sendable {
     public var retryBackoff = SimDuration.milliseconds(50)
     /// Each backoff before a retry is shortened by a random amount, up to this share of its length.
     public var retryJitter = 0.5
-    /// The number of retries that each first attempt adds to its location's retry budget. If this
-    /// is at least `retries`, the budget never runs out.
+    /// Each first attempt adds this many retries to the retry budget of its location's clients. If
+    /// the value is at least `retries`, the budget never runs out.
     public var retryBudget = 10.0
-    /// The maximum number of retries that a budget can accumulate.
+    /// The maximum number of unused retries that a location's retry budget can hold.
     public var retryBurst = 50
   }
 
@@ -307,9 +314,9 @@ public struct Settings: Equatable, Sendable {
     public var families = false
     public var usersShare = 0.3
     public var ordersShare = 0.3
-    /// The share of requests that are multi-key queries. The next setting is the number of keys
-    /// that each query reads.
+    /// The share of requests that are multi-key queries.
     public var queryShare = 0.0
+    /// The number of keys that each multi-key query reads.
     public var fanOut = 10
     /// Whether a query reads one key from every group, instead of a fixed number of keys.
     public var queryAllGroups = false
@@ -376,8 +383,8 @@ extension Settings {
     /// How long a cold standby takes to start before it serves.
     public var startUp = SimDuration.milliseconds(5000)
     public var decider = FailoverDecider.replicas
-    /// The number of dedicated hosts that vote on failovers. Their locations can be set too. By
-    /// default, they are assigned round-robin to the cluster's locations.
+    /// The number of dedicated hosts that vote on failovers. They are assigned to the cluster's
+    /// locations round-robin, unless `votersPerLocation` places them.
     public var voterCount = 0
     public var votersPerLocation: [LocationValue<Int>] = []
     /// With `fencing` on, how long a primary keeps serving after it loses contact with a majority
@@ -385,9 +392,10 @@ extension Settings {
     public var stepDown = SimDuration.milliseconds(900)
     /// Whether all groups stop serving while any group has no primary, as in Redis Cluster.
     public var fullCoverage = false
-    /// The minimum number of in-sync replicas, counting the primary. The next setting is the
-    /// maximum.
+    /// In sync mode, writes are rejected while fewer replicas than this are in sync, counting the
+    /// primary.
     public var minInSync = 1
+    /// In sync mode, the maximum number of replicas that a write waits for, counting the primary.
     public var maxInSync = 16
     /// How long a replica may be silent before it leaves the in-sync set.
     public var inSyncTimeout = SimDuration.seconds(30)

@@ -5,7 +5,8 @@
 /// limit memory, each key keeps only its latest two advances, because every checkpoint copies them.
 /// About 250,000 older advances are kept in one history, which checkpoints share.
 struct AcknowledgedWrites {
-  /// A write that was newer than every one acknowledged before it.
+  /// An acknowledged write whose version was newer than that of every write of its key acknowledged
+  /// before.
   struct Advance {
     var write: Versioned
     var at: Int64
@@ -14,9 +15,10 @@ struct AcknowledgedWrites {
     var ordinal: UInt32
     /// Whether the write has been counted as permanently lost.
     var isLost = false
-    /// The time in nanoseconds at which this write was overtaken. A write is overtaken when a later
-    /// write with an older timestamp is acknowledged. The later write began after this write was
-    /// acknowledged, so every client expects the later write to have replaced this one.
+    /// The time in nanoseconds at which a later write with an older timestamp was acknowledged, or
+    /// `.max` if that never happened. Last-write-wins keeps this write, but clients expect the
+    /// later write to have replaced it, because the later write began after this one was
+    /// acknowledged.
     var overtakenAt = Int64.max
     var version: Version { write.version }
   }
@@ -83,8 +85,9 @@ struct AcknowledgedWrites {
     return .latest
   }
 
-  /// Finds the acknowledged write that stored the value in `found`, and returns that write's
-  /// version. If the acknowledgment is no longer on record, returns the version in `found`.
+  /// Returns the version under which the value in `found` was acknowledged. It can differ from
+  /// `found.version` if the write was retried. If the acknowledgment is no longer on record,
+  /// returns `found.version`.
   func acknowledgedVersion(_ found: Versioned, key: UInt32) -> Version {
     guard found.version > .initial else { return found.version }
     var version = found.version

@@ -2,7 +2,7 @@
 /// other. When the partition heals, only the newest version of each key survives, and the other
 /// side's last write is overwritten.
 ///
-/// The protocols never use this, and it is not part of the state hash.
+/// This record is only for reporting. It does not affect the simulation or its state hash.
 struct DivergentWrites {
   struct Write {
     /// The write's version. The node recorded in the version is the coordinator, primary or cache
@@ -11,8 +11,8 @@ struct DivergentWrites {
     /// The number of the most recent network partition at the time of the write. Partitions with
     /// higher numbers began after the write, so they could not have hidden it from other nodes.
     let partition: Int
-    /// Whether the write is totally ordered, by consensus or by overlapping quorums, with all other
-    /// writes that have this flag set.
+    /// Whether the write went through consensus or overlapping quorums. Two such writes are always
+    /// ordered, so they never count as conflicting.
     let isOrdered: Bool
     /// The replicas through which other nodes can learn of the write.
     let relays: [NodeID]
@@ -57,7 +57,8 @@ struct DivergentWrites {
     return keys
   }
 
-  /// Drops a write if the writer of a newer version could have seen it.
+  /// Removes each write that was visible to the writer of a newer version. Overwriting a visible
+  /// write is not a conflict.
   private static func dropKnownWrites(_ writes: inout [Write], _ network: Network) {
     let all = writes
     writes.removeAll { write in

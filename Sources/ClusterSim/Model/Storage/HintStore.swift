@@ -36,7 +36,8 @@ struct HintStore {
   private var sent = Slab<Sent>()
   /// A lower bound on the deadlines of sent hints, so most checks for overdue hints need no scan.
   private var firstDue = Int64.max
-  /// The latest hinted version of each key, so that a fallback node can serve reads.
+  /// The newest version of each key among the stored hints. A node that stands in for a replica
+  /// uses it to serve reads.
   private var latest = ReplicaStore()
   private(set) var count = 0
   /// A lower bound on the hints' creation times, so most checks for expired hints need no scan.
@@ -47,8 +48,8 @@ struct HintStore {
 
   var isEmpty: Bool { count == 0 }
 
-  /// Stores a hint for `target`. `latest` is the key's version after merging this hint with the
-  /// earlier ones.
+  /// Stores a hint for `target`. `latest` is the result of merging this hint's version with those
+  /// of the earlier hints for the same key.
   mutating func add(_ hint: Hint, for target: NodeID, latest entry: Versioned) {
     let index = index(from: target.rawValue)
     if index == targets.count || targets[index] != target.rawValue {
@@ -105,8 +106,8 @@ struct HintStore {
   /// The highest-numbered node that has ever been a hint target.
   var lastTarget: NodeID? { targets.last.map { NodeID($0) } }
 
-  /// Returns the lowest-numbered node that has been a target of hints and is numbered `node` or
-  /// higher.
+  /// Returns the first hint target whose node number is at least that of `node`, or nil if there is
+  /// none.
   func target(from node: NodeID) -> NodeID? {
     let index = index(from: node.rawValue)
     return index < targets.count ? NodeID(targets[index]) : nil
@@ -173,8 +174,8 @@ struct HintStore {
     return removed
   }
 
-  /// Requeues the hints that are overdue at `now`. Their targets get fewer hints at a time and a
-  /// longer timeout.
+  /// Requeues each sent hint whose acknowledgment is overdue at `now`. From then on, the hint's
+  /// target gets fewer hints at a time and a longer timeout.
   mutating func reclaim(before now: Int64) {
     guard firstDue <= now else { return }
     var next = Int64.max

@@ -4,9 +4,9 @@ public struct LostWrite: Sendable, Equatable {
     /// Last-write-wins discarded the write in favor of a version that was acknowledged before the
     /// write began.
     case clocks
-    /// The write's only remaining replica was on a disk that was wiped.
+    /// The write survived only on one disk, which was then wiped.
     case wiped
-    /// The write's only remaining replica had not been synced to disk when its node was killed.
+    /// The write survived only on one node, which was killed before syncing it to disk.
     case unsynced
     /// The write survived only as a hint, which expired or exceeded the hint limit.
     case hints
@@ -20,7 +20,7 @@ public struct LostWrite: Sendable, Equatable {
     case splitBrain
     /// In multi-primary replication, a concurrent write with a later timestamp won.
     case conflict
-    /// A client's retry of an older write overwrote this one.
+    /// The write was overwritten when a client retried an older write.
     case repeated
     /// The write was still in a message queue that was purged or lost its memory.
     case queue

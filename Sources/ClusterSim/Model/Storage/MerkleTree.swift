@@ -8,7 +8,7 @@ struct MerkleTree: Equatable {
   let depth: Int
   private var hashes: ContiguousArray<UInt64>
 
-  /// A tree of empty leaves.
+  /// Creates a tree that contains no keys.
   init(depth: Int) {
     precondition((1...20).contains(depth), "a tree of depth \(depth)")
     self.depth = depth

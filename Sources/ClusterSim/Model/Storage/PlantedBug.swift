@@ -19,7 +19,7 @@ package enum PlantedBug: CaseIterable {
   /// When replicas order two versions, they compare the coordinators first and the timestamps
   /// second.
   case comparesNodeFirst
-  /// Of two versions with the same time, each replica keeps the one that arrived first.
+  /// If two versions have the same timestamp, each replica keeps the version that reached it first.
   case tieByArrival
   /// A write-through leaves the stale object in the cache.
   case cacheKeepsOverwritten
@@ -28,9 +28,8 @@ package enum PlantedBug: CaseIterable {
   /// Concurrent versions are merged as if the one with the later clock had replaced the other.
   case joinDropsSibling
 
-  // A replica group keeps serving a shard that it has given away, when the request comes from a
-  // node with a stale shard directory. This bug and the ones after it affect shard moves, in both
-  // single-primary and multi-primary replication.
+  // A replica group keeps serving a shard that it has given away. This shows when a request comes
+  // from a node with a stale shard directory.
   case staleRouteServed
   /// Writes made while a shard's keys were being copied are never sent to the shard's new group.
   case tailStaysBehind
@@ -40,6 +39,7 @@ package enum PlantedBug: CaseIterable {
   /// A primary acknowledges a shard move's step while a failover could still undo that step.
   case stepNotSecured
 
+  /// The bugs that affect shard moves, in both single-primary and multi-primary replication.
   package static let ofMoves: [PlantedBug] = [
     .staleRouteServed, .tailStaysBehind, .ownsBeforeCopied, .stepNotSecured,
   ]

@@ -45,7 +45,8 @@ struct QueuedWrites {
     byKey[key, default: []].append(Write(key: key, value: value))
   }
 
-  /// Records that a client was told that its write succeeded. Returns nil if the write is gone.
+  /// Records that a client was told that its write succeeded. Returns nil if the write is no longer
+  /// tracked, for example because the queue lost it.
   mutating func acknowledge(_ operation: Operation, at now: Int64) -> Write? {
     let key = operation.key
     guard let index = byKey[key]?.lastIndex(where: { $0.value == operation.value }) else {

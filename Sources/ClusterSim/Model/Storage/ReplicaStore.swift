@@ -8,9 +8,11 @@ struct ReplicaStore {
     var key: UInt32
     var entry: Versioned
   }
-  /// The dense form, indexed by key number; empty while `items` is in use.
+  /// The stored entries as an array indexed by key number. It is empty while the store uses the
+  /// sparse list `items` instead.
   private var cells: ContiguousArray<Versioned> = []
-  /// The sparse form, sorted by key number. Every item has a version.
+  /// The stored entries as a list sorted by key number. It is used instead of `cells` while the
+  /// store holds few keys.
   private var items: ContiguousArray<Item> = []
   /// The number of stored keys.
   private(set) var count = 0

@@ -33,7 +33,8 @@ struct SiblingTable {
   private(set) var count = 1
   private var countAfterSweep = 1
 
-  /// Adds a version written by `node` and returns the set that contains only it.
+  /// Adds a version written by `node`, and returns the number of a new sibling set that contains
+  /// only that version.
   mutating func add(
     _ write: Versioned, node: NodeID, counter: UInt32, past: VectorClock,
     untruncatedPast: VectorClock? = nil
@@ -77,7 +78,7 @@ struct SiblingTable {
     return clock
   }
 
-  /// As `clock(of:)`, but as if no clock had been truncated.
+  /// Returns the vector clock that `clock(of:)` would return if no clock had ever been truncated.
   func untruncatedClock(of set: UInt32) -> VectorClock {
     var clock = VectorClock()
     for id in ids(set) { clock.merge(self.clock(ofSibling: id, isUntruncated: true)) }

@@ -4,7 +4,7 @@
 /// A pair means that all of the node's writes up to the counter have been seen. Gaps can occur
 /// here, because a coordinator need not store the key itself. For example, a client may read a
 /// coordinator's fifth write without seeing its fourth, which is a sibling. A write that follows a
-/// gap is stored separately, as a dot, until the gap closes.
+/// gap is stored separately in `dots` until the missing writes are seen.
 public struct VectorClock: Equatable, Sendable {
   public struct Entry: Equatable, Sendable {
     public var node: NodeID

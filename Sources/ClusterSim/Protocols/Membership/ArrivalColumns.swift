@@ -1,9 +1,9 @@
 /// The mean and variance of the gaps between heartbeats, indexed by host. They are stored in
 /// columns of ten bytes per host, because a cluster of n nodes holds n² entries.
 ///
-/// Hayashibara et al. (SRDS 2004) keep a sampling window of the last W gaps. This is its recursive
-/// form, which stores no gaps: a new gap weighs `w = max(1 / (k + 1), 2 / (W + 1))` after k others,
-/// and with `d = gap - mean`
+/// Hayashibara et al. (SRDS 2004) keep a sampling window of the last W gaps. This type uses a
+/// moving average instead, so it stores no gaps. After k earlier gaps, a new gap has the weight
+/// `w = max(1 / (k + 1), 2 / (W + 1))`. With `d = gap - mean`, the update is:
 ///
 ///     mean += w d,  variance = (1 - w) (variance + w d^2).
 ///

@@ -1,10 +1,11 @@
-/// The contents of a membership message, shared by the messages of one round.
+/// The contents of a membership message. All messages that a node sends in one gossip round share
+/// one payload.
 struct GossipPayload {
   var whole: WholeTable?
   var entries: ContiguousArray<GossipEntry> = []
   var rumors: ContiguousArray<Rumor> = []
 
-  /// The number of members that a heartbeat message covers.
+  /// The number of members whose heartbeat counters the message carries.
   var entryCount: Int { whole?.count ?? entries.count }
 }
 

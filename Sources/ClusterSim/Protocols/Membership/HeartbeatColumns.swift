@@ -1,8 +1,8 @@
 /// A membership table's heartbeat data, stored in columns indexed by host, at eight bytes per host.
 /// A cluster of n nodes holds n² entries, and tables are merged column by column.
 ///
-/// Timestamps are stored as indexes into `moments`. There are few distinct timestamps, because all
-/// the counters raised by one message share a timestamp.
+/// Timestamps are stored as indexes into the array `moments`. There are few distinct timestamps,
+/// because all the counters that one message increases get the same timestamp.
 struct HeartbeatColumns {
   /// Each host's state, with the belief (alive, suspect or dead) in the top 2 bits and the
   /// heartbeat counter in the rest. With a heartbeat every 10ms, the counter lasts for four months.
@@ -171,9 +171,10 @@ struct HeartbeatColumns {
     }
   }
 
-  /// Merges the entries from index `first` on, and passes each host whose counter rose to `risen`.
-  /// Stops at an entry that needs the slow path: one about `me`, about a host that is not believed
-  /// alive here, or about a host that has restarted.
+  /// Merges gossip entries, starting at index `first`, and calls `risen` for each host whose
+  /// heartbeat counter increased. Stops at the first entry that the caller must handle itself. That
+  /// is an entry about this node (`me`), about a host that this node does not believe alive, or
+  /// about a host with a non-default incarnation number.
   ///
   /// - Returns: The index of that entry, or `entries.count` if there is none.
   mutating func merge(
@@ -244,7 +245,7 @@ struct HeartbeatColumns {
   }
 
   /// Drops unreferenced timestamps once the limit is reached. Each host refers to at most two
-  /// timestamps and there are at most 20,000 hosts, so this always frees an index.
+  /// timestamps and there are at most 20,000 hosts, so a 16-bit index is always free afterward.
   private mutating func compactMoments() {
     guard moments.count >= momentLimit else { return }
     var isReferenced = ContiguousArray(repeating: false, count: moments.count)

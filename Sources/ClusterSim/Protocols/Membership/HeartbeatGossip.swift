@@ -85,7 +85,8 @@ struct HeartbeatGossip {
       belief: table.belief(node))
   }
 
-  /// Looks for counters that have stopped rising, and appends newly suspected peers to `suspects`.
+  /// Checks for peers whose heartbeat counters have stopped increasing, and marks them as suspect
+  /// or dead. Newly suspected peers are appended to `suspects`.
   ///
   /// - Returns: The longest time without a heartbeat among peers believed alive, in nanoseconds.
   func scan(
@@ -156,8 +157,9 @@ struct HeartbeatGossip {
     return drawn.count == count ? drawn : nil
   }
 
-  /// Merges entries from a peer's table, and appends the nodes whose counters rose to `risen`. The
-  /// entry about this node shows whether the peer suspects it.
+  /// Merges entries from a peer's membership table, and appends the nodes whose heartbeat counters
+  /// increased to `risen`. If an entry shows that the peer suspects this node, this node refutes
+  /// the suspicion.
   ///
   /// - Parameter packet: The maximum number of entries in a message. Recently updated nodes are
   ///   tracked only if the table is larger than that.
@@ -189,7 +191,8 @@ struct HeartbeatGossip {
     }
   }
 
-  /// Merges a peer's whole table, and appends the nodes whose counters rose to `risen`.
+  /// Merges a peer's whole membership table, and appends the nodes whose heartbeat counters
+  /// increased to `risen`.
   ///
   /// - Parameter wantsRisen: whether the caller needs `risen`.
   mutating func receive(

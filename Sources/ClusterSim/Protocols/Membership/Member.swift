@@ -1,5 +1,5 @@
-/// A storage node's view of the others, and its failure detectors. All detectors share the table,
-/// so that the detector can be changed while the cluster runs.
+/// A storage node's membership table and its failure detectors. All detectors share the table, so
+/// that the user can switch detectors while the cluster runs.
 struct Member {
   private(set) var table: MembershipTable
   private var heartbeat = HeartbeatGossip()
@@ -25,7 +25,8 @@ struct Member {
     table.forget(node, memberList: memberList, now: now)
   }
 
-  /// Resets the detectors; the current beliefs stay.
+  /// Resets the failure detectors. The node keeps its beliefs about which peers are alive, suspect
+  /// or dead.
   mutating func restartDetector(now: Int64, stream: RandomStream) {
     table.restartAges(now: now)
     heartbeat = HeartbeatGossip()

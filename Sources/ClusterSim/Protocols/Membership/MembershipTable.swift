@@ -5,7 +5,7 @@
 /// is alive with no heartbeat yet. Per-member data grows as n² in a cluster of n nodes and
 /// dominates memory, so it is allocated only if heartbeats are counted.
 struct MembershipTable {
-  /// One member as read from the table.
+  /// A copy of everything that the table knows about one member.
   struct Entry {
     var counter: UInt32
     var incarnation: UInt32
@@ -28,8 +28,9 @@ struct MembershipTable {
 
   private(set) var memberList: MemberList
   private var ownIndex = 0
-  /// The time at which the table was created. For a member that joined later, the table uses that
-  /// member's join time instead.
+  /// The time from which a member that has never sent a heartbeat counts as silent. It is the time
+  /// at which the table was created or last reset. For a member that joined later, the join time is
+  /// used instead.
   private var since: Int64
 
   /// The table's entries that differ from the initial state, indexed by host. Once `columns` has
@@ -50,8 +51,8 @@ struct MembershipTable {
     ownIndex = self.memberList.nodes.firstIndex(of: me)!
   }
 
-  /// Returns another member's initial table, which shares this table's memory. `index` is that
-  /// member's index in the list given to `init`.
+  /// Returns a copy of this newly created table for another member, `node`. The copy shares this
+  /// table's memory. `index` is that member's index in `memberList`.
   func owned(by node: NodeID, index: Int) -> MembershipTable {
     var table = self
     table.me = node
@@ -184,7 +185,7 @@ struct MembershipTable {
 
   // MARK: Heartbeats
 
-  /// Raises this node's own heartbeat counter, at its current incarnation.
+  /// Increments this node's own heartbeat counter, and records its current incarnation number.
   mutating func beat(now: Int64) {
     if columns.isEmpty { beginCounting() }
     raise(me, to: columns.counter(me.index) &+ 1, incarnation, now: now)
@@ -194,8 +195,8 @@ struct MembershipTable {
   /// entry yet.
   func hasEntry(for node: NodeID) -> Bool { node.index < width }
 
-  /// Records that a node was seen at this counter and incarnation. Returns whether that is newer
-  /// than the table's entry.
+  /// Records a node's heartbeat counter and incarnation number, if they are newer than the table's
+  /// entry. Returns whether they were.
   @inline(__always)
   mutating func see(
     _ node: NodeID, counter: UInt32, incarnation: UInt32, now: Int64,

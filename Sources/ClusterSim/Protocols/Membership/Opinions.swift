@@ -17,7 +17,8 @@ struct Opinions {
   /// One packed entry per host. The top 2 bits hold the belief, and the rest hold the time of its
   /// last change in units of `step`. 0 means that the host has no entry.
   private var marks: ContiguousArray<UInt32> = []
-  /// Each node's incarnation. The array ends at the last node whose incarnation isn't 0.
+  /// Each node's incarnation number. The array grows only to store a nonzero number, and nodes
+  /// beyond its end have incarnation 0.
   private var incarnations: ContiguousArray<UInt32> = []
   private var count = 0
 

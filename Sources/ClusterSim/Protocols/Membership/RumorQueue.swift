@@ -41,7 +41,8 @@ struct RumorQueue {
 
   var count: Int { items.count }
 
-  /// The retransmit limit, `mult * ceil(log10(n + 1))` for n `members` (memberlist `util.go`).
+  /// Returns how many times each rumor is sent: `mult * ceil(log10(n + 1))` for n `members`, as in
+  /// memberlist's `util.go`.
   static func limit(mult: Int, members: Int) -> Int {
     var digits = 0
     var reach = 1

@@ -30,7 +30,7 @@ struct Swim {
 
   private var relays = SwimRelays()
 
-  /// The open suspicions, oldest first.
+  /// The suspicions that have been neither refuted nor timed out, oldest first.
   private var suspicions: ContiguousArray<Suspicion> = []
   /// The time at which `expire` must next run, or `.max` for never. All of a node's suspicions
   /// share this one timer, because a thousand nodes hold half a million suspicions during a
@@ -46,7 +46,7 @@ struct Swim {
   /// (Lifeguard, section IV-A).
   private static let nackPercent: Int64 = 80
   /// The number of independent confirmations at which the suspicion timeout reaches its minimum
-  /// (Lifeguard's K). `Suspicion` cannot store more.
+  /// (Lifeguard's K). The `Suspicion` type has no room for a higher count.
   static let confirmationsWanted = 3
 
   init(stream: RandomStream) { self.stream = stream }
@@ -63,7 +63,7 @@ struct Swim {
     turn.effects.append(.wake(.period, after: Int64(stream.below(period))))
   }
 
-  /// Inserts a new member at a random position in the probe order (section 4.3).
+  /// Inserts a new member at a random position in the order of pings (SWIM paper, section 4.3).
   mutating func learn(_ node: NodeID) {
     order.learn(node, &stream)
   }
@@ -323,8 +323,8 @@ extension Swim {
   /// a million suspicions during a partition.
   struct Suspicion {
     let subject: NodeID
-    /// The first three nodes that suspect this member, stored so that no node counts twice. The
-    /// fourth node need not be stored, because no confirmation counts after the fourth.
+    /// The first three nodes that suspected this member. They are stored so that no node is counted
+    /// twice. The fourth node supplies the last confirmation that counts, so it need not be stored.
     private var from: (NodeID, NodeID, NodeID)
     /// The suspicion's start time multiplied by four, plus its number of confirmations.
     private var mark: Int64
@@ -351,9 +351,11 @@ extension Swim {
     }
   }
 
-  /// The suspicion timeout is `mult * max(1, log10 n)` periods (memberlist `util.go`). With
-  /// Lifeguard, that is the minimum and the timeout starts at `max_mult` times as long. After C
-  /// confirmations it is `max(Min, Max - (Max - Min) * log(C + 1) / log(K + 1))`.
+  /// Returns how long a member stays suspected before it is declared dead, in nanoseconds. For n
+  /// members, that is `mult * max(1, log10 n)` protocol periods (memberlist's `util.go`). With
+  /// Lifeguard, this value is the minimum, Min, and the timeout starts at Max, which is `max_mult`
+  /// times as long. After C of the K wanted confirmations, the timeout is `max(Min, Max - (Max -
+  /// Min) * log(C + 1) / log(K + 1))`.
   static func suspicionTimeout(
     members: Int, confirmations: Int, _ settings: Settings.Membership
   ) -> Int64 {

@@ -1,9 +1,9 @@
 /// Chooses which member SWIM pings next, either at random or round-robin. The round-robin order is
 /// reshuffled after every round (DSN 2002, section 4.3).
 ///
-/// In a small cluster, the order is a shuffled list. In a large cluster, those lists would take n²
-/// numbers in total. The order is then computed from a random key, and only the members that joined
-/// during the round are stored.
+/// In a small cluster, the order is a shuffled list. In a large cluster, one list per node would
+/// take n² numbers in total. There, the order is computed from a random key instead, and only the
+/// members that joined during the round are stored.
 struct SwimOrder {
   /// The largest number of peers for which the ping order is stored as a list. With more peers, the
   /// order is computed on demand.

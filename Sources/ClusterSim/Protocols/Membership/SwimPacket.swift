@@ -14,7 +14,7 @@ struct SwimPacket {
   var origin: NodeID
   /// The probed member.
   var subject: NodeID
-  /// The sequence number of the origin's probe, or 0 for a ping whose ack is ignored.
+  /// The sequence number that `origin` gave this probe, or 0 for a ping whose ack is ignored.
   var sequence: UInt32
   var rumors: ContiguousArray<Rumor> = []
 }
@@ -30,7 +30,7 @@ enum SwimTimer: Equatable {
   case nack(relay: UInt32)
 }
 
-/// The inputs of one call into the protocol, and the effects that the call produces.
+/// The inputs of one call into the SWIM state machine, and the effects that the call produces.
 struct SwimTurn {
   let now: Int64
   let settings: Settings.Membership

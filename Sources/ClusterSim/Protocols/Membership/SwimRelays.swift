@@ -20,7 +20,7 @@ struct SwimRelays {
     return last
   }
 
-  /// Removes the outstanding ping that the subject has acknowledged.
+  /// Stops tracking an indirect ping, because the pinged member has acknowledged it.
   mutating func handleAck(_ ack: SwimPacket) {
     waiting.removeAll {
       $0.origin == ack.origin && $0.sequence == ack.sequence && $0.subject == ack.subject

@@ -49,13 +49,13 @@ enum PeerEffect: Equatable {
 /// to the others asynchronously.
 struct MultiPrimaryNode {
   static let maxServers = 16
-  /// The number of heartbeats that a primary waits for the next snapshot chunk before it asks
-  /// another primary for the snapshot.
+  /// The snapshot timeout, in heartbeat intervals. A primary that receives no snapshot chunk for
+  /// this long asks another primary for the snapshot.
   static let snapshotTimeoutBeats = 10
 
   /// The state that survives a crash.
   struct Disk {
-    /// The last trimmed position of this primary's log.
+    /// The position of the last entry that was trimmed from this primary's log.
     var base: UInt64 = 0
     var entries: ContiguousArray<PeerEntry> = []
     /// The last log position received from each primary in the group.
@@ -87,8 +87,8 @@ struct MultiPrimaryNode {
   /// lost.
   var snapshotBeatsLeft = [Int](repeating: 0, count: MultiPrimaryNode.maxServers)
   var heartbeatDue: Int64
-  /// The primary that this one asked for a snapshot. `silentBeats` counts the heartbeats since the
-  /// last chunk arrived.
+  /// The peer from which this primary has requested a snapshot. `silentBeats` counts the heartbeat
+  /// intervals since the last chunk arrived.
   var source: Int?
   var silentBeats = 0
   /// A bit mask of the other primaries that also have no data.
@@ -109,7 +109,7 @@ struct MultiPrimaryNode {
 
   func entry(_ position: UInt64) -> PeerEntry { disk.entries[Int(position - disk.base - 1)] }
 
-  /// The next time at which `fire` has work to do.
+  /// The time at which the next timer is due. The caller must call `fire` then.
   var due: Int64 {
     released < last
       ? min(heartbeatDue, entry(released + 1).writtenAt + options.shipDelay) : heartbeatDue
@@ -145,12 +145,14 @@ struct MultiPrimaryNode {
     if let source { send(.snapshotRequest, to: source, after: 0, [], &effects) }
   }
 
-  /// Extends the timeout after the receiver has stored a snapshot chunk.
+  /// Extends the timeout of the snapshot that is being sent to the primary at `slot`. Call this
+  /// when that primary has stored a chunk.
   mutating func noteSnapshotProgress(to slot: Int) {
     snapshotBeatsLeft[slot] = Self.snapshotTimeoutBeats
   }
 
-  /// Extends the timeout after a snapshot chunk has arrived at this primary.
+  /// Extends the timeout of the snapshot that this primary is receiving. Call this when a chunk
+  /// arrives.
   mutating func noteSnapshotProgress() { silentBeats = min(silentBeats, 1) }
 
   /// Appends a write to this primary's log. The caller has already stored the value.
@@ -159,8 +161,8 @@ struct MultiPrimaryNode {
     if options.shipDelay == 0 { fire(now: entry.writtenAt, &effects) }
   }
 
-  /// Appends writes to this primary's own log after it has received them only through a snapshot.
-  /// Other primaries may lack those writes too.
+  /// Appends writes that this primary learned from a snapshot to its own log. The log then carries
+  /// them to the other primaries, which may lack them too.
   mutating func relay(_ entries: [PeerEntry]) { disk.entries.append(contentsOf: entries) }
 
   private mutating func ship(to slot: Int, beats: Bool, _ effects: inout [PeerEffect]) {
@@ -266,8 +268,9 @@ struct MultiPrimaryNode {
           kind: .snapshot, from: me, to: UInt8(slot), position: last, received: disk.received)))
   }
 
-  /// Trims the log to its last `log_limit` entries. A primary that returns after an outage can
-  /// catch up from those entries. If it is further behind, it needs a snapshot.
+  /// Once the log has more than twice `log_limit` entries, trims it to the last `log_limit`. A
+  /// primary that returns after an outage can catch up from those entries. If it is further behind,
+  /// it needs a snapshot.
   private mutating func trim() {
     guard disk.entries.count > 2 * options.logLimit else { return }
     var drop = min(disk.entries.count - options.logLimit, Int(released - disk.base))

@@ -25,7 +25,8 @@ public struct LogPosition: Equatable, Sendable {
     self.position = position
   }
 
-  /// - Parameter time: The time of a version. It is never negative, and 0 is the initial version.
+  /// - Parameter time: the `time` field of a `Version`, which holds a packed log position in this
+  ///   engine. It is never negative, and is 0 for a key's initial version.
   public init(time: Int64) {
     generation = UInt8(truncatingIfNeeded: time >> (Self.positionBits + Self.timelineBits))
     timelineAndAuthor = UInt32(time >> Self.positionBits & (1 << Self.timelineBits - 1))

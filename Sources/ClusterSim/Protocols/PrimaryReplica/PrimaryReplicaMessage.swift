@@ -28,7 +28,8 @@ struct PrimaryReplicaMessage {
   /// The timeline of the log entry at `position`. Each promotion of a primary starts a new
   /// timeline.
   var positionTimeline: UInt32 = 0
-  /// For `ship` and its replies, the send time on the primary's clock.
+  /// In a `ship` message and its replies, the time at which `ship` was sent, on the primary's
+  /// clock. In a `voteReply`, it is 1 if the voter is still in contact with a primary.
   var sentAt: Int64 = 0
   /// In a `voteReply` message, the highest timeline number that the sender has voted for or
   /// followed.
@@ -37,10 +38,13 @@ struct PrimaryReplicaMessage {
   var flag = false
   /// For `behind` and `voteReply`, whether the sender's disk has no data.
   var isBlank = false
-  /// In a `promote` message, a bit mask of the participating servers.
+  /// A bit mask of servers. In a `promote` message, they are the servers that the new primary
+  /// starts with as its synchronous replicas. In a `voteReply`, they are the voters that the sender
+  /// knows of.
   var slots: UInt32 = 0
   var entries: [LogRecord] = []
-  /// For `snapshot`, the group's timelines, memberships and shards.
+  /// In a `snapshot` message, the history of the group's primaries (timelines). `memberships` and
+  /// `shards` hold the history of its voters and the shards that it owns.
   var timelines: [ReplicationLog.Timeline] = []
   var memberships: [ReplicationLog.Membership] = []
   var shards = GroupShards(group: 0)
@@ -81,7 +85,7 @@ struct PrimaryReplicaOptions {
   /// Whether designated voter hosts, rather than the group's servers, decide on promotions and on
   /// the set of in-sync replicas.
   var hasVoters = false
-  /// Members that count toward a majority but store no data.
+  /// The number of arbiters, which are members that count toward a majority but store no data.
   var arbiters = 0
   /// The minimum number of in-sync servers, including the primary. In synchronous mode, writes are
   /// rejected while fewer servers than this are in sync.
@@ -107,7 +111,7 @@ struct PrimaryReplicaOptions {
   /// `batch` limits the entries per message, and `window` the entries in flight to one replica.
   var batch = 64
   var window: UInt64 = 1024
-  /// How long a primary relies on its lease. It gives up the lease 10% before the other servers
-  /// consider it expired.
+  /// How long a primary considers its lease valid. This is 10% shorter than `lease`, so that the
+  /// primary stops serving before the other servers consider the lease expired.
   var leaseHeld: Int64 { lease / 10 * 9 }
 }

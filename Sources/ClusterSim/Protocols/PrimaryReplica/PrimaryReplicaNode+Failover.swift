@@ -111,8 +111,8 @@ extension PrimaryReplicaNode {
     if election!.isComplete(dead: dead) { finishElection(now, &effects) }
   }
 
-  /// Takes the set of voters from the most advanced log, and sends a vote request to any of them
-  /// that have not been asked yet.
+  /// If `other` is the most advanced log seen in this election, adopts that log's set of voters.
+  /// Any of those voters that has not been asked yet is sent a vote request.
   private mutating func adoptVoters(
     _ other: LogStatus, voters: UInt32, _ effects: inout [PrimaryReplicaEffect]
   ) {

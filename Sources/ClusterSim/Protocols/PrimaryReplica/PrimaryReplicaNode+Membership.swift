@@ -1,5 +1,6 @@
-// Membership changes. Each is a log entry, as in Raft, and adds or removes one server. So the
-// majorities before and after a change always have a server in common.
+// This extension changes a replica group's membership. As in Raft, each change is a log entry that
+// adds or removes one server. The majorities before and after a change therefore always have a
+// server in common.
 extension PrimaryReplicaNode {
   /// Starts replicating to a non-voting server: first a snapshot, then the log.
   mutating func addLearner(_ slot: Int, now: Int64, _ effects: inout [PrimaryReplicaEffect]) {
@@ -27,7 +28,7 @@ extension PrimaryReplicaNode {
 
   /// Whether the last membership change is safe, meaning that a majority has both that change and
   /// an entry written by this primary. Until then, a server that has neither could still become
-  /// primary (Ongaro's remark on single-server changes, 2015).
+  /// primary (Ongaro's 2015 correction to Raft's single-server changes).
   var membershipIsSettled: Bool {
     role == .primary && isReady
       && isReplicated(max(disk.log.membership.from, promotedAt), byMajorityOf: voters)

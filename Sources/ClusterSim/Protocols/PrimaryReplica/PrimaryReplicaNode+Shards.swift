@@ -1,8 +1,8 @@
 // Writes the log entries of a shard move. These entries must survive a failover in every
 // replication mode.
 extension PrimaryReplicaNode {
-  /// Appends entries to this primary's timeline. Returns the position of the last one, or nil if
-  /// this server is not accepting writes.
+  /// Appends entries to this primary's log. Returns the position of the last entry, or nil if this
+  /// server is not accepting writes.
   mutating func propose(
     _ records: [LogRecord], now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) -> UInt64? {

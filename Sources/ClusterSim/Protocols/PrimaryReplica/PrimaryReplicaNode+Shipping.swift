@@ -168,8 +168,8 @@ extension PrimaryReplicaNode {
     return floor
   }
 
-  /// The last log position that enough replicas have acknowledged. During a membership change, the
-  /// previous set of voters is taken into account too.
+  /// The last log position that enough replicas have acknowledged. In the sync and semi-sync modes,
+  /// the previous set of voters also matters during a membership change.
   private var acknowledged: UInt64 {
     switch options.mode {
     case .async: return last
@@ -276,7 +276,8 @@ extension PrimaryReplicaNode {
     return disk.log[applied + 1]
   }
 
-  /// Advances past the entry that the caller has just replayed.
+  /// Marks the next log entry as applied. The caller calls this after replaying the entry that
+  /// `unreplayed` returned.
   mutating func replayed(now: Int64, _ effects: inout [PrimaryReplicaEffect]) {
     guard unreplayed != nil else { return }
     applied += 1

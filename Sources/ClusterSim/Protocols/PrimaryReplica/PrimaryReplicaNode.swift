@@ -16,7 +16,7 @@ struct PrimaryReplicaNode {
     var timeline: UInt32
     var log: ReplicationLog
     /// On a replica: the last position replayed. On the primary: the last position that is
-    /// acknowledged and visible.
+    /// acknowledged and visible to reads.
     var applied: UInt64 = 0
     /// Whether the server has no data, because its disk is new or was wiped.
     var isBlank = false
@@ -25,17 +25,18 @@ struct PrimaryReplicaNode {
     /// server was the primary, it is the server's own index.
     var primary: UInt8
   }
-  /// What a primary knows of another server.
+  /// A primary's record of how far another server has replicated the log.
   struct Progress {
     var next: UInt64 = 1
     /// The last position that the other server has acknowledged.
     var match: UInt64 = 0
-    /// The first log position that counts as in flight to this server, for the purpose of limiting
-    /// the number of entries in flight.
+    /// The log position after which the primary started sending to this server. Until the server
+    /// acknowledges a later position, entries in flight are counted from here.
     var start: UInt64 = 0
     /// The send time of the latest acknowledged message.
     var ackedAt = Int64.min
-    /// Set while a snapshot is in flight. Without progress by this time, the snapshot is resent.
+    /// The time at which a snapshot in flight is resent if it has made no progress. Nil if no
+    /// snapshot is in flight.
     var snapshotDeadline: Int64?
   }
   /// An election in progress.
@@ -124,7 +125,7 @@ struct PrimaryReplicaNode {
   var successor: UInt8?
   var handoverDeadline: Int64 = 0
 
-  /// Starts a server from its disk.
+  /// Starts a server as a replica, with the state that is stored on its disk.
   init(
     me: UInt8, disk: Disk, options: PrimaryReplicaOptions, now: Int64
   ) {
@@ -160,11 +161,11 @@ struct PrimaryReplicaNode {
     return node
   }
 
-  /// The servers that count toward majorities, acknowledgments and elections.
+  /// A bit mask of the servers that count toward majorities, acknowledgments and elections.
   var voters: UInt32 { disk.log.membership.voters }
   var isVoter: Bool { voters >> UInt32(me) & 1 == 1 }
   var majority: Int { voters.nonzeroBitCount / 2 + 1 }
-  /// The servers that this one ships its log to when it is the primary.
+  /// A bit mask of the servers to which this server sends its log when it is the primary.
   var others: UInt32 { (voters | learners) & ~(1 << UInt32(me)) }
   var last: UInt64 { disk.log.last }
   var applied: UInt64 {
@@ -176,7 +177,7 @@ struct PrimaryReplicaNode {
       slot: me, isBlank: disk.isBlank, timeline: disk.log.lastTimeline, position: last)
   }
 
-  /// The next time at which `fire` has work to do.
+  /// The time at which the next timer is due. The caller must call `fire` then.
   var due: Int64 {
     switch role {
     case .replica: min(checkDue, election?.deadline ?? .max)
@@ -184,7 +185,8 @@ struct PrimaryReplicaNode {
     }
   }
 
-  /// When the next entry may be shipped.
+  /// The time at which the next delayed log entry may be sent to the replicas, or `.max` if no
+  /// entry is waiting.
   private var shipDue: Int64 {
     released < last ? disk.log[released + 1].writtenAt + options.shipDelay : .max
   }

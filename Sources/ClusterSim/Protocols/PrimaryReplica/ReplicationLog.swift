@@ -52,7 +52,7 @@ struct ReplicationLog {
     var from: UInt64
     var shards: GroupShards
   }
-  /// The last trimmed position, or 0 if nothing has been trimmed.
+  /// The position of the last entry that was trimmed from the log, or 0 if none has been.
   private(set) var base: UInt64 = 0
   private(set) var timelines: [Timeline]
   /// The history of the group's membership changes. It is never trimmed, because a restarted server
@@ -64,13 +64,13 @@ struct ReplicationLog {
   /// For each shard, the shard that it was split from.
   var parents: ContiguousArray<UInt16> = []
   private var entries: ContiguousArray<LogRecord> = []
-  /// Whether an appended entry must be on disk before it is acknowledged, in every mode and even
-  /// with `storage.fsync` off. This applies to membership changes and to the steps and keys of a
-  /// shard move.
+  /// Whether the log has a new entry that must be synced to disk before it is acknowledged, even
+  /// with `storage.fsync` off. In every replication mode, this applies to membership changes and to
+  /// the steps and keys of a shard move.
   var needsSync = false
 
   /// - Parameters:
-  ///   - voters: The group's initial voters, with one bit per slot. Empty for a new server.
+  ///   - voters: A bit mask of the group's initial voters. It is 0 for a server that joins later.
   ///   - shards: The shards that the group owns before the first entry.
   init(timeline: UInt32, voters: UInt32, shards: GroupShards = GroupShards(group: 0)) {
     timelines = [Timeline(number: timeline, from: 1)]
@@ -212,7 +212,8 @@ extension ReplicationLog {
 }
 
 extension LogRecord {
-  /// Creates the record for a step of a shard move. The primary sets its timeline and time.
+  /// Creates the log entry for a step of a shard move. The primary fills in the entry's `timeline`
+  /// and `writtenAt` when it appends the entry.
   static func step(_ command: ShardCommand) -> LogRecord {
     LogRecord(
       timeline: 0, kind: .shard, coordinator: UInt16(command.step.rawValue),

@@ -7,7 +7,8 @@ struct RaftEntry: Equatable {
     /// applied.
     case shard, adopt, recall
   }
-  /// The result of applying a put. It is refused if the group no longer owns the shard.
+  /// The result of applying a write. The write is refused if the replica group no longer owns the
+  /// key's shard.
   enum Outcome: UInt8 { case applied, duplicate, refused }
   var term: UInt32
   var kind: Kind
@@ -42,7 +43,8 @@ extension RaftEntry {
 
 /// A replicated log whose beginning may be replaced by a snapshot. Indices count from 1.
 struct RaftLog {
-  /// Index and term of the last entry in the snapshot; 0 before there is one.
+  /// The index of the last log entry that the snapshot covers, or 0 if there is no snapshot.
+  /// `baseTerm` is that entry's term.
   private(set) var base: UInt64 = 0
   private(set) var baseTerm: UInt32 = 0
   private var entries: ContiguousArray<RaftEntry> = []
@@ -96,7 +98,7 @@ struct RaftLog {
   }
 
   /// The most recent set of voters in the log, whether or not it is committed. Nil if no log entry
-  /// sets the voters, in which case the snapshot has them.
+  /// sets the voters. In that case, use the voters stored with the snapshot.
   var latestVoters: UInt32? {
     entries.last { $0.kind == .voters }.map { UInt32(truncatingIfNeeded: $0.value) }
   }

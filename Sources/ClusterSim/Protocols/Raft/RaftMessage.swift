@@ -27,7 +27,8 @@ struct RaftMessage {
   /// transfer.
   var flag = false
   var entries: [RaftEntry] = []
-  /// A snapshot's voters, digest, recent writes and shards.
+  /// In a `snapshot` message, this field and the next three hold the snapshot's state: the voters,
+  /// a digest of the applied entries, the recently applied writes and the group's shards.
   var voters: UInt32 = 0
   var digest = StateHash()
   var writes = RaftWrites()
@@ -58,7 +59,8 @@ struct RaftOptions {
   var electionMin: Int64 = 150_000_000
   var electionMax: Int64 = 300_000_000
   var heartbeat: Int64 = 50_000_000
-  /// Whether a server asks for votes before it increments its term (dissertation 9.6).
+  /// Whether a server asks for votes before it increments its term (Pre-Vote, in section 9.6 of
+  /// Ongaro's dissertation).
   var preVote = false
   /// Whether time is counted in whole heartbeat ticks, as in etcd. Each server's clock ticks at a
   /// different offset. After hearing from its leader, a server ignores vote requests until it has

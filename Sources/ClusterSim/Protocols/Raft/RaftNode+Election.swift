@@ -1,6 +1,7 @@
 // Raft's leader election (Ongaro's dissertation, sections 3.4, 3.6, 3.10 and 9.6).
 extension RaftNode {
-  /// Asks whether a majority would vote for this server. The term is incremented only if so.
+  /// Starts a pre-vote, which asks whether a majority would vote for this server. The server
+  /// increments its term only if they would.
   mutating func startPreVote(
     _ now: Int64, _ stream: inout RandomStream, _ effects: inout [RaftEffect]
   ) {
@@ -39,8 +40,9 @@ extension RaftNode {
     }
   }
 
-  /// Whether the sender's log is at least as up to date as this server's (3.6.1). That is true if
-  /// its last term is later, or if the last terms are equal and its log is at least as long.
+  /// Whether the sender's log is at least as up to date as this server's (Ongaro's dissertation,
+  /// section 3.6.1). That is true if its last term is later, or if the last terms are equal and its
+  /// log is at least as long.
   private func isUpToDate(_ message: RaftMessage) -> Bool {
     message.indexTerm != disk.log.lastTerm
       ? message.indexTerm > disk.log.lastTerm : message.index >= disk.log.lastIndex

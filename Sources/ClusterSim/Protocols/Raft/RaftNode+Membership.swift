@@ -49,7 +49,7 @@ extension RaftNode {
       progress[slot] = Progress(next: disk.log.lastIndex + 1)
     }
     // A removed server keeps receiving the log until it learns of its removal. Otherwise it would
-    // time out and disrupt the others (4.2.3).
+    // time out and disrupt the others (Ongaro's dissertation, section 4.2.3).
     learners = learners & ~added | voters & ~wanted
     disk.log.append(RaftEntry(term: term, kind: .voters, value: UInt64(wanted)))
     voters = wanted

@@ -60,8 +60,9 @@ extension RaftNode {
 
   // MARK: Reads
 
-  /// Starts a read without writing to the log. Returns false if this server is not the leader, or
-  /// does not know the commit index yet because no entry from its term is committed.
+  /// Starts a read without writing to the log. Returns false if this server is not the leader. It
+  /// also returns false until an entry from the leader's own term is committed, because the leader
+  /// does not know the true commit index before then.
   mutating func read(tag: UInt64, now: Int64, _ effects: inout [RaftEffect]) -> Bool {
     guard role == .leader, commit >= disk.log.base, disk.log.term(at: commit) == term else {
       return false

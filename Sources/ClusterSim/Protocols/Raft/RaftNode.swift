@@ -8,11 +8,12 @@ struct RaftNode {
   static let maxServers = 16
   enum Role: UInt8 { case follower, preCandidate, candidate, leader }
 
-  /// What a leader knows of one follower.
+  /// A leader's record of how far one follower has replicated the log.
   struct Progress {
     var next: UInt64 = 1
     var match: UInt64 = 0
-    /// While probing, the leader sends one message at a time until the logs are known to match.
+    /// Whether the leader is still searching for the point at which the follower's log matches its
+    /// own. Until it finds that point, it sends one message at a time.
     var probing = true
     var round: UInt64 = 0
     var ackedAt = Int64.min
@@ -40,7 +41,8 @@ struct RaftNode {
   /// For each shard, the shard that it was split from. All servers that know of a split agree on
   /// this.
   var parents: ContiguousArray<UInt16> = []
-  /// The latest voters in the log. They take effect as soon as the entry is appended (4.1).
+  /// A bit mask of the voters, according to the latest membership entry in the log. Such an entry
+  /// takes effect as soon as it is appended (Ongaro's dissertation, section 4.1).
   var voters: UInt32
   var votes: UInt32 = 0
   /// Non-voting servers that receive the log: new servers, and a removed server until it learns of
@@ -92,7 +94,7 @@ struct RaftNode {
   var peers: UInt32 { voters | learners }
   var majority: Int { voters.nonzeroBitCount / 2 + 1 }
 
-  /// The next time at which `fire` has work to do.
+  /// The time at which the next timer is due. The caller must call `fire` then.
   var due: Int64 { role == .leader ? heartbeatDue : electionDue }
 
   func has(_ wanted: RaftBug) -> Bool { bug == wanted }
@@ -108,7 +110,7 @@ struct RaftNode {
     electionDue = now + options.electionMin + Int64(range > 0 ? stream.below(range) : 0)
   }
 
-  /// The number of clock ticks until `now`.
+  /// Returns how many times this server's clock has ticked between its first tick and `now`.
   private func ticksUntil(_ now: Int64) -> Int64 {
     (now - firstTick + options.heartbeat) / options.heartbeat - 1
   }
@@ -142,7 +144,7 @@ struct RaftNode {
   }
 
   /// Whether a majority has responded within an election timeout. If not, the leader steps down
-  /// (6.2).
+  /// (Ongaro's dissertation, section 6.2).
   private func hearsMajority(_ now: Int64) -> Bool {
     let limit = now - options.electionMax
     if electedAt > limit { return true }

@@ -17,7 +17,8 @@ struct RaftWrites {
   }
   private var slots: ContiguousArray<Slot> = []
 
-  /// Notes that write `number` was applied.
+  /// Records that the write with this number was applied, and the time of the version that it
+  /// created.
   mutating func note(_ number: UInt64, key: UInt32, time: UInt64) {
     if slots.isEmpty { slots = ContiguousArray(repeating: Slot(), count: Self.window) }
     slots[Int(number % UInt64(Self.window))] = Slot(

@@ -1,7 +1,7 @@
 /// The messages for shard routing and shard moves. They are exchanged by the node that owns the
 /// shard directory, the nodes that use the directory for routing, and the replica groups.
 enum ShardMessage {
-  /// The current directory.
+  /// Carries the current shard directory.
   case directory(ShardDirectory)
   case command(ShardCommand)
   case order(ShardCopyRequest)
@@ -45,12 +45,14 @@ struct ShardCopyRequest {
   let firstNew: UInt32
 }
 
-/// Keys in flight to the target group's log: `entries` for Raft, `keys` for primary-replica.
+/// A batch of a moving shard's keys on its way to the shard's new replica group. Raft groups use
+/// `entries`, and primary-replica groups use `keys`.
 struct CopyBatch {
   let move: UInt32
   let shard: Int
   let target: Int
-  /// The host that owns the shard directory. It is waiting for the reply in `answer`.
+  /// The host that owns the shard directory. Once the batch is stored, `answer` is sent to this
+  /// host.
   let directoryOwner: UInt16
   let answer: ShardMove.Answer
   var entries: [RaftEntry] = []
@@ -66,7 +68,7 @@ extension SimDuration {
   }
 }
 
-/// A shard move for display, either in progress or finished.
+/// A read-only description of a shard move, which may be in progress or finished.
 public struct ShardMoveView: Sendable, Equatable {
   public let number: Int
   /// The shard's number. In this view, shards and replica groups are numbered from 1.
@@ -83,7 +85,7 @@ public struct ShardMoveView: Sendable, Equatable {
   /// The number of keys that were copied while writes to the shard were blocked.
   public let keysCopiedWhileFrozen: Int
   /// How long writes to the shard were blocked. This runs from when the source group stopped
-  /// accepting writes until the shard directory listed the target group as the owner.
+  /// accepting writes until the move was completed or canceled.
   public let writesWaited: SimDuration?
   /// How many times the source group rejected a request during the move. One request may be
   /// rejected several times.

@@ -27,8 +27,9 @@ struct ShardMove {
     case flip
     case ended(moved: Bool)
   }
-  /// A group's reply. `next` is the first key that it has not sent yet, or nil after the last key.
-  /// `index` is the last log entry that was applied when the keys were read.
+  /// A replica group's reply to a request of the shard move. For a copy request, `next` is the
+  /// first key that the group has not sent yet, or nil if it has sent all keys. `index` is the last
+  /// log entry that the group had applied when it read the keys.
   struct Answer: Equatable {
     var request: UInt64
     var next: UInt32?
@@ -50,8 +51,8 @@ struct ShardMove {
   static let retry: Int64 = 150_000_000
 
   private(set) var phase = Phase.receive
-  /// The ID of the current request; replies to any other are ignored. The top half is the move's
-  /// number, so a late reply from an earlier move never matches.
+  /// The ID of the current request; replies to any other are ignored. The upper 32 bits hold the
+  /// move's number, so a late reply from an earlier move never matches.
   private(set) var request: UInt64
   /// The time at which to send the next batch of keys or to retry the last request.
   private(set) var due: Int64
@@ -63,8 +64,7 @@ struct ShardMove {
   private var sentAt: Int64
   private var progressAt: Int64
 
-  // The time at which the shard move began. This field and the following ones are the move's
-  // metrics.
+  // The time at which the shard move began, in nanoseconds.
   let beganAt: Int64
   private(set) var frozenAt: Int64?
   private(set) var endedAt: Int64?
