@@ -92,13 +92,12 @@ enum Footer {
   private static func system(_ scene: Scene, width: Int) -> [Item] {
     var items = [
       Item("?", "help"), Item(.right, "tier", name: "←→"), Item("A", "add"), Item("D", "remove"),
-      Item(">", "bigger"), Item("<", "smaller"), Item("K", "kill"),
+      Item(.character(">"), "size", name: "< >"), Item("K", "kill"),
       Item(.character(")"), "traffic", name: "( )"), Item("I", "improve"), Item("x", "faults"),
       Item("u", "undo"),
       Item(.escape, "back", name: "Esc"), Item("q", "quit"),
     ]
-    for name in ["x", "<", "Esc", "q", "K", "u", "D"] where columns(items) + items.count / 2 > width
-    {
+    for name in ["x", "Esc", "K", "u", "D", "q"] where columns(items) + items.count / 2 > width {
       items.removeAll { $0.name == name }
     }
     return items

@@ -209,7 +209,9 @@ struct DiagramBox {
     if let condition = machine.condition {
       let mark = "\(condition.glyph) \(condition.word)"
       let full = machine.detail.isEmpty ? mark : "\(mark), \(machine.detail)"
-      let wordings = [full, mark, condition.word].map { Phrase($0, condition.style) }
+      let wordings = [full, mark, condition.word, "\(condition.glyph)"].map {
+        Phrase($0, condition.style)
+      }
       canvas.phrase(x, y, Self.wording(wordings, width: canvas.width - x))
       return
     }

@@ -65,7 +65,9 @@ struct DiagramOutline {
     ]
     boxes = all.filter { box in
       switch box {
-      case .users, .dataCenter, .tier(.web), .tier(.cache), .tier(.database), .shard: true
+      case .users, .dataCenter, .tier(.web), .tier(.cache), .tier(.database): true
+      // Multi-primary groups can't hand over keys to a new shard.
+      case .shard: simulation.settings.storage.engine != .multiPrimary
       // A leaderless database grows by nodes, and its number of replicas is a setting.
       case .replica: simulation.settings.storage.engine != .leaderless
       case .dns, .otherServers, .tier(.proxy), .tier(.balancer): hosts[box] != nil

@@ -197,7 +197,14 @@ struct SystemDiagram {
     guard let bottleneck, tiers.contains(bottleneck) || bottleneck == .distance,
       scene.diagnosis.isFailing
     else { return [] }
-    guard bottleneck != .tier(.web) else { return ["no worker is free", "no free worker"] }
+    guard bottleneck != .tier(.web) else {
+      // The bars average three seconds, so they lag behind a sudden overload. The note waits for
+      // them, because it would otherwise contradict them.
+      let isSaturated = simulation.webServers.contains {
+        simulation.sustainedUtilization(of: $0) >= Bottleneck.saturation
+      }
+      return isSaturated ? ["no worker is free", "no free worker"] : []
+    }
     let short = bottleneck == .tier(.database) ? "blocked on DB" : "blocked"
     return [.soft("blocked on \(bottleneck.id)"), .soft(short)]
   }

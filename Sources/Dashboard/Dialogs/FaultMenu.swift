@@ -48,6 +48,21 @@ enum FaultMenu {
     } + TierCatalog.faults(simulation)
   }
 
+  /// The host that the user chose, in the menu or before opening it. If there is none, each fault
+  /// targets the host where it would do the most harm.
+  private static func chosenHost(_ state: AppState, _ simulation: Simulation) -> String? {
+    let isSelected = state.selectedNode != nil || state.focus == .cache || state.focus == .path
+    return state.faultCosts.host ?? (isSelected ? AppReducer.target(state, simulation)?.name : nil)
+  }
+
+  /// The key that applies a fault outside the menu, unless the focused panel uses it differently.
+  private static func shortcut(_ fault: FaultDefinition, focus: PanelID) -> String {
+    guard let key = fault.key?.unicodeScalars.first,
+      Keymap.record(for: .character(key), focus: focus)?.intent == .fault(fault.verb)
+    else { return "" }
+    return String(key)
+  }
+
   /// Returns the faults in the order of the menu's rows. The most harmful faults come first, and
   /// unmeasured faults come last.
   static func entries(_ state: AppState, _ simulation: Simulation) -> [FaultDefinition] {
@@ -59,7 +74,8 @@ enum FaultMenu {
         return (ranks[0], $0.offset) < (ranks[1], $1.offset)
       }.map(\.element)
     }
-    let harm = records.map { costs.risk($0.verb, on: nil)?.cost?.harm ?? -1 }
+    let host = chosenHost(state, simulation)
+    let harm = records.map { costs.risk($0.verb, on: host)?.cost?.harm ?? -1 }
     return records.indices.sorted { (harm[$1], $0) < (harm[$0], $1) }.map { records[$0] }
   }
 
@@ -94,12 +110,8 @@ enum FaultMenu {
     /// The host that the fault would hit, or nil if the fault does not target a host.
     func host(_ entry: FaultDefinition) -> String? {
       guard entry.target == .host || entry.target == .node else { return nil }
-      if let host = state.faultCosts.host { return host }
-      // A host that the user selected takes priority over the host where the fault would do the
-      // most harm.
-      let isChosen = state.selectedNode != nil || state.focus == .cache || state.focus == .path
-      return isChosen
-        ? selected?.name : state.faultCosts.risk(entry.verb, on: nil)?.target ?? selected?.name
+      return chosenHost(state, simulation) ?? state.faultCosts.risk(entry.verb, on: nil)?.target
+        ?? selected?.name
     }
     func isDead(_ host: String?) -> Bool {
       host.flatMap { simulation.hostID(named: $0) }.map { simulation.host($0).state == .killed }
@@ -109,7 +121,7 @@ enum FaultMenu {
       let isRestart = entry.verb == "kill" && isDead(host(entry))
       return ListRow(
         group: isMeasured ? "" : entry.group?.rawValue ?? "",
-        key: entry.key.map(String.init) ?? "", name: isRestart ? "restart" : entry.name,
+        key: shortcut(entry, focus: state.focus), name: isRestart ? "restart" : entry.name,
         keywords: isRestart ? "from its disk" : entry.summary)
     }
     // The fault magnitude that the user set with the arrow keys applies only to the selected row.

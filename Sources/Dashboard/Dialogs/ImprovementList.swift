@@ -107,7 +107,7 @@ struct ImprovementList: Dialog {
       let titleEnd = 29
       bar = titleEnd..<titleEnd + (hasBars(width) ? min(40, width - 96) : 0)
       capacity = bar.upperBound + (bar.isEmpty ? 5 : 8)
-      price = capacity + (bar.isEmpty ? 8 : 10)
+      price = capacity + (bar.isEmpty ? 9 : 10)
       ready = price + (bar.isEmpty ? 2 : 3)
       catches = ready + (bar.isEmpty ? 8 : 10)
     }
