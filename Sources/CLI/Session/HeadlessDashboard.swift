@@ -71,6 +71,12 @@ package struct HeadlessDashboard {
 
   var showsDialog: Bool { !session.state.overlays.isEmpty }
 
+  /// Presses a key, and then waits for the list of improvements to fill, as a user would.
+  mutating func pressAndWait(_ key: Key) {
+    press(key)
+    if session.state.showsImprovements { settle() }
+  }
+
   package mutating func resize(_ size: Size) {
     terminal.size = size
     press(.resize)
