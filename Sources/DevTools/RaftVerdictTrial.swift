@@ -72,8 +72,8 @@ public struct RaftVerdictTrial {
     lostWrites = simulation.lostAcknowledgedWrites()
     elections = simulation.raftMetrics?.elections ?? 0
     memberChanges = simulation.raftMetrics?.memberChanges ?? 0
-    shardsMoved = simulation.shardMoves.count { $0.state == "moved" }
-    movesUndone = simulation.shardMoves.count { $0.state == "called off" }
+    shardsMoved = simulation.shardMoves.count { $0.state == .moved }
+    movesUndone = simulation.shardMoves.count { $0.state == .canceled }
     isStuck = simulation.shardMoves.contains { !$0.isOver }
     stateHash = simulation.stateHash
     let verdict = try? Verdict.check(records: simulation.drainHistory(), limit: 20_000_000)

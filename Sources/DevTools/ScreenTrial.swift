@@ -18,7 +18,7 @@ struct ScreenTrial {
   private var keys = ""
 
   private static let scenarios = Catalog.names.filter {
-    $0 != "thousand-nodes" && !Catalog.nights.contains($0)
+    $0 != "thousand-nodes" && !Catalog.onCallShifts.contains($0)
   }
   private static let presses = [
     "K", "Down K", "Down Down K", "S", "Y", "L", "B", "H", "C", "A", "D", "P Enter", "P Enter",

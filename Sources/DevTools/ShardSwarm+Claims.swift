@@ -32,8 +32,8 @@ extension ShardSwarm {
     let moves = sim.shardMoves
     outcome.operations = sim.metrics.total.operations
     outcome.answered = sim.metrics.total.ok
-    outcome.shardsMoved = moves.count { $0.state == "moved" }
-    outcome.movesUndone = moves.count { $0.state == "called off" }
+    outcome.shardsMoved = moves.count { $0.state == .moved }
+    outcome.movesUndone = moves.count { $0.state == .canceled }
     outcome.lostWrites = sim.lostAcknowledgedWrites()
     outcome.promotions = sim.replicationMetrics?.promotions ?? 0
     outcome.stateHash = sim.stateHash

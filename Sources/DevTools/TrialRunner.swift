@@ -7,7 +7,8 @@ import Platform
 ///
 /// `Trials swarm 17` runs a single seed again.
 public enum TrialRunner {
-  /// Runs the command and returns its exit code, which is 1 if any trial violated a guarantee.
+  /// Runs the command and returns its exit code, which is 1 if any trial violated a guarantee, and
+  /// 2 if the arguments are invalid.
   public static func run(_ words: [String]) async -> Int32 {
     if words.count == 3, words[0] == Trial.keys.name, let seed = UInt64(words[1]) {
       return Trial.playKeys(seed, words[2])
@@ -17,7 +18,7 @@ public enum TrialRunner {
     else {
       print("Trials NAME [SEED | FIRST-LAST]")
       for trial in Trial.all { print("  \(trial.name): \(trial.about)") }
-      return 0
+      return words.isEmpty ? 0 : 2
     }
     return await run(trial, seeds) == 0 ? 0 : 1
   }

@@ -48,7 +48,7 @@ public struct VerdictTrial {
       return "\(guarantee.title): dashboard \(live.answer(guarantee)), run \(own[guarantee])"
     }
     if live.linearizable == own.linearizable {
-      return live.causal == own.causal && live.causalDoubt == own.causalDoubt
+      return live.causal == own.causal && live.causalUnknownReason == own.causalUnknownReason
         ? nil : "causal: dashboard \(live.causal), run \(own.causal)"
     }
     if live.hasOpenOperations,
@@ -103,7 +103,7 @@ public struct VerdictTrial {
     for guarantee in SessionGuarantee.allCases where own[guarantee] != checked[guarantee] {
       return "\(guarantee.title): run \(own[guarantee]), check \(checked[guarantee])"
     }
-    if own.causal != checked.causal || own.causalDoubt != checked.causalDoubt {
+    if own.causal != checked.causal || own.causalUnknownReason != checked.causalUnknownReason {
       return "causal: run \(own.causal), check \(checked.causal)"
     }
     if own.causalViolation != checked.causalViolation {

@@ -105,7 +105,7 @@ import Testing
       let found = live(records).verdict { "k\($0)" }
       let checked = try whole(records)
       #expect(found.causal == checked.causal, "seed \(seed)")
-      #expect(found.causalDoubt == checked.causalDoubt, "seed \(seed)")
+      #expect(found.causalUnknownReason == checked.causalUnknownReason, "seed \(seed)")
       #expect(found.causalViolation == checked.causalViolation, "seed \(seed)")
       // By the definition, from the transitive closure of the order.
       if checked.linearizable != .yes {
@@ -134,8 +134,9 @@ import Testing
         let found = live(records, limits).verdict { "k\($0)" }
         let checked = try whole(records, words: words)
         #expect(found.causal == checked.causal, "seed \(seed), \(words) words")
-        #expect(found.causalDoubt == checked.causalDoubt, "seed \(seed), \(words) words")
-        #expect((checked.causalDoubt == .tooLong) == (checked.causal == .unknown))
+        #expect(
+          found.causalUnknownReason == checked.causalUnknownReason, "seed \(seed), \(words) words")
+        #expect((checked.causalUnknownReason == .tooLong) == (checked.causal == .unknown))
         unknown += checked.causal == .unknown ? 1 : 0
       }
     }

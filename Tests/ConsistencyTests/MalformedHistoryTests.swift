@@ -10,7 +10,7 @@ struct MalformedHistoryTests: ReadsHistories {
     let write = "\"process\":1,\"type\":\"invoke\",\"f\":\"write\""
     let deep = String(repeating: "[", count: 100)
     let jsonTable: [(String, String)] = [
-      ("{\"process\":‸1.5}", "not whole"), ("{\"process\":‸\"x1\"}", "`\"x1\"`"),
+      ("{\"process\":‸1.5}", "fractional"), ("{\"process\":‸\"x1\"}", "`\"x1\"`"),
       ("{\"process\":‸01}", "`01`"), ("{\"process\":‸-}", "`-`"),
       ("{\"process\":‸99999999999999999999}", "64 bits"),
       ("{\"process\":1,‸\"process\":1}", "twice"), ("{\"type\":‸\"okay\"}", "\"invoke\""),

@@ -146,7 +146,7 @@ import Testing
 
   @Test(arguments: ["cap", "interview", "on-call"])
   func path_leadsThroughItsLessons_toItsResults(_ id: String) throws {
-    let course = Course(Self.lessons + [.night])
+    let course = Course(Self.lessons + [.onCallShift])
     let path = try #require(Catalog.review.first { $0.path == id })
     var played = [try #require(course.lesson(onPath: id)).id]
     while case .lesson(let next, _)? = course.next(after: played[played.count - 1], on: id),
@@ -233,6 +233,6 @@ import Testing
     let own = try #require((0..<Self.course.count).first { Self.course.row($0) == .userCluster })
     bench.state.overlays = [Overlay(.lessons, row: own)]
     bench.press(.enter)
-    #expect(bench.commands == [.askOwn])
+    #expect(bench.commands == [.showMyClusterForm])
   }
 }

@@ -158,7 +158,8 @@ import Testing
     bench.press("j", "K", "j", "S", "j", "Y", "L")
     bench.press("U")
     #expect(bench.simulation.activeFaultTimelines.isEmpty)
-    #expect(bench.simulation.storageNodes.allSatisfy { !bench.simulation.host($0).isFaulty })
+    let hosts = bench.simulation.storageNodes.map(bench.simulation.host)
+    #expect(hosts.allSatisfy { $0.state == .up && $0.slowFactor == 1 && !$0.gray && !$0.isSkewed })
     #expect(bench.press("U") == [])
   }
 

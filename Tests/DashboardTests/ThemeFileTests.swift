@@ -74,7 +74,7 @@ import Testing
       (Self.scheme.replacing("ab4642", with: "xb4642"), 13, 11, "six hexadecimal"),
       (Self.scheme.replacing("\"ab4642\"", with: "#ab4642"), 13, 10, "needs quotes"),
       (Self.scheme.replacing("\"ab4642\"", with: ""), 13, 10, "no value"),
-      (Self.scheme.replacing("\"ab4642\"", with: "\"ab4642\" x"), 13, 20, "broken YAML"),
+      (Self.scheme.replacing("\"ab4642\"", with: "\"ab4642\" x"), 13, 20, "invalid YAML"),
       (Self.scheme.replacing("  base08: \"ab4642\"\n", with: ""), 1, 1, "base08 is missing"),
       (Self.scheme.replacing("base09", with: "base08"), 14, 3, "twice"),
       (Self.scheme.replacing("  base09", with: "\tbase09"), 14, 1, "spaces, not tabs"),

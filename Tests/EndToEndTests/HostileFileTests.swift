@@ -21,11 +21,11 @@ struct HostileFileTests {
       expected: "f:1:1"),
     Case(
       name: "deep lists", make: "head -c 100000 /dev/zero | tr '\\0' '[' > f",
-      expected: "nested deeper than 32 levels"),
+      expected: "nesting exceeds the limit of 32 levels"),
     Case(
       name: "deep blocks",
       make: "awk 'BEGIN { for (i = 0; i < 200; i++) { printf \"%*sa:\\n\", i, \"\" } }' > f",
-      expected: "nested deeper than 32 levels"),
+      expected: "nesting exceeds the limit of 32 levels"),
     Case(
       name: "aliases",
       make: "printf 'a: &a [x, x]\\nb: &b [*a, *a]\\nc: &c [*b, *b]\\n' > f",
@@ -35,7 +35,7 @@ struct HostileFileTests {
       expected: "more than 20000 values"),
     Case(
       name: "long text", make: "{ printf 'name: '; head -c 9000 /dev/zero | tr '\\0' 'n'; } > f",
-      expected: "f:1:7: a text longer than 4096 bytes"),
+      expected: "f:1:7: a value exceeds the limit of 4096 bytes"),
     Case(
       name: "escape in a name",
       make: #"printf 'cluster: {nodes: [{name: "n\\e[31m", location: a}]}' > f"#,

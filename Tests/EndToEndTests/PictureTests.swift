@@ -38,8 +38,8 @@ import Testing
   @Test func headline_saysWhatHappened() {
     let bank = Program.run("picture power-failure --at 40s --format text")
     #expect(bank.output.contains("acknowledged transfers are lost"), "\(bank.output)")
-    let night = Program.run("picture night-shop --at 2s --format text")
-    #expect(night.output.contains("On call"), "\(night.output)")
+    let shift = Program.run("picture night-shop --at 2s --format text")
+    #expect(shift.output.contains("On call"), "\(shift.output)")
   }
 
   /// An action in the past forks the run, and the two forks can be compared.

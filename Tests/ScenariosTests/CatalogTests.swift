@@ -148,7 +148,7 @@ import Testing
         == "partitoin: unknown scenario 'partitoin'; did you mean 'partition'?"
     )
     #expect(errorMessage("none/x.yaml") == "none/x.yaml: can't be read: No such file or directory")
-    #expect(errorMessage("broken").hasPrefix("\(folder)/broken.yaml:1:5: broken YAML"))
+    #expect(errorMessage("broken").hasPrefix("\(folder)/broken.yaml:1:5: invalid YAML"))
     #expect(errorMessage(folder) == "\(folder): is a folder, not a file")
   }
 }

@@ -200,7 +200,7 @@ import Testing
       ),
       (
         "replicas_converged < true",
-        "22: 'true' is not comparable like this; 'replicas_converged' is a yes-or-no metric"
+        "22: 'true' is not valid here; compare 'replicas_converged' with = or !="
       ),
     ]
     for (text, expected) in cases { #expect(errorMessage(text) == expected) }

@@ -87,10 +87,10 @@ import Testing
     ("objectives: {availability: 99%}", "such as `[availability >= 99%]`"),
     ("cache: {timeout: 1s}", "known: enabled, "),
     ("for: 30s1m", "must be a duration"),
-    ("for: 1s\nduration: 2s", "`duration` sets the same as `for` in line 1"),
-    ("replication_factor: 3\nstorage: {n: 2}", "sets the same as `n` in line 2"),
-    ("storage: {r: one, read_level: all}", "sets the same as"),
-    ("path: {web.servers: 2, web: {servers: 3}}", "sets the same as `web.servers`"),
+    ("for: 1s\nduration: 2s", "`duration` duplicates `for` on line 1"),
+    ("replication_factor: 3\nstorage: {n: 2}", "duplicates `n` on line 2"),
+    ("storage: {r: one, read_level: all}", "duplicates"),
+    ("path: {web.servers: 2, web: {servers: 3}}", "duplicates `web.servers`"),
     ("<<: 3", "`<<` merges a mapping"),
   ])
   func wrongGuess_isToldWhatToWrite(_ guess: String, _ advice: String) {

@@ -212,7 +212,7 @@ import Testing
     #expect(try problem("slow: n1 x10", "kill: n2").contains("'a slow one' reaches the goal, too"))
     #expect(
       try problem("nodes.up = 2 and", "faults = 9 and")
-        == "step 2, seed 1: the right actions don't reach the goal: one is dead")
+        == "step 2, seed 1: the intended actions don't reach the goal: one is dead")
     #expect(try problem("faults(step) = 0", "faults(step) < 9").contains("2 choices are true"))
   }
 

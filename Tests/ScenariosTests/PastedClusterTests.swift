@@ -97,7 +97,7 @@ import Testing
   @Test(arguments: [
     ("cassandra-no-nodes", "all of `nodetool status`"),
     ("redis-no-slots", "all of `redis-cli cluster nodes`"),
-    ("etcd-only-itself", "--cluster"), ("patroni-no-titles", "the row with the titles"),
+    ("etcd-only-itself", "--cluster"), ("patroni-no-titles", "the header row"),
   ])
   func whatIsMissing_isAskedFor(_ name: String, _ words: String) throws {
     do throws(PasteError) {

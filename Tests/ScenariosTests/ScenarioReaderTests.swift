@@ -186,7 +186,7 @@ import Testing
       ),
       (
         "cluster: {locations: [phase], nodes: {phase: 1}}",
-        "s.yaml:1:23: 'phase' has a meaning in conditions; give the location another name"
+        "s.yaml:1:23: 'phase' is reserved for conditions; give the location another name"
       ),
       (
         "cluster:\n  nodes:\n    - {name: a, location: x}\n    - {name: a, location: x}",

@@ -68,26 +68,26 @@ import Testing
       ("a: 1\nb: *x\n", "f.yaml:2:4: aliases (`*name`) are not supported; write the value out"),
       ("a: !!int 1\n", "f.yaml:1:4: tags (`!name`) are not supported; leave the tag out"),
       ("a: 1\n---\nb: 2\n", "f.yaml:3:1: a second document starts here; a file can have only one"),
-      ("a:\n  \(deep)\n", "f.yaml:2:34: nested deeper than 32 levels, the limit"),
+      ("a:\n  \(deep)\n", "f.yaml:2:34: nesting exceeds the limit of 32 levels"),
       ("[a]: 1\n", "f.yaml:1:1: the name of a field must be a single word"),
       (
         "a: b: c\n",
-        "f.yaml:1:5: broken YAML: mapping values are not allowed in this context"
+        "f.yaml:1:5: invalid YAML: mapping values are not allowed in this context"
           + "; put quotes around a text that contains `: `, and check the indentation"
       ),
       (
         "a:\n\tb: 1\n",
-        "f.yaml:2:1: broken YAML: found character that cannot start any token "
+        "f.yaml:2:1: invalid YAML: found character that cannot start any token "
           + "(while scanning for the next token); indent with spaces, not tabs, and put quotes "
           + "around a text that starts with a special character"
       ),
       (
         "a: [1, 2\n",
-        "f.yaml:1:9: broken YAML: did not find expected ',' or ']' (while parsing a flow sequence)"
+        "f.yaml:1:9: invalid YAML: did not find expected ',' or ']' (while parsing a flow sequence)"
       ),
       (
         "a: \"\(String(repeating: "x", count: 4097))\"",
-        "f.yaml:1:4: a text longer than 4096 bytes, the limit"
+        "f.yaml:1:4: a value exceeds the limit of 4096 bytes"
       ),
     ]
     for (text, expected) in cases {

@@ -70,7 +70,7 @@ extension Command {
       // An on-call scenario describes only a healthy system. Open it as an on-call exercise (a
       // "night"), which adds an incident.
       return try open(
-        scenario, lesson: Catalog.nights.contains(name) ? name : nil, menu: false, arguments)
+        scenario, lesson: Catalog.onCallShifts.contains(name) ? name : nil, menu: false, arguments)
     })
 
   static let lesson = Command(

@@ -41,7 +41,7 @@ enum LessonStore {
   /// Finds a built-in lesson, a lesson in the configuration folder, or a lesson file. If `id` names
   /// a learning path, returns the next lesson on that path.
   static func find(_ id: String) throws(Failure) -> Entry {
-    if let night = try night(id) { return night }
+    if let shift = try onCallShift(id) { return shift }
     let all = try all()
     if let entry = all.first(where: { $0.id == id }) { return entry }
     if !id.contains("/"),
@@ -58,19 +58,19 @@ enum LessonStore {
     return try load(id, as: id)
   }
 
-  /// Finds an on-call exercise, called a night, by its ID. The ID `night` picks a random exercise,
+  /// Finds an on-call exercise by its ID. The ID `night` picks a random exercise,
   /// and `night-4711` picks exercise number 4711. The name of an on-call scenario, such as
   /// `night-shop`, picks a random exercise in that scenario.
-  private static func night(_ id: String) throws(Failure) -> Entry? {
+  private static func onCallShift(_ id: String) throws(Failure) -> Entry? {
     let number: UInt64?
     let random = UInt64(Clock.wall / 1000 % 9000) + 1000
-    if id == LessonEntry.night.id {
+    if id == LessonEntry.onCallShift.id {
       number = random
-    } else if Catalog.nights.contains(id) {
+    } else if Catalog.onCallShifts.contains(id) {
       do throws(ScenarioError) {
-        let night = try Catalog.builtIn(id)?.night(random)
-        return night.flatMap { night in
-          night.lesson.map { Entry(id: LessonEntry.night.id, scenario: night, lesson: $0) }
+        let shift = try Catalog.builtIn(id)?.onCallShift(random)
+        return shift.flatMap { shift in
+          shift.lesson.map { Entry(id: LessonEntry.onCallShift.id, scenario: shift, lesson: $0) }
         }
       } catch { throw Failure(error.description) }
     } else {
@@ -78,10 +78,10 @@ enum LessonStore {
     }
     guard let number else { return nil }
     do throws(ScenarioError) {
-      guard let scenario = try Catalog.night(number), let lesson = scenario.lesson else {
+      guard let scenario = try Catalog.onCallShift(number), let lesson = scenario.lesson else {
         return nil
       }
-      return Entry(id: LessonEntry.night.id, scenario: scenario, lesson: lesson)
+      return Entry(id: LessonEntry.onCallShift.id, scenario: scenario, lesson: lesson)
     } catch { throw Failure(error.description) }
   }
 
@@ -112,7 +112,7 @@ enum LessonStore {
         LessonEntry(id: id, title: id, topic: "Your own", about: problem.message)
       }
     }
-    return (builtInEntries + [.night] + own).map(progress.applied)
+    return (builtInEntries + [.onCallShift] + own).map(progress.applied)
   }
 
   /// The ID of the lesson that starts or continues a learning path. Nil if `name` is not a path, or

@@ -20,7 +20,7 @@ extension Command {
         }
       }
       let lessons = LessonStore.entries(LessonProgress.load()).filter {
-        $0.steps > 0 && !$0.isNight
+        $0.steps > 0 && !$0.isOnCallShift
       }
       let isJSON = arguments.text(.textOrJSON) == "json"
       try Descriptor.print(isJSON ? json(lessons) : text(lessons))

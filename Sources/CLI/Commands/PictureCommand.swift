@@ -46,7 +46,7 @@ extension Command {
     }
     var session = HeadlessDashboard(simulation, scenario, theme: theme, size: size)
     if let id = arguments.operands.first,
-      scenario.lesson != nil || Catalog.nights.contains(id)
+      scenario.lesson != nil || Catalog.onCallShifts.contains(id)
     {
       session.startLesson(id)
     }
@@ -63,7 +63,7 @@ extension Command {
     }
     for step in steps {
       switch step {
-      case .press(let key): session.press(key)
+      case .press(let key): session.pressAndWait(key)
       case .wait(let span): session.advance(span)
       }
     }
@@ -89,7 +89,7 @@ extension Command {
     for step in steps {
       var remaining = SimDuration.zero
       switch step {
-      case .press(let key): session.press(key)
+      case .press(let key): session.pressAndWait(key)
       case .wait(let span): remaining = span
       }
       while remaining > .zero {

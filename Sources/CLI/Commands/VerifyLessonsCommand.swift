@@ -17,7 +17,7 @@ extension Command {
     run: { arguments throws(Failure) in
       var scenarios: [(id: String, scenario: Scenario)] = []
       var statements: [Statement] = []
-      for id in arguments.operands where !Catalog.nights.contains(id) {
+      for id in arguments.operands where !Catalog.onCallShifts.contains(id) {
         if let topic = topic(id) {
           statements += topic.statements
           if topic.path == id {
@@ -40,7 +40,7 @@ extension Command {
         scenarios = try LessonStore.all().map { ($0.id, $0.scenario) }
         statements = Catalog.review.flatMap(\.statements)
       }
-      for id in Catalog.nights
+      for id in Catalog.onCallShifts
       where arguments.operands.isEmpty || arguments.operands.contains(id) {
         do throws(ScenarioError) {
           scenarios.append((id, try Catalog.find(id, folder: nil)))
@@ -69,7 +69,7 @@ extension Command {
   private static func report(_ id: String, _ scenario: Scenario) -> (holds: Bool, text: String) {
     do {
       if let proof = try LessonProof(scenario) { return lesson(id, proof) }
-      if let proof = try OnCallProof(scenario) { return nights(id, proof) }
+      if let proof = try OnCallProof(scenario) { return onCallShifts(id, proof) }
       return (false, "\(id): neither a lesson nor an on-call scenario\n")
     } catch { return (false, "\(id): \(error.message)\n") }
   }
@@ -114,7 +114,9 @@ extension Command {
   }
 
   /// Formats an on-call scenario's result, one line per fault.
-  private static func nights(_ id: String, _ proof: OnCallProof) -> (holds: Bool, text: String) {
+  private static func onCallShifts(_ id: String, _ proof: OnCallProof) -> (
+    holds: Bool, text: String
+  ) {
     func words(_ counts: [Int]) -> String { counts.map(String.init).joined(separator: " ") }
     var text = "\(id): \(proof.holds ? "holds" : "DOES NOT HOLD")\n"
     for row in proof.rows {

@@ -41,9 +41,9 @@ extension DashboardSession {
     case .openWith(let changes): open(with: changes)
     case .openCluster(let cluster, let name): open(cluster, name, nil, .zero)
     case .openIncident(let cluster, let name, let span): openIncident(cluster, name, after: span)
-    case .askOwn: showMyClusterForm()
-    case .breakOwn: startMyClusterTrial()
-    case .saveOwn: saveMyCluster()
+    case .showMyClusterForm: showMyClusterForm()
+    case .startMyClusterTrial: startMyClusterTrial()
+    case .saveMyCluster: saveMyCluster()
     case .openOwn(let failure): openMyCluster(failure)
     case .returnToCluster: returnToCluster()
     }

@@ -61,7 +61,7 @@ struct ActiveLesson {
 
   /// Starts playing the step's solution. Returns false if the step has none.
   mutating func startSolution(_ timeline: inout Timeline) -> Bool {
-    guard let step = runner.step, step.night == nil, step.design == nil else { return false }
+    guard let step = runner.step, step.shift == nil, step.design == nil else { return false }
     restartStep(&timeline)
     runner.predict(.skipped)
     solutionStart = runner.actingStart

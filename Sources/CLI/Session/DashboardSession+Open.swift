@@ -58,7 +58,7 @@ extension DashboardSession {
       let saved = StateFolder.path.map { "\($0)/\(name)" }
       let isSaved = name.hasSuffix(".yaml") && saved.map(FileSystem.exists) ?? false
       let scenario = try Catalog.find(isSaved ? saved! : name)
-      if Catalog.nights.contains(name) { return startLesson(name) }
+      if Catalog.onCallShifts.contains(name) { return startLesson(name) }
       var configuration = scenario.configuration
       if let seed { configuration.seed = seed }
       open(configuration, scenario.name, scenario.recording, .zero + scenario.duration)

@@ -35,7 +35,6 @@ extension DashboardSession {
 
   private mutating func show(_ next: ThemeStore.Entry) {
     theme = next
-    state.themeName = next.name
     terminal.setTheme(next.theme)
   }
 }

@@ -77,7 +77,6 @@ struct DashboardSession {
     self.theme = theme
     self.seed = seed
     self.terminal = terminal
-    state.themeName = theme.name
     focusPathIfTiered()
   }
 

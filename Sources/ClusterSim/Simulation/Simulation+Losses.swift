@@ -1,3 +1,5 @@
+import Formatting
+
 extension Simulation {
   /// The number of acknowledged writes lost to clock skew: last-write-wins discarded them in favor
   /// of a write that was acknowledged before they began.
@@ -256,7 +258,7 @@ extension Simulation {
     if !writes.isEmpty || !hints.isEmpty {
       world.note(
         .storage,
-        "\(world.name(node)) loses \(writes.count) writes and \(hints.count) hints that were not synced"
+        "\(world.name(node)) loses \(counted(writes.count, "write")) and \(counted(hints.count, "hint")) that were not synced"
       )
     }
     world.noteReplicasLost(writes + hints, .unsynced)
@@ -272,7 +274,8 @@ extension Simulation {
     groups.engine?.wipe(node, &groups.servers, &world)
     world.hintsLost += hints
     if hints > 0 {
-      world.note(.storage, "\(world.name(node)) loses the \(hints) hints it kept for others")
+      world.note(
+        .storage, "\(world.name(node)) loses \(counted(hints, "hint")) that it kept for others")
     }
     world.noteReplicasLost(ContiguousArray(0..<UInt32(world.keys.count)), .wiped)
   }

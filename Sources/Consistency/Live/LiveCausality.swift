@@ -79,7 +79,7 @@ struct LiveCausality: Sendable {
     else { return giveUp() }
     let name = Int32(observations.count)
     let write = order.beginWrite(session, key: Int32(bitPattern: operation.key), name: name)
-    observations.append(Self.told(operation))
+    observations.append(Self.observation(of: operation))
     while writes.count <= Int(operation.value) { writes.append(Value()) }
     writes[Int(operation.value)] = Value(write: write, name: name, key: operation.key)
     settle()
@@ -117,7 +117,7 @@ struct LiveCausality: Sendable {
     at time: Int64
   ) {
     guard let session = session(operation.process) else { return giveUp() }
-    var reader = Self.told(operation)
+    var reader = Self.observation(of: operation)
     reader.value = found
     Self.end(&reader, version, end, time)
     let value = Int(found) < writes.count ? writes[Int(found)] : Value()
@@ -176,17 +176,19 @@ struct LiveCausality: Sendable {
     return sessions[Int(process)]
   }
 
-  private static func told(_ operation: LiveChecker.OpenOperation) -> Observation {
+  private static func observation(of operation: LiveChecker.OpenOperation) -> Observation {
     Observation(
       process: operation.process, invoke: operation.invoke,
       begin: Int32(truncatingIfNeeded: operation.begin), value: operation.value,
       key: operation.key, isWrite: operation.isWrite)
   }
 
-  private static func end(_ told: inout Observation, _ version: Int64?, _ end: Int, _ time: Int64) {
-    told.complete = time
-    told.version = version ?? .min
-    told.end = Int32(truncatingIfNeeded: end)
+  private static func end(
+    _ observation: inout Observation, _ version: Int64?, _ end: Int, _ time: Int64
+  ) {
+    observation.complete = time
+    observation.version = version ?? .min
+    observation.end = Int32(truncatingIfNeeded: end)
   }
 }
 
@@ -195,11 +197,11 @@ extension LiveChecker {
   /// histories, the answer comes from the clients' sessions and reads.
   public var causal: Answer {
     if linearizable == .yes { return .yes }
-    return isBlind && causality.answer == .yes ? .unknown : causality.answer
+    return hasUntrackedValues && causality.answer == .yes ? .unknown : causality.answer
   }
 
   /// The reason why causal consistency could not be decided, or nil if it was decided.
-  public var causalDoubt: CausalUnknownReason? {
+  public var causalUnknownReason: CausalUnknownReason? {
     guard causal == .unknown else { return nil }
     return causality.unknownReason ?? .idTooLarge
   }
@@ -213,16 +215,19 @@ extension LiveChecker {
     guard causal == .no, let pattern = causality.pattern else { return nil }
     return CausalViolation(
       pattern: pattern.rawValue,
-      operations: causality.shown.map { told in
+      operations: causality.shown.map { observation in
         (
-          name(told.key),
+          name(observation.key),
           Consistency.Violation.Operation(
-            process: told.process, function: told.isWrite ? .write : .read,
-            kind: told.end < 0 ? .info : told.hasFailed ? .fail : .ok,
-            value: told.value == ValueTable.none ? nil : .integer(Int64(told.value)), from: nil,
-            begin: Int(told.begin), end: told.end < 0 ? nil : Int(told.end),
-            invokeTime: told.invoke, completeTime: told.end < 0 ? nil : told.complete,
-            version: told.version == .min ? nil : told.version, line: Int(told.begin) + 1)
+            process: observation.process, function: observation.isWrite ? .write : .read,
+            kind: observation.end < 0 ? .info : observation.hasFailed ? .fail : .ok,
+            value: observation.value == ValueTable.none ? nil : .integer(Int64(observation.value)),
+            from: nil,
+            begin: Int(observation.begin), end: observation.end < 0 ? nil : Int(observation.end),
+            invokeTime: observation.invoke,
+            completeTime: observation.end < 0 ? nil : observation.complete,
+            version: observation.version == .min ? nil : observation.version,
+            line: Int(observation.begin) + 1)
         )
       })
   }

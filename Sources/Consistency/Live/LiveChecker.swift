@@ -65,7 +65,7 @@ public struct LiveChecker: Sendable {
   public internal(set) var violatedSince: Int64?
   public internal(set) var violations: [Violation] = []
   /// Whether checking has stopped because a value was too large to serve as an ID.
-  var isBlind = false
+  var hasUntrackedValues = false
 
   struct OpenOperation: Sendable {
     var process: Int64
@@ -93,8 +93,8 @@ public struct LiveChecker: Sendable {
   public mutating func invoke(
     process: Int64, key: UInt32, writes value: UInt64?, at time: Int64, tag: UInt64 = 0
   ) -> Int32 {
-    guard !isBlind, let written = Self.id(value) else {
-      isBlind = true
+    guard !hasUntrackedValues, let written = Self.id(value) else {
+      hasUntrackedValues = true
       return -1
     }
     events += 1
@@ -107,8 +107,8 @@ public struct LiveChecker: Sendable {
         tag: tag, key: key))
     causality.invoke(open[Int(slot)])
     guard registers[Int(key)].standing == .explained else { return slot }
-    if registers[Int(key)].window < 0, registers[Int(key)].lone < 0 {
-      registers[Int(key)].lone = slot
+    if registers[Int(key)].window < 0, registers[Int(key)].soleOperation < 0 {
+      registers[Int(key)].soleOperation = slot
       return slot
     }
     if registers[Int(key)].window < 0 { openWindow(key) }
@@ -127,7 +127,7 @@ public struct LiveChecker: Sendable {
     _ slot: Int32, key: UInt32, _ outcome: Outcome, value: UInt64, version: Int64?,
     sessions sessionCheck: Sessions = .byVersion, at time: Int64
   ) {
-    guard !isBlind, slot >= 0, let found = Self.id(value) else { return }
+    guard !hasUntrackedValues, slot >= 0, let found = Self.id(value) else { return }
     let operation = open[Int(slot)]
     open[Int(slot)].isOpen = false
     freeOpen.append(slot)
@@ -159,7 +159,7 @@ public struct LiveChecker: Sendable {
       windows[window].complete(operation.entry, how, value: found, at: time)
       conclude(key, windows[window].drain(&unseen, key: key))
     } else {
-      registers[Int(key)].lone = -1
+      registers[Int(key)].soleOperation = -1
       let isExplained = Self.explains(
         &registers[Int(key)].value, &unseen, key, operation.isWrite, how,
         operation.isWrite ? operation.value : found)
@@ -168,7 +168,7 @@ public struct LiveChecker: Sendable {
   }
 
   public func answer(_ guarantee: SessionGuarantee) -> Answer {
-    isBlind && sessions.answer(guarantee) == .yes ? .unknown : sessions.answer(guarantee)
+    hasUntrackedValues && sessions.answer(guarantee) == .yes ? .unknown : sessions.answer(guarantee)
   }
 
   /// The number of operations that violated the guarantee. Each operation is compared with the
@@ -180,7 +180,7 @@ public struct LiveChecker: Sendable {
   /// Whether every key is linearizable, considering only the operations that have ended.
   public var linearizable: Answer {
     if keysViolated > 0 { return .no }
-    return keysUnknown > 0 || isBlind ? .unknown : .yes
+    return keysUnknown > 0 || hasUntrackedValues ? .unknown : .yes
   }
 
   public var hasOpenOperations: Bool { freeOpen.count < open.count }
@@ -283,10 +283,11 @@ extension LiveChecker {
       windows.append(LiveWindow(value: register.value, limits: limits))
     }
     registers[Int(key)].window = Int32(index)
-    registers[Int(key)].lone = -1
-    guard register.lone >= 0 else { return }
-    let alone = open[Int(register.lone)]
-    open[Int(register.lone)].entry = windows[index].invoke(value: alone.value, at: alone.invoke)
+    registers[Int(key)].soleOperation = -1
+    guard register.soleOperation >= 0 else { return }
+    let alone = open[Int(register.soleOperation)]
+    open[Int(register.soleOperation)].entry = windows[index].invoke(
+      value: alone.value, at: alone.invoke)
   }
 
   /// Records the result of checking a key. `violation` is the time in nanoseconds at which an
@@ -328,7 +329,7 @@ extension LiveChecker {
       freeWindows.append(registers[Int(key)].window)
       registers[Int(key)].window = -1
     }
-    registers[Int(key)].lone = -1
+    registers[Int(key)].soleOperation = -1
     if standing == .unknown { keysUnknown += 1 }
     if standing == .violated {
       keysViolated += 1
@@ -349,7 +350,7 @@ extension LiveChecker {
     verdict.keysChecked = keysChecked - keysUnknown
     for guarantee in SessionGuarantee.allCases { verdict[guarantee] = answer(guarantee) }
     verdict.causal = causal
-    verdict.causalDoubt = causalDoubt
+    verdict.causalUnknownReason = causalUnknownReason
     verdict.causalViolation = causalViolation(name: name)
     var byKey: [UInt32: Violation] = [:]
     for violation in violations { byKey[violation.key] = violation }

@@ -19,7 +19,7 @@ struct LiveRegister: Sendable {
   var window: Int32 = -1
   /// If the key has exactly one operation in progress and no `LiveWindow`, the index of that
   /// operation in `LiveChecker.open`. Otherwise -1.
-  var lone: Int32 = -1
+  var soleOperation: Int32 = -1
   var standing = Standing.explained
   /// The key's position, counted from 1, when keys are sorted by their first operation. It is 0 if
   /// the key has had no operation.

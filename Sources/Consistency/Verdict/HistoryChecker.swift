@@ -168,7 +168,7 @@ public struct HistoryChecker: Sendable {
     case .holds: result.causal = .yes
     case .unknown(let doubt):
       result.causal = .unknown
-      result.causalDoubt = doubt
+      result.causalUnknownReason = doubt
     case .broken(let pattern, let numbers):
       result.causal = .no
       result.causalViolation = CausalViolation(

@@ -24,7 +24,7 @@ public struct Verdict: Equatable, Sendable {
   /// checked only if no value is written to the same key twice.
   public var causal: Answer = .yes
   /// The reason why causal consistency could not be decided, or nil if it was decided.
-  public var causalDoubt: CausalUnknownReason?
+  public var causalUnknownReason: CausalUnknownReason?
   /// The first violation of each guarantee.
   public var sessionViolations: [SessionViolation] = []
   public var causalViolation: CausalViolation?
@@ -43,7 +43,7 @@ public struct Verdict: Equatable, Sendable {
     verdict.linearizable = .unknown
     for guarantee in SessionGuarantee.allCases { verdict[guarantee] = .unknown }
     verdict.causal = .unknown
-    verdict.causalDoubt = .notChecked
+    verdict.causalUnknownReason = .notChecked
     return verdict
   }
 

@@ -9,7 +9,7 @@ public enum VerdictText {
     for guarantee in SessionGuarantee.allCases {
       rows.append((guarantee.title, verdict[guarantee], note(verdict[guarantee])))
     }
-    rows.append(("causal", verdict.causal, verdict.causalDoubt?.text ?? ""))
+    rows.append(("causal", verdict.causal, verdict.causalUnknownReason?.text ?? ""))
     var text = ""
     for (name, answer, note) in rows {
       text += name.leftAligned(21) + answer.rawValue.leftAligned(note.isEmpty ? 0 : 9) + note + "\n"
@@ -47,7 +47,7 @@ public enum VerdictText {
   }
 
   private static func note(_ answer: Answer) -> String {
-    answer == .unknown ? "some operations lack a version" : ""
+    answer == .unknown ? "the order of the versions is not known" : ""
   }
 
   private static func name(_ key: String) -> String {

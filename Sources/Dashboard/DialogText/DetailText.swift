@@ -59,7 +59,10 @@ enum DetailText {
       "owns",
       "\(NumberFormat.percentDigits(host.ringShare))% of the key space, weight \(host.weight)")
     writer.pair("keys on disk", NumberFormat.count(host.keys))
-    writer.pair("hints", "\(host.hintsHeld) held for others, \(host.hintsAwaited) waiting for it")
+    writer.pair(
+      "hints",
+      "\(NumberFormat.count(host.hintsHeld)) held for others, \(NumberFormat.count(host.hintsAwaited)) waiting for it"
+    )
     writer.pair(
       "served", "\(counted(host.reads, "read")) and \(counted(host.writes, "write")) as a replica")
     writer.pair("requests", "\(host.queue) waiting, \(host.busy) in progress")
@@ -163,10 +166,10 @@ enum DetailText {
     repair(scene, &writer)
     writer.heading("Messages")
     let counts = scene.simulation.messageCounts
-    writer.pair("sent", "\(counts.sent)")
-    writer.pair("delivered", "\(counts.delivered)")
-    writer.pair("lost", "\(counts.lost)")
-    writer.pair("in flight", "\(counts.inFlight)")
+    writer.pair("sent", NumberFormat.count(counts.sent))
+    writer.pair("delivered", NumberFormat.count(counts.delivered))
+    writer.pair("lost", NumberFormat.count(counts.lost))
+    writer.pair("in flight", NumberFormat.count(counts.inFlight))
     writer.heading("Membership, per member per second over the whole run")
     let membership = scene.simulation.membership
     writer.pair("detector", membership.detector.rawValue)
@@ -202,7 +205,7 @@ enum DetailText {
     writer.pair(
       "siblings",
       "\(simulation.keysWithSiblings()) keys now, max \(metrics.maxSiblings), "
-        + "\(metrics.readsWithSiblings) reads returned siblings")
+        + "\(NumberFormat.count(metrics.readsWithSiblings)) reads returned siblings")
     writer.pair(
       "merges",
       "\(metrics.merges) writes merged siblings, \(metrics.truncations) clock entries truncated")
@@ -213,14 +216,16 @@ enum DetailText {
     writer.heading("Repair")
     writer.pair(
       "hints",
-      "\(simulation.hintsStored) stored, \(simulation.hintsDelivered) delivered, "
-        + "\(simulation.hintsDropped) dropped, \(simulation.hintsLost) lost with their node")
-    writer.pair("read repairs", "\(simulation.readRepairs)")
-    writer.pair("reads written back", "\(simulation.readsWrittenBack)")
+      "\(NumberFormat.count(simulation.hintsStored)) stored, \(NumberFormat.count(simulation.hintsDelivered)) delivered, "
+        + "\(NumberFormat.count(simulation.hintsDropped)) dropped, \(NumberFormat.count(simulation.hintsLost)) lost with their node"
+    )
+    writer.pair("read repairs", NumberFormat.count(simulation.readRepairs))
+    writer.pair("reads written back", NumberFormat.count(simulation.readsWrittenBack))
     let trees = simulation.antiEntropyMetrics
     writer.pair(
       "anti-entropy",
-      "\(trees.exchanges) comparisons, \(trees.keysSent) keys and \(trees.bytes) bytes sent")
+      "\(trees.exchanges) comparisons, \(NumberFormat.count(trees.keysSent)) keys and \(NumberFormat.count(trees.bytes)) bytes sent"
+    )
     writer.heading("Lost acknowledged writes")
     let lost = simulation.lostWrites
     let causes = LostWrite.Cause.allCases.filter { lost.count($0) > 0 }
@@ -245,7 +250,7 @@ enum DetailText {
     for phase in recorder.phases.reversed() {
       let end = phase.to.map { NumberFormat.clock($0) } ?? "now"
       group(
-        "\(phase.label)  \(NumberFormat.clock(phase.from)) to \(end)", phase.locations[index],
+        "From \(NumberFormat.clock(phase.from)) to \(end) (\(phase.label))", phase.locations[index],
         &writer)
       CostText.lines(phase.costs[index], &writer)
     }
@@ -268,18 +273,20 @@ enum DetailText {
     writer.pair("writes", latency(metrics.writeLatency))
     writer.pair(
       "stale reads",
-      "\(metrics.stale) (\(NumberFormat.percentDigits(metrics.staleShare, decimals: 3))%): "
-        + "\(metrics.staleFromCache) from cache, \(metrics.staleFromQuorum) from quorum"
-        + (metrics.staleFromQueue > 0 ? ", \(metrics.staleFromQueue) from the queue" : ""))
+      "\(NumberFormat.count(metrics.stale)) (\(NumberFormat.percent(metrics.staleShare))): "
+        + "\(NumberFormat.count(metrics.staleFromCache)) from the cache, \(NumberFormat.count(metrics.staleFromQuorum)) from the database"
+        + (metrics.staleFromQueue > 0
+          ? ", \(NumberFormat.count(metrics.staleFromQueue)) from the queue" : ""))
     writer.pair(
       "staleness",
       metrics.stale == 0
         ? "-"
         : "p50 \(NumberFormat.duration(nanoseconds: metrics.staleness.quantile(0.5))), max "
           + "\(NumberFormat.duration(nanoseconds: metrics.staleness.max)), "
-          + "\(metrics.versionsBehind) versions")
+          + "up to \(counted(metrics.versionsBehind, "version")) behind")
     writer.pair(
-      "writes discarded", "\(metrics.conflicts) acknowledged, lost to a concurrent write")
+      "writes discarded",
+      "\(NumberFormat.count(metrics.conflicts)) acknowledged, lost to a concurrent write")
     writer.pair("failures", FailureText.failures(metrics) ?? "none")
     if let retries = FailureText.retries(metrics) { writer.pair("retries", retries) }
   }
@@ -317,12 +324,16 @@ extension DetailText {
     writer.pair("mode", mode.rawValue + ": " + mode.summary)
     if mode == .writeBack || cache.dirty > 0 {
       writer.pair(
-        "dirty", "\(cache.dirty) keys, lost if it dies; \(cache.flushes) flushed so far",
+        "dirty",
+        "\(cache.dirty) keys, lost if it dies; \(NumberFormat.count(cache.flushes)) flushed so far",
         Style(cache.dirty > 0 ? .strong : .text))
       writer.pair("lost so far", "\(scene.simulation.writesLostWithCaches) acknowledged writes")
     }
-    writer.pair("coalesced", "\(cache.coalesced) misses shared another request's fetch")
-    writer.pair("stale fills", "\(cache.staleFills) objects older than an acknowledged write")
+    writer.pair(
+      "coalesced", "\(NumberFormat.count(cache.coalesced)) misses shared another request's fetch")
+    writer.pair(
+      "stale fills",
+      "\(NumberFormat.count(cache.staleFills)) objects older than an acknowledged write")
     guard let index = scene.simulation.cacheServers.firstIndex(of: cache.host) else { return }
     if scene.settings.cache.servers > 1 {
       writer.pair("open requests", "\(scene.simulation.openRequests(atCache: index)) now")
@@ -331,8 +342,8 @@ extension DetailText {
     }
     let outlook = scene.simulation.cacheOutlook(index)
     writer.pair(
-      "last \(outlook.requests)",
-      "hit \(NumberFormat.percentDigits(outlook.ratio))%; best possible: "
+      "recent hit ratio",
+      "\(NumberFormat.percentDigits(outlook.ratio))% of \(counted(outlook.requests, "request")); optimal policy: "
         + "\(NumberFormat.percentDigits(outlook.optimum))%")
     writer.pair(
       "Che approximation",

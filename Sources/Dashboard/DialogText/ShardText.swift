@@ -96,10 +96,10 @@ enum ShardText {
       let style: Style =
         switch (move.isOver, move.state) {
         case (false, _): Style(.strong, .bold)
-        case (true, "moved"): Style(.fresh)
+        case (true, .moved): Style(.fresh)
         case (true, _): Style(.stale)
         }
-      var text = "\(move.state), \(move.keys) keys, \(move.bytes / 1024) kB"
+      var text = "\(move.state.text), \(counted(move.keys, "key")), \(move.bytes / 1024) kB"
       if let ended = move.endedAt { text += " in \((ended - move.beganAt).rough)" }
       writer.pair("s\(move.shard) g\(move.from) > g\(move.to)", text, style, column: 16)
       if let waited = move.writesWaited {

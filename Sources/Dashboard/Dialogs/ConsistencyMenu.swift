@@ -36,7 +36,7 @@ enum ConsistencyMenu {
     }
     add(
       "Causal consistency", "nobody sees a reply before the question", checker.causal,
-      checker.causalDoubt?.text ?? checker.causalPattern ?? "")
+      checker.causalUnknownReason?.text ?? checker.causalPattern ?? "")
     let guarantees = rows.count
     for violation in checker.violations {
       rows.append(

@@ -139,7 +139,7 @@ struct ForksDialog: Dialog {
 
 extension Overlay.Kind {
   /// The dialog that compares two forks side by side.
-  public static let forks = Self("futures") { _, scene, _ in
+  public static let forks = Self("forks") { _, scene, _ in
     ForksDialog(scene)
   }
 }

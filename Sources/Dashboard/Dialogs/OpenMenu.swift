@@ -74,7 +74,8 @@ enum OpenMenu {
         "Where you were", left, "It is as you left it. You can also press b.", .returnToCluster)
     }
     add(
-      "Yours", "My own cluster", "Answer five questions to see what would hurt it.", .askOwn)
+      "Yours", "My own cluster", "Answer five questions to see what would hurt it.",
+      .showMyClusterForm)
     for own in scene.state.ownClusters { add("Yours", own.name, own.about, .open(own.name)) }
     let results = scene.state.engineResults
     for engine in Settings.Engine.allCases {

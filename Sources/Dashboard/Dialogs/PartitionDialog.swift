@@ -220,5 +220,5 @@ struct PartitionDialog: Dialog {
 
 extension Overlay.Kind {
   /// The dialog for choosing the shape of a partition.
-  static let partition = Self("cut") { overlay, scene, _ in PartitionDialog(overlay, scene) }
+  static let partition = Self("partition") { overlay, scene, _ in PartitionDialog(overlay, scene) }
 }

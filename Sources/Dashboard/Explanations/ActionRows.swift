@@ -46,7 +46,7 @@ struct ActionRows {
       let isHidden =
         scene.hidesCause
         && (start < scene.lesson?.start.pastActions.count ?? 0
-          || scene.lesson?.step?.night?.fault.at == pastActions[start].at)
+          || scene.lesson?.step?.shift?.fault.at == pastActions[start].at)
       if !pastActions[start].action.isOperation, !isHidden { rows.append(row(scene, start..<end)) }
       end = start
     }

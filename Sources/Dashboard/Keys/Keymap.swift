@@ -127,14 +127,14 @@ public enum Keymap {
     } + [
       KeyBinding([.tab], .nextPanel, "Go to the next panel."),
       KeyBinding([.backTab], .previousPanel, "Go to the previous panel."),
-      KeyBinding([.up, character("k")], .move(.up), "Up."),
-      KeyBinding([.down, character("j")], .move(.down), "Down."),
-      KeyBinding([.left, character("h")], .move(.left), "Left."),
-      KeyBinding([.right, character("l")], .move(.right), "Right."),
+      KeyBinding([.up, character("k")], .move(.up), "Move the selection up."),
+      KeyBinding([.down, character("j")], .move(.down), "Move the selection down."),
+      KeyBinding([.left, character("h")], .move(.left), "Move the selection left."),
+      KeyBinding([.right, character("l")], .move(.right), "Move the selection right."),
       KeyBinding([character("g"), .home], .move(.first), "Go to the first entry."),
       KeyBinding([character("G")], .move(.last), "Go to the last entry."),
-      KeyBinding([.pageUp], .move(.pageUp), "Ten entries up."),
-      KeyBinding([.pageDown], .move(.pageDown), "Ten entries down."),
+      KeyBinding([.pageUp], .move(.pageUp), "Move ten entries up."),
+      KeyBinding([.pageDown], .move(.pageDown), "Move ten entries down."),
       KeyBinding(
         [.enter], .details, "Show details of the selection."),
       KeyBinding(

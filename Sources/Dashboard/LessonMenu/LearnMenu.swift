@@ -58,7 +58,7 @@ struct LearnMenu: PageDialog {
       if let lesson = term.lesson { return play(lesson) }
       if let scenario = term.scenario { return reducer.commands.append(.open(scenario)) }
       reducer.state.overlays.append(overlay)
-    case .userCluster?: reducer.commands.append(.askOwn)
+    case .userCluster?: reducer.commands.append(.showMyClusterForm)
     case nil: reducer.state.overlays.append(overlay)
     }
   }

@@ -17,7 +17,7 @@ public struct LessonEntry: Equatable, Sendable {
   public var isDrill = false
   /// Whether this entry starts an on-call exercise. The exercise is different every time, so it
   /// doesn't count toward the number of lessons.
-  public var isNight = false
+  public var isOnCallShift = false
   /// The lesson's first prediction question.
   public var firstPrediction = ""
   /// The learner's latest predictions, in the order of the steps.
@@ -98,13 +98,13 @@ extension LessonEntry {
   }
 
   /// The menu entry that starts a random on-call exercise.
-  public static let night: LessonEntry = {
-    var night = LessonEntry(
+  public static let onCallShift: LessonEntry = {
+    var shift = LessonEntry(
       id: "night", title: "A night on call", topic: "On call",
       about: "A random incident, no undo, and a score in the morning.", minutes: 2, steps: 1)
-    night.isNight = true
-    night.fields = [.text(night.title, 60)]
-    return night
+    shift.isOnCallShift = true
+    shift.fields = [.text(shift.title, 60)]
+    return shift
   }()
 }
 
@@ -126,7 +126,7 @@ public struct PredictionRecord: Equatable, Sendable {
 extension [LessonEntry] {
   /// How many of the lessons are finished, as in "3 of 62 lessons".
   var progressText: String {
-    let counted = filter { !$0.isNight }
+    let counted = filter { !$0.isOnCallShift }
     return "\(counted.count(where: \.isDone)) of \(counted.count) lessons"
   }
 }

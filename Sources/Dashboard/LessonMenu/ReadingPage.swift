@@ -66,7 +66,7 @@ struct ReadingPage: PageDialog {
         .strong("\(all.count(where: \.isCorrect))")
         + .soft(" of \(counted(all.count, "prediction")) right ")
     }
-    for entry in lessons where !entry.isNight {
+    for entry in lessons where !entry.isOnCallShift {
       paragraphs.append(
         Paragraph(
           text: entry.title + (entry.isDone ? "" : " (not finished)"),

@@ -155,8 +155,8 @@ struct LessonLines {
     first = lines(task, Self.emphasis) + [blank] + story
     if let control = step.control { first += [blank] + controlLines(control) }
     first += shortcuts(step)
-    if let night = step.night {
-      addAlarm(night)
+    if let shift = step.shift {
+      addAlarm(shift)
       addHint()
       if scene.state.hintStep != lesson.stepIndex { second += clues }
       return
@@ -232,7 +232,9 @@ struct LessonLines {
     let words = action.text.split(separator: " ").map(String.init)
     switch action {
     case .set(let path, _) where path == control?.path: return nil
-    case .set: return (ActionRows.key(action), "quorum")
+    case .set:
+      let key = ActionRows.key(action)
+      return (key, key == "a" ? "quorum" : "settings")
     case .restart: return ("K", "restart")
     case .heal, .recover: return ("U", "heal")
     default: break
@@ -247,13 +249,13 @@ struct LessonLines {
 
   /// Adds the status of an on-call exercise. Before the incident begins, the status says that all
   /// is quiet. After that, it gives the number of failed or stale requests.
-  private mutating func addAlarm(_ night: Night) {
+  private mutating func addAlarm(_ shift: Shift) {
     first = lines("On call", Self.emphasis) + story
-    guard scene.now >= night.fault.at else {
+    guard scene.now >= shift.fault.at else {
       second = lines("All is quiet.", .text)
       return
     }
-    let left = (night.fault.at + OnCall.length - scene.now).seconds
+    let left = (shift.fault.at + OnCall.length - scene.now).seconds
     second = lines("Something is wrong.", Style(.failed, .bold))
     second += lines(
       "Failed or stale: "

@@ -65,7 +65,7 @@ struct ResilienceReportPage: Dialog {
 
   func handle(_ key: Key, _ reducer: inout AppReducer) -> Bool {
     switch key {
-    case .character("s"): reducer.commands.append(.saveOwn)
+    case .character("s"): reducer.commands.append(.saveMyCluster)
     case .character("L"):
       guard let lesson else { return true }
       reducer.state.overlays = []
@@ -75,7 +75,7 @@ struct ResilienceReportPage: Dialog {
         results.advice.indices.contains(digit - 1)
       else { return false }
       reducer.state.own.apply(results.advice[digit - 1].advice)
-      reducer.commands.append(.breakOwn)
+      reducer.commands.append(.startMyClusterTrial)
     default: return false
     }
     return true
@@ -207,7 +207,7 @@ struct ResilienceReportPage: Dialog {
 
 extension Overlay.Kind {
   /// The page of failure test results for the cluster that the user described.
-  public static let resilienceReport = Self("own-answer") { overlay, scene, _ in
+  public static let resilienceReport = Self("resilience-report") { overlay, scene, _ in
     guard let results = scene.state.own.results else {
       return UserClusterQuestions(scene.state.own)
     }

@@ -196,13 +196,6 @@ extension AppReducer {
   }
 }
 
-extension HostView {
-  /// Whether this host has a fault that the `recover` action would end.
-  var isFaulty: Bool {
-    state == .killed || state == .frozen || slowFactor > 1 || gray || isSkewed
-  }
-}
-
 extension ActionNames {
   /// Like `init(of:)`, but also includes nodes that have left the cluster, because their names
   /// cannot be reused.

@@ -126,7 +126,6 @@ extension AppReducer {
     case .search: search(text)
     case .key: follow(text)
     case .filter: state.nodeFilter = text
-    case .guess: guess(text, line)
     }
   }
 
@@ -233,17 +232,6 @@ extension AppReducer {
     state.followedKey = key
     let replicas = simulation.replicas(ofKey: key).map { simulation.host($0).name }
     say(.done, "\(key) is on \(replicas.joined(separator: ", "))")
-  }
-
-  private mutating func guess(_ text: String, _ line: LineEntry) {
-    guard let prediction = context.lesson?.step?.predict else { return }
-    if let answer = prediction.answer(from: text) {
-      commands.append(.lesson(.predict(answer)))
-    } else {
-      var again = line
-      again.error = "'\(text)' is not valid; expected a number with its unit, if it has one"
-      state.line = again
-    }
   }
 }
 

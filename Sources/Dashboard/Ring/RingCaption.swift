@@ -42,11 +42,11 @@ struct RingCaption {
       self.init(
         [
           .strong("s\(move.shard) moves"), Phrase("group \(move.from) → \(move.to)"),
-          .soft(move.state),
+          .soft(move.state.text),
         ],
         [
           .strong("Shard \(move.shard) moves from group \(move.from) to group \(move.to):"),
-          Phrase(move.state + "."),
+          Phrase(move.state.text + "."),
         ])
     } else if let movement = scene.simulation.movement {
       self = Self.reshuffle(movement, scene)

@@ -50,12 +50,12 @@ public enum AppCommand: Equatable, Sendable {
   /// Open a new cluster, run it for this long, and show the latest failed or stale request.
   case openIncident(ClusterConfiguration, name: String, after: SimDuration)
   /// Show the five questions about the user's own cluster.
-  case askOwn
+  case showMyClusterForm
   /// Try every fault on the user's own cluster, and store the results in `AppState.own.results`.
-  case breakOwn
+  case startMyClusterTrial
   /// Save the user's cluster as a scenario file, and report the file path through
   /// `AppState.message`.
-  case saveOwn
+  case saveMyCluster
   /// Open the user's own cluster at a point ten seconds before the given fault. If the fault is
   /// nil, open the cluster at the start of the run.
   case openOwn(Action?)

@@ -92,8 +92,6 @@ public struct AppState: Equatable, Sendable {
   public static let undoLimit = 64
 
   public var isMouseOn = true
-  /// The name of the current color theme. The main loop sets this when it loads a theme.
-  public var themeName = ""
 
   /// The prediction being entered in a lesson, as a slider position or a choice index. It is nil
   /// until the learner moves the selection. In a design exercise, it is the index of the selected

@@ -103,8 +103,6 @@ public struct LineEntry: Equatable, Sendable {
     case key
     /// The filter text. A node is listed only if its name contains this text.
     case filter
-    /// The number that the lesson asks the learner to predict.
-    case guess
   }
 
   public var purpose: Purpose
@@ -130,7 +128,6 @@ public struct LineEntry: Equatable, Sendable {
     case .search: "/"
     case .key: "key: "
     case .filter: "nodes: "
-    case .guess: "your guess: "
     }
   }
 }

@@ -10,8 +10,8 @@ public struct PanelID: Hashable, Sendable {
   public static let quorum = PanelID("quorum")
   public static let cache = PanelID("cache")
   public static let cost = PanelID("cost")
-  public static let reachability = PanelID("sight")
+  public static let reachability = PanelID("reachability")
   public static let latency = PanelID("latency")
-  public static let path = PanelID("path")
+  public static let path = PanelID("system")
   public static let lesson = PanelID("lesson")
 }

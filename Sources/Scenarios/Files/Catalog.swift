@@ -57,15 +57,15 @@ public enum Catalog {
   }
 
   /// The built-in scenarios that have on-call exercises.
-  public static let nights = ["night-shop", "night-box-office"]
+  public static let onCallShifts = ["night-shop", "night-box-office"]
 
   /// Returns the on-call exercise with this number. The number determines the cluster, the
   /// incident, the affected server and the time of the incident.
   ///
   /// Throws `ScenarioError` if a built-in file is broken, but a test ensures that none is.
-  public static func night(_ number: UInt64) throws(ScenarioError) -> Scenario? {
+  public static func onCallShift(_ number: UInt64) throws(ScenarioError) -> Scenario? {
     var candidates: [(scenario: Scenario, incident: Int)] = []
-    for name in nights {
+    for name in onCallShifts {
       guard let scenario = try builtIn(name), let onCall = scenario.onCall else { continue }
       candidates += onCall.incidents.indices.map { (scenario, $0) }
     }
@@ -74,7 +74,7 @@ public enum Catalog {
     hash.mix(number)
     hash.mix(1)
     let chosen = candidates[Int(hash.value % UInt64(candidates.count))]
-    return chosen.scenario.night(number, incidentIndex: chosen.incident)
+    return chosen.scenario.onCallShift(number, incidentIndex: chosen.incident)
   }
 
   /// Finds a scenario by the name that the user typed. The name is tried first as a path, then as a

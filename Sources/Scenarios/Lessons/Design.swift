@@ -219,6 +219,11 @@ struct DesignReader {
         targets.append(.setting(word))
       }
     }
+    if targets.contains(.servers),
+      let word = try words(values).first(where: { !(0...10_000).contains(Int($0) ?? 1) })
+    {
+      throw reader.fail(values.position, "'\(word)' is not a number of servers from 0 to 10,000")
+    }
     let price = try reader.number(fields, "price") ?? 0
     return Design.Part(
       what: try reader.line(what, "name", limit: 40), targets: targets, values: try words(values),

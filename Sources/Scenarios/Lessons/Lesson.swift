@@ -47,7 +47,7 @@ public struct Lesson: Equatable, Sendable {
     /// disabled.
     public var isUnguided = false
     /// The on-call exercise that this step consists of, or nil for an ordinary step.
-    public var night: Night?
+    public var shift: Shift?
     /// The dashboard panel to keep on screen during this step. It overrides the lesson's panel.
     public var instrument: Instrument?
     /// The added load and the budget, if the learner must scale the system in this step.

@@ -87,7 +87,7 @@ public struct LessonRunner {
   private var firstMissAt: Instant?
   /// Copies of the simulation that run the on-call exercise without the learner's actions. The
   /// learner's result is compared with theirs.
-  @OnHeap private var forks: NightForks? = nil
+  @OnHeap private var forks: ShiftForks? = nil
   /// In a step about scaling, the result of the learner's prediction. It is scored early, when the
   /// learner is first allowed to act.
   public private(set) var earlyScore: PredictionScore?
@@ -324,8 +324,8 @@ public struct LessonRunner {
   }
 
   private func conclusion(_ step: Lesson.Step, _ simulation: Simulation) -> String {
-    guard let night = step.night, let forks else { return text(step.conclude, in: simulation) }
-    return night.summary(
+    guard let shift = step.shift, let forks else { return text(step.conclude, in: simulation) }
+    return shift.summary(
       you: OnCall.clientImpact(simulation), baseline: OnCall.clientImpact(forks.baseline),
       best: OnCall.clientImpact(forks.best))
   }
@@ -360,7 +360,7 @@ public struct LessonRunner {
     since = simulation
     detour = nil
     if let step { trace.begin(LessonSubject.of(step), simulation) }
-    forks = step?.night.map { NightForks($0, simulation) }
+    forks = step?.shift.map { ShiftForks($0, simulation) }
     answer = nil
     heldSince = nil
     firstMissAt = nil

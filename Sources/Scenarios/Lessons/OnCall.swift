@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// A scenario's on-call exercises, each called a night. In an exercise, something breaks and the
+/// A scenario's on-call exercises, each called a shift. In an exercise, something breaks and the
 /// learner is not told what. The exercise's number determines the incident, the affected server and
 /// the time, so that an exercise can be replayed and its results compared.
 public struct OnCall: Equatable, Sendable {
@@ -29,7 +29,7 @@ public struct OnCall: Equatable, Sendable {
 }
 
 /// One on-call exercise: the fault that the learner has to handle, and the best known response.
-public struct Night: Equatable, Sendable {
+public struct Shift: Equatable, Sendable {
   public let number: UInt64
   public let what: String
   public let fault: TimedAction
@@ -58,7 +58,7 @@ extension Scenario {
   /// scenario has no on-call exercises.
   ///
   /// - Parameter incidentIndex: which incident happens; if nil, `number` determines it.
-  public func night(_ number: UInt64, incidentIndex: Int? = nil) -> Scenario? {
+  public func onCallShift(_ number: UInt64, incidentIndex: Int? = nil) -> Scenario? {
     guard let onCall, !onCall.incidents.isEmpty else { return nil }
     var hash = StateHash()
     hash.mix(number)
@@ -72,12 +72,12 @@ extension Scenario {
         preconditionFailure("checked when it was read: \(error.message)")
       }
     }
-    let night = Night(
+    let shift = Shift(
       number: number, what: OnCall.fill(chosen.what, host),
       fault: TimedAction(at: at, action: action(chosen.fault)), best: chosen.best.map(action))
     var scenario = self
     scenario.configuration.seed = number
-    scenario.configuration.actions = [night.fault]
+    scenario.configuration.actions = [shift.fault]
     scenario.lesson = Lesson(
       title: "Night \(number)", topic: "On call", review: [],
       steps: [
@@ -86,7 +86,7 @@ extension Scenario {
           goals: [Self.shiftEndGoal(at + OnCall.length)], holdDuration: .zero,
           hint:
             "No hints on call. w shows which requests fail, and 3 z shows which server stands out.",
-          conclude: .init(parts: []), act: [], bypasses: [], isUnguided: true, night: night)
+          conclude: .init(parts: []), act: [], bypasses: [], isUnguided: true, shift: shift)
       ])
     return scenario
   }
@@ -113,18 +113,18 @@ extension OnCall {
 
 /// Two runs of an on-call exercise without the learner: a baseline with no response, and a run with
 /// the best known response.
-struct NightForks {
+struct ShiftForks {
   private var withoutResponse: Fork
   private var withBestResponse: Fork
 
   var baseline: Simulation { withoutResponse.simulation }
   var best: Simulation { withBestResponse.simulation }
 
-  init(_ night: Night, _ simulation: Simulation) {
+  init(_ shift: Shift, _ simulation: Simulation) {
     withoutResponse = Fork(simulation, keepsPlan: true)
     withBestResponse = withoutResponse
-    let time = night.fault.at + OnCall.reactionTime
-    for action in night.best { withBestResponse.schedule(TimedAction(at: time, action: action)) }
+    let time = shift.fault.at + OnCall.reactionTime
+    for action in shift.best { withBestResponse.schedule(TimedAction(at: time, action: action)) }
   }
 
   mutating func run(until now: Instant) {

@@ -24,11 +24,11 @@ public struct OnCallProof: Equatable, Sendable {
     for (index, incident) in onCall.incidents.enumerated() {
       var row = Row(what: incident.what)
       for seed in seeds {
-        guard let played = scenario.night(seed, incidentIndex: index),
-          let night = played.lesson?.steps.first?.night
+        guard let played = scenario.onCallShift(seed, incidentIndex: index),
+          let shift = played.lesson?.steps.first?.shift
         else { continue }
-        var forks = NightForks(night, try Simulation(played.configuration))
-        forks.run(until: night.fault.at + OnCall.length)
+        var forks = ShiftForks(shift, try Simulation(played.configuration))
+        forks.run(until: shift.fault.at + OnCall.length)
         row.baseline.append(OnCall.clientImpact(forks.baseline))
         row.best.append(OnCall.clientImpact(forks.best))
       }

@@ -25,7 +25,7 @@ extension RunReport {
         let waited = move.writesWaited.map { ", writes waited \($0.rough)" } ?? ""
         lines.append(
           "  shard \(move.shard) from group \(move.from) to \(move.to) at \(move.beganAt): "
-            + "\(move.state), \(move.keys) keys\(waited)")
+            + "\(move.state.text), \(counted(move.keys, "key"))\(waited)")
       }
     }
     if simulation.settings.workload.families {
@@ -85,7 +85,7 @@ extension RunReport {
     }
     return .object([
       ("shard", .integer(move.shard)), ("from", .integer(move.from)), ("to", .integer(move.to)),
-      ("state", .string(move.state)), ("at", .number(move.beganAt.seconds)),
+      ("state", .string(move.state.rawValue)), ("at", .number(move.beganAt.seconds)),
       ("keys", .integer(move.keys)), ("bytes", .integer(move.bytes)),
       ("keys_late", .integer(move.keysCopiedWhileFrozen)),
       ("duration_ms", milliseconds(move.endedAt.map { $0 - move.beganAt })),

@@ -72,7 +72,11 @@ extension RunReport {
     let missed = run.objectives.count { $0.isMet == false }
     return ["  \(part(outcomes.failed, of: outcomes.total, "request")) failed."]
       + causes(diagnosis.failures)
-      + ["  \(part(outcomes.stale, of: outcomes.reads, "read")) returned a stale value."]
+      + [
+        outcomes.reads == 0
+          ? "  No read succeeded."
+          : "  \(part(outcomes.stale, of: outcomes.reads, "read")) returned a stale value."
+      ]
       + causes(diagnosis.staleReads)
       + [
         "  \(counted(lost, "acknowledged write")) lost. Linearizable: \(linearizable.rawValue)."
@@ -97,7 +101,7 @@ extension RunReport {
       ])
     }
     let reasons = FailureReason.allCases.filter { metrics.total.failures($0) > 0 }
-      .map { "\($0.name) \(metrics.total.failures($0))" }
+      .map { "\($0.name) \(NumberFormat.count(metrics.total.failures($0)))" }
     return table.lines + [
       "  failures: " + (reasons.isEmpty ? "none" : reasons.joined(separator: ", "))
     ] + retries(metrics.total)
@@ -181,13 +185,14 @@ extension RunReport {
       (simulation.replicationMetrics?.auditDropped ?? 0)
       + (simulation.multiPrimaryMetrics?.untracked ?? 0)
     return "replicas \(simulation.replicasConverged ? "equal" : "differ"), "
-      + "acknowledged writes lost: \(simulation.lostAcknowledgedWrites()), "
+      + "acknowledged writes lost: \(NumberFormat.count(simulation.lostAcknowledgedWrites())), "
       + (simulation.overwrittenWrites > 0
-        ? "overwritten after a partition: \(simulation.overwrittenWrites), " : "")
-      + (unknown > 0 ? "\(unknown) writes not tracked, " : "")
-      + "conflicts: \(simulation.metrics.total.conflicts), "
-      + "messages sent \(simulation.messageCounts.sent), delivered \(simulation.messageCounts.delivered), "
-      + "lost \(simulation.messageCounts.lost), in flight \(simulation.messageCounts.inFlight)"
+        ? "overwritten after a partition: \(NumberFormat.count(simulation.overwrittenWrites)), "
+        : "")
+      + (unknown > 0 ? "\(NumberFormat.count(unknown)) writes not tracked, " : "")
+      + "conflicts: \(NumberFormat.count(simulation.metrics.total.conflicts)), "
+      + "messages sent \(NumberFormat.count(simulation.messageCounts.sent)), delivered \(NumberFormat.count(simulation.messageCounts.delivered)), "
+      + "lost \(NumberFormat.count(simulation.messageCounts.lost)), in flight \(NumberFormat.count(simulation.messageCounts.inFlight))"
   }
 
   private static func latency(_ histogram: LatencyHistogram, _ quantile: Double) -> String {

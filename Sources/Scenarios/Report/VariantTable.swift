@@ -147,7 +147,8 @@ public struct VariantTable {
     case nil, .null: "-"
     case .bool(let value): value ? "yes" : "no"
     case .string(let word): word
-    case .integer(let number): unit == .count ? "\(number)" : unit.text(Double(number))
+    case .integer(let number):
+      unit == .count ? NumberFormat.count(number) : unit.text(Double(number))
     case .unsigned(let number): "\(number)"
     case .number(let number): unit.text(number)
     case .array, .object: "…"

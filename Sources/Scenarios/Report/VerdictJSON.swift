@@ -14,7 +14,7 @@ public enum VerdictJSON {
       ("monotonic_writes", .string(verdict.monotonicWrites.rawValue)),
       ("writes_follow_reads", .string(verdict.writesFollowReads.rawValue)),
       ("causal", .string(verdict.causal.rawValue)),
-      ("causal_unknown", verdict.causalDoubt.map { .string($0.text) } ?? .null),
+      ("causal_unknown", verdict.causalUnknownReason.map { .string($0.text) } ?? .null),
       ("keys_violated", .integer(verdict.keysViolated)),
       (
         "explained_by", verdict.initialThatExplains.map { .string("--initial \($0.text)") } ?? .null

@@ -57,6 +57,20 @@ import Testing
     #expect(users.ok > 150 && users.ok == users.operations)
   }
 
+  /// Keys are streamed at 2,500 a second to a disk that stores 200 a second. Without back pressure,
+  /// every key would time out and be sent again.
+  @Test func aLeaderlessNode_withASlowDisk_finishesJoining() throws {
+    var sim = try Clusters.two(
+      east: 3, west: 0,
+      [
+        ("workload.rate", "10"), ("workload.keys", "3000"), ("host.workers", "1"),
+        ("host.queue", "5000"), ("host.write_service", "constant 5ms"), ("cache.enabled", "false"),
+      ])
+    try sim.inject(.add(.shard))
+    sim.run(seconds: 40)
+    #expect(!sim.isChanging && sim.storageNodes.count == 4)
+  }
+
   @Test func aNewLocation_takesHalfOfTheUsers() throws {
     var sim = try Clusters.one(settings + [("path.dns.ttl", "2s")])
     sim.run(seconds: 1)

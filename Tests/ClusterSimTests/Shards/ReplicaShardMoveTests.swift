@@ -30,7 +30,7 @@ struct ReplicaShardMoveTests {
       try simulation.inject(.moveShard(shard: 2, group: 4))
       ShardClusters.finishMove(&simulation, within: .seconds(20))
       let move = try #require(simulation.shardMoves.last)
-      #expect(move.state == "moved", "\(mode)")
+      #expect(move.state == .moved, "\(mode)")
       #expect(
         move.keys - move.keysCopiedWhileFrozen == held, "\(mode): \(move.keys) copied, \(held) held"
       )
@@ -68,7 +68,7 @@ struct ReplicaShardMoveTests {
       simulation.run(until: simulation.now + .seconds(0.5))
     }
     try ShardClusters.settle(&simulation)
-    #expect(simulation.shardMoves.map(\.state) == [String](repeating: "moved", count: 5))
+    #expect(simulation.shardMoves.map(\.state.rawValue) == [String](repeating: "moved", count: 5))
     #expect(simulation.directoryEpoch == 7)
     #expect(simulation.divergentKeys() == 0 && simulation.lostAcknowledgedWrites() == 0)
     #expect(simulation.metrics.total.stale == 0 && simulation.metrics.total.fail == 0)
@@ -107,9 +107,9 @@ struct ReplicaShardMoveTests {
       simulation.run(until: simulation.now + .seconds(3))
       try ShardClusters.settle(&simulation)
       let move = simulation.shardMoves.last!
-      ends.append(move.state)
+      ends.append(move.state.rawValue)
       let owner = simulation.shards.first { $0.number == 2 }!.group
-      if !move.isOver || owner != (move.state == "moved" ? 4 : 2)
+      if !move.isOver || owner != (move.state == .moved ? 4 : 2)
         || seed % 3 != 0 && simulation.lostAcknowledgedWrites() > 0
         || simulation.divergentKeys() > 0 || !simulation.unservedShards.isEmpty
       {

@@ -28,7 +28,7 @@ struct ShardMovingTests {
       try simulation.inject(.moveShard(shard: 2, group: 4))
       finishMove(&simulation, within: .seconds(20))
       let move = try #require(simulation.shardMoves.last)
-      #expect(move.state == "moved")
+      #expect(move.state == .moved)
       #expect(move.keys - move.keysCopiedWhileFrozen == held, "\(move.keys) copied, \(held) held")
       #expect(try #require(move.writesWaited) < .milliseconds(100))
       // At 400 keys a second: no faster than the rate, less the last batch.
@@ -142,9 +142,9 @@ struct ShardMovingTests {
       simulation.run(until: simulation.now + .seconds(3))
       try ShardClusters.settle(&simulation)
       let move = simulation.shardMoves.last!
-      ends.append(move.state)
+      ends.append(move.state.rawValue)
       let group = simulation.shards.first { $0.number == 2 }!.group
-      if !move.isOver || group != (move.state == "moved" ? 4 : 2)
+      if !move.isOver || group != (move.state == .moved ? 4 : 2)
         || simulation.lostAcknowledgedWrites() > 0 || simulation.metrics.total.stale > 0
         || !simulation.replicasConverged
       {

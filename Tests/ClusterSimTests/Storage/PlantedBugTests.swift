@@ -57,7 +57,7 @@ import Testing
       script: ["n1", "n4", "n5"].map { (0.2, .duplicate(host: $0, share: 1)) }
         + ["n2", "n3"].map { (0.2, .lossy(host: $0, share: 0.5)) }
         + [(1.5, .heal(fault: nil)), (1.5, .kill(host: "n1"))]),
-    Trial(bug: .answersWithTheLast, check: .linearizable, settings: narrow),
+    Trial(bug: .returnsLastReply, check: .linearizable, settings: narrow),
     Trial(bug: .acknowledgesEarly, check: .linearizable, settings: slowDisks),
     Trial(
       bug: .hintToWrongNode, check: .converged, settings: manyKeys, script: awayAndBack),

@@ -204,7 +204,7 @@ extension QuorumStore {
     guard isNew else { return }
     world.sampleResponse(.response, message)
     noteFirstResponse(message.coordination, &world)
-    if world.has(.answersWithTheLast) {
+    if world.has(.returnsLastReply) {
       world.coordinations[message.coordination].entry = message.entry
     }
     world.traces.replicaReplied(

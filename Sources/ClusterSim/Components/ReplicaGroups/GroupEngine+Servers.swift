@@ -16,8 +16,8 @@ extension GroupEngine {
     guard due < .max else { return }
     let time = world.hosts[host.index].clock.moment(
       after: due - world.clock(of: host), from: world.now.nanoseconds)
-    guard time < servers[server].wakesAt else { return }
-    servers[server].wakesAt = time
+    guard time < servers[server].timerDeadline else { return }
+    servers[server].timerDeadline = time
     world.queue.push(
       time: time, kind: .serverTimer, node: host.rawValue, a: world.hosts[host.index].epoch,
       b: UInt64(server))
@@ -26,9 +26,9 @@ extension GroupEngine {
   mutating func timerDue(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {
     let server = Int(event.b)
     guard event.a == world.hosts[Int(event.node)].epoch, world.hosts[Int(event.node)].state == .up,
-      !servers[server].isRetired, event.time >= servers[server].wakesAt
+      !servers[server].isRetired, event.time >= servers[server].timerDeadline
     else { return }
-    servers[server].wakesAt = .max
+    servers[server].timerDeadline = .max
     fire(server, &servers, &world)
   }
 
@@ -53,7 +53,7 @@ extension GroupEngine {
   mutating func stop(_ host: NodeID, _ servers: inout GroupServers, at now: Instant) {
     let own = servers.on(host)
     servers.endLeaderships(of: own, at: now)
-    for server in own { servers[server].wakesAt = .max }
+    for server in own { servers[server].timerDeadline = .max }
     servers.dropPending(of: own)
     servers.moves.forget(own)
     cancelSnapshots(&servers) { $0.from == host || $0.to == host }

@@ -77,10 +77,10 @@ extension GroupEngine {
 
   mutating func shardMoveDue(_ event: Event, _ servers: inout GroupServers, _ world: inout World) {
     let host = NodeID(event.node)
-    guard servers.moves.wakesOn == event.node, servers.moves.wakesIn == event.a,
-      event.time >= servers.moves.wakesAt
+    guard servers.moves.timerHost == event.node, servers.moves.timerEpoch == event.a,
+      event.time >= servers.moves.timerDeadline
     else { return }
-    servers.moves.wakesAt = .max
+    servers.moves.timerDeadline = .max
     guard event.a == world.hosts[host.index].epoch, world.hosts[host.index].state == .up,
       world.directoryOwner == host, servers.moves.current != nil
     else { return }

@@ -7,7 +7,7 @@ struct GroupServers {
     let slot: Int
     let host: NodeID
     /// The time at which the server's next timer fires, or `.max` if no timer is scheduled.
-    var wakesAt = Int64.max
+    var timerDeadline = Int64.max
     /// Whether the server is a full member of its group, which may vote or accept requests. A new
     /// server becomes one only after it has caught up.
     var counts = true

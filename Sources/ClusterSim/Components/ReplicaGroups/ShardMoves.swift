@@ -9,7 +9,7 @@ struct ShardMoves {
   }
   /// A message that a primary holds back until its log is safe up to `position`, meaning that no
   /// failover can lose those entries.
-  struct Secured {
+  struct HeldMessage {
     let server: Int
     /// The primary's timeline number when it created the message. If the server is no longer the
     /// primary with that timeline number, the message is dropped.
@@ -28,7 +28,7 @@ struct ShardMoves {
   /// The messages that primaries are holding back during a shard move, until no failover can lose
   /// the corresponding log entries. A server holds at most one message per request, even if the
   /// request is retried.
-  var secures: [Secured] = []
+  var heldMessages: [HeldMessage] = []
   var current: ShardMove?
   /// The number of keys that existed when the shard move began. Keys are numbered consecutively, so
   /// any key with this number or a higher one was created during the move.
@@ -37,9 +37,9 @@ struct ShardMoves {
   var attempt: UInt8 = 0
   /// The time at which the shard move's timer fires, or `.max` if no timer is set. The next two
   /// fields hold the timer's host and that host's epoch.
-  var wakesAt = Int64.max
-  var wakesOn: UInt16 = .max
-  var wakesIn: UInt32 = 0
+  var timerDeadline = Int64.max
+  var timerHost: UInt16 = .max
+  var timerEpoch: UInt32 = 0
   var number: UInt32 = 0
   /// Finished moves, newest last.
   var past: [ShardMove] = []
@@ -52,12 +52,12 @@ struct ShardMoves {
   var splits = 0
 
   func isSecuring(_ request: UInt64, _ server: Int) -> Bool {
-    secures.contains { $0.server == server && $0.request == request }
+    heldMessages.contains { $0.server == server && $0.request == request }
   }
 
   /// Drops the unsent messages of servers that have crashed or left.
   mutating func forget(_ servers: [Int]) {
-    secures.removeAll { servers.contains($0.server) }
+    heldMessages.removeAll { servers.contains($0.server) }
     var gone: [UInt64] = []
     pendingReplies.visit { if servers.contains($1.server) { gone.append($0) } }
     for handle in gone { pendingReplies.remove(handle) }
@@ -118,10 +118,12 @@ extension ShardMoves {
     else { return }
     let epoch = world.hosts[directoryOwner.index].epoch
     let due = max(world.now.nanoseconds, move.due)
-    guard wakesOn != directoryOwner.rawValue || wakesIn != epoch || wakesAt > due else { return }
-    wakesAt = due
-    wakesOn = directoryOwner.rawValue
-    wakesIn = epoch
+    guard timerHost != directoryOwner.rawValue || timerEpoch != epoch || timerDeadline > due else {
+      return
+    }
+    timerDeadline = due
+    timerHost = directoryOwner.rawValue
+    timerEpoch = epoch
     world.queue.push(time: due, kind: .shardMove, node: directoryOwner.rawValue, a: epoch)
   }
 }

@@ -7,7 +7,7 @@ package enum PlantedBug: CaseIterable {
   /// A duplicated acknowledgment counts twice.
   case countsReplicaTwice
   /// A read returns the last reply to arrive instead of the latest version.
-  case answersWithTheLast
+  case returnsLastReply
   /// A write is acknowledged when the first replica has it.
   case acknowledgesEarly
   /// A hint is replayed to a node other than the one that missed the write.
@@ -32,7 +32,7 @@ package enum PlantedBug: CaseIterable {
   // from a node with a stale shard directory.
   case staleRouteServed
   /// Writes made while a shard's keys were being copied are never sent to the shard's new group.
-  case tailStaysBehind
+  case finalKeysNotCopied
   /// A moving shard's new replica group starts serving it as soon as the first batch of keys has
   /// arrived.
   case ownsBeforeCopied
@@ -41,6 +41,6 @@ package enum PlantedBug: CaseIterable {
 
   /// The bugs that affect shard moves, in both single-primary and multi-primary replication.
   package static let ofMoves: [PlantedBug] = [
-    .staleRouteServed, .tailStaysBehind, .ownsBeforeCopied, .stepNotSecured,
+    .staleRouteServed, .finalKeysNotCopied, .ownsBeforeCopied, .stepNotSecured,
   ]
 }

@@ -70,13 +70,24 @@ extension SimDuration {
 
 /// A read-only description of a shard move, which may be in progress or finished.
 public struct ShardMoveView: Sendable, Equatable {
+  /// The raw values appear in JSON reports, so they can't change.
+  public enum State: String, Sendable {
+    case copying
+    case handingOver = "handing over"
+    case canceling = "taking back"
+    case moved
+    case canceled = "called off"
+
+    /// The state in words for people.
+    public var text: String { self == .handingOver ? rawValue : "\(self)" }
+  }
+
   public let number: Int
   /// The shard's number. In this view, shards and replica groups are numbered from 1.
   public let shard: Int
   public let from: Int
   public let to: Int
-  /// The state of the move, such as `copying`, `handing over`, `moved` or `called off`.
-  public let state: String
+  public let state: State
   public let isOver: Bool
   public let beganAt: Instant
   public let endedAt: Instant?
@@ -98,11 +109,11 @@ public struct ShardMoveView: Sendable, Equatable {
     to = move.target + 1
     state =
       switch move.phase {
-      case .receive, .copy: "copying"
-      case .freeze, .settle, .release, .own: "handing over"
-      case .undoSource, .undoTarget: "taking back"
-      case .done: "moved"
-      case .undone: "called off"
+      case .receive, .copy: .copying
+      case .freeze, .settle, .release, .own: .handingOver
+      case .undoSource, .undoTarget: .canceling
+      case .done: .moved
+      case .undone: .canceled
       }
     isOver = move.isOver
     beganAt = Instant(nanoseconds: move.beganAt)

@@ -86,7 +86,7 @@ public struct ServerKind: Sendable {
         "wait.", ["mean", "p50", "p99"], key: "wait_ms", "wait in a web server's queue"
       ) { $0.web.reduce(into: LatencyHistogram()) { $0.merge($1.waits) } }
       + MetricDefinition<Servers>.latencies(
-        "response.", ["mean", "p50", "p99"], key: "response_ms", "a web server's response time"
+        "response.", ["mean", "p50", "p99"], key: "response_ms", "response time of a web server"
       ) { $0.web.reduce(into: LatencyHistogram()) { $0.merge($1.responses) } } + seenByBalancer)
 
   private static let load: [MetricDefinition<Servers>] = [

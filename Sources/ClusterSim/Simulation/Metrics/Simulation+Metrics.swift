@@ -106,7 +106,7 @@ extension Simulation {
       "shards.hottest", .share, "share of all requests that go to the busiest shard", \.hottestShard
     ),
     .count("shards.moved", "completed shard moves") {
-      $0.shardMoves.count { $0.state == "moved" }
+      $0.shardMoves.count { $0.state == .moved }
     },
     .gauge("shards.moving", "shards that are moving now") { $0.shardMoves.count { !$0.isOver } },
     .count(

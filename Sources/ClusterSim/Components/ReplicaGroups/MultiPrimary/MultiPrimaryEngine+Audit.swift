@@ -26,7 +26,7 @@ extension MultiPrimaryEngine {
       if !world.retriedWrites.contains(written.entry.value) {
         open[group][parent].isReplaced = true
       } else if replaced.value == written.entry.value {
-        open[group][parent].isSuperseded = true
+        // A write that is replaced by its own duplicate is neither replaced nor lost.
       } else if wasReplaced(written, group) {
         open[group][parent].isOverwritten = true
       } else {
@@ -46,7 +46,7 @@ extension MultiPrimaryEngine {
   /// Whether this write is a retry whose earlier attempt has already been overwritten by another
   /// write.
   private func wasReplaced(_ written: PeerEntry, _ group: Int) -> Bool {
-    outlived.contains(written.entry.value)
+    replacedValues.contains(written.entry.value)
       || open[group].contains {
         $0.key == written.key && $0.entry.value == written.entry.value && $0.isReplaced
       }
@@ -129,7 +129,7 @@ extension MultiPrimaryEngine {
       } else if world.settings.client.retries > 0 {
         // Remember the overwritten value, because the client may still retry the write that
         // produced it.
-        outlived.insert(write.entry.value)
+        replacedValues.insert(write.entry.value)
       }
     }
     var reported = 0
@@ -165,7 +165,7 @@ extension MultiPrimaryEngine {
   ) -> Bool {
     let value = write.entry.value
     guard world.retriedWrites.contains(value) else { return false }
-    if outlived.contains(value) { return true }
+    if replacedValues.contains(value) { return true }
     if let duplicate = left.lastIndex(where: { $0.key == write.key && $0.entry.value == value }) {
       left[duplicate].acknowledgedAt = left[duplicate].acknowledgedAt ?? write.acknowledgedAt
       return true

@@ -16,8 +16,6 @@ struct MultiPrimaryEngine: GroupEngine {
     var phase: UInt32 = 0
     var coordinator: UInt16
     var isReplaced = false
-    /// Whether this write was replaced by its own duplicate, after the client sent it twice.
-    var isSuperseded = false
     /// Whether a delayed retry of an older write overwrote this write. The older write had already
     /// been replaced once, and the retry brought it back.
     var isOverwritten = false
@@ -53,7 +51,7 @@ struct MultiPrimaryEngine: GroupEngine {
   /// The values of writes that were overwritten normally, rather than by a concurrent write. A
   /// client retry may write such a value again. If that duplicate is then discarded, it does not
   /// count as a lost write.
-  var outlived = RecentValues()
+  var replacedValues = RecentValues()
 
   init(_ servers: inout GroupServers, _ world: inout World) {
     open = servers.groups.map { _ in [] }

@@ -71,7 +71,7 @@ extension PrimaryReplicaEngine {
       }
       position = written
     }
-    secure(
+    holdUntilDurable(
       .answer(ShardMove.Answer(request: command.request)), command.request, at: position, server,
       to: directoryOwner, &servers, &world)
   }
@@ -113,10 +113,10 @@ extension PrimaryReplicaEngine {
     var read = world.nextKeysToCopy(order, from: host) { key, entry in
       !order.settles || entry.version.time > floor || key >= order.firstNew
     }
-    if order.settles, world.has(.tailStaysBehind) { read.keys = [] }
+    if order.settles, world.has(.finalKeysNotCopied) { read.keys = [] }
     let applied = node.applied
     let logPosition = LogPosition(0, node.disk.log.timeline(at: applied), applied)
-    secure(
+    holdUntilDurable(
       .batch(
         CopyBatch(
           move: order.move, shard: order.shard, target: order.target,
@@ -143,7 +143,7 @@ extension PrimaryReplicaEngine {
       guard let written = propose(records, server, &servers, &world) else { return }
       position = written
     }
-    secure(
+    holdUntilDurable(
       .answer(batch.answer), batch.answer.request, at: position, server, to: batch.directoryOwner,
       &servers,
       &world)
@@ -153,31 +153,32 @@ extension PrimaryReplicaEngine {
 
   /// Sends a message once a failover can no longer lose the server's log entries up to `position`.
   /// The message is dropped if the server is no longer the primary by then.
-  private mutating func secure(
+  private mutating func holdUntilDurable(
     _ content: ShardMessage, _ request: UInt64, at position: UInt64, _ server: Int, to host: UInt16,
     _ servers: inout GroupServers, _ world: inout World
   ) {
-    servers.moves.secures.append(
-      ShardMoves.Secured(
+    servers.moves.heldMessages.append(
+      ShardMoves.HeldMessage(
         server: server, timeline: nodes[server].disk.timeline,
         position: position, request: request, content: content, to: host))
-    sendSecured(server, &servers, &world)
+    sendHeldMessages(server, &servers, &world)
   }
 
   @inline(never)
-  mutating func sendSecured(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
+  mutating func sendHeldMessages(_ server: Int, _ servers: inout GroupServers, _ world: inout World)
+  {
     let host = servers[server].host
     let node = nodes[server]
-    let all = servers.moves.secures
-    servers.moves.secures.removeAll()
+    let all = servers.moves.heldMessages
+    servers.moves.heldMessages.removeAll()
     for item in all {
       guard item.server == server else {
-        servers.moves.secures.append(item)
+        servers.moves.heldMessages.append(item)
         continue
       }
       guard node.role == .primary, node.disk.timeline == item.timeline else { continue }
       guard item.position <= (world.has(.stepNotSecured) ? node.last : node.secured) else {
-        servers.moves.secures.append(item)
+        servers.moves.heldMessages.append(item)
         continue
       }
       var content = item.content

@@ -95,7 +95,7 @@ extension PrimaryReplicaEngine {
     let entry = nodes[server].unreplayed
     if let entry, entry.kind == .put {
       let position = nodes[server].applied + 1
-      keepLogged(entry, at: position, server, &servers, &world)
+      storeLoggedEntry(entry, at: position, server, &servers, &world)
     }
     noteDiskChange(server, &servers, &world)
     act(server, &servers, &world) { node, now, effects in node.replayed(now: now, &effects) }
@@ -117,7 +117,7 @@ extension PrimaryReplicaEngine {
       value: entry.value)
   }
 
-  private mutating func keepLogged(
+  private mutating func storeLoggedEntry(
     _ entry: LogRecord, at position: UInt64, _ server: Int, _ servers: inout GroupServers,
     _ world: inout World
   ) {
@@ -152,7 +152,7 @@ extension PrimaryReplicaEngine {
     for effect in effects { perform(effect, server, &servers, &world) }
     effects.removeAll(keepingCapacity: true)
     self.effects = effects
-    if !servers.moves.secures.isEmpty { sendSecured(server, &servers, &world) }
+    if !servers.moves.heldMessages.isEmpty { sendHeldMessages(server, &servers, &world) }
     arm(server, &servers, &world)
   }
 
@@ -179,7 +179,7 @@ extension PrimaryReplicaEngine {
     case .commit(let position, let entry):
       switch entry.kind {
       case .put:
-        keepLogged(entry, at: position, server, &servers, &world)
+        storeLoggedEntry(entry, at: position, server, &servers, &world)
         // The entry now has as many acknowledgments as the replication mode requires.
         if let request = servers.removePending(entry.tag, at: server) {
           servers.reply(request, logged(entry, at: position, server, servers), &world)
