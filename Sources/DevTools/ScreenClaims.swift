@@ -61,10 +61,14 @@ struct ScreenClaims {
     let causes = simulation.metrics.outcomes.causes(in: window)
     for (isLost, findings) in [(isFailing, diagnosis.failures), (isStale, diagnosis.staleReads)]
     where isLost {
-      func count(_ kind: Cause.Kind) -> Int {
-        causes.filter { $0.cause.kind == kind }.reduce(0) { $0 + $1.count }
+      func count(_ finding: Diagnosis.Finding) -> Int {
+        let tier = finding.hosts.first.map(simulation.tierName)
+        return causes.filter {
+          $0.cause.kind == finding.kind
+            && (finding.kind != .overloaded || $0.cause.host.map(simulation.tierName) == tier)
+        }.reduce(0) { $0 + $1.count }
       }
-      guard let largest = findings.max(by: { count($0.kind) < count($1.kind) }) else {
+      guard let largest = findings.max(by: { count($0) < count($1) }) else {
         return "no cause was counted"
       }
       if !why.contains(largest.title(simulation)) {
@@ -190,14 +194,17 @@ struct ScreenClaims {
       ("overwritten", \.overwritten), ("slower than 100ms", \.slow),
     ]
     let truths = costs.flatMap { cost in
-      metrics.map { noun, count in
-        let (with, without) = (count(cost.actualLoss), count(cost.baselineLoss))
-        return
-          " \(NumberFormat.count(with)) \(noun) with it, \(NumberFormat.count(without)) without"
+      metrics.flatMap { noun, count in
+        let with = NumberFormat.count(count(cost.actualLoss))
+        let without = NumberFormat.count(count(cost.baselineLoss))
+        return [
+          " \(with) \(noun) with it, \(without) without",
+          " \(with) \(noun) (\(without) without it)",
+        ]
       }
     }
     return explanation.dropFirst().first { row in
-      row.contains(" with it, ") && row.contains(" without")
+      (row.contains(" with it, ") && row.contains(" without") || row.contains(" without it)"))
         && !truths.contains { row.contains($0) }
     }.map { "compares different things in '\($0)'" }
   }

@@ -87,7 +87,7 @@ import Testing
     for second in 9...19 {
       bench.run(until: Double(second))
       cost = Self.rows(bench)[0].cost?.text ?? ""
-      #expect(cost.contains("stale") == cost.contains("fewer failed"), "\(second): \(cost)")
+      #expect(cost.contains("stale") == cost.contains("failed"), "\(second): \(cost)")
     }
     #expect(cost.contains("fewer failed"))
     #expect(Self.rows(bench)[0].label.text == "R=1 W=1")

@@ -96,7 +96,7 @@ import Testing
     #expect(offered.contains("kill"))
     var bench = ReducerBench()
     #expect(bench.press("E").isEmpty)
-    #expect(bench.state.message?.text.contains("has no effect in this cluster") == true)
+    #expect(bench.state.message?.text == "Can't move a shard: this cluster has no movable shards.")
     let raft = try Fixture.cluster(seconds: 1) { $0.storage.engine = .raft }
     #expect(FaultMenu.isOffered("move-shard", raft) && !FaultMenu.isOffered("promote", raft))
   }

@@ -11,4 +11,12 @@ import Testing
     #expect(trial.violations.isEmpty, "\(trial.story.joined(separator: "\n"))")
     #expect(trial.screens == 7)
   }
+
+  /// In each of these sessions, a second fault that the failed requests also met must be named.
+  @Test(arguments: [390, 581, 1132] as [UInt64])
+  func contributingFaults_areNamed(seed: UInt64) throws {
+    var trial = try ScreenTrial(seed: seed)
+    trial.play()
+    #expect(trial.violations.isEmpty, "\(trial.story.joined(separator: "\n"))")
+  }
 }

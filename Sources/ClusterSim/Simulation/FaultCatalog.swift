@@ -69,6 +69,8 @@ public struct FaultDefinition: Sendable {
   public var undo: String?
   /// Whether the action has any effect in a cluster with these settings.
   public var isApplicable: @Sendable (Settings) -> Bool = { _ in true }
+  /// What a cluster lacks if the action doesn't apply to it, such as "cache".
+  public var prerequisite = ""
   /// The effect on the target host, for a fault that is applied through the generic `Action.fault`
   /// case.
   var effect: HostEffect?
@@ -193,7 +195,7 @@ public enum FaultCatalog {
     FaultDefinition(
       verb: "cold-cache", key: "C", group: .load, name: "empty the caches",
       summary: "every read goes to the database", extraSyntax: "[LOCATION]",
-      isApplicable: { $0.cache.enabled }),
+      isApplicable: { $0.cache.enabled }, prerequisite: "cache"),
     FaultDefinition(
       verb: "split", group: .cluster, name: "replicate a hot key",
       summary: "more nodes serve the key you follow", target: .key, extraSyntax: "[COUNT]",
@@ -208,25 +210,27 @@ public enum FaultCatalog {
     FaultDefinition(
       verb: "reshard", group: .cluster, name: "split a range",
       summary: "half of the largest range moves to the emptiest node",
-      isApplicable: { $0.storage.engine == .leaderless && $0.ring.scheme == .range }),
+      isApplicable: { $0.storage.engine == .leaderless && $0.ring.scheme == .range },
+      prerequisite: "key ranges"),
     FaultDefinition(
       verb: "transfer", group: .cluster, name: "make it leader",
       summary: "the node leads every group it belongs to", target: .node,
       extraSyntax: "[group NUMBER]",
-      isApplicable: { $0.storage.engine == .raft }),
+      isApplicable: { $0.storage.engine == .raft }, prerequisite: "Raft leader"),
     FaultDefinition(
       verb: "promote", group: .cluster, name: "make it the primary",
       summary: "promote a replica to primary", target: .node, extraSyntax: "[group NUMBER]",
-      isApplicable: { $0.storage.engine == .primaryReplica }),
+      isApplicable: { $0.storage.engine == .primaryReplica }, prerequisite: "single primary"),
     FaultDefinition(
       verb: "split-shard", group: .cluster, name: "split a shard",
       summary: "split the busiest shard in two", extraSyntax: "[SHARD]",
-      isApplicable: { $0.storage.engine != .leaderless }),
+      isApplicable: { $0.storage.engine != .leaderless }, prerequisite: "shards"),
     FaultDefinition(
       verb: "move-shard", key: "E", group: .cluster, name: "move a shard",
       summary: "move the busiest shard to another group, under load",
       extraSyntax: "[SHARD] [group NUMBER]",
-      isApplicable: { $0.storage.engine.type.map { $0.maxShardMoves > 0 } ?? false }),
+      isApplicable: { $0.storage.engine.type.map { $0.maxShardMoves > 0 } ?? false },
+      prerequisite: "movable shards"),
 
     // The remaining actions are not in the menu. They have dedicated keys or are only for scenarios
     // and the prompt.

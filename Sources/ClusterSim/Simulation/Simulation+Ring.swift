@@ -64,7 +64,7 @@ extension Simulation {
   func checkDecommission(of node: NodeID) throws(ActionError) {
     let name = world.name(node)
     guard world.hosts[node.index].ringRole == .member else {
-      throw ActionError("\(name) is not a member of the ring")
+      throw ActionError("\(name) is not a member of the database")
     }
     guard world.hosts[node.index].state == .up else {
       throw ActionError("\(name) is not running, so it can't hand over its keys; restart it first")

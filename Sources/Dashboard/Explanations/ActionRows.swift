@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Scenarios
 
 /// The rows of the dashboard's list of actions. Each row shows a change made to the cluster and its
 /// cost to clients.
@@ -32,7 +33,7 @@ struct ActionRows {
 
   static func mark(_ key: String) -> Phrase { key == plannedMark ? .soft(key) : .pressed(key) }
 
-  static let tooLarge = "not compared: the cluster is too large"
+  static let tooLarge = "not compared: a fork would need too much memory"
 
   /// Returns the rows for the list of actions, latest first. All changes made by one key press
   /// share a row.
@@ -55,15 +56,29 @@ struct ActionRows {
 
   private static func sharesRow(_ one: PastAction, _ two: PastAction) -> Bool {
     one.at == two.at && one.isPlanned == two.isPlanned && key(one.action) == key(two.action)
-      && (one.action.isSetting || one.action.endsFault && key(one.action) != "K")
+      && (one.action.isSetting || one.action.endsFault && key(one.action) != "K"
+        || one.isPlanned && one.action.isSameFault(as: two.action))
+  }
+
+  /// Returns one action whose label describes all these actions: a fault that names all its hosts,
+  /// a general heal for several repairs, or else the last action.
+  static func combined(_ actions: [Action]) -> Action {
+    let hosts = FaultText.list(actions.compactMap(\.host))
+    return switch actions.last! {
+    case .kill: .kill(host: hosts)
+    case let action where action.endsFault && actions.count > 1: .heal(fault: nil)
+    case .fault(let verb, _, let amounts): .fault(verb: verb, host: hosts, amounts: amounts)
+    case let action: action
+    }
   }
 
   private static func row(_ scene: Scene, _ pastActions: Range<Int>) -> Row {
     let simulation = scene.simulation
     let first = simulation.pastActions[pastActions.lowerBound]
     let last = simulation.pastActions[pastActions.upperBound - 1]
+    let action = combined(simulation.pastActions[pastActions].map(\.action))
     var row = Row(
-      at: first.at, key: pressed(first, scene), label: label(last.action, simulation),
+      at: first.at, key: pressed(first, scene), label: label(action, simulation),
       short: short(last.action))
     if case .set(let path, _) = last.action, ["storage.r", "storage.w"].contains(path) {
       let (r, w) = (
@@ -95,7 +110,7 @@ struct ActionRows {
         row.effect = .bold(
           "divergent keys \(NumberFormat.count(first.differingKeys)) → \(NumberFormat.count(now))",
           now == 0 ? .fresh : .stale)
-        if first.pendingHints > 0 {
+        if first.pendingHints > simulation.hintsWaiting {
           let waiting = NumberFormat.count(simulation.hintsWaiting)
           row.remark = Phrase("hints \(NumberFormat.count(first.pendingHints)) → \(waiting)")
         }
@@ -122,6 +137,12 @@ struct ActionRows {
     if let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     {
       row.effect = detection(fault, simulation) ?? hitRatioDrop(fault, simulation)
+      // The baseline has the same fault, so a cost of zero would not mean that the fault is harmless.
+      let addsFailures = if case .cost(1...)? = cost?.failed { true } else { false }
+      if !addsFailures, let original = simulation.fault(repeatedBy: fault) {
+        let since = NumberFormat.clock(wholeSeconds: original.at)
+        (row.cost, row.comparison) = (.soft("repeats the fault from \(since)"), nil)
+      }
       row.remark = .soft(durationText(fault, simulation.now))
     }
     return row
@@ -174,9 +195,16 @@ struct ActionRows {
     // The failure detector has nothing to detect after a traffic burst, a hot key or a cold cache.
     switch fault.action {
     case .burst, .hotKey, .coldCache: return nil
-    case .fault: return "heartbeats continue"
+    case .fault(_, let host, _):
+      let isUp = simulation.hostID(named: host).map(simulation.host)?.state == .up
+      return isUp ? "heartbeats continue" : nil
     default: break
     }
+    // Nodes that an earlier partition has made unreachable are already marked down.
+    let isMasked = simulation.activeFaultTimelines.contains {
+      $0.action.isPartition && $0.number < fault.number
+    }
+    if isMasked, fault.firstSuspicion == nil { return nil }
     return fault.firstSuspicion == nil ? "not detected yet" : "suspected"
   }
 
@@ -238,7 +266,13 @@ struct ActionRows {
     switch action {
     case .partition(let shape): return .strong("partition ") + partitionLabel(shape, simulation)
     case .restart(let host): return .strong("restart \(host)")
-    case .heal: return .strong("heal")
+    case .heal(let number):
+      switch simulation.faults.first(where: { $0.number == number })?.action {
+      case .burst?: return .strong("end the burst")
+      case .hotKey?: return .strong("end the hot key")
+      case .partition?: return .strong("heal the partition")
+      case let healed: return .strong(healed?.host.map { "heal \($0)" } ?? "heal")
+      }
     case .recover(let host): return .strong("heal \(host)")
     case .fault(_, let host, let amounts):
       let words = action.record?.label ?? action.record?.state
@@ -320,6 +354,15 @@ extension Action {
 
   /// The action's label in the dashboard's list of actions (panel 6).
   public func label(_ simulation: Simulation) -> String { ActionRows.label(self, simulation).text }
+}
+
+extension Simulation {
+  /// An identical fault that was still active when this one began.
+  func fault(repeatedBy fault: FaultTimeline) -> FaultTimeline? {
+    faults.last {
+      $0.number < fault.number && $0.action == fault.action && $0.endedAt ?? now >= fault.at
+    }
+  }
 }
 
 extension Scene {

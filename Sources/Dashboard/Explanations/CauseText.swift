@@ -48,6 +48,11 @@ struct CauseText {
         ? ["requests still go to \(hosts), across the partition", "requests cross the partition"]
         : inFlight
     case .noServer: noServer
+    case .packetLoss where fault != nil && !isActive && settings.network.transport == .tcp:
+      [
+        "\(state), but requests waited behind TCP's retransmissions",
+        "requests waited behind TCP's retransmissions", "TCP was retransmitting",
+      ]
     case .packetLoss, .slow:
       isActive ? ["\(state), and requests wait too long", state] : fault == nil ? nil : inFlight
     case .overloaded: overloaded
@@ -128,9 +133,12 @@ struct CauseText {
     case .raft:
       needed = replicas / 2 + 1
       rule = "a leader needs \(needed!) of \(counted(replicas, "replica"))"
-    default: rule = "a primary needs a majority to serve"
+    default: rule = "a primary needs a majority of votes"
     }
-    let general = ["\(rule), but \(state)", isPartition ? rule : state]
+    let general =
+      ["\(rule), but \(state)"]
+      + (isPartition
+        ? ["\(rule), but too few are in reach", "too few replicas are in reach"] : [state])
     guard isPartition, let needed, let worst = scene.usable.min(), worst < 1 else { return general }
     let names = simulation.shortLocationNames
     let quorum = "\(needed) of \(counted(replicas, "replica"))"
@@ -151,29 +159,37 @@ struct CauseText {
 
   private var noReplica: [String]? {
     guard isActive else { return fault == nil ? nil : inFlight }
+    let storage = settings.storage
+    let replica =
+      storage.readLevel.isLocal || storage.writeLevel.isLocal ? "local replica" : "replica"
     return isPartition
       ? [
         "some keys have no working replica on the client's side of the partition",
         "some keys have no replica on this side",
       ]
-      : ["\(state), which leaves some keys without a working replica", state]
+      : ["\(state), which leaves some keys without a working \(replica)", state]
   }
 
   private var noLeader: [String] {
     let isRaft = settings.storage.engine == .raft
-    guard let host, let fault else {
-      let change = isRaft ? "an election is under way" : "the primary role is changing hands"
+    if let fault, let end = fault.endedAt {
+      let unsettled = "nodes have yet to agree on who is in charge"
+      return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
+    }
+    guard let host, fault != nil else {
+      let change = "requests arrived during " + (isRaft ? "elections" : "a change of primary")
       return [change + because, change]
     }
-    guard fault.isActive else {
-      return ["\(state), but nodes have yet to agree on who is in charge", state]
-    }
+    let isPartition = isPartition && finding.faults.allSatisfy(\.action.isPartition)
     let role = isRaft ? "leader" : "primary"
     if isPartition, !isRaft, scene.leaders.isSplit {
       return [
-        "some keys have no primary on the client's side of the partition",
-        "some keys have no replica on this side",
+        "requests went to a primary across the partition, before nodes learned of one on their side",
+        "requests went to the primary across the partition", "it was across the partition",
       ]
+    }
+    if isPartition, host.state != .up || host.gray {
+      return ["the \(role) is on the other side of the partition", "it is across the partition"]
     }
     if isPartition {
       let what = !isRaft && settings.replication.reads == .any ? "write it" : "use it"
@@ -195,7 +211,7 @@ struct CauseText {
     }
     let failover =
       if isReplaced {
-        "requests failed until a new \(role) took over"
+        "requests failed until nodes learned of the new \(role)"
       } else if isRaft {
         "no new leader has been elected yet"
       } else {
@@ -221,11 +237,23 @@ struct CauseText {
   private var unresponsive: [String]? {
     guard let host, let fault else { return nil }
     guard fault.isActive else { return inFlight }
-    if host.gray, host.state == .up {
-      return [
-        "\(host.name) sends heartbeats but serves nothing, so it keeps getting requests",
-        "\(host.name) looks healthy but serves nothing",
-      ]
+    let views = finding.hosts.map(simulation.host)
+    let gray = views.count { $0.gray && $0.state == .up }
+    if gray == views.count {
+      return gray == 1
+        ? [
+          "\(hosts) sends heartbeats but serves nothing, so it keeps getting requests",
+          "\(hosts) looks healthy but serves nothing",
+        ]
+        : [
+          "\(hosts) send heartbeats but serve nothing, so they keep getting requests",
+          "\(hosts) look healthy but serve nothing",
+        ]
+    }
+    if gray > 0 || views.contains(where: { $0.kind != host.kind })
+      || !finding.faults.allSatisfy(\.isActive)
+    {
+      return ["requests went to \(hosts)\(because)", "requests went to \(hosts)"]
     }
     if case .resize = fault.action {
       return ["requests still go to \(hosts) during the restart", "requests still go to \(hosts)"]
@@ -234,15 +262,15 @@ struct CauseText {
     case .balancer, .tier:
       return ["requests depend on \(hosts), and \(state)", "requests depend on \(hosts)"]
     default:
-      let checks = host.kind == .web ? "the load balancer" : "health checks"
-      return fault.trafficMoved == nil
+      let them = views.count == 1 ? "it" : "them"
+      return finding.faults.contains { $0.trafficMoved == nil }
         ? [
-          "requests keep going to \(hosts) until \(checks) \(host.kind == .web ? "detects" : "detect") the failure",
+          "requests keep going to \(hosts) until health checks take \(them) out of rotation",
           "requests still go to \(hosts)",
         ]
         : [
-          "requests went to \(hosts) until \(checks) detected the failure",
-          "requests went to \(hosts) before detection",
+          "requests went to \(hosts) until health checks took \(them) out of rotation",
+          "requests went to \(hosts) at first",
         ]
     }
   }
@@ -251,10 +279,11 @@ struct CauseText {
     let outcomes = scene.diagnosis.outcomes
     let excess = "more requests arrive than \(hosts) can handle"
     if outcomes.retries * 2 > outcomes.total {
-      let factor = NumberFormat.fixed(1 + Double(outcomes.retries) / Double(outcomes.total))
-      let storm = "retries multiply the load by \(factor)"
+      let seconds = Double(scene.diagnosis.window.count) * OutcomeRecord.slice.seconds
+      let rate = NumberFormat.count(Int(Double(outcomes.retries) / seconds))
+      let storm = "retries multiply the load"
       let trigger = fault == nil ? "" : isActive ? "\(state), and " : "\(state), but "
-      return [trigger + storm + ", which keeps the queues full", trigger + storm, storm]
+      return ["\(trigger)\(storm) (\(rate) retries a second)", trigger + storm, storm]
     }
     guard let fault else { return [excess, "\(hosts) can't keep up"] }
     guard fault.isActive else {
@@ -274,7 +303,7 @@ struct CauseText {
       let blocked = "invalidations can't cross the partition"
       return ["\(blocked), so values stay \(ttl)", blocked]
     }
-    if fault != nil, !isLoad {
+    if fault != nil, !isLoad, settings.cache.mode != .writeBack {
       return ["invalidations were held up\(because)", "invalidations were held up"]
     }
     if settings.cache.mode == .writeBack {

@@ -19,7 +19,9 @@ struct ChoiceBars {
   /// nil if the cluster has no such setting. In that case, the bars compare the run with a fork in
   /// which the latest fault never happened.
   let key: Character?
-  private let alternativeName: Phrase
+  /// The label of the second bar. It is nil if the bar would omit a fault that is already over,
+  /// or only the repetition of a fault.
+  private let alternativeName: Phrase?
   /// Whether the partition began so recently that a failover may still happen.
   private let isEarly: Bool
 
@@ -42,8 +44,12 @@ struct ChoiceBars {
     if changed == settings {
       let baseline = scene.counterfactuals.latestFaultBaseline
       (key, currentLabel, alternativeLabel) = (nil, "", "")
-      let action = baseline?.cost.actions[0] ?? fault.action
-      alternativeName = .strong("Without " + Self.name(of: action, simulation))
+      let actions = baseline?.cost.actions ?? [fault.action]
+      let omitted = simulation.activeFaultTimelines.last { actions.contains($0.action) }
+      let isActive = omitted.map { simulation.fault(repeatedBy: $0) == nil } ?? false
+      alternativeName =
+        isActive && (baseline != nil || !isMeasured)
+        ? .strong("Without " + Self.name(of: ActionRows.combined(actions), simulation)) : nil
       fork = baseline.map { ($0.got, []) }
     } else {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
@@ -71,7 +77,7 @@ struct ChoiceBars {
       simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
         ? "the last partition" : "partition"
     case .fault(let verb, let host, _): "\(verb) \(host)"
-    case .burst, .outage, .promote, .transfer, .moveShard, .splitShard, .split, .tier: action.verb
+    case .burst, .outage: action.verb
     case .coldCache: "cold caches"
     default: action.label(simulation)
     }
@@ -83,24 +89,26 @@ struct ChoiceBars {
       : "fencing \(settings.replication.fencing ? "on" : "off")"
   }
 
+  /// Whether there is a second run to compare with.
+  var hasFork: Bool { isMeasured && alternativeName != nil }
+
   /// Whether the alternative settings serve noticeably more requests, or fresher reads.
   var isAlternativeBetter: Bool {
-    alternative.map { $0.failedShare < now.failedShare - 0.01 || now.isStale && !$0.isStale }
-      ?? false
+    alternative.map {
+      $0.failedShare < 0.8 * now.failedShare - 0.01 || now.isStale && !$0.isStale
+    } ?? false
   }
 
   /// Draws the bars in rows `y` and `y + 1`, and a caption above them if there is room.
   func draw(_ canvas: inout Canvas, _ y: Int, hasCaption: Bool) {
     let isWide = canvas.width >= 110
-    let rows = [
-      (Phrase.strong("Now"), currentLabel, Optional(now)),
-      (alternativeName, alternativeLabel, alternative),
-    ]
+    var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]
+    if let alternativeName { rows.append((alternativeName, alternativeLabel, alternative)) }
     // Until the nodes have reacted to the fault, every configuration sacrifices availability (CP in
     // CAP terms), so the bars show no trade-off yet.
     let isUndecided = isEarly && key != nil && now.tradeoff == .cp && alternative?.tradeoff == .cp
     let notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
-    let labels = min(alternativeName.columns, canvas.width / 3) + 3
+    let labels = min(rows.last!.0.columns, canvas.width / 3) + 3
     let start = labels + (key == nil ? 0 : max(currentLabel.columns, alternativeLabel.columns) + 2)
     // During a partition, always reserve space for a note, so that the bars don't jump.
     let noteWidth = now.isPartitioned ? (isWide ? 40 : 17) : 0

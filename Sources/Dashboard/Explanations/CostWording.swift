@@ -3,7 +3,7 @@ import ClusterSim
 import Formatting
 
 /// Describes the cost of an action in words, by comparing the run with a baseline run that omits
-/// the action. It mentions only differences that are too large to be random.
+/// the action. Only a difference that is too large to be random is called a cost.
 struct CostWording {
   /// A metric in which the run clearly differs from the baseline.
   private struct Difference {
@@ -26,22 +26,52 @@ struct CostWording {
         "\(NumberFormat.count(abs(with - without))) \(direction)\(noun)",
         with < without ? .fresh : role) + .soft(source.map { " (\($0))" } ?? "")
     }
+
+    var totals: Phrase {
+      .soft("\(NumberFormat.count(with)) \(noun) with it, \(NumberFormat.count(without)) without")
+    }
+
+    /// The totals in a form that fits in a list, such as `30 failed (20 without it)`.
+    var briefTotals: Phrase {
+      Phrase("\(NumberFormat.count(with)) \(noun)")
+        + .soft(" (\(NumberFormat.count(without)) without it)")
+    }
+
+    /// Whether the totals differ by at least a tenth, and by more than independent events would.
+    var isLarge: Bool {
+      let gap = abs(with - without)
+      return gap * 10 >= max(with, without) && Double(gap) > 3 * Double(with + without).squareRoot()
+    }
   }
 
   private let cost: ActionCost
   private var differences: [Difference] = []
+  /// A large difference that may still be chance, because both runs vary a lot from second to
+  /// second. Its totals are shown without calling the difference a cost.
+  private var unproven: Difference?
 
   init(_ cost: ActionCost, in simulation: Simulation) {
     self.cost = cost
     add(cost.failed, \.failed, "failed", .failed)
-    add(cost.stale, \.stale, "stale", .stale)
+    // A setting can trade one kind of harm for another. After any other action, fewer reads are
+    // stale only because they failed, and fewer writes are lost only until the fault ends.
+    let isTrade = cost.actions[0].isSetting
+    let failsMore = differences.contains { $0.with > $0.without } || unproven != nil
+    if isTrade || cost.loss.stale > 0 || !failsMore && cost.stale != .withinNoise {
+      add(cost.stale, \.stale, "stale", .stale)
+    }
     if case .cost(1...) = cost.stale {
       differences[differences.count - 1].source = Self.staleSource(cost, simulation)
     }
-    add(cost.lostWrites, \.writes, "\(plural(abs(cost.loss.writes), "write")) lost", .failed)
-    add(cost.overwrittenWrites, \.overwritten, "overwritten", .failed)
+    if isTrade || cost.loss.writes > 0 {
+      add(cost.lostWrites, \.writes, "\(plural(abs(cost.loss.writes), "write")) lost", .failed)
+    }
+    if isTrade || cost.loss.overwritten > 0 {
+      add(cost.overwrittenWrites, \.overwritten, "overwritten", .failed)
+    }
     // A drop in slow requests is not an improvement if those requests failed instead.
-    if differences.isEmpty, cost.loss.slow > 0 || cost.actualLoss.failed <= cost.baselineLoss.failed
+    if differences.isEmpty, unproven == nil,
+      cost.loss.slow > 0 || cost.actualLoss.failed <= cost.baselineLoss.failed
     {
       add(cost.slow, \.slow, "slower than 100ms", .strong)
     }
@@ -63,40 +93,46 @@ struct CostWording {
   private mutating func add(
     _ finding: ActionCost.Finding, _ metric: KeyPath<Loss, Int>, _ noun: String, _ role: Role
   ) {
-    guard case .cost = finding else { return }
-    differences.append(
-      Difference(
-        with: cost.actualLoss[keyPath: metric], without: cost.baselineLoss[keyPath: metric],
-        noun: noun, role: role))
+    let difference = Difference(
+      with: cost.actualLoss[keyPath: metric], without: cost.baselineLoss[keyPath: metric],
+      noun: noun, role: role)
+    switch finding {
+    case .cost: differences.append(difference)
+    case .withinNoise where difference.isLarge: unproven = unproven ?? difference
+    default: break
+    }
   }
 
   /// The cost, such as `3,161 failed, 354 stale until 00:42`; nil if it is too early to tell.
   var summary: Phrase? {
     guard cost.isCompared else { return .soft(ActionRows.tooLarge) }
-    let age = cost.comparedUntil - cost.at
-    let isUnclear = [cost.failed, cost.stale].contains(.withinNoise) && age < .seconds(10)
-    // A change of settings trades one kind of harm for another, such as failed requests for stale
-    // reads. Showing only one kind would be misleading.
-    if isUnclear, cost.actions[0].isSetting || differences.isEmpty, cost.frozenAt == nil {
-      return .soft("measuring")
-    }
+    if isMeasuring { return .soft("measuring") }
+    let parts = (unproven.map { [$0.briefTotals] } ?? []) + differences.map(\.phrase)
     // It is too early to tell, because the first requests affected by a fault have not timed out
     // yet.
-    if differences.isEmpty, age < .seconds(3) { return nil }
-    let list = differences.dropFirst().reduce(differences.first?.phrase) {
-      $0! + Phrase(", ") + $1.phrase
-    }
+    if parts.isEmpty, age < .seconds(3) { return nil }
+    let list = parts.dropFirst().reduce(parts.first) { $0! + Phrase(", ") + $1 }
     let until = cost.frozenAt.map { " until \(NumberFormat.clock(wholeSeconds: $0))" } ?? ""
-    return (list ?? .soft("no measurable cost")) + .soft(until)
+    return (list ?? .soft("no measurable cost" + (isUnclear ? " yet" : ""))) + .soft(until)
   }
 
   /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. Totals
   /// are given for only one metric: the first one whose difference alone would be misleading.
   var comparison: Phrase? {
-    differences.first(where: \.needsTotals).map {
-      .soft(
-        "\(NumberFormat.count($0.with)) \($0.noun) with it, \(NumberFormat.count($0.without)) without"
-      )
-    }
+    isMeasuring || unproven != nil ? nil : differences.first(where: \.needsTotals)?.totals
+  }
+
+  private var age: SimDuration { cost.comparedUntil - cost.at }
+
+  /// Whether a few more seconds may show a difference that can't be told from chance yet.
+  private var isUnclear: Bool {
+    [cost.failed, cost.stale].contains(.withinNoise) && age < .seconds(10) && cost.frozenAt == nil
+  }
+
+  /// Whether to show no numbers yet. A change of settings trades one kind of harm for another, such
+  /// as failed requests for stale reads, so showing only the first clear one would be misleading.
+  private var isMeasuring: Bool {
+    isUnclear && age < .seconds(3)
+      && (cost.actions[0].isSetting || differences.isEmpty && unproven == nil)
   }
 }

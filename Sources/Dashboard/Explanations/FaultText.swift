@@ -13,15 +13,24 @@ enum FaultText {
   /// faults and count the others.
   static func states(of faults: [FaultTimeline], _ simulation: Simulation) -> [String] {
     guard faults.contains(where: \.isActive) else {
-      return faults.prefix(1).map { ended($0.action, simulation) }
+      // Name only the most important fault, unless it was healed together with others.
+      let healed = faults.filter { $0.endedAt == faults[0].endedAt }
+        .map { ended($0.action, simulation) }.uniqued
+      return healed.count > 1 ? ["the faults have ended"] : healed
     }
     var wordings: [String] = []
     var previous: [String] = []
     for count in (1...faults.count).reversed() {
-      let clauses = clauses(faults.prefix(count), simulation)
+      var clauses = clauses(faults.prefix(count), simulation)
       guard clauses.count <= 3, clauses.count != previous.count else { continue }
       previous = clauses
       let needsComma = clauses.count > 2 || clauses.count > 1 && clauses.joined().contains(" and ")
+      // Two clauses about the same host share their subject.
+      if clauses.count == 2, !needsComma, let host = faults[0].host,
+        clauses.allSatisfy({ $0.hasPrefix(host + " ") })
+      {
+        clauses[1].removeFirst(host.count + 1)
+      }
       let named =
         clauses.count == 1
         ? clauses[0]
@@ -105,6 +114,9 @@ enum FaultText {
     case .burst: "there was a burst"
     case .hotKey: "one key was hot"
     case .outage(let location): "\(simulation.shorteningLocations(location)) was down"
+    case .fault("slow", let host, _): "\(host) was slow"
+    case .fault("gray", let host, _): "\(host) had a gray failure"
+    case .fault("lossy", let host, _): "\(host) was losing messages"
     case .fault(_, let host, _): "\(host) was faulty"
     default: "\(action.host ?? "a server") was down"
     }
@@ -118,6 +130,9 @@ enum FaultText {
     case .burst: "the burst is over"
     case .hotKey: "the hot key has cooled down"
     case .outage(let location): "\(simulation.shorteningLocations(location)) is back"
+    case .fault("slow", let host, _): "\(host) is no longer slow"
+    case .fault("gray", let host, _): "\(host)'s gray failure has ended"
+    case .fault("lossy", let host, _): "\(host) no longer loses messages"
     case .fault(_, let host, _): "\(host)'s fault has ended"
     default: "\(action.host ?? "the server") is back"
     }

@@ -35,13 +35,17 @@ struct Headline {
       guard let main = diagnosis.mainFailures.first, main.share > 0.5 else {
         return scene.situation.isRepaired ? ["Healed"] : []
       }
-      if main.kind == .overloaded, case .tier(let tier)? = scene.bottleneck {
-        return [tier.title.capitalizedFirst + " overloaded"]
-      }
       return [main.title(simulation)]
     }
     let disruptions = scene.disruptions
-    guard disruptions.isEmpty else { return wordings(of: disruptions.reversed()) }
+    guard disruptions.isEmpty else {
+      // Lost writes come to light when a dead host returns or a partition heals, so name that fault
+      // too. Otherwise the loss would seem to be due to the active faults.
+      let ended = simulation.faults.filter {
+        lostWork != nil && $0.mayLoseWrites && $0.endedAt ?? .zero > disruptions.last!.at
+      }
+      return wordings(of: ended + disruptions.reversed())
+    }
     switch scene.situation.status {
     case .healing, .healed: return ["Healed"]
     default:
@@ -160,6 +164,15 @@ struct Headline {
   }
 
   private func percent(_ share: Double) -> String { NumberFormat.percent(share) }
+}
+
+extension FaultTimeline {
+  fileprivate var mayLoseWrites: Bool {
+    switch action {
+    case .kill, .wipe, .outage, .partition: true
+    default: false
+    }
+  }
 }
 
 extension Scene {

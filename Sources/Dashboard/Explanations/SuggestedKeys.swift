@@ -13,13 +13,14 @@ enum SuggestedKeys {
     {
       let target =
         switch choice.alternative?.tradeoff {
+        case choice.now.tradeoff: choice.alternativeLabel
         case .cp?: "CP"
         case .ap?: "AP"
         case .neither?, nil: choice.alternativeLabel
         }
       keys.append((key, "switch to " + target))
     }
-    if choice?.isMeasured == true { keys.append(("V", "watch both side by side")) }
+    if choice?.hasFork == true { keys.append(("V", "watch both side by side")) }
     if scene.diagnosis.affectsClients {
       keys.append(
         ("w", scene.diagnosis.isFailing ? "trace a failed request" : "trace a stale read"))

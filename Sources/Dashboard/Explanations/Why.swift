@@ -25,7 +25,8 @@ struct Why {
       {
         return [line([rare], width: width)]
       }
-      let wordings = lostWrites ?? resilience
+      let wordings =
+        lostWrites ?? (scene.hasLostWork && !scene.situation.isRepaired ? [] : resilience)
       return (wordings.first { $0.columns <= width } ?? wordings.last).map { [Phrase($0)] } ?? []
     }
     let split = all.count <= rows ? all.map { [$0] } : groups.count <= rows ? groups : [all]
@@ -139,11 +140,11 @@ struct Why {
       return ["Distance is the bottleneck: requests travel to another data center."]
     }
     guard let busiest = simulation.busiestMachine else { return [] }
-    let utilization = NumberFormat.percent(simulation.sustainedUtilization(of: busiest.id))
-    let busy = "\(busiest.name), is \(utilization) busy."
-    return scene.bottleneck == nil
-      ? ["There is capacity to spare: the busiest server, " + busy, "The busiest server, " + busy]
-      : ["Requests are queuing: the bottleneck, " + busy]
+    let utilization = simulation.sustainedUtilization(of: busiest.id)
+    let busy = "\(busiest.name), is \(NumberFormat.percent(utilization)) busy."
+    guard scene.bottleneck == nil else { return ["Requests are queuing: the bottleneck, " + busy] }
+    return (utilization < 0.7 ? ["There is capacity to spare: the busiest server, " + busy] : [])
+      + ["The busiest server, " + busy]
   }
 
   private func slowness(of host: HostView) -> [String] {
@@ -178,6 +179,12 @@ struct Why {
       ]
     case .multiPrimary: return ["Every key still has a reachable primary, and one is enough."]
     case .primaryReplica:
+      if simulation.replicationMetrics?.fallenBack ?? 0 > 0 {
+        return [
+          "No replica responds, so semi-sync has fallen back to async. New writes exist only on the primary.",
+          "No replica responds, so semi-sync has fallen back to async.",
+        ]
+      }
       let since = scene.disruptions[0].at
       let promoted = simulation.leaderships.last { $0.from > since && $0.until == nil }
       let failover = promoted.map { "\(scene.name($0.host)) took over. " } ?? ""

@@ -43,7 +43,7 @@ extension AppReducer {
   /// or else the default.
   mutating func act(_ record: FaultDefinition, with choice: String? = nil) {
     guard record.isApplicable(simulation.settings) else {
-      say(.note, "\(record.name.capitalizedFirst) has no effect in this cluster.")
+      say(.note, "Can't \(record.name): this cluster has no \(record.prerequisite).")
       return
     }
     let host = Self.target(state, simulation)
@@ -54,7 +54,7 @@ extension AppReducer {
         return say(.note, "This box has no machine. ← and → select another one.")
       }
       if record.target == .node, host.kind != .storage {
-        return say(.note, "\(record.name.capitalizedFirst) applies only to database nodes.")
+        return say(.note, "\(host.name) is not a database node. Select one first.")
       }
       if record.verb == "kill", host.state == .killed { words = ["restart"] }
       words.append(host.name)

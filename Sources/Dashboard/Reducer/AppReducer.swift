@@ -200,7 +200,8 @@ extension AppReducer {
           .note,
           simulation.canFork
             ? "No other fork yet. Rewind with [ and change something to create one."
-            : "This cluster is too large for live comparisons. Rewind with [ and change something.")
+            : "This run is too large to copy for live comparisons. Rewind with [ and change something."
+        )
       }
       commands.append(intent == .switchFork ? .switchFork : .compareForks)
     case .faster: state.speed = Self.speeds.first { $0 > state.speed } ?? Self.speeds.last!

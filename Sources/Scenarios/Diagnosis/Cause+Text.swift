@@ -36,7 +36,7 @@ extension Cause.Kind {
     case .distance: "all workers were waiting for round trips to another data center"
     case .rateLimited: "the client sent more requests than the proxy allows"
     case .serviceError: "a service that the web server called failed or timed out"
-    case .timeout: "the timeout expired, although no server or link on the way was faulty"
+    case .timeout: "the timeout expired, and no fault or full queue was found on the way"
     case .cache: "a cache served a value that had been replaced"
     case .cdn: "an edge server served a value that had been replaced"
     case .proxy: "the proxy's cache served a value that had been replaced"
@@ -58,7 +58,7 @@ extension Diagnosis.Finding {
     case .noReplica: return "No replica"
     case .noLeader:
       let isRaft = storage.engine == .raft
-      if isPartition, !hosts.isEmpty {
+      if isPartition, faults.allSatisfy(\.action.isPartition), !hosts.isEmpty {
         return isRaft ? "Leader unreachable" : "Primary unreachable"
       }
       return isRaft ? "No leader" : "No primary"

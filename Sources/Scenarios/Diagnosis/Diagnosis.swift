@@ -4,7 +4,8 @@ import ClusterSim
 /// were counted during the run. Every explanation of failures or stale reads, on screen or in a
 /// report, is based on a diagnosis.
 public struct Diagnosis: Sendable {
-  /// A group of failures or of stale reads that all have the same kind of cause.
+  /// A group of failures or of stale reads that all have the same kind of cause. Overloads of
+  /// different tiers are separate findings.
   public struct Finding: Sendable {
     public let kind: Cause.Kind
     public let count: Int
@@ -18,6 +19,7 @@ public struct Diagnosis: Sendable {
     /// The number of these requests that failed in a queue filled by other requests with this
     /// cause.
     public let queued: Int
+    fileprivate let causes: Set<Cause>
   }
 
   /// What the database gives up during a partition.
@@ -67,30 +69,38 @@ public struct Diagnosis: Sendable {
   }
 
   public init(_ simulation: Simulation, slices: Range<Int>) {
-    self.init(simulation.metrics.outcomes, slices: slices, faults: simulation.faultsAndRestarts)
+    let record = simulation.metrics.outcomes
+    self.init(
+      record, slices, record.outcomes(in: slices), record.causes(in: slices),
+      simulation.faultsAndRestarts, tier: simulation.tierName)
   }
 
+  /// Diagnoses a run of which only the outcomes are known, so its tiers can't be told apart.
+  ///
   /// - Parameter faults: The faults of the run that `record` belongs to.
   public init(_ record: OutcomeRecord, slices: Range<Int>, faults: [FaultTimeline]) {
-    self.init(record, slices, record.outcomes(in: slices), record.causes(in: slices), faults)
+    self.init(record, slices, record.outcomes(in: slices), record.causes(in: slices), faults) { _ in
+      ""
+    }
   }
 
   /// Diagnoses everything since the start of the run.
   public init(wholeRun simulation: Simulation) {
     let record = simulation.metrics.outcomes
     self.init(
-      record, 0..<record.current + 1, record.total, record.totalCauses, simulation.faultsAndRestarts
-    )
+      record, 0..<record.current + 1, record.total, record.totalCauses,
+      simulation.faultsAndRestarts,
+      tier: simulation.tierName)
   }
 
   private init(
     _ record: OutcomeRecord, _ window: Range<Int>, _ outcomes: Outcomes, _ counts: [CauseCount],
-    _ faults: [FaultTimeline]
+    _ faults: [FaultTimeline], tier: (NodeID) -> String
   ) {
     (self.record, self.window, self.outcomes) = (record, window, outcomes)
     (self.counts, self.faults) = (counts, faults)
-    failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults)
-    staleReads = Self.findings(counts.filter(\.cause.kind.isStale), faults)
+    failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults, tier)
+    staleReads = Self.findings(counts.filter(\.cause.kind.isStale), faults, tier)
     isStale = 1 - (outcomes.freshShare ?? 1) >= Self.staleThreshold
   }
 
@@ -115,7 +125,7 @@ public struct Diagnosis: Sendable {
 
   /// How many of the requests attributed to this cause came from the given location's clients.
   public func count(of finding: Finding, in location: Int) -> Int {
-    record.causes(in: window, of: location).filter { $0.cause.kind == finding.kind }.total
+    record.causes(in: window, of: location).filter { finding.causes.contains($0.cause) }.total
   }
 
   // MARK: Why
@@ -128,18 +138,24 @@ public struct Diagnosis: Sendable {
   /// The faults that caused the problems that clients notice. The list is empty if faults account
   /// for less than half of those problems. Contributing faults come last.
   public var blamedFaults: [FaultTimeline] {
-    var noticed = counts.filter { $0.cause.kind.isStale ? isStale : isFailing }
+    let failed = isFailing ? counts.filter { !$0.cause.kind.isStale } : []
+    let stale = isStale ? counts.filter(\.cause.kind.isStale) : []
     // Many stale reads that no fault caused must not hide the fault behind the failures.
-    if Self.blame(noticed, faults).isEmpty { noticed.removeAll(where: \.cause.kind.isStale) }
-    let main = Self.blame(noticed, faults)
-    guard !main.isEmpty else { return [] }
-    return main
-      + noticed.ranked(by: \.contributingFault).compactMap { number, count in
-        guard count * 5 >= noticed.total, !main.contains(where: { $0.number == number }) else {
-          return nil
-        }
-        return faults.first { $0.number == number }
+    let noticed = Self.blame(failed + stale, faults).isEmpty ? failed : failed + stale
+    var blamed = Self.blame(noticed, faults)
+    guard !blamed.isEmpty else { return [] }
+    // Failures and stale reads can have different causes, and the rarer of the two needs one too.
+    let separate = Self.blame(failed, faults) + Self.blame(stale, faults)
+    let involved = faults.filter { fault in
+      let own = noticed.filter {
+        [$0.cause.fault, $0.cause.contributingFault].contains(fault.number)
       }
+      return own.total * 5 >= noticed.total
+    }
+    for fault in separate + involved where !blamed.contains(where: { $0.number == fault.number }) {
+      blamed.append(fault)
+    }
+    return blamed
   }
 
   /// Where most stale reads come from, such as "cache" or "replicas"; nil if there are none.
@@ -161,11 +177,16 @@ public struct Diagnosis: Sendable {
     // Count separately the failures for keys whose replicas are all on the other side of the
     // partition. No quorum setting could serve those keys.
     let unreachable = byPartition.filter { $0.cause.kind == .noReplica }.total
+    let rejectsReachable = (rejected - unreachable) * 100 >= outcomes.total
     let isAvailable =
-      (rejected - unreachable) * 100 < outcomes.total
-      && (outcomes.failed - unreachable) * 20 < outcomes.total
+      !rejectsReachable && (outcomes.failed - unreachable) * 20 < outcomes.total
       && failedShare < 0.15
-    guard isAvailable else { return rejects ? .neither : nil }
+    // Reads may also be stale because of earlier settings or writes that a cache lost, and neither
+    // says what the database gives up now.
+    let inconsistent = diverged + counts.filter { $0.cause.kind == .clockSkew }.total
+    guard isAvailable else {
+      return rejects && rejectsReachable && inconsistent * 20 >= outcomes.reads ? .neither : nil
+    }
     return diverged * 100 >= outcomes.reads ? .ap : nil
   }
 
@@ -205,14 +226,25 @@ public struct Diagnosis: Sendable {
     Array(findings.prefix(findings.first?.share ?? 0 > 0.5 ? 1 : 2))
   }
 
-  private static func findings(_ counts: [CauseCount], _ faults: [FaultTimeline]) -> [Finding] {
-    counts.ranked { $0.kind }.map { kind, count in
-      let own = counts.filter { $0.cause.kind == kind }
+  private static func findings(
+    _ counts: [CauseCount], _ faults: [FaultTimeline], _ tier: (NodeID) -> String
+  ) -> [Finding] {
+    struct Group: Hashable {
+      let kind: Cause.Kind
+      let tier: String?
+    }
+    func group(_ cause: Cause) -> Group {
+      Group(kind: cause.kind, tier: cause.kind == .overloaded ? cause.host.map(tier) : nil)
+    }
+    let members = Dictionary(grouping: counts) { group($0.cause) }
+    return counts.ranked(by: group).map { group, count in
+      let own = members[group]!
       let hosts = own.ranked(by: \.host)
       return Finding(
-        kind: kind, count: count, share: Double(count) / Double(counts.total),
+        kind: group.kind, count: count, share: Double(count) / Double(counts.total),
         hosts: hosts.filter { $0.count * 5 >= hosts[0].count }.map(\.key),
-        faults: blame(own, faults), queued: own.filter(\.cause.isQueued).total)
+        faults: blame(own, faults), queued: own.filter(\.cause.isQueued).total,
+        causes: Set(own.map(\.cause)))
     }
   }
 

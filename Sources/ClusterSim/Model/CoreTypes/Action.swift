@@ -144,6 +144,15 @@ extension Action {
     default: false
     }
   }
+
+  /// Whether both actions kill a host, or both slow a host down by the same factor.
+  public func isSameFault(as other: Action) -> Bool {
+    switch (self, other) {
+    case (.kill, .kill): true
+    case (.fault("slow", _, let one), .fault("slow", _, let two)): one == two
+    default: false
+    }
+  }
 }
 
 // Convenience constructors for the faults that the program itself injects.

@@ -43,6 +43,9 @@ extension Cause {
 //
 // The methods are `mutating` so that calling them doesn't copy the simulation.
 extension Simulation {
+  /// How long after its end a fault can still be blamed for what it left behind.
+  private static var aftermath: SimDuration { .seconds(10) }
+
   @inline(never)
   mutating func explainSymptoms() {
     let slice = world.metrics.outcomes.current
@@ -101,7 +104,7 @@ extension Simulation {
       return databaseCause(
         reason == .timeout ? early : inquiry, at: host, target: target, reason: reason)
         ?? databaseCause(inquiry, at: host, target: target, reason: reason)
-        ?? Cause(.timeout, host: host)
+        ?? retransmissionCause(of: operation) ?? Cause(.timeout, host: host)
     case (.noCoordinator, _) where world.hasGroups && world.settings.client.routing == .direct:
       return databaseCause(inquiry, at: world.clients[location].host, reason: reason)
         ?? Cause(.noLeader)
@@ -114,8 +117,24 @@ extension Simulation {
       return noServer(among: servers, from: balancer, inquiry)
     default:
       return timeoutCause(of: operation, early) ?? timeoutCause(of: operation, inquiry)
-        ?? operation.earlierCause ?? Cause(.timeout)
+        ?? operation.earlierCause ?? retransmissionCause(of: operation) ?? Cause(.timeout)
     }
+  }
+
+  /// Finds recent packet loss on a link that the request needed. TCP backs off after each lost
+  /// message, so a connection can stay stalled for seconds after the loss has ended.
+  private mutating func retransmissionCause(of operation: Operation) -> Cause? {
+    guard world.settings.network.transport == .tcp else { return nil }
+    let client = world.clients[Int(operation.location)].host
+    let hosts =
+      [NodeID(operation.server)] + operation.route.hosts
+      + groups.servers.replicaNodes(of: operation.key, world)
+    for fault in faults(since: (world.now - Self.aftermath).nanoseconds) {
+      if let host = hosts.first(where: { fault.obstacle(from: client, to: $0) == .packetLoss }) {
+        return Cause(.packetLoss, host: host, fault: fault.timeline.number)
+      }
+    }
+    return nil
   }
 
   /// Finds the cause of a timeout by following the request's route. Definite causes take priority
@@ -147,7 +166,7 @@ extension Simulation {
     for host in route.dropFirst().reversed() where hasQueue(host) {
       if let cause = backlog(at: host) { return cause }
     }
-    if let cause = inquiry.pick(obstacles) ?? behind { return cause }
+    if let cause = likeliest(of: obstacles, inquiry) ?? behind { return cause }
     let isCoalescing =
       route.contains { world.hosts[$0.index].kind == .cache }
       || world.hosts[last.index].kind == .tier
@@ -194,14 +213,16 @@ extension Simulation {
   }
 
   /// Finds a second fault that exposed the request to `cause`. Such a fault took out either a cache
-  /// that would have served the request or a server that could have replaced the faulty one.
+  /// that would have served the request or a server that could have replaced the faulty one, or it
+  /// made an earlier attempt fail.
   private mutating func contributingFault(to cause: Cause, of operation: Operation) -> Int? {
     guard let fault = cause.fault, let host = cause.host else { return nil }
     let others = faults(since: world.now.nanoseconds).filter { $0.timeline.number != fault }
     guard !others.isEmpty else { return nil }
     let inquiry = Inquiry(operation).reshuffled
     let client = world.clients[Int(operation.location)].host
-    var found = [cause.contributingFault]
+    let earlier = operation.earlierCause
+    var found = [cause.contributingFault, earlier?.fault, earlier?.contributingFault]
     if operation.kind == .read, world.settings.cache.enabled,
       world.hosts[host.index].kind == .storage
     {
@@ -222,9 +243,10 @@ extension Simulation {
           .timeline.number)
     case .unresponsive, .slow, .packetLoss, .overloaded:
       // Check one peer at random, so that the chance of blaming a peer's fault is proportional to
-      // the share of peers that are unavailable.
+      // the share of peers that are unavailable or also slow.
       if let peer = inquiry.reshuffled.pick(peers(of: host, key: operation.key)),
-        let obstacle = obstacle(from: client, to: peer, inquiry), obstacle.isBlocking
+        let obstacle = obstacle(from: client, to: peer, inquiry),
+        obstacle.isBlocking || obstacle.kind == .slow && cause.kind == .slow
       {
         found.append(obstacle.fault)
       }
@@ -267,13 +289,24 @@ extension Simulation {
       }
     }
     return found.first { $0.kind == .unreachable } ?? found.first(where: \.isBlocking)
-      ?? inquiry.pick(found)
+      ?? likeliest(of: found, inquiry)
+  }
+
+  /// Picks one of several causes that could each have delayed a request. A slow host with no queue
+  /// adds little delay, so it is picked only if there is no other cause.
+  mutating func likeliest(of causes: [Cause], _ inquiry: Inquiry) -> Cause? {
+    guard causes.count > 1 else { return causes.first }
+    let severe = causes.filter { cause in
+      guard cause.kind == .slow, let index = cause.host?.index else { return true }
+      return world.hosts[index].slowFactor == 1 || !world.hosts[index].workers.waiting.isEmpty
+    }
+    return inquiry.pick(severe) ?? inquiry.pick(causes)
   }
 
   /// Returns the fault that explains why `sender` still avoids `host`. The fault may be active or
   /// may have just ended.
   mutating func recentObstacle(from sender: NodeID, to host: NodeID) -> Cause? {
-    let since = (world.now - .seconds(10)).nanoseconds
+    let since = (world.now - Self.aftermath).nanoseconds
     let found = faults(since: since).compactMap { fault in
       fault.obstacle(from: sender, to: host).map {
         Cause($0, host: host, fault: fault.timeline.number)

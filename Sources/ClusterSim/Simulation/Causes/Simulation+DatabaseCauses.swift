@@ -73,7 +73,7 @@ extension Simulation {
         ?? noQuorum(missing, spare: spare, inquiry)
     }
     guard reason != nil || troubles.count > spare else { return nil }
-    return inquiry.pick(troubles.filter { !$0.isBlocking }) ?? inquiry.pick(missing)
+    return likeliest(of: troubles.filter { !$0.isBlocking }, inquiry) ?? inquiry.pick(missing)
   }
 
   // MARK: Replica groups
@@ -130,7 +130,13 @@ extension Simulation {
     if let replication, replication.kind == .noQuorum || replication.kind == .syncReplica {
       return replication
     }
-    if let cause = ownTrouble ?? replication { return cause }
+    let leadership = groups.servers.leaderships.last {
+      $0.host == leader && $0.group == world.shardGroup(of: inquiry.key) + 1 && $0.until == nil
+    }
+    // Slowness explains neither an immediate rejection nor a request sent to a former leader.
+    let mayBeSlowness = leadership != nil && reason != .notEnoughReplicas
+    let delays = [ownTrouble, replication].compactMap { $0 }
+    if let cause = delays.first(where: { $0.kind != .slow || mayBeSlowness }) { return cause }
     guard reason != nil else { return nil }
     if let move = groups.servers.moves.current,
       Int(world.sharded!.shardOfKey[Int(inquiry.key)]) == move.shard
@@ -138,12 +144,7 @@ extension Simulation {
       return Cause(.shardMove, host: leader)
     }
     if target == nil, let cause = falseSuspicion(of: [leader], by: coordinator) { return cause }
-    let isSteady =
-      reason == .timeout
-      && groups.servers.leaderships.contains {
-        $0.host == leader && $0.group == world.shardGroup(of: inquiry.key) + 1 && $0.until == nil
-          && world.now - $0.from > .seconds(2)
-      }
+    let isSteady = reason == .timeout && world.now - (leadership?.from ?? world.now) > .seconds(2)
     var fault = recentObstacle(from: coordinator, to: leader)?.fault
     // A Raft follower that receives no heartbeats can depose its leader. Also, any follower may be
     // a former leader to which some nodes still send requests.
@@ -191,7 +192,8 @@ extension Simulation {
     }
     guard troubles.count > spare else { return nil }
     return missing.count > spare
-      ? inquiry.pick(missing)?.with(.syncReplica) : inquiry.pick(troubles.filter { !$0.isBlocking })
+      ? inquiry.pick(missing)?.with(.syncReplica)
+      : likeliest(of: troubles.filter { !$0.isBlocking }, inquiry)
   }
 
   // MARK: Shared

@@ -52,12 +52,14 @@ extension Simulation {
       let inquiry = Inquiry(key: wait.key, kind: wait.kind, since: since, turn: turn)
       if let cause = cause(of: wait, at: host, inquiry) { causes.append(cause) }
     }
-    let later = faultsAfterOverloadBegan
-    causes.removeAll { $0.kind != .overloaded && $0.fault.map(later.contains) == true }
     let behind = causes.filter { $0.kind != .distance }
     let utilization = world.hosts[host.index].utilization
     if behind.count * 2 > waits.count {
-      var cause = behind[Int(turn) % behind.count]
+      // A fault that began during an overload is blamed only if it holds up most of the workers.
+      let later = faultsAfterOverloadBegan
+      let earlier = behind.filter { $0.kind == .overloaded || $0.fault.map(later.contains) != true }
+      let likely = earlier.count * 3 >= behind.count ? earlier : behind
+      var cause = likely[Int(turn) % likely.count]
       cause.isQueued = true
       return cause
     }
@@ -66,8 +68,19 @@ extension Simulation {
     }) {
       return busier
     }
+    // A busy node's queue comes and goes, so it may be empty although most workers wait for the node.
+    let needed = waits.filter { $0.server.map { world.hosts[$0.index].kind != .tier } ?? false }
+      .map { groups.servers.replicaNodes(of: $0.key, world) }
+    if world.hosts[host.index].kind == .web, needed.count * 2 > waits.count,
+      let busy = needed.joined().first(where: {
+        world.hosts[$0.index].utilization >= Self.saturation
+      })
+    {
+      return overload(of: busy, Inquiry(key: 0, kind: .read, since: since, turn: turn))
+    }
     guard hasQueue(host) else { return nil }
-    return causes.count * 2 > waits.count ? own.with(.distance) : own
+    let distant = causes.count - behind.count
+    return distant > behind.count && causes.count * 2 > waits.count ? own.with(.distance) : own
   }
 
   /// Returns why the message queue's consumers are falling behind: they are down, the database is

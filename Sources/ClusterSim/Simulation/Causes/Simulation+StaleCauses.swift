@@ -52,7 +52,11 @@ extension Simulation {
     if wasRefilledStale(operation, read, at: last) {
       return replicaCause(of: operation, read, faults)
     }
-    guard !faults.isEmpty else { return Cause(kind) }
+    // A write-back cache keeps a write to itself for up to one flush interval, even without a fault.
+    let isUnflushed =
+      world.hosts[read.writer.index].kind == .cache
+      && operation.invoked - read.since < world.settings.cache.flushInterval.nanoseconds
+    guard !faults.isEmpty, !isUnflushed else { return Cause(kind) }
     if isStaleInDatabase(operation, read) {
       let cause = replicaCause(of: operation, read, faults)
       if cause.fault != nil { return cause }
@@ -71,7 +75,9 @@ extension Simulation {
       kind == .cache && world.settings.cache.enabled
       ? world.ownerCache(for: operation.key, location: Int(operation.location)) : last
     let inquiry = Inquiry(key: operation.key, kind: .read, since: read.since, turn: 0)
-    return Cause(kind, fault: obstacle(from: sender, to: cache, inquiry)?.fault)
+    // If the key's usual cache server is down, another server must have served the read.
+    let served = world.hosts[cache.index].state == .up ? cache : last
+    return Cause(kind, fault: obstacle(from: sender, to: served, inquiry)?.fault)
   }
 
   /// Whether every acknowledged write that is newer than the returned one has been lost.
@@ -125,6 +131,13 @@ extension Simulation {
     -> Cause
   {
     guard !faults.isEmpty else { return Cause(.replica) }
+    // If only primaries serve reads, a write is missing because its primary failed before any
+    // replica had received the write.
+    if world.settings.storage.engine == .primaryReplica, world.settings.replication.reads != .any,
+      let fault = faults.first(where: { $0.down?.contains(read.writer) == true })
+    {
+      return Cause(.lostWrite, host: read.writer, fault: fault.timeline.number)
+    }
     let isLong = read.isLong(at: operation.invoked)
     let reader = world.clients[Int(operation.location)].host
     var found: Cause?

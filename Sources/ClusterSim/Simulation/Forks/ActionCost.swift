@@ -4,7 +4,7 @@
 /// the next action, because the baseline applies the repair too.
 public struct ActionCost: Sendable {
   /// The action whose cost is measured. Several setting changes that are applied at the same
-  /// moment, such as R and W, are measured together.
+  /// moment, such as R and W, are measured together. So is a fault that is planned for several hosts.
   public internal(set) var actions: [Action]
   public let at: Instant
   /// The time of the next action, after which the cost no longer changes.

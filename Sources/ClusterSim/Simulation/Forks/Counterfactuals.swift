@@ -11,6 +11,9 @@ public struct Counterfactuals {
     var baseline: Fork?
     /// The total harm to clients in the main run just before the action.
     let lossBefore: Loss
+    /// Whether the action is a setting, or a change that was made while a fault was active. The
+    /// baseline of the latest fault repeats such actions.
+    let isAdjustment: Bool
     /// Samples of the total harm to clients in the main run, kept until the baseline reaches each
     /// sample's time. The baseline is the copy of the run without the action, and it may lag behind
     /// the main run.
@@ -52,7 +55,7 @@ public struct Counterfactuals {
     return (entries[latestFault].cost, baseline.simulation.metrics.outcomes)
   }
 
-  private var latestFault: Int? { entries.lastIndex { !$0.cost.actions[0].isSetting } }
+  private var latestFault: Int? { entries.lastIndex { !$0.isAdjustment } }
 
   /// Returns a copy of the run that has the same faults as `simulation` but makes the opposite
   /// trade-off between consistency and availability. Returns nil if there is no such copy.
@@ -62,10 +65,15 @@ public struct Counterfactuals {
   public func oppositeCAPRun(
     _ simulation: Simulation, minAge: SimDuration = .milliseconds(500)
   ) -> Simulation? {
+    // Cold caches are ignored, because they refill at different times in the two runs.
+    func faults(_ run: Simulation) -> [Action] {
+      run.activeFaultTimelines.map(\.action).filter {
+        if case .coldCache = $0 { false } else { true }
+      }
+    }
     guard let fork = oppositeCAPFork, !simulation.injected.activeFaults.isEmpty,
       fork.simulation.now - fork.start.now >= minAge,
-      fork.simulation.activeFaultTimelines.map(\.action)
-        == simulation.activeFaultTimelines.map(\.action)
+      faults(fork.simulation) == faults(simulation)
     else { return nil }
     return fork.simulation
   }
@@ -101,18 +109,23 @@ public struct Counterfactuals {
     let opposite = after.settings.oppositeCAPSettings
     let isNeeded = !opposite.isEmpty && !after.injected.activeFaults.isEmpty
     oppositeCAPFork = fits && isNeeded ? fork(applying: earlier + [action] + opposite) : nil
-    if action.isSetting {
-      if let latestFault { entries[latestFault].baseline?.schedule(step) }
-      if let last = entries.last, last.cost.at == now, last.cost.actions[0].isSetting {
-        entries[entries.count - 1].cost.actions.append(action)
-        return
-      }
+    let isFault = after.injected.nextFault > before.injected.nextFault
+    let isAdjustment = action.isSetting || !isFault && !after.injected.activeFaults.isEmpty
+    if isAdjustment, let latestFault { entries[latestFault].baseline?.schedule(step) }
+    // Settings that change together have one cost, and so has a fault that is planned for several
+    // hosts at once.
+    if let last = entries.last?.cost, last.at == now,
+      action.isSetting && last.actions[0].isSetting || earlier.last?.isSameFault(as: action) == true
+    {
+      entries[entries.count - 1].cost.actions.append(action)
+      return
     }
     freezeLatestCost(at: now, before)
     entries.append(
       Entry(
         cost: ActionCost(action, at: now, isCompared: fits),
-        baseline: fits ? fork(applying: earlier) : nil, lossBefore: before.loss))
+        baseline: fits ? fork(applying: earlier) : nil, lossBefore: before.loss,
+        isAdjustment: isAdjustment))
     if entries.count > Self.maxEntries { entries.removeFirst() }
     dropFinishedBaselines()
   }
@@ -210,7 +223,7 @@ public struct Counterfactuals {
   }
 
   /// Drops each comparison run whose action already has its final cost. The run that omits the
-  /// latest fault is kept even after later setting changes, because the dashboard shows it next to
+  /// latest fault is kept even after later adjustments, because the dashboard shows it next to
   /// the main run.
   private mutating func dropFinishedBaselines() {
     let latestFault = latestFault

@@ -1,0 +1,121 @@
+import CLI
+import CellUI
+import Testing
+
+/// Each case is a screen with the words that it must and must not contain. The real cause was
+/// established by running again without one of the actions.
+@Suite struct ExplanationTests {
+  /// Presses the keys as `clustertop picture` does, where `+5` waits for five seconds.
+  private static func screen(_ scenario: String, _ keys: String) throws -> String {
+    var dashboard = try HeadlessDashboard(scenario, [], size: Size(width: 120, height: 40))
+    for word in keys.split(separator: " ") {
+      if word.hasPrefix("+"), let seconds = Double(word) {
+        dashboard.advance(.seconds(seconds))
+        dashboard.settle()
+      } else {
+        dashboard.press(
+          ["Down": .down, "Enter": .enter][word] ?? .character(word.unicodeScalars.first!))
+      }
+    }
+    let grid = dashboard.draw()
+    let rows = (0..<grid.height).map { y in
+      String(
+        String.UnicodeScalarView(
+          (0..<grid.width).map { grid[$0, y] }.filter { !$0.isFiller }.map(\.scalar)))
+    }
+    return rows.joined(separator: "\n")
+  }
+
+  private static func expect(
+    _ scenario: String, _ keys: String, says wanted: String..., not unwanted: String...,
+    sourceLocation: SourceLocation = #_sourceLocation
+  ) throws {
+    let text = try screen(scenario, keys)
+    let wrong = wanted.filter { !text.contains($0) } + unwanted.filter { text.contains($0) }
+    #expect(wrong.isEmpty, "\(text)", sourceLocation: sourceLocation)
+  }
+
+  // MARK: Causes
+
+  @Test func unflushedWrites_areNotBlamedOnADeadCache() throws {
+    try Self.expect(
+      "write-back-loss", "+19", says: "until it flushes", not: "invalidations", "c-east is down")
+  }
+
+  @Test func lossyLinkThatBeginsDuringAnOverload_isNamedIfWorkersWaitForIt() throws {
+    try Self.expect("bigger-server", "+2 L +3", says: "Packet loss", not: "Web tier overloaded")
+  }
+
+  @Test func overloadedDatabase_listsNoWebServers() throws {
+    try Self.expect(
+      "slow-store-backs-up", "+5 B +5", says: "Database overloaded", not: "and web", "Web tier over"
+    )
+  }
+
+  @Test func timeoutsAfterPacketLossHasEnded_areBlamedOnRetransmissions() throws {
+    try Self.expect("multi-primary-conflict", "+12 L +10", says: "Packet loss", not: "Timeouts")
+  }
+
+  @Test func slowButIdleNode_isNotBlamedForPacketLoss() throws {
+    try Self.expect("add-replica", "+1 L S +3", says: "Packet loss", not: "n1 is 10 times")
+  }
+
+  @Test func returningPrimary_isNotBlamedForBeingSlow() throws {
+    try Self.expect("failover-async", "+7 S +14", says: "n1 is back", not: "Slow responses")
+  }
+
+  @Test func writesStrandedOnADeadPrimary_areLost_notLagging() throws {
+    try Self.expect(
+      "semi-sync-fallback", "+4 L +22", says: "Lost writes (100%", not: "Replica lag")
+  }
+
+  @Test func headline_namesTheCauseOfFailures_evenIfStaleReadsOutnumberThem() throws {
+    try Self.expect(
+      "sloppy-hints", "+1 P Enter +4 L +5", says: "partitioned and n1 loses 20% of its messages")
+  }
+
+  @Test func grayNodeAndDeadNodes_areBothNamed() throws {
+    try Self.expect(
+      "dc-outage", "+13 Down Y +4", says: "(n2 has a gray failure and west is down)")
+  }
+
+  @Test func lostWrites_nameTheFaultThatLostThem_besideAHarmlessOne() throws {
+    try Self.expect("failover-async", "+16 H +7", says: "n1 was down", "writes are lost")
+  }
+
+  @Test func semiSyncFallback_isExplained() throws {
+    try Self.expect("semi-sync-fallback", "+14", says: "semi-sync has fallen back to async")
+  }
+
+  // MARK: Rows and bars
+
+  @Test func faultPlannedForSeveralHosts_hasOneCost() throws {
+    try Self.expect(
+      "slow-store-backs-up", "+19", says: "n1, n2 and n3 10 times slower", not: "no measurable")
+  }
+
+  @Test func largeButUnprovenCost_showsBothTotals() throws {
+    try Self.expect("default", "+1 Y +4 P Enter +2", says: " without it)", not: "measuring")
+  }
+
+  @Test func failedReads_areNotCountedAsFewerStaleReads() throws {
+    try Self.expect("lagging-replica", "+9 Y +5", says: " failed", not: "fewer stale")
+  }
+
+  @Test func repeatedFault_isNotCalledHarmless() throws {
+    try Self.expect(
+      "add-replica", "+6 L +3 L +4", says: "repeats the fault from 00:06", not: "Without lossy")
+  }
+
+  @Test func changeDuringAFault_keepsTheComparisonWithoutTheFault() throws {
+    try Self.expect("shard-split", "+7 P Enter +7", says: "Without partition", not: "Without move")
+  }
+
+  @Test func deadNode_sendsNoHeartbeats() throws {
+    try Self.expect("default", "+1 Y +1 K +1", says: "n1 gray failure", not: "heartbeats continue")
+  }
+
+  @Test func writesThatACacheLost_doNotMakeTheDatabaseNeither() throws {
+    try Self.expect("write-back-loss", "+12 P Enter +4", says: "CAP trade-off", not: "Neither")
+  }
+}
