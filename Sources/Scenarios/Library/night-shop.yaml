@@ -19,7 +19,7 @@ on_call:
     - cause: HOST's clock jumped two seconds ahead.
       fault: skew HOST 2s
       fix: [kill HOST]
-    - cause: HOST lost a third of its messages.
+    - cause: HOST lost 30% of its messages.
       fault: lossy HOST 30%
       fix: [kill HOST]
     - cause: HOST became twenty times slower.

@@ -14,8 +14,8 @@ lesson:
   review: [System Design Framework, Vertical vs Horizontal Scaling]
   steps:
     - say: >
-        A million users make 20 requests a day. The peak is four times the average: 926 req/s. A
-        server has two workers, and a request takes one for 4.7ms. How many servers? One will die.
+        A million users each make 20 requests a day. Peak is 4 times the average: 926 req/s. A
+        server has two workers, and a request holds one for 4.7ms. How many servers? One will die.
       design:
         budget: 50
         for: 40s

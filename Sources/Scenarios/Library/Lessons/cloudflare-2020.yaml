@@ -3,7 +3,7 @@
 # How etcd differs from this model: "Examining Raft's behaviour during partial network failures",
 # https://www.repository.cam.ac.uk/items/ffdd9742-4ca6-43ce-ab90-c4489e940e8e
 name: cloudflare-2020
-about: One switch half fails. Can three etcd nodes keep a leader?
+about: A switch partly fails. Can three etcd nodes keep a leader?
 cluster:
   nodes: {rack: 3}
 storage: {engine: raft, n: 3, shards: 1}
@@ -17,7 +17,7 @@ lesson:
   review: [Availability, Consistency]
   steps:
     - say: >
-        November 2, 2020. A Cloudflare switch half fails: etcd node n1 can't reach the leader, n3, but n2
+        November 2, 2020. A Cloudflare switch degrades: etcd node n1 can't reach the leader, n3, but n2
         reaches both. Partition them, with n2 as the bridge.
       predict:
         ask: The leader still has a majority. Does it stay?

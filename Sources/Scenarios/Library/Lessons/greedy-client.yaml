@@ -54,7 +54,7 @@ lesson:
         the crowd stays: settings.workload.rate >= 600
         "a third succeeds, now {availability(recent)}": availability(recent) > 33%
       for: 5s
-      hint: A request that waits longer than its timeout is wasted work. How long may the queue be?
+      hint: A request that waits longer than its timeout is wasted work. How long can the queue be?
       conclude: >
         With a short queue, {availability(recent)} succeed, in {p50(recent)}, and the rest fail fast. That is
         load shedding. A rate limit protects clients from each other; load shedding protects the server from

@@ -25,7 +25,7 @@ lesson:
       hint: + makes payment slower.
       conclude: >
         The count misses {tickets.sold_twice(step)} tickets. Two transactions read the same number
-        and write the same successor, without any error. This is a lost update, and read committed,
+        and both write it plus one, without any error. This is a lost update, and read committed,
         PostgreSQL's default, allows it.
       act: [{set: path.tickets.think 200ms}]
     - say: >

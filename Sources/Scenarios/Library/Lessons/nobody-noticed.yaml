@@ -23,7 +23,7 @@ lesson:
       hint: K kills the selected node.
       conclude: >
         Availability is {availability(recent)}. Every key still has two replicas, and two make a
-        quorum. With W=3, this one death would have blocked writes to about three keys in five.
+        quorum. With W=3, this one crash would have blocked writes to about three keys in five.
       act: [{kill: n1}]
     - say: >
         That was free. Kill a second node.

@@ -23,6 +23,6 @@ lesson:
       hint: n4 is selected, and K kills it. The arrow keys select n5.
       conclude: >
         Only {queries.availability(step)} of pages load, although {availability(recent)} of single
-        requests succeed. A page that needs three services fails when any of them does. Render it
-        with a gap instead: graceful degradation.
+        requests succeed. A page that needs three services fails when any of them does. Render
+        what you have instead: graceful degradation.
       act: [{kill: n4}, {kill: n5}]

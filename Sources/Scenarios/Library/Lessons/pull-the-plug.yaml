@@ -8,7 +8,7 @@ workload: {rate: 50}
 path:
   bank: {rate: 100}
 lesson:
-  title: ACID in a power cut
+  title: ACID and power loss
   topic: "SQL, ACID"
   review: [Databases, ACID]
   steps:

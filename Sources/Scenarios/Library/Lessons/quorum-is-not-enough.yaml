@@ -13,7 +13,7 @@ lesson:
   show: quorum
   steps:
     - say: >
-        With R=2 W=2 of three, every read overlaps every acknowledged write. So far clients only read. Let
+        With N=3 R=2 W=2, every read overlaps every acknowledged write. So far clients only read. Let
         them write, too, to slow disks.
       control: {share of reads: workload.read_share 80% 100%}
       predict:

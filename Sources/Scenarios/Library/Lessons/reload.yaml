@@ -52,7 +52,7 @@ lesson:
         the same three nodes: nodes.up = 3 and settings.host.workers = 1
         at most two retries: settings.client.retries <= 2
       for: 5s
-      hint: How often may a client retry?
+      hint: How many retries are safe?
       conclude: >
         Availability is back at {availability(recent)}. Nothing was broken but the retry policy.
         Good clients have a retry budget, wait longer each time (exponential backoff), and randomize

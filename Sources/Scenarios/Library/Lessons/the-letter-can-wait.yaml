@@ -14,7 +14,7 @@ lesson:
   review: [Message Queue, Latency vs Throughput]
   steps:
     - say: >
-        A queue holds confirmation emails. Four consumers send 200 a second, and 100 arrive. Raise
+        A queue holds order emails. Four consumers can send 200 a second, and 100 arrive. Raise
         that to 300.
       control: {messages per second: path.queue.rate 100 300}
       predict:

@@ -12,7 +12,7 @@ lesson:
   review: [Networking HTTP Web Sockets, Latency vs Throughput]
   steps:
     - say: >
-        Three nodes replicate over TCP, with a median latency of {p50(recent)}. Lose one packet in
+        Three nodes replicate over TCP, with a median latency of {p50(recent)}. Drop one packet in
         fifty. TCP will retransmit it.
       control: {packet loss: network.loss 0% 2%}
       predict:

@@ -26,7 +26,7 @@ lesson:
       hint: K kills lb1.
       conclude: >
         The east gets {availability(east, recent)}. The west is up, but resolvers keep the cached
-        address until its time to live (TTL) expires. DNS failover is never faster than the TTL.
+        address until its time to live (TTL) expires. DNS failover can take as long as the TTL.
       act: [{kill: lb1}]
     - say: >
         Now the TTL is two seconds. Kill lb1 again.

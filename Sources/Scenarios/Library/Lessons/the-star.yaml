@@ -1,5 +1,5 @@
 name: the-star
-about: Nine in ten want the same key. Do more nodes help?
+about: One key gets 90% of the load. Do more nodes help?
 cluster:
   nodes: {dc1: 8}
 storage: {n: 3, r: 1, w: 1, read_targets: quorum}

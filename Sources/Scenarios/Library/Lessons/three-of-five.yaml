@@ -22,7 +22,7 @@ lesson:
       hint: K kills the selected node, and the arrow keys select another.
       conclude: >
         Availability is {availability(recent)}: three of five are a majority. If the leader died,
-        they elected another. Four nodes would need three as well, and survive only one death. Hence
+        they elected another. Four nodes would need three as well, and survive only one crash. Hence
         three or five.
       act: [{kill: n1}, {kill: n2}]
     - say: >

@@ -39,6 +39,6 @@ lesson:
         "98% available, so far {availability}": availability >= 98%
       hint: Two will die. How many nodes leave a majority?
       conclude: >
-        Availability was {availability}, and nothing was lost. Five Raft nodes survive two deaths,
+        Availability was {availability}, and nothing was lost. Five Raft nodes survive losing two,
         and no clock orders the writes. Even nine nodes with last write wins would have lost
         payments.

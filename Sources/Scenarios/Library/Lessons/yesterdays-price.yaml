@@ -23,7 +23,7 @@ lesson:
         "under 1% stale, now {stale_share(recent)}": stale_share(recent) < 1%
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
       for: 5s
-      hint: The database is right. Who answers before a request reaches it? x lists what you can do.
+      hint: The database is fresh. Who answers before a request reaches it? x lists what you can do.
       conclude: >
         Stale reads are at {stale_share(recent)}. The CDN would have served the previous prices for
         another hour. When you change something that is cached, purge it, or publish it under a new

@@ -324,7 +324,7 @@ couchdb:
   kind: multi-primary
   aliases: couch
   nodes: GET /_membership
-  replicas: n of the section [cluster]
+  replicas: n in the [cluster] section
   reads: quorum one all
   writes: quorum one all
   sources:
@@ -334,8 +334,8 @@ couchdb:
     Here such requests count as failed, so real availability is higher.
   settings:
     storage.versions: vector, conflicting revisions are kept
-    storage.timeout: 60s, request_timeout of the section [fabric]
-    client.timeout: 60s, request_timeout of the section [fabric]
+    storage.timeout: 60s, request_timeout in the [fabric] section
+    client.timeout: 60s, request_timeout in the [fabric] section
 
 multi-primary:
   name: Other
@@ -343,7 +343,7 @@ multi-primary:
   nodes: your inventory
   replicas: primaries for each key
   sources: []
-  differs: This is no product, but asynchronous multi-primary replication where the last write wins.
+  differs: Not a product, but asynchronous multi-primary replication where the last write wins.
   settings:
     storage.engine: multi-primary, every replica accepts writes
     storage.timeout: 5s, assumed

@@ -37,7 +37,7 @@ review:
       larger: 6 pods
     - con: Each service in a chain adds a round trip.
       why: >
-        The total work is the same 8ms on both sides. A function call is free, but a call to another
+        The total work is the same 8ms in both runs. A function call is free, but a call to another
         service crosses the network.
       setup: {path: {services: {calls: chain, pods: 20}}}
       measure: {median latency: p50}
@@ -97,7 +97,7 @@ review:
       means: A caller's switch that stops calls to a service that mostly fails, and probes it again later.
       see: three-tries-each
     Retry storm:
-      means: Overload that is sustained by clients retrying the requests that it made fail.
+      means: Overload that persists because clients keep retrying their failed requests.
       see: reload
     Metastable failure:
       means: >

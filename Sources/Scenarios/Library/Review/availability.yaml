@@ -26,7 +26,7 @@ review:
       term: Raft, majority
       keywords: [consensus, leader election, Paxos, etcd, ZooKeeper, Consul]
       takeaway: Three of five can decide. Two can't, however healthy they are.
-      advice: Run an odd number of nodes. Six survive no more deaths than five.
+      advice: Run an odd number of nodes. Six survive no more faults than five.
       try: K restart one of them. Who leads now?
     one-way:
       term: Asymmetric partition
@@ -207,7 +207,7 @@ review:
     GC pause:
       means: >
         A stop of a whole process, often for garbage collection, which its peers can't tell from a
-        crash; the action freeze imitates one.
+        crash; the freeze action imitates one.
       keywords: [freeze, process pause]
       see: rumours
     Hot standby:

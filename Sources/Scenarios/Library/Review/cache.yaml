@@ -101,7 +101,7 @@ review:
       larger: no invalidation
     - con: A single cache server is a single point of failure.
       why: >
-        One cache server dies on each side. The database was large enough only because the cache served
+        One cache server dies in each run. The database was large enough only because the cache served
         most reads.
       setup: {host: {queue: 40}, workload: {rate: 700, read_share: 99%}}
       warm_up: 6s

@@ -54,7 +54,7 @@ review:
       takeaway: An unreachable primary may still be taking writes. Fence it before you replace it.
       advice: Let only a majority choose the primary, and make the old one stop.
       try: P partition again. Who takes writes now?
-      next: Partitions are rare. What does consistency cost on all other days?
+      next: Partitions are rare. What does consistency cost on a normal day?
     pacelc:
       term: PACELC
       keywords: [latency, quorum cost, tunable consistency]
@@ -68,7 +68,7 @@ review:
       takeaway: Overlapping quorums prevent stale reads. Acting like one copy takes more.
       advice: For locks, leader election and uniqueness, use consensus, not a quorum.
       try: x skew a clock, then press w and Tab. Is it still linearizable?
-      next: So far the quorums did overlap. What if they needn't?
+      next: So far the quorums did overlap. What if they don't?
     any-three:
       term: Sloppy quorum
       keywords: [hinted handoff, hint, Dynamo]
@@ -224,15 +224,15 @@ review:
       see: neither-cp-nor-ap
     Overwritten write:
       means: >
-        An acknowledged write that is discarded when a partition heals, for one that was made without
-        knowing it.
+        An acknowledged write that is discarded when a partition heals, because a concurrent write
+        replaces it.
       see: answer-anyway
   questions:
     - ask: State the CAP theorem precisely.
       answer: >
         During a network partition, a replicated store can't be both linearizable and available.
         Linearizable means that it behaves like a single copy, and available means that every live node
-        answers every request without an error. A node that is cut off can't know the latest write, so
+        answers every request without an error. A partitioned node can't know the latest write, so
         it must either refuse or risk a stale answer. The theorem says nothing about a healthy network,
         or about latency.
       lesson: answer-anyway

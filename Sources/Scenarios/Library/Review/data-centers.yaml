@@ -59,7 +59,7 @@ review:
         three data centers: {cluster: {nodes: {lisbon: 1, oslo: 1, rome: 1}}}
       larger: three data centers
     - note: Deploy everywhere alike, and test from every region.
-      why: Automate it. People forget one of three.
+      why: Automate it. By hand, you will miss one.
   terms:
     Failure domain:
       means: A set of machines that can fail together, such as a rack, a zone or a region.

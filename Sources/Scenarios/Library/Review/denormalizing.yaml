@@ -1,5 +1,5 @@
 name: denormalizing
-about: Stores data again where it is read.
+about: Duplicates data to speed up reads.
 cluster:
   nodes: {here: 1}
 storage: {n: 1, r: 1, w: 1}
@@ -20,7 +20,7 @@ review:
       try: B send a burst. Which slows down first, reads or writes?
   statements:
     - pro: Denormalizing makes reads faster.
-      why: The feed is stored ready, so nothing has to be joined.
+      why: The feed is precomputed, so nothing has to be joined.
       measure: {feed latency: feed.page_time}
       compare:
         joined on read: {path.feed.denormalize: none}
@@ -35,7 +35,7 @@ review:
         fan-out on write: {path.feed.denormalize: with_post}
       larger: fan-out on write
     - con: Denormalized data may be stale.
-      why: If a write doesn't wait for the fan-out, some readers come too early.
+      why: If a write doesn't wait for the fan-out, some readers get stale data.
       measure: {stale feeds: feed.old_pages}
       compare:
         updated at once: {path.feed.denormalize: with_post}

@@ -38,7 +38,7 @@ review:
     village-bank:
       term: Fault tolerance
       keywords: [2f + 1, payments]
-      takeaway: Five nodes with consensus survive two deaths.
+      takeaway: With Raft, five nodes survive two failures.
       advice: To survive f failures with a majority, run 2f + 1 nodes.
       try: K kill two of them. Who can still pay?
   statements:
@@ -75,11 +75,11 @@ review:
       larger: peak
   terms:
     DAU:
-      means: "Daily active users: how many different people use a product in a day."
+      means: "Daily active users: how many distinct people use a product in a day."
       keywords: [daily active users]
       see: a-million-people
     Back of the envelope:
-      means: An estimate made in a minute, right to a factor of two or three.
+      means: An estimate made in a minute, good to a factor of two or three.
       keywords: [estimate, capacity planning]
       see: a-million-people
   questions:

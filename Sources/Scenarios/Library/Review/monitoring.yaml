@@ -101,7 +101,7 @@ review:
       see: risks
     Fork:
       means: >
-        A copy of a simulation that runs on with one change, or without it as the baseline, to measure
+        A copy of a simulation that runs with one change, or without it as the baseline, to measure
         what the change cost.
       keywords: [baseline]
       see: compare --help

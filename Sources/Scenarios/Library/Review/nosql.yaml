@@ -56,7 +56,7 @@ review:
       larger: tables
     - note: Wide-column stores, such as Cassandra, are something else.
       why: >
-        They keep all rows of a partition key together, and handle many writes: Cassandra and HBase.
+        They keep all rows of a partition key together, and handle many writes. HBase is one, too.
         True column stores are ClickHouse and Amazon Redshift.
     - note: "Graph store: for two hops, indexed tables are just as fast."
       why: >

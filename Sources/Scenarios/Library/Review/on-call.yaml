@@ -1,5 +1,5 @@
 name: on-call
-about: Real outages, incidents to solve, and a night.
+about: Real outages, incidents, and a night on call.
 review:
   topic: On call
   keywords: [incident, outage, postmortem, A night on call]

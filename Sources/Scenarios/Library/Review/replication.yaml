@@ -28,7 +28,7 @@ review:
       term: Cross-region failover
       keywords: [GitHub, MySQL, Orchestrator, postmortem]
       takeaway: A failover takes seconds. Undoing it can take a day.
-      advice: Automate failover only to places where your application can live with it.
+      advice: Automate failover only to regions that your application can work with.
       try: P partition the east again. Who is served now?
     two-tills:
       term: Write conflict
@@ -164,7 +164,7 @@ review:
       means: Keeping the same data on several nodes, to survive failures and to serve more reads.
       see: my-comment-is-gone
     Replica:
-      means: A node that holds a copy of a key's data; with a primary, one that follows it.
+      means: A node that holds a copy of a key's data; often, a follower of the primary.
       keywords: [follower, secondary, slave, read replica]
       see: my-comment-is-gone
     Replication factor:

@@ -29,7 +29,7 @@ review:
       larger: no cache
       tradeoff: {median latency: p50}
     - pro: It compresses responses.
-      why: That takes CPU time, which the web servers save.
+      why: The web servers are spared that CPU work.
       measure: {bytes sent: proxy.bytes}
       compare:
         uncompressed: {}
@@ -75,7 +75,7 @@ review:
         with a standby: {path.proxy.servers: 2, do: [{kill: proxy1}]}
       larger: with a standby
     - con: It is one more hop, and one more part to run.
-      why: Each request passes one more server, which you have to configure and monitor.
+      why: Each request visits one more server, which you have to configure and monitor.
       measure: {median latency: p50}
       compare:
         no proxy: {path.proxy.servers: 0}

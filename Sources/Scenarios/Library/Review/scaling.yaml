@@ -39,7 +39,7 @@ review:
       varies: [path.web.service, path.web.servers]
       assumed: The one CPU is eight times as fast.
     - con: One server is a single point of failure.
-      why: The same server dies on both sides. Only where there is a second one do requests still succeed.
+      why: The same server dies in both runs. Requests still succeed only if there is a second one.
       measure: {availability: availability}
       compare:
         one server: {do: [{kill: web1}]}
@@ -113,7 +113,7 @@ review:
       keywords: [autoscaler]
       see: who-scales-when
     Amdahl's law:
-      means: The serial share of a job limits how much more CPUs can speed it up.
+      means: The serial share of a job limits the speedup from adding CPUs.
       see: review scaling
   questions:
     - ask: Your only server is at its limit. What do you do first?

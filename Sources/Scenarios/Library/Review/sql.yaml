@@ -21,7 +21,7 @@ review:
     last-ticket:
       term: Lost update
       keywords: [isolation level, race condition, serializable, repeatable read, concurrency]
-      takeaway: If two transactions read the same number, both write the same successor.
+      takeaway: If two transactions read the same number, one increment can be lost.
       advice: Increment atomically, lock the row, or use a stricter isolation level.
       try: B send a burst. How many purchases are retried?
   statements:
@@ -69,7 +69,7 @@ review:
         that time.
     - pro: Tables can answer queries that nobody planned for.
       why: >
-        You can join tables, and search by any column. A key-value store finds only what you can name,
+        You can join tables, and search by any column. A key-value store finds values only by key,
         so here it reads everything.
       setup:
         path: {bank: {rate: 0}, posts: {rate: 20, question: tag}}
