@@ -32,9 +32,9 @@ enum HelpText {
     (["grow"], "Scales one server to millions of users, step by step"),
     (["scenarios"], "Lists the built-in scenarios"),
     (["explain", "[WORD]"], "Prints a page of the manual, or defines a term"),
-    (["new"], "Describes your own cluster as a scenario file"),
+    (["new"], "Creates a scenario file for your own cluster"),
     (["risks", "SCENARIO"], "Measures what each single failure would cost"),
-    (["run", "SCENARIO"], "Runs a scenario without a screen, and prints a report"),
+    (["run", "SCENARIO"], "Runs a scenario headless and prints a report"),
   ]
 
   static func table(_ rows: [([String], String)]) -> String {

@@ -4,10 +4,10 @@ import Scenarios
 
 extension Option {
   static let policies = Option(
-    "policy", value: "LIST", "policies, such as lru,sieve (default lru,fifo,lfu,clock,sieve,s3fifo)"
-  )
+    "policy", value: "LIST",
+    "eviction policies to compare (default lru,fifo,lfu,clock,sieve,s3fifo)")
   static let sizes = Option(
-    "size", value: "LIST", "cache sizes in objects, one row each (default 100,1000)")
+    "size", value: "LIST", "cache sizes to compare, in objects (default 100,1000)")
   static let bits = Option("bits", "print one letter per request: H for a hit, M for a miss")
 }
 
@@ -17,9 +17,9 @@ extension Command {
     "Compares eviction policies on a trace of keys, against the optimal policy",
     options: [.policies, .sizes, .column, .bits, .textOrJSON],
     notes: """
-      TRACE is a file with one key per line, or - for standard input. It can also be a table, such
-      as CSV or the output of psql, with the keys in a --column; the output of `redis-cli monitor`;
-      or a web server's access log. Empty lines are ignored, and so are spaces around keys. Every
+      TRACE is a file with one key per line, or - for standard input. It can also be the output of
+      `redis-cli monitor`, a web server's access log, or a table such as CSV or psql output
+      (--column selects the key column). Empty lines and spaces around keys are ignored. Every
       object has size 1, and every request is a read that fills the cache on a miss. Policies:
       \(ComparedPolicy.all.map { "  \($0.name): \($0.meaning)" }.joined(separator: "\n"))
       """,

@@ -8,19 +8,19 @@ import Transactions
 extension Option {
   static let model = Option(
     "model", choices: CheckOptions.Model.allCases.map(\.rawValue),
-    "data type of each key; only cas-register allows cas (default cas-register)")
+    "data type of each key; only cas-register (the default) allows compare-and-set")
   static let initial = Option(
     "initial", value: "VALUE",
-    "initial value of every key; any: each key may start with its own value (default nil)")
+    "initial value of every key, or `any` if the initial values are unknown (default nil)")
   static let failedCas = Option(
     "failed-cas", choices: CheckOptions.FailedCas.allCases.map(\.rawValue),
-    "drop: ignore a failed cas, as Knossos does; observed: it saw another value (default drop)")
+    "ignore a failed compare-and-set (`drop`, the default) or count it as a mismatch (`observed`)")
   static let nilRead = Option(
     "nil-read", choices: CheckOptions.NilRead.allCases.map(\.rawValue),
-    "any: a read of nil may have seen anything, as in Knossos; value: it saw nil (default value)")
+    "whether a read of nil matches only nil (`value`, the default) or every value (`any`)")
   static let limit = Option(
     "limit", value: "STATES",
-    "states to try per key before giving up (default \(CheckOptions().limit))")
+    "maximum states to search per key before giving up (default \(CheckOptions().limit))")
 }
 
 extension Command {
@@ -34,9 +34,10 @@ extension Command {
       --history`. `clustertop explain histories` shows all formats. Transactional histories (`:f
       :txn`, which append to lists or write registers) are checked for isolation instead, using
       Elle's anomalies.
-      Operations are ordered by :index, or else by line; in JSON, by time. If line order and time
-      order disagree, a violation is reported only if both orders show one.
-      The exit code is 0 if everything holds, 1 if something is violated, and 2 if the answer is
+      Operations are ordered by :index, or by line number if there is none. JSON histories are
+      ordered by time. If line order and time order disagree, a violation is reported only if both
+      orders show one.
+      The exit code is 0 if every check passes, 1 if a violation is found, and 2 if the result is
       unknown or the history can't be read.
       """,
     run: { arguments throws(Failure) in try CheckCommand(arguments).run() })
@@ -78,8 +79,8 @@ private struct CheckCommand {
       if other.overall != .no {
         (history, verdict) = (histories[1], other)
         Descriptor.printError(
-          "clustertop: note: \(file.name): line order and time order disagree; only one of the "
-            + "two explains the results, so that one is used\n")
+          "clustertop: note: \(file.name): line order and time order disagree; using the order "
+            + "in which no violation was found\n")
       }
     }
     try Descriptor.print(

@@ -6,7 +6,7 @@ import Scenarios
 extension Option {
   static let vs = Option(
     "vs", value: "PATH=VALUE", isRepeatable: true,
-    "a setting for the second run; repeatable")
+    "change a setting in the second run only; repeatable")
   static let textJSONOrTable = Option(
     "format", choices: ["text", "json", "md"],
     "output format; md needs --vary and prints a Markdown table")
@@ -22,9 +22,9 @@ extension Command {
     "Runs a scenario with different settings and compares the results",
     options: [.set, .vs, .vary, .length, .seed, .textJSONOrTable],
     notes: """
-      With --vs, two runs are compared on every metric. The left run uses the --set settings and
-      the right run the --vs settings; a run with none uses the scenario as is. The difference is
-      right minus left.
+      With --vs, two runs are compared on every metric. --set changes settings in the first (left)
+      run, and --vs changes them in the second (right) run. Other settings come from the scenario.
+      Each difference is the second run's value minus the first run's.
       With --vary, there is a column for each value, such as
       `--vary storage.engine=leaderless,primary-replica,multi-primary,raft`, and a row for each of
       the most important metrics; --format json has all of them. If --vary is given several times,
@@ -35,9 +35,9 @@ extension Command {
       _ = try arguments.seed()
       switch (arguments.has(.vs), arguments.has(.vary)) {
       case (false, false):
-        throw Failure("--vs PATH=VALUE or --vary PATH=V1,V2 is missing: say what to compare")
+        throw Failure("nothing to compare; add --vs PATH=VALUE or --vary PATH=V1,V2")
       case (true, true):
-        throw Failure("--vs can't be combined with --vary; --vary takes any number of values")
+        throw Failure("--vs can't be combined with --vary; list all the values in --vary instead")
       case (true, false): try compareTwo(arguments, length)
       case (false, true): try compareMany(arguments, length)
       }
@@ -46,7 +46,7 @@ extension Command {
 
   private static func compareTwo(_ arguments: Arguments, _ length: SimDuration?) throws(Failure) {
     guard arguments.text(.textJSONOrTable) != "md" else {
-      throw Failure("--format md needs --vary; --vs prints text or json")
+      throw Failure("--format md needs --vary; with --vs, use --format text or json")
     }
     let left = try ScenarioLoader.load(arguments.operands[0], arguments)
     let right = try ScenarioLoader.load(arguments.operands[0], arguments, changes: .vs)

@@ -7,8 +7,8 @@ import Scenarios
 
 extension Option {
   static let theme = Option(
-    "theme", value: "NAME|FILE", "a built-in theme, one of your own, or a base16 or btop file")
-  static let speed = Option("speed", value: "X", "simulated seconds per second, 0.1 to 100")
+    "theme", value: "NAME|FILE", "color theme: a theme name, or a base16 or btop theme file")
+  static let speed = Option("speed", value: "X", "simulated seconds per real second, 0.1 to 100")
   static let glyphs = Option(
     "glyphs", choices: ["auto", "braille", "block", "ascii"],
     "characters to draw with; auto uses the locale and TERM")
@@ -21,13 +21,13 @@ extension Option {
   static let printTheme = Option(
     "print-theme", "print the theme as a template for your own, and exit")
   static let probe = Option(
-    "probe", "show what the terminal can do, with samples, and exit")
+    "probe", "show the terminal's capabilities, with samples, and exit")
   static let plain = Option(
-    "plain", "plain lines of text instead of a full screen, for screen readers and pipes")
+    "plain", "print plain text instead of the dashboard, for screen readers and pipes")
   static let film = Option(
-    "film", value: "FILE", "record the screen to FILE, for asciinema")
+    "film", value: "FILE", "record the screen to FILE in asciinema format")
   static let record = Option(
-    "record", value: "FILE", "save the session as a recording on exit")
+    "record", value: "FILE", "save the session to FILE on exit, for `clustertop replay`")
 }
 
 extension Command {
@@ -76,8 +76,10 @@ extension Command {
   static let lesson = Command(
     "lesson", operands: "[ID]", count: 0...1, "Opens the lesson menu, or a lesson",
     options: screenOptions,
-    notes:
-      "ID is a name from `clustertop lessons`, a lesson file, or a path: cap, interview or on-call.",
+    notes: """
+      ID is a lesson name from `clustertop lessons`, a lesson file, or a learning path (cap,
+      interview or on-call).
+      """,
     run: { arguments throws(Failure) in
       guard let id = arguments.operands.first else {
         return try open(
@@ -118,7 +120,7 @@ extension Command {
     // Check the output files now, so that an unwritable file is reported before the session begins.
     if arguments.has(.record), configuration.trace != nil {
       throw Failure(
-        "--record: a session with a trace file can't be recorded: the trace would be missing")
+        "--record can't be used with a trace file, because recordings don't include the trace")
     }
     try checkFile(.record, arguments)
     try checkFile(.film, arguments)
@@ -198,7 +200,7 @@ extension Command {
     guard try !OutputTarget(file).isStandardOutput else {
       throw Failure(
         "--\(option.name): \(file) is standard output, which the dashboard needs; name a file"
-          + (file == "-" ? ", such as ./- for a file called -" : ""))
+          + (file == "-" ? " (write ./- for a file named '-')" : ""))
     }
     try OutputFile.check(file)
   }

@@ -6,25 +6,25 @@ import Scenarios
 
 extension Option {
   static let failures = Option(
-    "failures", value: "N", "power failures for each setting (default 100)")
+    "failures", value: "N", "power failures to simulate per durability setting (default 100)")
 }
 
 extension Command {
   static let database = Command(
     "database", operands: "WHAT", count: 1...1,
-    "Shows what database queries cost, and what a power failure destroys",
+    "Shows what database queries cost, and what data is lost in a power failure",
     options: [.failures, .textOrJSON],
     notes: """
-      This is SQLite on a simulated disk: a random page takes 100µs, a sequential page 10µs and a
-      sync 1ms. 50 pages are cached in memory.
+      This command runs SQLite on a simulated disk. A random page access takes 100µs, a sequential
+      one takes 10µs, and an fsync takes 1ms. The page cache holds 50 pages.
 
       WHAT is one of these:
 
-      queries     four social network queries: plan, pages and time, then with an index, then
-                  with a materialized copy of each reader's feed
-      durability  a bank moves money until the power fails: what is lost with each setting
-      storage     pages, levels, memory and indexes of a growing table, and of an LSM store
-      shapes      the same queries on tables, key-value pairs, documents, columns and a graph
+      queries     query plan, pages read and latency of four social network queries: on plain
+                  tables, with an index, and with a materialized feed for each user
+      durability  bank transfers lost in a power failure, for each journal and sync setting
+      storage     B-tree size and depth, cache and index costs, and a comparison with an LSM tree
+      shapes      query costs in relational, key-value, document, column and graph data models
       SQL         the same as `queries`, for your own query on these tables:
       \(Workbench.tables.map { "  " + $0 }.joined(separator: "\n"))
       """,

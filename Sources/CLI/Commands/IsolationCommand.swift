@@ -4,19 +4,20 @@ import Scenarios
 
 extension Option {
   static let isolationLevel = Option(
-    "level", value: "NAME", "only this isolation level, such as mysql-repeatable-read")
+    "level", value: "NAME", "test only this isolation level, such as mysql-repeatable-read")
 }
 
 extension Command {
   static let isolation = Command(
     "isolation", operands: "[FILE]", count: 0...1,
-    "Shows what PostgreSQL and MySQL prevent at each isolation level",
+    "Shows which anomalies PostgreSQL and MySQL prevent at each isolation level",
     options: [.isolationLevel, .textOrJSON],
     notes: """
       This models PostgreSQL 15 and MySQL 8.4. (Before 8.0.29, MySQL had more deadlocks at its
       serializable level.) Without FILE, it tries ten anomalies at every level and prints which can
       happen.
-      FILE (or - for standard input) is your own schedule: the rows, then one step per line:
+      FILE (or - for standard input) is a transaction schedule: the initial rows as KEY=VALUE,
+      then one step per line:
 
         rows 1=10 2=20
         T1 update 1 = 11        also: update all + 10, update where value = 20 = 5
@@ -61,7 +62,7 @@ private struct IsolationCommand {
     guard let bytes = try file.readAll(limit: Self.maxBytes),
       let text = String(validating: bytes, as: UTF8.self)
     else {
-      throw Failure("\(file.name): not a schedule; expected at most 1 MB of UTF-8 text")
+      throw Failure("\(file.name): not a transaction schedule; expected at most 1 MB of UTF-8 text")
     }
     let schedule: Schedule
     do throws(ScheduleError) { schedule = try Schedule(text) } catch {

@@ -7,7 +7,7 @@ import Scenarios
 
 extension Command {
   static let lessons = Command(
-    "lessons", "Lists the lessons and your progress; --new starts one of your own",
+    "lessons", "Lists the lessons and your progress; --new creates a lesson file",
     options: [.textOrJSON, .newLesson],
     notes: "Your own lessons are the files in ~/.config/clustertop with a `lesson` section.",
     run: { arguments throws(Failure) in
@@ -71,7 +71,7 @@ extension Command {
         )
       }
     }
-    return "\nStart or continue a path:\n" + HelpText.table(rows)
+    return "\nStart or continue a learning path:\n" + HelpText.table(rows)
   }
 
   private static func json(_ lessons: [LessonEntry]) -> String {

@@ -3,7 +3,7 @@ import Scenarios
 
 extension Option {
   static let kind = Option(
-    "kind", value: "DATABASE", "such as cassandra, postgresql, redis, etcd or kafka")
+    "kind", value: "DATABASE", "database type, such as cassandra, postgresql, redis, etcd or kafka")
   static let nodeCounts = Option(
     "nodes", value: "DC=COUNT,…", "nodes per data center, such as frankfurt=3,paris=3")
   static let replicationFactor = Option(
@@ -14,10 +14,11 @@ extension Option {
   static let write = Option("write", value: "LEVEL", "write consistency level; for Kafka, acks")
   static let voters = Option(
     "voters", value: "DC=COUNT,…",
-    "Sentinels, Patroni's etcd members, arbiters or Kafka controllers on dedicated hosts")
+    "dedicated failover voters per data center: Sentinels, etcd members, arbiters or controllers")
   static let racks = Option("racks", value: "COUNT", "racks or zones in each data center")
   static let shardLayout = Option(
-    "shards", value: "COUNT", "shard count, or each shard's nodes, leader first: n1+n4,n2+n5")
+    "shards", value: "COUNT",
+    "number of shards, or the nodes of each shard with its leader first, such as n1+n4,n2+n5")
   static let minInSync = Option("min-insync", value: "COUNT", "Kafka's min.insync.replicas")
   static let uncleanElection = Option(
     "unclean-election", value: "true|false", "Kafka's unclean.leader.election.enable")
@@ -34,7 +35,7 @@ extension Command {
       Without options, it asks interactively. Enter accepts the default in brackets.
       The databases are:
       \(productLists.map { "  \($0)" }.joined(separator: "\n"))
-      The output of your database's own command answers the first two questions:
+      To answer the first two questions automatically, pipe in your database's status output:
       \(PastedCluster.commands.map { "  \($0) | clustertop new" }.joined(separator: "\n"))
       Save the file, then `clustertop FILE` opens the cluster. On the dashboard, `O` asks the same
       questions and shows what would hurt the cluster most.
@@ -117,7 +118,7 @@ extension Command {
   private static func paste(to cluster: inout UserCluster) throws(Failure) -> Bool {
     var input = try InputFile("-")
     guard let bytes = try input.readAll(limit: PastedCluster.limit) else {
-      throw Failure("standard input: too long to be the output of a supported command")
+      throw Failure("standard input: too long; expected output such as that of `nodetool status`")
     }
     let text = String(decoding: bytes, as: UTF8.self)
     guard text.contains(where: { !$0.isWhitespace }) else { return false }

@@ -5,11 +5,11 @@ import Scenarios
 
 extension Option {
   fileprivate static let pictureSize = Option(
-    "size", value: "WxH", "columns and rows, as in 120x40")
+    "size", value: "WxH", "picture size in columns and rows, as in 120x40")
   fileprivate static let pictureTime = Option(
     "at", value: "TIME", "simulated time of the picture, as in 30s")
   fileprivate static let pictureKeys = Option(
-    "keys", value: "KEYS", "keys to press, and +N to wait N seconds: \"+15 P Enter +15\"")
+    "keys", value: "KEYS", "keys to press; +N waits N seconds, as in \"+15 P Enter +15\"")
   fileprivate static let pictureFrames = Option(
     "every", value: "TIME", "animate, with one frame every TIME, as in 500ms")
   fileprivate static let pictureForm = Option(
@@ -25,8 +25,8 @@ extension Command {
     ],
     notes: """
       The picture goes to standard output: clustertop picture --keys "+15 P Enter +15" > split.svg
-      A lesson's name starts the lesson: clustertop picture reload --keys "Enter B +25"
-      Without any +N, the keys are pressed halfway to --at, so you see their effect.
+      Name a lesson to start it: clustertop picture reload --keys "Enter B +25"
+      If --keys has no +N wait, the keys are pressed at half the --at time, so their effect shows.
       An animation: clustertop picture --every 500ms --keys "+4 P Enter +8 U +6" > split.svg
       """,
     run: { arguments throws(Failure) in try takePicture(arguments) })

@@ -12,7 +12,7 @@ extension Option {
     "w", value: "W", "acknowledgments that a write waits for (default 1)")
   static let latency = Option(
     "latency", value: "MODEL",
-    "one-way delays: \(PublishedFit.allCases.map(\.rawValue).joined(separator: ", ")) "
+    "one-way delay model: \(PublishedFit.allCases.map(\.rawValue).joined(separator: ", ")) "
       + "or a distribution (default lnkd-ssd)")
   static let times = Option(
     "t", value: "MS,...",
@@ -23,14 +23,15 @@ extension Option {
 
 extension Command {
   static let predict = Command(
-    "predict", "Predicts how stale and how slow a quorum's reads and writes are",
+    "predict", "Predicts read staleness and request latency for given quorum sizes",
     options: [
       .replicaCount, .readQuorum, .writeQuorum, .latency, .times, .trials, .seed, .textOrJSON,
     ],
     notes: """
       The model is WARS (Bailis et al., Probabilistically Bounded Staleness, VLDB 2012). It assumes
-      four independent one-way delays per replica, a coordinator that is not a replica and asks all
-      N, one write and one read, and no read repair, hints or failures. Other clusters will differ.
+      one write followed by one read, each sent to all N replicas by a coordinator that is not a
+      replica. Each replica has four independent one-way delays: write, acknowledgment, read and
+      response. Read repair, hinted handoff and failures are not modeled.
       Measured delays:
       \(PublishedFit.allCases.map { "  \($0.rawValue): \($0.about)" }.joined(separator: "\n"))
       Or one distribution for all four delays:
@@ -173,14 +174,15 @@ extension PredictCommand {
     text += "p99.9".rightAligned(12) + "\n"
     text += row("read    ", result.read) + row("write   ", result.write)
     text +=
-      "\nshare of reads that see the write, by time since it ended (\(counted(result.trials, "trial")))\n"
+      "\nshare of reads that see the write, by time since the write completed ("
+      + "\(counted(result.trials, "trial")))\n"
     for (t, p) in result.consistent {
       text += "\(t)ms".rightAligned(13) + percent(p).rightAligned(13) + "\n"
     }
     for (share, time) in zip(shares, result.timeFor) {
       text += percent(share).rightAligned(13) + " after \(time)ms\n"
     }
-    text += "\nshare of reads older than the last k versions, if only W replicas ever get a write\n"
+    text += "\nshare of reads that miss the last k writes, if each write reaches only W replicas\n"
     for (k, p) in result.stale {
       text += "k=\(k)".rightAligned(13) + percent(p).rightAligned(13) + "\n"
     }

@@ -3,28 +3,29 @@ import Platform
 import Scenarios
 
 extension Option {
-  static let headless = Option("headless", "replay without a screen and compare the state hash")
+  static let headless = Option(
+    "headless", "replay without the dashboard and verify the final state hash")
 }
 
 extension Command {
   static let replay = Command(
     "replay", operands: "RECORDING", count: 1...1,
-    "Replays a recorded session, on the dashboard or without a screen",
+    "Replays a recorded session, on the dashboard or headless",
     options: [
       .headless, .textOrJSON, .metrics, .theme, .speed, .paused, .config, .color, .glyphs, .noMouse,
       .plain, .film,
     ],
     notes: """
-      R on the dashboard and --record FILE save recordings. With --headless, the exit code is 1 if
-      the state hash differs from the recorded one. --metrics - prints the metrics instead of the
-      report.
+      To save a recording, press R on the dashboard or use --record FILE. With --headless, the exit
+      code is 1 if the final state hash differs from the recorded one, and `--metrics -` prints the
+      metrics instead of the report.
       """,
     run: { arguments throws(Failure) in
       let scenario = try ScenarioLoader.load(arguments.operands[0], arguments)
       guard scenario.recording?.stateHash != nil else {
         throw Failure(
           "\(arguments.operands[0]): not a recording: it has no `state_hash`; "
-            + "`clustertop run` runs any scenario")
+            + "use `clustertop run` for a scenario")
       }
       if arguments.has(.metrics) && !arguments.has(.headless) {
         throw Failure("--metrics needs --headless")

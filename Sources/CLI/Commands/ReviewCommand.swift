@@ -6,9 +6,9 @@ import Scenarios
 extension Command {
   static let review = Command(
     "review", operands: "[TOPIC]", count: 0...1,
-    "Reviews a system design topic, backing each statement with measurements",
+    "Prints a system design topic's pros and cons, backed by measurements",
     options: [.textOrJSON],
-    notes: "Without a TOPIC, it measures all of them.",
+    notes: "Without a TOPIC, all topics are reviewed.",
     run: { arguments throws(Failure) in
       var topics = Catalog.review + LessonStore.userReviewTopics()
       if let name = arguments.operands.first { topics = [try topic(name, among: topics)] }
@@ -88,7 +88,7 @@ struct MeasuredStatement: Sendable {
     }
     let notes =
       statement.caveats.map { "\($0.label): \($0.text)" }
-      + (holds == false ? ["This is not the expected result."] : [])
+      + (holds == false ? ["The measurements do not support this statement."] : [])
     return "  \(statement.sentence)\n"
       + (table.lines.map { "    \($0)\n" } + notes.map(Self.indented)).joined()
   }

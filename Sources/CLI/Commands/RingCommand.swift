@@ -6,11 +6,12 @@ import Scenarios
 
 extension Option {
   static let nodes = Option(
-    "nodes", value: "LIST|FILE", "nodes and weights, such as a,b,c=2, or a nutcracker.yml")
-  static let pool = Option("pool", value: "NAME", "the pool to use if nutcracker.yml has several")
+    "nodes", value: "LIST|FILE",
+    "nodes with optional weights, such as a,b,c=2, or a twemproxy nutcracker.yml file")
+  static let pool = Option("pool", value: "NAME", "server pool to use from nutcracker.yml")
   static let hash = Option(
     "hash", choices: KeyHash.Function.allCases.map(\.rawValue),
-    "ketama, modulo: the key hash function, as in twemproxy")
+    "key hash function for --scheme ketama or modulo, as in twemproxy")
   static let scheme = Option(
     "scheme", choices: PlacementScheme.allCases.map(\.rawValue),
     "how keys are placed (default ring)")
@@ -18,17 +19,17 @@ extension Option {
     "vnodes", value: "N", "virtual nodes per unit of weight on the ring (default 64)")
   static let keys = Option(
     "keys", value: "FILE", "keys to place, one per line; - for standard input")
-  static let replicas = Option("replicas", value: "N", "nodes listed for each key (default 3)")
-  static let join = Option("join", value: "LIST", "nodes that join; reports what moves")
-  static let leave = Option("leave", value: "LIST", "nodes that leave; reports what moves")
+  static let replicas = Option("replicas", value: "N", "replication factor (default 3)")
+  static let join = Option("join", value: "LIST", "add nodes and report how many keys move")
+  static let leave = Option("leave", value: "LIST", "remove nodes and report how many keys move")
   static let bound = Option(
     "bound", value: "C",
-    "ring: no node owns more than C times its share of the keys, such as 1.25")
+    "load bound for --scheme ring: no node exceeds C times its fair share of keys (e.g. 1.25)")
 }
 
 extension Command {
   static let ring = Command(
-    "ring", "Shows which nodes own which keys, how evenly, and what moves",
+    "ring", "Shows key placement, load balance, and the keys that move when nodes change",
     options: [
       .nodes, .pool, .scheme, .hash, .vnodes, .keys, .column, .replicas, .join, .leave, .bound,
       .textOrJSON,
@@ -40,13 +41,14 @@ extension Command {
       Nodes can also be written as in twemproxy (host:port:weight) or come from a file: either
       nutcracker.yml, which also sets how keys are placed, or a list with one node per line.
       Keys are UTF-8 and compared by their bytes. Empty lines and spaces around keys are ignored.
-      The file can also be a table with the keys in a --column. All keys are checked before anything
-      is printed. With keys,
-      --format json prints one line per key, {"key": "...", "owners": ["n2", "n3", "n1"]}. With
-      --join or --leave each line also has "owners_after", and a last line has "moves".
-      Without keys, moves are counted over \(NumberFormat.count(RingCommand.sampleSize)) generated keys.
-      --bound counts distinct keys (Mirrokni, Thorup, Zadimoghaddam): a repeated key counts once.
-      Without it, every line counts.
+      The --keys file can also be a table; --column selects its key column. All keys are validated
+      before anything is printed. With --keys, --format json prints one line per key, such as
+      {"key": "...", "owners": ["n2", "n3", "n1"]}. With --join or --leave, each line also has
+      "owners_after", and the last line has "moves".
+      Without --keys, moves are counted over \
+      \(NumberFormat.count(RingCommand.sampleSize)) generated keys.
+      --bound uses consistent hashing with bounded loads (Mirrokni et al.) and counts a repeated key
+      once. Without --bound, a key is counted every time it appears.
       """,
     run: { arguments throws(Failure) in
       var command = try RingCommand(arguments)
@@ -79,14 +81,14 @@ struct RingCommand {
       throw Failure(error.description)
     }
     if file == nil && arguments.has(.pool) {
-      throw Failure("--pool is for a nutcracker.yml; write `--nodes nutcracker.yml --pool NAME`")
+      throw Failure("--pool needs a twemproxy file, as in `--nodes nutcracker.yml --pool NAME`")
     }
     if let file { nodes = file.nodes } else { nodes = try NodeList.parse(list, .nodes) }
     scheme = arguments.text(.scheme).flatMap(PlacementScheme.init) ?? file?.scheme ?? .ring
     let takesHash = scheme == .ketama || scheme == .modulo
     if let function = arguments.text(.hash).flatMap(KeyHash.Function.init) {
       guard takesHash else {
-        throw Failure("--hash is for --scheme ketama or modulo, not \(scheme.rawValue)")
+        throw Failure("--hash needs --scheme ketama or modulo, not \(scheme.rawValue)")
       }
       hash = KeyHash(function, tag: file?.hash?.tag)
     } else {
@@ -100,7 +102,7 @@ struct RingCommand {
     isJSON = arguments.text(.textOrJSON) == "json"
     nodesAfter = try Self.change(nodes, arguments)
     if bound != nil && scheme != .ring {
-      throw Failure("--bound is for --scheme ring, not \(scheme.rawValue)")
+      throw Failure("--bound needs --scheme ring, not \(scheme.rawValue)")
     }
     if bound != nil && path == nil {
       throw Failure("--bound needs keys; give them with --keys FILE")

@@ -19,11 +19,11 @@ extension Command {
     "Shows what each single failure would cost clients, worst first",
     options: [.failure, .failureTime, .failureDuration, .seed, .set, .textOrJSON],
     notes: """
-      Each failure in the dashboard's `x` menu is tried on every node, zone, data center, cache and
-      tier, in a fork of the cluster. Failed requests, stale reads and lost writes are counted
-      relative to a baseline run without the failure. Each fork runs until the cluster has settled,
-      which gives the recovery time and the lost writes. The scenario's own actions happen only if
-      they come before --at.
+      Each failure in the dashboard's fault menu (`x`) is injected into every node, zone, data
+      center, cache and tier, each in a separate run. Failed requests, stale reads and lost writes
+      are counted relative to a baseline run without the failure. Each run continues until the
+      cluster is stable, to measure recovery time and lost writes. The scenario's own actions run
+      only if they are scheduled before --at.
       The exit code is 1 if any failure makes the scenario miss an objective.
       """,
     run: { arguments throws(Failure) in try RisksCommand(arguments).run() })
@@ -162,8 +162,8 @@ private struct RisksCommand {
     }
     if isSampled {
       lines.append(
-        "With more than \(RiskStudy.maxNodesTried) nodes, only a few nodes and zones of each kind are tried."
-      )
+        "The cluster has more than \(RiskStudy.maxNodesTried) nodes, so failures are tested on "
+          + "only a sample of its nodes and zones.")
     }
     for (before, heading) in [(true, "Both runs include"), (false, "Neither run includes")] {
       let actions = plannedActions(before: before).map {
@@ -173,7 +173,7 @@ private struct RisksCommand {
     }
     lines += [
       "", table.text,
-      "outcome: how soon requests stop failing or stalling while the failure lasts",
+      "outcome: time until requests stop failing or stalling, with the fault still in place",
     ]
     return (lines + missed).map { $0 + "\n" }.joined()
   }
@@ -182,7 +182,7 @@ private struct RisksCommand {
   private func missedObjectives(_ risks: [Risk], inBaseline: [Condition]) -> [String] {
     scenario.objectives.compactMap { objective in
       guard !inBaseline.contains(objective) else {
-        return "objective missed without a failure: \(objective.text)"
+        return "objective missed even without a failure: \(objective.text)"
       }
       let causes = risks.filter { $0.cost!.missedObjectives.contains(objective) }.map(\.text)
       return causes.isEmpty ? nil : "objective missed with \(Self.list(causes)): \(objective.text)"

@@ -20,15 +20,15 @@ extension Option {
 extension Command {
   static let run = Command(
     "run", operands: "SCENARIO", count: 1...1,
-    "Runs a scenario without a screen and prints a report",
+    "Runs a scenario headless and prints a report",
     options: [.length, .seed, .set, .textOrJSON, .history, .events, .metrics, .trace],
     notes: """
       SCENARIO is a file, - for standard input, or a name that `clustertop scenarios` lists.
-      FILE is written atomically. - or /dev/stdout means standard output, which
-      replaces the report; only one option can use it (a file called - is ./-). Pipes and devices
-      are written during the run.
-      The exit code is 1 if the scenario has objectives and missed one. Objectives are checked at the
-      scenario's end: with a shorter --for, those not met yet are reported as not judged.
+      Regular files are written atomically; pipes and devices are written during the run. If FILE
+      is `-` or /dev/stdout, that output is printed instead of the report. Only one option can use
+      standard output. For a file named `-`, write `./-`.
+      The exit code is 1 if the scenario misses an objective. Objectives are checked when the
+      scenario ends. If --for stops the run earlier, unmet objectives are reported as "not judged".
       """,
     run: { arguments throws(Failure) in try RunCommand(arguments).run() })
 }
@@ -158,7 +158,7 @@ private struct RunFiles: ~Copyable {
       simulation.recordsRefused + (historyName == nil ? 0 : simulation.historyRefused)
     if rejected > 0 {
       throw Failure(
-        "too many lines of history, events or trace at once; lower workload.rate")
+        "the buffer for --history, --events or --trace overflowed; lower workload.rate")
     }
     try history?.finish()
     try events?.finish()

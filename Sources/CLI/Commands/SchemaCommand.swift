@@ -6,8 +6,8 @@ extension Command {
     options: [],
     notes: """
       With the schema, an editor completes and explains fields, and marks mistakes as you type.
-      Save it with `clustertop schema > clustertop.schema.json`. In an editor that uses the YAML
-      language server, then begin a file with this line:
+      Save it with `clustertop schema > clustertop.schema.json`. Then, if your editor uses the YAML
+      language server, begin each file with this line:
         # yaml-language-server: $schema=clustertop.schema.json
       """,
     run: { _ throws(Failure) in

@@ -50,8 +50,8 @@ extension Command {
       "swarm", "Runs random settings and faults, heals everything, and checks the invariants",
       options: [.seeds, .jobs],
       notes: """
-        Each seed is a run. A run that violates an invariant is printed with its settings and actions, and
-        the exit code is 1. `swift run Trials` has more such searches.
+        Each seed produces one run. A run that violates an invariant is printed with its settings
+        and actions, and the exit code is 1. `swift run Trials` offers more randomized tests.
         """,
       run: { arguments throws(Failure) in
         let range: ClosedRange<UInt64>
@@ -102,9 +102,10 @@ private struct SwarmTally {
     return """
       \(runs.count) runs, \(failed) failed
       \(sum(\.operations)) operations, \(sum(\.events)) events, state \(hash.hex)
-      no loss expected in \(runs.count(where: \.claimsNoLoss)) runs, \
-      linearizability in \(runs.count(where: \.claimsLinearizable))
-      \(sum(\.lostWrites)) acknowledged writes lost in \(runs.count { $0.lostWrites > 0 }) runs that allow loss
+      no lost writes expected in \(runs.count(where: \.claimsNoLoss)) runs, \
+      linearizability expected in \(runs.count(where: \.claimsLinearizable))
+      \(sum(\.lostWrites)) acknowledged writes lost in \(runs.count { $0.lostWrites > 0 }) runs \
+      whose settings allow data loss
 
       """
   }

@@ -7,7 +7,7 @@ extension Option {
   static let seeds = Option("seeds", value: "A-B", "seeds to run, such as 1-1000")
   static let vary = Option(
     "vary", value: "PATH=V1,V2", isRepeatable: true,
-    "values of a setting; repeatable, to run every combination")
+    "values to try for a setting; repeat the option to run every combination")
   static let jobs = Option(
     "jobs", value: "J", "parallel runs (default: the number of cores)")
   static let shard = Option(
@@ -17,11 +17,12 @@ extension Option {
 extension Command {
   static let sweep = Command(
     "sweep", operands: "SCENARIO", count: 1...1,
-    "Runs many seeds and settings, and prints each run and the means as JSON Lines",
+    "Runs a scenario across seeds and settings, and prints the results as JSON Lines",
     options: [.seeds, .vary, .set, .length, .jobs, .shard],
     notes: """
-      Each run is a line of JSON. The last lines have the means with confidence intervals. The order
-      of the lines doesn't depend on --jobs. A shard ends with a line that `clustertop merge` needs.
+      Each run prints one line of JSON. The last lines give each metric's mean and confidence
+      interval. The order of the lines doesn't depend on --jobs. With --shard, the output ends with
+      a line that `clustertop merge` needs.
       The exit code is 1 if a run missed an objective.
       """,
     run: { arguments throws(Failure) in
@@ -58,8 +59,8 @@ extension Command {
 
   static let merge = Command(
     "merge", operands: "FILE...", count: 1...100_000,
-    "Merges the shards of a sweep into the output of the whole sweep", options: [],
-    notes: "Name all shards of the sweep, each once, in any order.",
+    "Merges the output files of `sweep --shard` into one result", options: [],
+    notes: "List each shard's output file exactly once, in any order.",
     run: { arguments throws(Failure) in
       var merge = SweepMerge()
       for file in arguments.operands {
@@ -95,7 +96,7 @@ extension Command {
       // as a device.
       guard bytes[0] == UInt8(ascii: "{"), bytes.count - start <= lineLimit else {
         throw Failure(
-          "\(file):\(bytes[0] == UInt8(ascii: "{") ? line : 1):1: is not a line of a sweep; "
+          "\(file):\(bytes[0] == UInt8(ascii: "{") ? line : 1):1: not sweep output; "
             + "expected a JSON object of at most \(lineLimit) bytes")
       }
     }

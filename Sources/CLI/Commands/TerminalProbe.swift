@@ -55,7 +55,7 @@ struct TerminalProbe {
         : "standard input is not a terminal, so the dashboard would not start")
     pair(
       "size",
-      size.map { "\($0.columns) columns, \($0.rows) rows; all panels fit from 80 by 24" }
+      size.map { "\($0.columns) columns, \($0.rows) rows; 80x24 or larger fits all panels" }
         ?? "unknown")
     pair(
       "TERM",
@@ -67,7 +67,7 @@ struct TerminalProbe {
     pair(
       "mouse",
       environment.hasXtermModes
-        ? "clicks and wheel; m or --no-mouse turns the mouse off" : "probably none")
+        ? "clicks and wheel; m or --no-mouse turns the mouse off" : "probably not supported")
     pair(
       "theme",
       "\(theme.name)\(theme.path.map { " (\($0))" } ?? ""), \(theme.theme.variant.rawValue)")
@@ -77,10 +77,10 @@ struct TerminalProbe {
     let meaning =
       switch environment.effectiveDepth {
       case .mono: "none: because of NO_COLOR, --color mono or the terminal"
-      case .eight: "8, according to TERM; set another TERM if the terminal can do more"
+      case .eight: "8, according to TERM; set another TERM if the terminal supports more"
       case .sixteen: "16, because of --color 16 or TERM"
-      case .indexed: "256; try --color rgb if the terminal can do more"
-      case .direct: "24 bits; try --color 256 if the second ramp is not smooth"
+      case .indexed: "256; try --color rgb if the terminal supports more"
+      case .direct: "24-bit; try --color 256 if the rgb gradient below is not smooth"
       }
     pair("colors", meaning)
     guard depth > .mono else { return }

@@ -4,15 +4,17 @@ import Scenarios
 extension Command {
   static let verifyLessons = Command(
     "verify-lessons", operands: "[ID|FILE|TOPIC...]", count: 0...1000,
-    "Tests lessons and statements: the right action must reach each goal, and wrong ones must not",
+    "Tests that lessons can be solved and that review statements match measurements",
     options: [],
     notes: """
-      Without an ID, it tests all built-in lessons and statements. For each step and statement it
-      prints what was measured over several seeds: median [lowest .. highest]. It also tries the
-      keys in the footer, both before the right action and in place of it, and a 40s wait before it.
-      A prediction that teaches little gets a warning. The two runs that a statement compares may
-      differ in only one way, unless the statement declares more in `varies`. The exit code is 1 if
-      a lesson or statement fails.
+      Without an ID, all built-in lessons and review statements are tested. Measurements over
+      several seeds are printed as median [lowest .. highest].
+      In each lesson step, the solution must reach the goal and wrong actions must not. Each key
+      shown in the dashboard's footer is tried both before the solution and instead of it. The
+      solution is also tried after a 40s wait. A prediction question gets a warning if it is trivial
+      or can't be answered reliably.
+      The two runs that a review statement compares may have only one difference, unless `varies`
+      lists more. The exit code is 1 if a lesson or review statement fails.
       """,
     run: { arguments throws(Failure) in
       var scenarios: [(id: String, scenario: Scenario)] = []
@@ -94,7 +96,8 @@ extension Command {
       if !trial.undeclared.isEmpty {
         let names = trial.differences.map(\.name).joined(separator: ", ")
         text +=
-          "  FAIL the sides differ in more than one way; keep one difference, or declare them all: `varies: [\(names)]`\n"
+          "  FAIL the compared runs differ in more than one way; keep one difference, "
+          + "or declare them all: `varies: [\(names)]`\n"
       }
       return (holds, text)
     } catch { return (false, "\(name): DOES NOT HOLD\n  FAIL \(error.message)\n") }

@@ -16,7 +16,7 @@ extension InputFile {
       guard let history = Self.history(in: path) else {
         throw Failure("\(path): is a folder, not a file")
       }
-      throw Failure("\(path): is a folder; its history is \(history)")
+      throw Failure("\(path): is a folder; use the history file \(history)")
     }
     let name = path.split(separator: "/").last.map(String.init) ?? ""
     if ["results.edn", "test.jepsen", "test.fressian"].contains(name) {

@@ -6,7 +6,7 @@ import Platform
 extension Option {
   static let column = Option(
     "column", value: "NAME",
-    "column with the keys, by name or number, if the file is a table; 0 for whole lines")
+    "name or number of the key column in a table; 0 uses each whole line as a key")
 }
 
 /// Reads a file of cache or database keys with `KeyReader`, and shows a progress bar meanwhile.
@@ -65,7 +65,7 @@ struct KeyFile: ~Copyable {
       guard count < CacheTrace.limit, trace.peakBytes < memory else {
         let reason = count < CacheTrace.limit ? "which is all that fits in memory" : "the limit"
         throw Failure(
-          "\(name): has more than \(counted(count, "request")), \(reason); keep the first ones "
+          "\(name): has more than \(counted(count, "request")), \(reason); shorten the file "
             + "with `head`")
       }
       trace.append(key)

@@ -9,7 +9,7 @@ struct SpoolFile: ~Copyable {
   /// - Parameter name: The name of the input, for use in error messages.
   init(of name: String) throws(Failure) {
     let folder = Environment.variable("TMPDIR") ?? "/tmp"
-    let what = "\(name): can't be stored in \(folder) while it is checked"
+    let what = "\(name): can't write a temporary copy to \(folder)"
     do { file = try .temporary(in: folder) } catch { throw Failure(what, error) }
     self.what = what
   }

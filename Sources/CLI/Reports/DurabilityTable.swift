@@ -30,7 +30,7 @@ struct DurabilityTable {
       throw Failure("database error: \(error)")
     }
     let (trials, failures, count) = (rows, failures, rows.count * failures)
-    var bar = ProgressBar("cutting the power")
+    var bar = ProgressBar("simulating power failures")
     defer { bar.clear() }
     var done = 0
     try WorkerPool.run(
@@ -80,17 +80,20 @@ struct DurabilityTable {
     }
     return table.text + """
 
-      lost: share of acknowledged transfers that were lost. max lost: the most lost in one failure.
-      partial, corrupt: how many of \(failures) power failures left money missing, or a file that
-      SQLite can't read. A disk either forgets all writes since the last sync, or reorders them and
-      tears some.
+      lost: share of acknowledged transfers that were lost.
+      max lost: the most transfers lost in one power failure.
+      partial: how many of \(failures) power failures left a transfer partly applied.
+      corrupt: how many left a database file that SQLite can't read.
+      disk: "forgets" loses all writes since the last sync; "reorders" persists them out of order,
+      with some torn writes.
 
-      WAL with NORMAL syncs only at a checkpoint, here about every 33 transfers. Whatever
-      came later is lost. The power fails after 170 transfers on average; if it fails less often,
-      the same loss is a smaller share.
+      In WAL mode, synchronous=NORMAL syncs only at checkpoints, here about every 33 transfers.
+      Transfers after the last checkpoint are lost. The power fails after 170 transfers on average;
+      rarer failures would lose a smaller share of all transfers.
 
-      A rollback journal is deleted to commit. FULL doesn't sync that deletion, so a power failure
-      right after it undoes the last transfer. EXTRA syncs the deletion too.
+      With a rollback journal, SQLite commits by deleting the journal file. synchronous=FULL doesn't
+      sync that deletion, so a power failure right after a commit rolls back the last transfer.
+      synchronous=EXTRA syncs the deletion too.
 
       """
   }

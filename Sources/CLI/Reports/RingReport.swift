@@ -48,7 +48,7 @@ struct RingReport {
     text += isSample ? ", shares of the whole key space\n\n" : ", \(keysText)\n\n"
     text += table.text
     if let spread {
-      text += "\nspread of share / target: standard deviation \(formatted(spread.deviation))"
+      text += "\nratio of actual to target share: standard deviation \(formatted(spread.deviation))"
       if let expectedDeviation { text += " (expected \(formatted(expectedDeviation)))" }
       text += ", largest \(formatted(spread.largest))\n"
     }
@@ -62,8 +62,8 @@ struct RingReport {
       return ""
     }
     return """
-      \(hash.function.rawValue) has only \(hash.valueCount) values in twemproxy, and ketama spreads \
-      the nodes over 4294967296 values; use crc32a or modulo
+      \(hash.function.rawValue) has only \(hash.valueCount) values in twemproxy, but the ketama \
+      ring has 2^32, so nearly all keys go to one node; use --hash crc32a or --scheme modulo
 
       """
   }

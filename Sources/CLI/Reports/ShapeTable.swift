@@ -44,14 +44,14 @@ enum ShapeTable {
       table.append([steps, found, followed].map(NumberFormat.count))
     }
     text += "Among a million users with 50 friends each:\n" + table.text + "\n"
-    text += "When to use which:\n"
+    text += "When to use each data model:\n"
     text += HelpText.table(shapes.map { ([type(of: $0).name], type(of: $0).useCases) })
     try Descriptor.print(
       text + """
 
-        5,000 users with 10 friends and 10 posts each. A random read takes 100µs, each 4 kB after
-        it 10µs, and each request that needs the previous answer (a hop) 0.5ms. A key-value store
-        sends everything it reads, at 1 Gbit/s.
+        The data set has 5,000 users with 10 friends and 10 posts each. A random read takes 100µs,
+        plus 10µs for each further 4 kB. Each sequential round trip (hop) takes 0.5ms. A key-value
+        store sends everything it reads to the client, at 1 Gbit/s.
 
         """)
     return ExitCode.success

@@ -23,7 +23,7 @@ struct StorageTable {
   private static let growth = Section(
     title: "A table of 125-byte rows on 4 kB pages",
     keys: ["rows", "pages", "levels", "scan_cost", "scan_cost_with_filter"],
-    headings: ["rows", "pages", "levels", "scan", "with a filter"],
+    headings: ["rows", "pages", "levels", "scan cost", "filtered scan cost"],
     rows: [1_000_000, 100_000, 10_000, 1000, 100].reversed().map { rows in
       {
         let table = try TableStudy(rows: rows)
@@ -35,7 +35,7 @@ struct StorageTable {
     })
 
   private static let memory = Section(
-    title: "Reading by key, 100,000 rows",
+    title: "Lookups by key in a table of 100,000 rows",
     keys: ["memory_pages", "pages_read"], headings: ["pages in the cache", "pages read per query"],
     rows: [500, 1000, 2000, 3000].map { pages in
       {
@@ -45,7 +45,7 @@ struct StorageTable {
     })
 
   private static let indexes = Section(
-    title: "Inserting a row with its own commit", keys: ["indexes", "writes"],
+    title: "Inserting one row per transaction", keys: ["indexes", "writes"],
     headings: ["indexes", "pages written"],
     rows: (0...4).map { indexes in
       {
@@ -54,7 +54,7 @@ struct StorageTable {
     })
 
   private static let changes = Section(
-    title: "Single-row updates, 100,000 rows: bytes written and stored per byte of data",
+    title: "Write and space amplification of single-row updates in a table of 100,000 rows",
     keys: ["store", "log", "table", "space"], headings: ["store", "log", "table", "space"],
     rows: [
       {
@@ -119,9 +119,10 @@ struct StorageTable {
       text += section.title + "\n" + table.text + "\n"
     }
     return text + """
-      scan: PostgreSQL's planner cost: 1 per page, 0.01 per row and 0.0025 more per row
-      with a filter. A B-tree writes a whole page for each changed row, first to its log. A
-      log-structured store writes the row, and again whenever it merges a level into the next one.
+      Scan cost is in PostgreSQL planner units: 1 per page, 0.01 per row, and another 0.0025 per
+      row with a filter. Amplification is bytes written or stored per byte of data. For each changed
+      row, a B-tree writes a whole page, first to its write-ahead log and then to the table. A
+      log-structured store writes only the row, but rewrites it at each compaction.
 
       """
   }

@@ -33,7 +33,8 @@ final class AsciicastTerminal: Terminal {
       let kept = file.truncateToCompleteLines()
       try file.finish()
       if let failure {
-        throw Failure("\(failure.message); the film ends early, after \(counted(kept, "line"))")
+        throw Failure(
+          "\(failure.message); the screen recording is truncated after \(counted(kept, "line"))")
       }
     }
   }

@@ -20,7 +20,8 @@ extension DashboardSession {
   /// that no other action can reverse.
   mutating func undoByRewinding(_ record: UndoRecord) {
     guard timeline.rewind(record.action, at: record.at) else {
-      state.message = Message(.error, "\(record.action.text) was done in the other fork")
+      state.message = Message(
+        .error, "can't undo \(record.action.text): it was done in the other fork")
       return
     }
     didFork(

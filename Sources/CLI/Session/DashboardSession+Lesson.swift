@@ -194,7 +194,7 @@ extension DashboardSession {
       AppReducer.stepBegan(&state)
       guard activeLesson.runner.stepsDone < steps, activeLesson.startSolution(&timeline) else {
         if activeLesson.runner.lesson.isGrowth {
-          state.message = Message(.note, "You continue with the lesson's own architecture.")
+          state.message = Message(.note, "Continuing with the lesson's reference architecture.")
         }
         if activeLesson.runner.stage == .done { state.overlays = [Overlay(.lessonEnd)] }
         return true

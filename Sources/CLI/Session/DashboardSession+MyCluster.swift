@@ -64,7 +64,7 @@ extension DashboardSession {
       state.message = Message(
         .note,
         failure.text
-          + " at \(StepText.clock(ResilienceTrial.faultTime)). O, then My own cluster, goes back."
+          + " at \(StepText.clock(ResilienceTrial.faultTime)). To return: O, then My own cluster."
       )
     } catch { state.message = Message(.error, error.message) }
   }

@@ -186,7 +186,8 @@ struct DashboardSession {
       finishPendingWork { Clock.wall - start < 1_000_000_000 }
       if isBusy {
         if let destination = timeline.destination {
-          state.message = Message(.note, "still seeking to \(destination); End stops there")
+          state.message = Message(
+            .note, "still seeking to \(destination); End jumps to the latest time")
         }
         return
       }

@@ -34,7 +34,7 @@ extension DashboardSession {
     case .switchFork:
       guard timeline.continueSeekingOtherFork(while: mayContinue) else {
         return wait(
-          longTask, "Running the other fork up to this time", timeline.savedForks[0].timeline)
+          longTask, "Catching up the other fork", timeline.savedForks[0].timeline)
       }
       switchFork()
     case .compare(var forks):

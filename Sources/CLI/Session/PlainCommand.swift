@@ -17,26 +17,26 @@ enum PlainCommand: String, CaseIterable {
 
   private var meaning: String {
     switch self {
-    case .run: "let time pass, such as 10s; Enter alone: one second"
-    case .back: "go back in time; a change there forks the run"
-    case .step: "run one event"
+    case .run: "advance the simulation by TIME, such as 10s; an empty line advances it by 1s"
+    case .back: "rewind by TIME; making a change after rewinding forks the run"
+    case .step: "process the next simulation event"
     case .status: "the state of the cluster"
-    case .nodes: "one sentence per node: its observed and actual state"
+    case .nodes: "each node's actual state, and its state as the observer node sees it"
     case .faults: "a numbered list of faults and changes to choose from"
     case .settings: "settings whose names contain PART, with their values"
     case .lessons: "a numbered list of lessons to choose from"
-    case .lesson: "what the lesson wants you to do now"
+    case .lesson: "the instructions for the current lesson step"
     case .hint: "the lesson's hint"
     case .answer: "your prediction, if the lesson asks for a number"
     case .skip: "continue without a prediction"
     case .help: "this list"
-    case .quit: "quit; the end of the input does the same"
+    case .quit: "exit the program, as does end of input (Ctrl-D)"
     }
   }
 
   static var sentences: [String] {
     allCases.map { "\($0.form): \($0.meaning)." } + [
-      "Anything else is an action, as at the dashboard's prompt: kill n3, set storage.r 1, "
+      "Any other input is run as an action, for example: kill n3, set storage.r 1, "
         + "read user:1 via west."
     ]
   }

@@ -59,7 +59,9 @@ extension PlainSession {
     switch menu {
     case .none:
       if activeLesson?.runner.stage == .asking { return try answer("\(number)") }
-      try printLines(["There is no list to choose \(number) from; type faults or lessons."])
+      try printLines([
+        "There is no list to choose \(number) from; type `faults` or `lessons` to open one."
+      ])
     case .actions(let starts):
       guard let start = try entry(number, of: starts) else { return }
       try complete(with: start)
@@ -83,7 +85,7 @@ extension PlainSession {
     let choices = ActionGrammar.completions(for: start + " ", names: names)
     guard !choices.isEmpty else {
       let form = FaultCatalog.find(String(start.prefix { $0 != " " }))?.syntax ?? start
-      return try printLines(["Type it in full: \(form)."])
+      return try printLines(["Type the complete action: \(form)."])
     }
     menu = .actions(choices.map(\.line))
     try printMenu(choices.map { $0.meaning.isEmpty ? $0.text : "\($0.text), \($0.meaning)" })
@@ -104,7 +106,7 @@ extension PlainSession {
 
   func printLesson() throws(Failure) {
     guard let lesson = activeLesson?.runner else {
-      return try printLines(["No lesson is running; type lessons."])
+      return try printLines(["No lesson is running; type `lessons` to choose one."])
     }
     try printLines(
       (lesson.stepIndex == 0 ? [PlainText.sentence(lesson.lesson.title)] : [])
@@ -116,7 +118,7 @@ extension PlainSession {
     guard let runner = activeLesson?.runner, runner.stage == .asking,
       let asked = runner.step?.predict
     else {
-      return try printLines(["There is no question now."])
+      return try printLines(["There is no question to answer."])
     }
     guard let prediction = asked.answer(from: text) else {
       return try printLines(["That is not a valid answer."] + PlainText.lesson(runner))
@@ -126,7 +128,7 @@ extension PlainSession {
 
   mutating func predict(_ prediction: PredictionAnswer) throws(Failure) {
     guard activeLesson?.runner.stage == .asking else {
-      return try printLines(["There is no question now."])
+      return try printLines(["There is no question to answer."])
     }
     activeLesson?.runner.predict(prediction)
     try updateLesson()

@@ -48,7 +48,7 @@ struct PlainSession {
     } else {
       try printLines(["\(scenario.name). \(scenario.about)"] + PlainText.status(scene()))
     }
-    try printLines(["Type help for the commands, or Enter to let one second pass."])
+    try printLines(["Type help to list the commands, or press Enter to advance one second."])
     if listsLessons { try openLessons() }
     var typed = TypedLines()
     while true {
@@ -67,7 +67,7 @@ struct PlainSession {
     guard let first = words.first else {
       if menu.isOpen {
         menu = .none
-        try printLines(["Left the list."])
+        try printLines(["List closed."])
       } else {
         try advance(Self.defaultLength)
       }
@@ -108,7 +108,7 @@ struct PlainSession {
     case .settings: try printLines(Self.settings(rest, timeline.simulation.settings))
     case .lessons: try openLessons()
     case .lesson: try printLesson()
-    case .hint: try printLines([activeLesson?.runner.step?.hint ?? "There is no hint now."])
+    case .hint: try printLines([activeLesson?.runner.step?.hint ?? "No hint is available."])
     case .answer: try answer(rest)
     case .skip: try predict(.skipped)
     case .help: try printLines(PlainCommand.sentences)
@@ -124,7 +124,7 @@ struct PlainSession {
     switch SimDuration.parse(text) {
     case .success(let span) where span <= Scenario.maxDuration: return span
     case .success:
-      try printLines(["At most \(Scenario.maxDuration) at a time."])
+      try printLines(["The duration must be at most \(Scenario.maxDuration)."])
     case .failure(let problem): try printLines([Sanitized.line("\(problem)")])
     }
     return nil
@@ -156,7 +156,7 @@ extension PlainSession {
   /// done.
   private mutating func advance(_ span: SimDuration) throws(Failure) {
     if activeLesson?.runner.stage == .asking {
-      return try printLines(["Time is stopped until you make a prediction."])
+      return try printLines(["The simulation is paused until you make a prediction."])
     }
     let end = timeline.simulation.now + span
     let (steps, stage) = (activeLesson?.runner.stepIndex, activeLesson?.runner.stage)

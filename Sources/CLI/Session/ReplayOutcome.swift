@@ -15,10 +15,10 @@ struct ReplayOutcome {
 
   var text: String {
     if differs, isFromAnotherVersion {
-      return "recorded with another version: the simulation has changed, so the end differs"
+      return "recorded with another version of clustertop, so the final state differs"
         + (rejected.map { " (rejected: \($0))" } ?? "")
     }
-    if let rejected { return "the replay differs from the recording: rejected: \(rejected)" }
+    if let rejected { return "the replay differs from the recording: rejected action \(rejected)" }
     guard let recorded else { return "end of the recording; it has no state hash" }
     return matches
       ? "end of the recording: state hash \(reached) matches"

@@ -15,7 +15,7 @@ struct SessionRecording {
       throw Failure(error.description)
     }
     let isComplete = timeline.actionCount <= maxActions
-    note = isComplete ? nil : "it ends after \(maxActions) actions, the limit for one file"
+    note = isComplete ? nil : "truncated after \(maxActions) actions, the limit for one recording"
   }
 
   /// Writes the recording to `path`. If that fails, saves it in the state folder as `name` instead,

@@ -61,7 +61,7 @@ package enum ExitCode {
     (
       "1", "A check failed: an objective was missed, a lesson failed, or a history is inconsistent."
     ),
-    ("2", "The input is invalid. One line says where and what was expected."),
-    ("129, 130, 143", "Ended by a hangup, an interrupt or a termination signal."),
+    ("2", "The input is invalid. The error message gives the location and the expected input."),
+    ("129, 130, 143", "Terminated by SIGHUP, SIGINT or SIGTERM, respectively."),
   ]
 }

@@ -41,7 +41,7 @@ enum StateFolder {
     // Write only to a regular file. Writing to a pipe would block until another process opened the
     // pipe for reading.
     guard case .regular = try OutputTarget(file).kind else {
-      throw Failure("can't save: \(file) is not a file")
+      throw Failure("can't save: \(file) is not a regular file")
     }
     try OutputFile.replace(file, with: text)
     return file

@@ -199,7 +199,7 @@ extension Distribution: CustomStringConvertible {
     guard let number = Double(isPercent ? String(words[1].dropLast()) : words[1]),
       case let share = isPercent ? number / 100 : number, share > 0, share < 1
     else {
-      throw ParseError("`\(words[1])` is not a share between 0 and 1", expected: form)
+      throw ParseError("`\(words[1])` is not a probability between 0 and 1", expected: form)
     }
     return Distribution(
       share, try shape(Array(words[2..<max(2, elseIndex)])),
@@ -244,7 +244,7 @@ extension Distribution: CustomStringConvertible {
         throw ParseError("`\(words[0])` is not a distribution", expected: Distribution.allForms)
       }
       guard position == words.count else {
-        throw ParseError("`\(words[position])` is one word too many", expected: form)
+        throw ParseError("unexpected extra word `\(words[position])`", expected: form)
       }
       return result
     }
@@ -278,7 +278,7 @@ extension Distribution: CustomStringConvertible {
       let text = try word()
       guard let value = Double(text), range.contains(value) else {
         throw ParseError(
-          "`\(text)` is not valid",
+          "`\(text)` is not a valid parameter",
           expected: "\(what) from \(range.lowerBound) to \(range.upperBound)")
       }
       return value

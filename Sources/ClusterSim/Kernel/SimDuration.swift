@@ -106,7 +106,7 @@ extension SimDuration {
   ) -> Result<SimDuration, ParseError> {
     let parts = number.split(separator: ".", omittingEmptySubsequences: false)
     let tooFine = ParseError(
-      "`\(text)` is finer than a nanosecond", expected: "no digits below a nanosecond")
+      "`\(text)` is finer than a nanosecond", expected: "a whole number of nanoseconds")
     guard parts.count <= 2, parts.allSatisfy({ !$0.isEmpty }) else {
       return .failure(ParseError("`\(text)` is not a duration", expected: grammar))
     }
@@ -132,7 +132,7 @@ extension SimDuration {
   }
 
   private static func tooLong(_ text: some StringProtocol) -> ParseError {
-    ParseError("`\(text)` is too long", expected: "less than 292 years")
+    ParseError("`\(text)` is too long", expected: "a duration under 292 years")
   }
 
 }

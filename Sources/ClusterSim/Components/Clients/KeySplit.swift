@@ -39,7 +39,8 @@ extension Clients {
       throw ActionError("\(key) is already a subkey of a split key")
     }
     guard world.keys.count + count <= KeyTable.limit else {
-      throw ActionError("the limit is \(NumberFormat.count(KeyTable.limit)) keys")
+      throw ActionError(
+        "the split would exceed the limit of \(NumberFormat.count(KeyTable.limit)) keys")
     }
     world.note(source, action.text)
     splits = others

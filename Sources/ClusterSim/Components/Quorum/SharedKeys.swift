@@ -35,7 +35,7 @@ struct SharedKeys {
       let list = replicasOf(key)
       precondition(
         list.count == replicationFactor,
-        "a key with \(list.count) replicas, not \(replicationFactor)")
+        "a key has \(list.count) replicas, but the replication factor is \(replicationFactor)")
       for replica in list { replicas.append(replica.rawValue) }
     }
     let inOrder = (0..<UInt32(hashes.count)).sorted {

@@ -123,7 +123,7 @@ extension RingMoves {
         .ring,
         "placed by \(world.placement.scheme.rawValue), \(counted(move.total, "key replica")) moved")
     case .reshard:
-      world.note(.ring, "the range was split, \(counted(move.total, "key replica")) moved")
+      world.note(.ring, "a key range was split, \(counted(move.total, "key replica")) moved")
     }
     world.chooseCoordinators()
     world.topologyChanged()

@@ -116,12 +116,12 @@ extension GroupEngine {
     // servers in a group.
     let limit = RaftNode.maxServers
     for (group, hosts) in layout.enumerated() {
-      if hosts.count + extra > limit { return "a group can have at most \(limit) servers" }
+      if hosts.count + extra > limit { return "a replica group can have at most \(limit) servers" }
       guard group < servers.groups.count else { continue }
       let added = hosts.count { servers.server(of: group, on: $0) == nil } + extra
       guard added > 0, servers.groups[group].count + added > limit else { continue }
       guard Self.reusesSlots else {
-        return "a \(Self.record.name) group can have at most \(limit) servers over its lifetime"
+        return "a \(Self.record.name) group can have at most \(limit) servers, counting former ones"
       }
       // Stay two servers below the limit. The members may keep referring to two former leaders
       // indefinitely, so the slots of those leaders can't be reused.
@@ -178,7 +178,7 @@ extension GroupServers {
   func removalError(staying: Int) -> String? {
     let size = layout.map(\.count).max() ?? 0
     return staying < size
-      ? "a group needs \(size) servers on different nodes; add a node first" : nil
+      ? "a replica group needs \(size) different nodes; add a node first" : nil
   }
 
   // MARK: Progress of new servers

@@ -10,13 +10,13 @@ extension GroupEngine {
   ) throws(ActionError) {
     let shard = try world.chosenShard(number)
     guard servers.moves.current?.shard != shard else {
-      throw ActionError("shard \(shard + 1) is being moved")
+      throw ActionError("can't split shard \(shard + 1) while it is being moved")
     }
     guard world.sharded!.directory.shards.count < ShardedKeys.limit else {
-      throw ActionError("there are already \(ShardedKeys.limit) shards, the limit")
+      throw ActionError("the limit of \(ShardedKeys.limit) shards has been reached")
     }
     guard let upper = world.sharded!.split(shard, world.keys) else {
-      throw ActionError("shard \(shard + 1) has fewer than two keys")
+      throw ActionError("can't split shard \(shard + 1): it has fewer than two keys")
     }
     world.note(who, action.text)
     noteSplit(of: shard, upper: upper, &servers, &world)
@@ -197,7 +197,7 @@ extension World {
     let count = sharded.directory.shards.count
     if let number {
       guard (1...count).contains(number) else {
-        throw ActionError("the shard must be from 1 to \(count)")
+        throw ActionError("the shard number must be from 1 to \(count)")
       }
       return number - 1
     }
@@ -209,10 +209,10 @@ extension World {
 
   fileprivate func targetGroup(_ number: Int?, not source: Int) throws(ActionError) -> Int {
     let count = sharded!.directory.groups
-    guard count > 1 else { throw ActionError("there is only one group") }
+    guard count > 1 else { throw ActionError("there is no other replica group to move to") }
     if let number {
       guard (1...count).contains(number) else {
-        throw ActionError("the group must be from 1 to \(count)")
+        throw ActionError("the group number must be from 1 to \(count)")
       }
       guard number - 1 != source else { throw ActionError("the shard is already in that group") }
       return number - 1
@@ -243,7 +243,7 @@ extension World {
     let waited = move.writesWaited.map { "; writes waited \($0.rough)" } ?? ""
     note(
       .storage,
-      "shard \(move.shard) is in group \(move.to): \(counted(move.keys, "key")) in "
+      "shard \(move.shard) moved to group \(move.to): \(counted(move.keys, "key")) in "
         + "\((move.endedAt! - move.beganAt).rough)\(waited)")
   }
 }

@@ -57,7 +57,7 @@ extension MessageKind {
     case .clientQuery: ("multi-key read", false)
     case .ping, .probe, .swimPing, .swimPingReq: ("ping", false)
     case .pong, .probeReply, .swimAck: ("ping ack", false)
-    case .swimNack: ("nack: also unreachable from here", false)
+    case .swimNack: ("nack: indirect ping failed", false)
     case .gossip: ("heartbeats", false)
     case .confirmRequest: ("confirm suspicion", false)
     case .confirmReply: ("last known status", false)

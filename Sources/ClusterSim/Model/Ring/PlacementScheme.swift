@@ -6,12 +6,12 @@ public enum PlacementScheme: String, CaseIterable, Sendable {
   /// A one-line description for the screen.
   public var meaning: String {
     switch self {
-    case .ring: "the first virtual node clockwise, by SHA-1 (Karger et al. 1997, Dynamo)"
-    case .ketama: "as in libketama, by MD5: 160 points per node at equal weights"
+    case .ring: "consistent hashing with virtual nodes and SHA-1 (Karger et al. 1997, Dynamo)"
+    case .ketama: "libketama's consistent hashing: MD5, 160 points per node at equal weights"
     case .modulo: "the key's hash modulo the number of nodes"
     case .range: "equal ranges of the sorted keys, or of the whole key space if no keys are given"
     case .jump: "jump consistent hash (Lamping and Veach 2014)"
-    case .rendezvous: "the node with the highest score for the key (Thaler and Ravishankar 1998)"
+    case .rendezvous: "highest random weight hashing (Thaler and Ravishankar 1998)"
     case .maglev: "a 65,537-entry lookup table that nodes fill in turn (Eisenbud et al. 2016)"
     }
   }
@@ -78,7 +78,7 @@ public struct Placement: Sendable {
       let total = nodes.reduce(0) { $0 + $1.weight } * virtualNodes
       guard total <= Self.virtualNodeLimit else {
         throw ParseError(
-          "\(total) virtual nodes", expected: "no more than \(Self.virtualNodeLimit)")
+          "too many virtual nodes (\(total))", expected: "no more than \(Self.virtualNodeLimit)")
       }
       table = RingPlacement(nodes, virtualNodes: virtualNodes)
     case .ketama: table = KetamaPlacement(nodes, hash: hash)
@@ -93,7 +93,8 @@ public struct Placement: Sendable {
     case .rendezvous: table = RendezvousPlacement(nodes)
     case .maglev:
       guard nodes.count <= 5000 else {
-        throw ParseError("\(nodes.count) nodes for maglev", expected: "no more than 5000")
+        throw ParseError(
+          "too many nodes for maglev (\(nodes.count))", expected: "no more than 5000")
       }
       table = MaglevPlacement(nodes)
     }
@@ -118,9 +119,9 @@ public struct Placement: Sendable {
   private static func check(
     _ nodes: [PlacementNode], weights: ClosedRange<Int>
   ) throws(ParseError) {
-    guard !nodes.isEmpty else { throw ParseError("no nodes", expected: "at least one") }
+    guard !nodes.isEmpty else { throw ParseError("no nodes given", expected: "at least one") }
     guard nodes.count <= nodeLimit else {
-      throw ParseError("\(nodes.count) nodes", expected: "no more than \(nodeLimit)")
+      throw ParseError("too many nodes (\(nodes.count))", expected: "no more than \(nodeLimit)")
     }
     for node in nodes where !weights.contains(node.weight) {
       throw ParseError(
@@ -129,7 +130,7 @@ public struct Placement: Sendable {
     }
     let names = nodes.map(\.name).sorted()
     for index in names.indices.dropFirst() where names[index] == names[index - 1] {
-      throw ParseError("node \(names[index]) is given twice", expected: "different names")
+      throw ParseError("node \(names[index]) is given twice", expected: "unique node names")
     }
   }
 }

@@ -43,7 +43,7 @@ extension ClusterConfiguration {
         (
           ["workload.users_share", "workload.orders_share"],
           "workload.users_share and workload.orders_share add up to more than 100%: they are "
-            + "scaled down, and no request is for products"
+            + "scaled down to 100%, and product keys get no requests"
         ))
     }
     if membership.detector == .heartbeat, nodes.count > 1,
@@ -56,7 +56,7 @@ extension ClusterConfiguration {
             "membership.gossip_interval", "membership.packet",
           ],
           "membership.suspect_after is \(membership.suspectAfter): with \(nodes.count) nodes, "
-            + "healthy nodes will sometimes be suspected; gossip needs at least "
+            + "healthy nodes will sometimes be suspected; set it to at least "
             + "\(neededSuspectAfter)"
         ))
     }

@@ -132,7 +132,8 @@ extension ClusterConfiguration {
     }
     if storage.engine == .leaderless { return "storage.engine leaderless has no shards" }
     if storage.shards != shards.count {
-      return "the list has length \(shards.count), but storage.shards is \(storage.shards)"
+      return "the number of shards listed is \(shards.count), "
+        + "but storage.shards is \(storage.shards)"
     }
     let isUniform = shards.allSatisfy { $0.count == storage.n }
     return isUniform || storage.engine == .primaryReplica

@@ -22,7 +22,8 @@ extension SettingKind {
       }
       let location = Self.trimmed(part[..<colon])
       guard !location.isEmpty, !values.contains(where: { $0.location == location }) else {
-        throw SettingError("'\(location)' is repeated or empty; expected e.g. \(locationExample)")
+        throw SettingError(
+          "location '\(location)' is repeated or empty; expected e.g. \(locationExample)")
       }
       values.append(.init(location, try parse(Self.trimmed(part[part.index(after: colon)...]))))
     }

@@ -7,7 +7,7 @@ extension MultiPrimaryEngine {
       Every server accepts writes and replicates them, so the database stays
       available during a partition. If two servers write the same key
       concurrently, the later timestamp wins and the other write is lost. With
-      storage.versions=vector both are kept.
+      storage.versions=vector, both are kept as siblings.
       """,
     who: "every replica", does: "accepts writes", then: "and ships them later",
     allowsStaleReads: { _ in true }, bothSidesWrite: { _ in true },

@@ -157,7 +157,7 @@ extension PrimaryReplicaEngine {
       throw ActionError("\(nodeName) is not running")
     }
     if let number, !servers.groups.indices.contains(number - 1) {
-      throw ActionError("the group must be from 1 to \(servers.groups.count)")
+      throw ActionError("the group number must be from 1 to \(servers.groups.count)")
     }
     let clock = world.clock(of: node)
     var chosen = servers.on(node).filter {
@@ -166,8 +166,8 @@ extension PrimaryReplicaEngine {
     }
     guard !chosen.isEmpty else {
       throw ActionError(
-        "\(nodeName) is not a replica of " + (number.map { "group \($0)" } ?? "any group")
-          + " that it could take over")
+        "can't promote \(nodeName): it is not a voting replica of "
+          + (number.map { "group \($0)" } ?? "any group"))
     }
     let orphans = chosen.filter {
       deadMembers(of: $0, &servers, &world) >> UInt32(nodes[$0].disk.primary) & 1 == 1

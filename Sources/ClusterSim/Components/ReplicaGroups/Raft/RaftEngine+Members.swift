@@ -90,13 +90,13 @@ extension RaftEngine {
   ) throws(ActionError) {
     let node = try world.storageNode(name)
     if let group, !(1...groups).contains(group) {
-      throw ActionError("the group must be from 1 to \(groups)")
+      throw ActionError("the group number must be from 1 to \(groups)")
     }
     let asked = group.map { [$0 - 1] } ?? Array(servers.groups.indices)
     let own = asked.filter { servers.hosts(ofGroup: $0).contains(node) }
     guard !own.isEmpty else { throw ActionError("\(name) is not a member of that group") }
     let led = own.filter { leader(of: $0, &servers, &world) != nil }
-    guard !led.isEmpty else { throw ActionError("there is no leader to transfer from") }
+    guard !led.isEmpty else { throw ActionError("can't transfer leadership: there is no leader") }
     let others = led.filter { servers[leader(of: $0, &servers, &world)!].host != node }
     guard !others.isEmpty else { throw ActionError("\(name) is already the leader") }
     world.note(who, action.text)

@@ -2,13 +2,13 @@
 struct RaftEngine: LeaderEngine {
   static let record = EngineRecord(
     name: "raft", title: "Raft",
-    about: "The nodes elect a leader, and a majority decides every write.",
+    about: "The nodes elect a leader, and a majority commits every write.",
     examples: "etcd, Consul",
     details: """
       Each group elects a leader. A write is committed when a majority has it in
       its log. During a partition, the minority side rejects requests.
-      raft.reads says how a leader makes sure that it still leads before it
-      serves a read.
+      raft.reads sets how a leader confirms its leadership before it serves
+      a read.
       """,
     who: nil, does: "nodes must agree", then: "and one of them leads",
     allowsStaleReads: { _ in false }, bothSidesWrite: { _ in false },
