@@ -30,7 +30,7 @@ public enum PlainText {
       }
       lines.append(
         "\(name): \(percent(outcomes.availability)) percent available, \(percent(outcomes.freshShare)) percent "
-          + "fresh, \(percent(scene.usable[index])) percent of the keys usable.")
+          + "fresh, \(percent(scene.usable[index])) percent of keys available.")
     }
     lines.append(sentence(QuorumPanel.summary(scene).text).capitalizedFirst)
     return lines
@@ -77,7 +77,7 @@ public enum PlainText {
   /// What the lesson asks for now: the question with numbered choices, or the goal.
   public static func lesson(_ lesson: LessonRunner) -> [String] {
     guard let step = lesson.step else {
-      return ["The lesson is done. The cluster stays as it is: try what you like."]
+      return ["The lesson is done. You can keep experimenting with this cluster."]
     }
     let say = lesson.text(step.say, in: lesson.start)
     var lines = ["Step \(lesson.stepIndex + 1) of \(lesson.lesson.steps.count). \(say)"]
@@ -86,25 +86,26 @@ public enum PlainText {
       switch prediction.kind {
       case .choices(let choices):
         lines += choices.enumerated().map { "\($0 + 1): \($1.text)" }
-        lines.append("Type a number, or skip.")
+        lines.append("Type the number of your choice, or type 'skip'.")
       case .number(let metric, _, _):
         let what = metric.unit == .share ? "a percentage" : "a number"
-        lines.append("Type answer followed by \(what), or type skip.")
+        lines.append("Type 'answer' followed by \(what), or type 'skip'.")
       }
     } else if let growth = step.growth, lesson.stage == .watching {
-      lines.append("Type run \(Int(growth.watchDuration.seconds))s to see the load rise.")
+      lines.append("Type 'run \(Int(growth.watchDuration.seconds))s' to see the load rise.")
     } else {
       if step.growth != nil {
         lines =
           (lesson.earlyScore.map { [LessonLines.verdict($0)] } ?? []) + [
-            "Type changes such as add web, add replica x2, resize web large or remove cache."
+            "Type a change, such as 'add web', 'add replica x2', 'resize web large' or "
+              + "'remove cache'."
           ]
       }
       lines += lesson.goals.map { "\($0.holds ? "Reached" : "Still to do"): \($0.text)." }
       if let control = step.control {
         let name = control.name.map { "For \($0): type" } ?? "Type"
         lines.append(
-          "\(name) set \(control.path) followed by one of: "
+          "\(name) 'set \(control.path)' followed by one of: "
             + "\(control.values.joined(separator: ", ")).")
       }
     }

@@ -110,13 +110,13 @@ enum Words {
     let sum = read + write
     if read > storage.n || write > storage.n {
       let largest = max(read, write)
-      return ("a quorum of \(largest) with N=\(storage.n): impossible", false)
+      return ("a quorum of \(largest) is impossible with N=\(storage.n)", false)
     }
     guard sum > storage.n else {
       return ("R+W=\(sum) <= N=\(storage.n): a read may miss the last completed write", false)
     }
     if storage.quorum == .sloppy {
-      return ("R+W=\(sum) > N=\(storage.n), but sloppy: a read may still miss a write", false)
+      return ("R+W=\(sum) > N=\(storage.n), but a sloppy quorum can still miss a write", false)
     }
     return ("R+W=\(sum) > N=\(storage.n): a read overlaps the last completed write", true)
   }

@@ -37,7 +37,8 @@ final class StatementCache {
     guard sqlite3_errcode(handle) == SQLITE_INTERRUPT else { return DatabaseError(handle) }
     return DatabaseError(
       code: SQLITE_INTERRUPT,
-      message: "stopped after \(Self.maxChecks) million steps; is a join missing its condition?")
+      message: "query stopped after \(Self.maxChecks) million SQLite instructions; "
+        + "is a join missing its condition?")
   }
 
   func prepared(_ sql: String) throws(DatabaseError) -> OpaquePointer {
@@ -68,7 +69,8 @@ final class StatementCache {
     guard let statement else { throw DatabaseError(code: SQLITE_ERROR, message: "no statement") }
     if hasMore {
       sqlite3_finalize(statement)
-      throw DatabaseError(code: SQLITE_ERROR, message: "more than one statement")
+      throw DatabaseError(
+        code: SQLITE_ERROR, message: "more than one SQL statement; give one at a time")
     }
     return statement
   }

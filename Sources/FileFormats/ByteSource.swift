@@ -143,8 +143,8 @@ public struct ByteSource: ~Copyable {
     guard let format = try nextFormat() else {
       let offset = state.bytesRead - (state.input.count - state.used)
       throw ReadError(
-        "is compressed with \(last), but other data follows after its first \(offset) bytes; "
-          + "remove that data, or compress it too")
+        "has \(offset) bytes of \(last) data followed by other data; "
+          + "remove the trailing data, or compress it too")
     }
     try beginMember(format)
     return true
@@ -166,8 +166,8 @@ public struct ByteSource: ~Copyable {
       }
       guard let step else {
         throw ReadError(
-          "is compressed with \(format), and damaged, or needs too much memory; try `\(format.tool)`"
-        )
+          "has \(format) data that is corrupt or needs too much memory to decompress; "
+            + "try `\(format.tool)`")
       }
       state.used += step.used
       state.written += step.written
@@ -179,10 +179,10 @@ public struct ByteSource: ~Copyable {
       if step.written > 0 { return step.written }
       if step.used > 0 || decompressor.isComplete { continue }
       guard state.used == state.input.count else {
-        throw ReadError("is compressed with \(format), and damaged")
+        throw ReadError("has corrupt \(format) data")
       }
       guard try fill() else {
-        throw ReadError("is compressed with \(format), and its end is missing")
+        throw ReadError("is truncated: its \(format) data ends unexpectedly")
       }
     }
   }

@@ -5,10 +5,10 @@ public enum FileKind {
   public static func problem(_ start: some Collection<UInt8>) -> String? {
     if let format = Compression(start) { return format.unpackFirst }
     if start.starts(with: [0xff, 0xfe]) || start.starts(with: [0xfe, 0xff]) {
-      return "is text in UTF-16; save it as UTF-8"
+      return "is encoded as UTF-16; save it as UTF-8"
     }
     if start.starts(with: Array("```".utf8)) {
-      return "begins with ```, as on a web page; remove the lines with ```"
+      return "begins with a Markdown code fence; remove the ``` lines"
     }
     return start.prefix(32).contains(0) ? "is a binary file; expected text" : nil
   }

@@ -21,7 +21,7 @@ extension JSONValue {
   private static func value(
     _ forms: inout FormReader, depth: Int
   ) throws(SyntaxError) -> JSONValue {
-    guard depth < depthLimit else { throw forms.unexpected("fewer nested levels") }
+    guard depth < depthLimit else { throw forms.unexpected("at most \(depthLimit) nesting levels") }
     try forms.skipSpace()
     let start = forms.at
     guard let atom = try forms.atom() else { return try collection(&forms, depth) }

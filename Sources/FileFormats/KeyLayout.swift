@@ -71,7 +71,8 @@ public struct KeyLayout: Sendable {
     else {
       if let column, column != "1" {
         throw ColumnError(
-          message: "has no columns; leave out the column `\(Sanitized.line(column))`")
+          message: "has no columns, so column `\(Sanitized.line(column))` can't be selected; "
+            + "omit the column")
       }
       // A table may have a single column, or no rows.
       (form, headerLines) = (
@@ -104,8 +105,8 @@ public struct KeyLayout: Sendable {
         if matches.count == 1 { return matches[0] }
       }
       throw ColumnError(
-        message: "has \(count) columns\(shown); which one is the key? Give its name or number as "
-          + "the column, or 0 for whole lines")
+        message: "has \(count) columns\(shown); specify the key column by name or number, "
+          + "or column 0 to use whole lines as keys")
     }
     if let index = lower.firstIndex(of: wanted.lowercased()) { return index }
     if let number = Int(wanted), (1...count).contains(number) { return number - 1 }

@@ -59,7 +59,7 @@ public struct KeyReader: ~Copyable {
   /// lines. Nil if all lines match.
   public var skippedLinesNote: String? {
     pass.skipped.map {
-      "left out \(counted($0.count, "line")) without a key, starting with line \($0.firstLine)"
+      "skipped \(counted($0.count, "line")) without a key, starting with line \($0.firstLine)"
     }
   }
 
@@ -114,7 +114,7 @@ public struct KeyReader: ~Copyable {
       let next = memchr(base + start, Int32(lineEnd), end - start).map { $0 - base }
       guard (next ?? end) - start <= Self.maxLineBytes else {
         throw ReadError(
-          "a line of more than \(Self.maxLineBytes) bytes; expected one key per line",
+          "the line is longer than \(Self.maxLineBytes) bytes; expected one key per line",
           line: lineCount + 1)
       }
       if next == nil, !pass.isAtEnd { break }

@@ -72,7 +72,7 @@ extension Anomaly {
           """
       ) { $0.read(2)[1] == 101 }),
     Anomaly(
-      name: "G1b", title: "intermediate read: reads data that its writer changes again",
+      name: "G1b", title: "intermediate read: reads another transaction's non-final write",
       trial: Trial(
         steps: """
           T1 update 1 = 101
@@ -83,7 +83,7 @@ extension Anomaly {
           """
       ) { $0.read(2)[1] == 101 }),
     Anomaly(
-      name: "G1c", title: "circular information flow: each reads what the other wrote",
+      name: "G1c", title: "circular information flow: transactions read each other's writes",
       trial: Trial(
         steps: """
           T1 update 1 = 11
@@ -95,7 +95,7 @@ extension Anomaly {
           """
       ) { $0.bothCommitted && $0.read(3)[2] == 22 && $0.read(4)[1] == 11 }),
     Anomaly(
-      name: "OTV", title: "observed transaction vanishes: sees only part of a transaction",
+      name: "OTV", title: "observed transaction vanishes: only some of its writes are seen",
       trial: Trial(
         steps: """
           T1 update 1 = 11
@@ -109,7 +109,7 @@ extension Anomaly {
           """
       ) { $0.read(5) == [1: 12, 2: 19] }),
     Anomaly(
-      name: "PMP", title: "predicate-many-preceders: a repeated search finds new rows",
+      name: "PMP", title: "predicate-many-preceders: a repeated query finds new rows",
       trial: Trial(
         steps: """
           T1 read where value = 30
@@ -142,7 +142,7 @@ extension Anomaly {
           """
       ) { $0.bothCommitted }),
     Anomaly(
-      name: "G-single", title: "read skew: reads one row before a transaction, another after it",
+      name: "G-single", title: "read skew: two reads see different committed states",
       trial: Trial(
         steps: """
           T1 read 1
@@ -165,7 +165,7 @@ extension Anomaly {
           """
       ) { $0.bothCommitted && $0.read(6)[2] == 20 }),
     Anomaly(
-      name: "G2-item", title: "write skew: each changes a row that the other has only read",
+      name: "G2-item", title: "write skew: each transaction writes a row that the other read",
       trial: Trial(
         steps: """
           T1 read 1 2
@@ -177,7 +177,7 @@ extension Anomaly {
           """
       ) { $0.bothCommitted }),
     Anomaly(
-      name: "G2", title: "phantom write skew: each adds a row that the other searched for",
+      name: "G2", title: "phantom write skew: transactions miss each other's inserts",
       trial: Trial(
         steps: """
           T1 read where value % 3 = 0

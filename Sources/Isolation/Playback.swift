@@ -130,7 +130,7 @@ private struct Player<Database: Engine> {
     let action = schedule.steps[step].action
     if failed.contains(current) {
       playback.steps[step] = .init(
-        outcome: action == .abort ? .ok : .aborted, note: "its transaction has failed")
+        outcome: action == .abort ? .ok : .aborted, note: "the transaction already failed")
       if action.endsTransaction { finished.insert(current) }
       return
     }

@@ -19,13 +19,14 @@ extension Schedule {
       guard let first = reader.next()?.uppercased() else { continue }
       if first == "ROWS" {
         guard steps.isEmpty, rows.isEmpty else {
-          throw reader.error("rows after the first line", "`rows` only on the first line")
+          throw reader.error("misplaced `rows` line", "`rows` only on the first line")
         }
         try readRows(&reader)
       } else {
         guard first.first == "T", first.count < 10, Int(first.dropFirst()) != nil else {
           throw reader.error(
-            "\(reader.quotedLast) is not a transaction", "T1, T2, …, or `rows` first")
+            "\(reader.quotedLast) is not a transaction",
+            "a line that starts with T1, T2, … or `rows`")
         }
         // An explicit `begin` is optional, because a transaction begins with its first step.
         if reader.peek == "begin", !steps.contains(where: { $0.transaction == first }) {
@@ -34,12 +35,12 @@ extension Schedule {
         }
         let action = try Self.action(&reader)
         if let rest = reader.next() {
-          throw reader.error("`\(rest)` after the end of the step", "nothing")
+          throw reader.error("unexpected `\(rest)` after the step", "the end of the line")
         }
         if steps.contains(where: { $0.transaction == first && $0.action.endsTransaction }) {
           throw ScheduleError(
             line: number + 1, column: 1, problem: "\(first) has already ended",
-            expected: "another name for a new transaction")
+            expected: "a new transaction name")
         }
         guard steps.count < 1000 else {
           throw reader.error("more than 1000 steps", "a shorter schedule")
@@ -59,7 +60,7 @@ extension Schedule {
       guard let id = Int32(word), reader.next() == "=",
         let value = reader.next().flatMap({ Int32($0) })
       else {
-        throw start.error("`\(word)` is not a row", "`1=10`: its id and its value")
+        throw start.error("`\(word)` is not a row", "ID=VALUE, such as `1=10`")
       }
       guard !rows.contains(where: { $0.id == Int(id) }) else {
         throw reader.error("row \(id) is given twice", "each row once")
@@ -110,7 +111,7 @@ extension Schedule {
       let column = reader.next()
       guard column == "value" else {
         if let column {
-          throw reader.error("there is no column `\(column)`", "value")
+          throw reader.error("there is no column `\(column)`", "`value`")
         }
         throw reader.error(reader.quoted(column), "`where value = 20` or `where value % 3 = 0`")
       }

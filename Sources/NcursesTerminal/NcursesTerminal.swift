@@ -41,7 +41,7 @@ public final class NcursesTerminal: Terminal {
     let opened = ct_open(environment.entry, depth != .mono, environment.hasXtermModes)
     guard opened else {
       throw TerminalError(
-        "TERM=\(environment.term) can't show a full screen; try --plain")
+        "TERM=\(environment.term) doesn't support full-screen mode; try --plain")
     }
     depth = min(depth, NcursesTerminal.depth(colors: Int(ct_colors())))
     if options.mouse { setMouse(true) }

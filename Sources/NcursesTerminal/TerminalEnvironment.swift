@@ -25,7 +25,7 @@ public struct TerminalEnvironment: Equatable, Sendable {
         "TERM is not set; try TERM=xterm-256color")
     }
     guard name != "dumb" else {
-      throw TerminalError("TERM=dumb can't show a full screen; try --plain")
+      throw TerminalError("TERM=dumb doesn't support full-screen mode; try --plain")
     }
     let families = [
       "xterm", "vte", "gnome", "konsole", "alacritty", "foot", "kitty", "wezterm", "tmux", "screen",
@@ -35,7 +35,7 @@ public struct TerminalEnvironment: Equatable, Sendable {
     guard let known = TerminalEnvironment.known(name) ?? (hasXtermModes ? "xterm-256color" : nil)
     else {
       throw TerminalError(
-        "TERM=\(name) is not in the terminal database; try TERM=xterm-256color or --plain")
+        "TERM=\(name) is not in the terminfo database; try TERM=xterm-256color or --plain")
     }
     term = name
     entry = known

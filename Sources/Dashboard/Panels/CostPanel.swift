@@ -146,7 +146,7 @@ enum CostPanel: Panel {
       suggestions = [
         (")", "raise the traffic", "Which tier saturates first?"),
         ("A", "add a machine", "Does it help, and what does it cost?"),
-        ("I", "rank the changes", "What would help most?"),
+        ("I", "rank improvements", "What would help most?"),
         (">", "use larger machines", "Scale up, or scale out?"),
       ]
     }

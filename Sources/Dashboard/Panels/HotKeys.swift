@@ -50,7 +50,7 @@ enum HotKeys {
     }
     canvas.phrase(
       0, canvas.height - 1,
-      .soft("\(counted(distinct, "key")) in the last 10s   ") + .key("F") + .soft(" follow one"))
+      .soft("\(counted(distinct, "key")) in the last 10s   ") + .key("F") + .soft(" follow key"))
   }
 
   private static func replicas(_ key: String, _ scene: Scene) -> Phrase {

@@ -126,9 +126,9 @@ enum NodeGridView {
     let isPartitioned = if case .partitioned = scene.situation.status { true } else { false }
     let suggestion: (Character, String) =
       switch (isPartitioned, isDetectedByAll(scene)) {
-      case (true, false): ("U", "heal, and watch gossip cross")
-      case (true, true): ("K", "kill another node: who detects it now?")
-      case (false, false): ("P", "partition the network: gossip can't cross")
+      case (true, false): ("U", "heal, and watch gossip spread")
+      case (true, true): ("K", "kill another node: is it detected now?")
+      case (false, false): ("P", "partition the network to block gossip")
       case (false, true): ("P", "partition the network, then kill another node")
       }
     CostPanel.draw([suggestion, ("z", "zoom")], &canvas, canvas.height - 1)
@@ -155,12 +155,13 @@ enum NodeGridView {
     if let all = record.time(of: 1, of: scene.up) ?? fault.agreement {
       events.append((all, "all nodes know", "all nodes will know"))
     }
-    var takeaway: [Phrase] = [.strong("Each node tells only a few others.")]
+    var takeaway: [Phrase] = [.strong("Each node gossips to a few peers.")]
     if case .partitioned(_, let since) = scene.situation.status {
       events.append((since, .bold("network partitioned", .failed), ""))
       if !isDetectedByAll(scene) {
         takeaway = [
-          .strong("Gossip can't cross the partition."), .strong("Each side must detect it alone."),
+          .strong("Gossip can't cross the partition."),
+          .strong("Each side detects failures alone."),
         ]
       }
     }

@@ -58,7 +58,7 @@ struct NodesZoom {
         }
       }
       let width = part.width - chart - 7
-      part.text(chart, 0, "load as a replica, last 30s", .soft, width: width)
+      part.text(chart, 0, "replica load, last 30s", .soft, width: width)
       part.rightAlignedText(part.width - 1, 0, "ops/s", .soft)
       let maxRate = peakRate(scene, order)
       for (row, index) in nodes.enumerated() {

@@ -173,7 +173,7 @@ enum QuorumPanel: Panel {
     if !scene.hidesCause,
       scene.simulation.activeFaultTimelines.contains(where: { $0.action.verb == "skew" })
     {
-      return line(.stale, "clock skew can lose a write", "skew can lose writes")
+      return line(.stale, "clock skew can cause lost writes", "clock skew: data loss")
     }
     guard let (reads, writes) = quorumSizes(storage) else {
       return Words.overlap(scene.settings).holds ? isFresh : mayBeStale
@@ -187,8 +187,8 @@ enum QuorumPanel: Panel {
       return line(.stale, "\(sum): reads can miss the last write", "\(sum): may be stale")
     }
     return storage.quorum == .sloppy
-      ? line(.stale, "R+W > N, but sloppy: reads can be stale", "sloppy: may be stale")
-      : line(.soft, "R+W > N: reads overlap the last write", "R+W > N: they overlap")
+      ? line(.stale, "sloppy quorum: reads can still be stale", "sloppy: may be stale")
+      : line(.soft, "R+W > N: reads overlap the last write", "R+W > N: fresh reads")
   }
 
   /// Shows the smallest possible overlap between a write quorum and a read quorum. It occurs when

@@ -51,7 +51,7 @@ extension AppReducer {
     switch record.target {
     case .host, .node:
       guard let host else {
-        return say(.note, "This box has no machine. ← and → select another one.")
+        return say(.note, "No machine is selected. Press ← or → to select one.")
       }
       if record.target == .node, host.kind != .storage {
         return say(.note, "\(host.name) is not a database node. Select one first.")
@@ -158,7 +158,7 @@ extension AppReducer {
         .note,
         storage.engine == .leaderless
           ? "storage.read_level and storage.write_level set the quorum sizes."
-          : "This engine's quorum size is fixed. O opens a cluster with another engine.")
+          : "This engine's quorum size is fixed. Press O to open another cluster.")
       return
     }
     for change in choice { inject(change) }
@@ -183,7 +183,7 @@ extension AppReducer {
     for (field, value) in changes {
       state.quorumField = field
       if field == .n, !storage.replicasPerLocation.isEmpty {
-        return say(.note, "N is set per location here; change storage.n in the settings (,).")
+        return say(.note, "N is set per location. Press , for settings and change storage.n.")
       }
       guard value != field.value(in: storage) else { continue }
       if let kind = SettingCatalog.find(field.path)?.kind, case .integer(let range) = kind.single,

@@ -50,10 +50,10 @@ extension AppReducer {
     let selected = scene.nodes[scene.selected]
     if state.observer == selected.id {
       state.observer = nil
-      say(.done, "shown as the first live node sees it")
+      say(.done, "showing the first live node's view of the cluster")
     } else {
       state.observer = selected.id
-      say(.done, "shown as \(selected.name) sees it; press o again for the default view")
+      say(.done, "showing \(selected.name)'s view of the cluster; press o for the default view")
     }
   }
 

@@ -14,7 +14,7 @@ extension AppReducer {
   /// The prompt's own commands that take an argument. Any other command is either an action on the
   /// cluster or the equivalent of a keyboard shortcut.
   private static let words: [(word: String, meaning: String)] = [
-    ("speed", "virtual seconds per second, 0.1 to 100"),
+    ("speed", "simulation speed, 0.1 to 100 times real time"),
     ("follow", "show a key's replicas on the ring"),
     ("select", "select a node"), ("observe", "show a node's view of the cluster"),
     ("lesson", "start a lesson by its id"),
@@ -150,7 +150,7 @@ extension AppReducer {
       guard line.offer == nil else { return commands.append(.openWith([change])) }
       state.line = line
       state.line?.offer =
-        "This setting needs a restart. Press Enter to restart, then b to go back."
+        "This setting needs a cluster restart. Enter restarts; b undoes the restart."
       return
     } else if FaultCatalog.find(parts[0]) == nil {
       let known =

@@ -13,7 +13,7 @@ extension AppReducer {
     let selection = DiagramOutline(simulation).resolve(state.diagram)
     if selection.box == .users { return changeTraffic(up: true) }
     guard let kind = selection.box.machineKind(simulation.settings) else {
-      return say(.note, "The number of these servers is fixed. ← and → select another tier.")
+      return say(.note, "This tier has a fixed size. Press ← or → to select another tier.")
     }
     inject(.add(kind))
   }
@@ -25,7 +25,7 @@ extension AppReducer {
     if selection.box == .users { return changeTraffic(up: false) }
     guard let machine = selection.machine else {
       if case .tier(let tier) = selection.box {
-        return say(.note, "There is no \(tier.title) to remove. A adds one.")
+        return say(.note, "There is no \(tier.title) to remove. Press A to add one.")
       }
       if let kind = selection.box.machineKind(simulation.settings) {
         inject(.remove(host: kind.rawValue))
@@ -46,7 +46,7 @@ extension AppReducer {
     let outline = DiagramOutline(simulation)
     let selection = outline.resolve(state.diagram)
     guard let machine = outline.machines.first(where: { $0.id == selection.machine }) else {
-      return say(.note, "There is nothing to resize here. ← and → select another tier.")
+      return say(.note, "There is nothing to resize here. Press ← or → to select another tier.")
     }
     let sizes = MachineSize.allCases
     let workers = simulation.plannedWorkers(of: machine.id)
@@ -55,8 +55,8 @@ extension AppReducer {
       return say(
         .note,
         up
-          ? "There is no larger machine than \(machine.name). Press A to add a machine."
-          : "There is no smaller machine than \(machine.name).")
+          ? "\(machine.name) is already the largest size. Press A to add a machine."
+          : "\(machine.name) is already the smallest size.")
     }
     inject(.resize(host: machine.tier.rawValue, size: size))
   }
@@ -65,7 +65,7 @@ extension AppReducer {
     let current = simulation.rampTarget ?? simulation.settings.workload.rate
     let next = up ? Self.rates.first { $0 > current } : Self.rates.last { $0 < current }
     guard let rate = next else {
-      return say(.note, "The traffic stays at \(NumberFormat.rate(current)).")
+      return say(.note, "Traffic is at this control's limit: \(NumberFormat.rate(current)).")
     }
     inject(.ramp(rate: rate, length: .seconds(3)))
   }

@@ -32,7 +32,7 @@ struct RingCaption {
         [.strong("preview"), Phrase(count), .soft("per node")],
         [
           .strong("Preview: \(count) per node."),
-          .key("Enter") + .soft(" restarts the cluster with them."),
+          .key("Enter") + .soft(" applies this and restarts."),
         ])
     } else if Self.showsSides(scene) {
       self = Self.sides(scene)
@@ -106,7 +106,7 @@ struct RingCaption {
     var sentences: [Phrase] = [.bold(who + ".", .failed)]
     if all < some || some == 0 {
       lines.append(.soft("down a replica"))
-      sentences.append(Phrase("\(percent(some)) of the keys are down a replica."))
+      sentences.append(Phrase("\(percent(some)) of the keys have a replica down."))
     }
     if all > 0 {
       lines.append(.bold(all < some ? "\(percent(all)) have none" : "no live replica", .failed))
@@ -153,7 +153,7 @@ struct RingCaption {
           to: scene.simulation.targetPlacement, under: other)
       {
         let name = other == .ring ? "On a hash ring, about" : "With hash mod N,"
-        sentences.append(Phrase("\(name) \(percent(share)) would."))
+        sentences.append(Phrase("\(name) \(percent(share)) would move."))
       }
     } else {
       lines += [Phrase(replicas), .soft(isOver ? "moved" : "move")]

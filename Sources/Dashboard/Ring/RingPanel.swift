@@ -183,12 +183,12 @@ enum RingPanel: Panel {
       let bands = bands.reduce(Phrase()) { $0 + " " + .bold(names[$1], .location($1)) }
       return .longest(
         [
-          .soft("keys each side can use, outer first:") + bands,
+          .soft("key availability, outer band first:") + bands,
           .soft("bands, outer first:") + bands,
         ], within: width)
     }
     let key = Phrase.strong("◆ " + scene.state.followedKey)
-    let verb = form == .ring ? " walks clockwise to " : " is stored on "
+    let verb = form == .ring ? " maps clockwise to " : " is stored on "
     let replicas = replicas(scene, marks)
     return [key + .soft(verb) + replicas].first { $0.columns <= width } ?? key + .soft(" → ")
       + replicas

@@ -67,7 +67,7 @@ struct Base16Scheme {
       Nearest.name(to: role, among: names).map { "\(role) (did you mean \($0)?)" }
     }.first
     let shown = typo ?? roles.prefix(3).joined(separator: ", ")
-    return "\(counted(roles.count, "role")) unknown and ignored: \(shown)"
+    return "ignored \(counted(roles.count, "unknown color role")): \(shown)"
       + (typo == nil && roles.count > 3 ? "…" : "")
   }
 
@@ -111,7 +111,7 @@ struct Base16Scheme {
     if let slot = (0..<16).first(where: { slots[$0] == nil }) {
       let digits = String(slot, radix: 16, uppercase: true)
       throw ThemeError(
-        position, "base0\(digits) is missing; a theme has a palette with all of base00 to base0F")
+        position, "base0\(digits) is missing; the palette must define base00 to base0F")
     }
     let name = ["name", "scheme", "slug"].lazy.compactMap { texts[$0] }.first { !$0.isEmpty }
     var theme = Theme(
@@ -149,8 +149,8 @@ struct Base16Scheme {
     guard let color = RGB(text) else {
       throw ThemeError(
         value.position,
-        "\(text) is not a color; expected a slot like base0B, a color like \"#1d2021\" or "
-          + "terminal")
+        "\(text) is not a color; expected a palette entry like base0B, a hex color like "
+          + "\"#1d2021\", or the word 'terminal'")
     }
     return color
   }

@@ -33,7 +33,7 @@ public struct ThemeFile: Equatable, Sendable {
   public init(_ bytes: some Collection<UInt8>, fallbackName: String = "unnamed") throws {
     guard bytes.count <= Self.limit else {
       throw ThemeError(
-        .start, "the file has \(bytes.count) bytes; a theme has at most \(Self.limit)")
+        .start, "the file has \(bytes.count) bytes; the limit for a theme is \(Self.limit) bytes")
     }
     let bytes = Array(bytes)
     if let btop = BtopTheme(bytes) {

@@ -80,7 +80,7 @@ struct KeyValueModel: DataModel {
 /// The document model: one document per user, which holds all of that user's data.
 struct DocumentModel: DataModel {
   static let name = "documents"
-  static let useCases = "data that is shown together"
+  static let useCases = "nested data that is read as a whole"
 
   private struct Document: Sized {
     let friends: [Int]

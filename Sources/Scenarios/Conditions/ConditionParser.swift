@@ -13,7 +13,7 @@ extension Condition {
     _ text: String, names: ActionNames? = nil
   ) throws(LineError) -> Condition {
     guard text.utf8.count <= textLimit else {
-      throw LineError(column: 1, message: "a condition is at most \(textLimit) bytes long")
+      throw LineError(column: 1, message: "a condition must be at most \(textLimit) bytes long")
     }
     var parser = ConditionParser(tokens: ConditionTokens(text), names: names)
     return try parser.condition(text)
@@ -33,7 +33,7 @@ extension Metric {
     if let token = parser.tokens.next() {
       throw LineError(
         column: token.column,
-        message: "'\(Sanitized.line(token.text))' is one word too many; expected a single metric")
+        message: "unexpected '\(Sanitized.line(token.text))' after the metric; expected one metric")
     }
     return metric
   }
@@ -67,7 +67,7 @@ struct ConditionParser {
         throw LineError(
           column: connective.column,
           message: "'\(Sanitized.line(connective.text))' can't follow a clause; "
-            + "expected and, or, for 3s, or the end")
+            + "expected 'and', 'or', 'for DURATION' or the end of the condition")
       }
     }
   }
@@ -94,7 +94,7 @@ struct ConditionParser {
     }
     guard !negated else {
       throw LineError(
-        column: column, message: "'not' applies only to a yes-or-no metric")
+        column: column, message: "'not' applies only to a Boolean metric")
     }
     guard let sign else {
       throw LineError(
@@ -171,7 +171,7 @@ extension MetricUnit {
   var expected: String {
     switch self {
     case .count: "a whole number, 0 or more"
-    case .share: "a share from 0% to 100%"
+    case .share: "a percentage from 0% to 100%"
     case .milliseconds, .seconds: "a duration such as 50ms or 3s"
     case .yesOrNo: "true or false"
     }

@@ -184,14 +184,14 @@ public enum MetricCatalog {
   private static let greedy = [
     ConditionMetric(
       name: "availability.greedy", unit: .share,
-      meaning: "share of the greedy client's operations that succeeded",
+      meaning: "success rate of the greedy clients (see workload.greedy_rate)",
       source: .since { now, earlier in
         (earlier.map { now.greedyMetrics.since($0.greedyMetrics) } ?? now.greedyMetrics)
           .availability
       }),
     ConditionMetric(
       name: "availability.others", unit: .share,
-      meaning: "share of operations that succeeded, without the greedy client's",
+      meaning: "success rate of all clients except the greedy ones",
       source: .since { now, earlier in
         func counts(_ simulation: Simulation) -> SIMD2<Int> {
           let (all, greedy) = (simulation.metrics.total, simulation.greedyMetrics)
@@ -215,7 +215,7 @@ public enum MetricCatalog {
         verdict(guarantee.rawValue, "the session guarantee \"\(guarantee.title)\" has held") {
           $0.answer(guarantee)
         },
-        violations(guarantee.rawValue, "operations that violated this guarantee") {
+        violations(guarantee.rawValue, "operations that violated \"\(guarantee.title)\"") {
           $0.breaches(guarantee)
         },
       ]
@@ -254,11 +254,11 @@ public enum MetricCatalog {
   private static let others = [
     ConditionMetric(
       name: "answerable_reads", unit: .share,
-      meaning: "share of requests for keys with R replicas that the location can reach",
+      meaning: "share of the location's reads that can reach a read quorum",
       source: .location { $0.availableShare(location: $1).reads }),
     ConditionMetric(
       name: "answerable_writes", unit: .share,
-      meaning: "share of requests for keys with W replicas that the location can reach",
+      meaning: "share of the location's writes that can reach a write quorum",
       source: .location { $0.availableShare(location: $1).writes }),
     ConditionMetric(
       name: "reachable", unit: .yesOrNo, meaning: "no fault separates the two hosts",

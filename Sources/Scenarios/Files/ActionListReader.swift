@@ -13,10 +13,11 @@ struct ActionListReader {
 
   static let actionLimit = 4000
 
-  static let plannedFields = table(at: "when it happens, such as `at: 20s`", isRequired: true)
+  static let plannedFields = table(
+    at: "when the action runs, such as `at: 20s`", isRequired: true)
   /// The YAML fields of an action that is timed from the start of a lesson step.
   static let stepFields = table(
-    at: "when it happens, counted from the step's start", isRequired: false)
+    at: "when the action runs, relative to the start of the step", isRequired: false)
 
   private static func table(at help: String, isRequired: Bool) -> FieldTable {
     let verbs = FaultCatalog.all.map { record in
@@ -41,7 +42,7 @@ struct ActionListReader {
         "a fault lasts until another action ends it, such as `{at: 30s, restart: n1}` or "
           + "`{at: 30s, heal: true}`"
       case "time", "when", "t": "write `at`"
-      case "action", "type", "node", "target": "write the action as the field, such as `kill: n1`"
+      case "action", "type", "node", "target": "use the action as the key, such as `kill: n1`"
       case _ where word.last?.isNumber == true:
         "write several nodes as a list, such as `kill: [n1, n2]`"
       default:
@@ -155,7 +156,7 @@ struct ActionListReader {
     if value.entries != nil, let record {
       throw reader.fail(
         value.position,
-        "`\(part.key)` takes words, not a mapping; write "
+        "`\(part.key)` takes plain arguments, not a mapping; write "
           + record.syntax.replacing(" ", with: ": ", maxReplacements: 1))
     }
     var text = value.isEmpty ? "" : try reader.scalar(value, "`\(part.key)`")
@@ -191,8 +192,8 @@ struct ActionListReader {
       else {
         throw reader.fail(
           list.position,
-          "a partition has two sides, and each node is on one of them; to separate some nodes "
-            + "from the rest, list only those")
+          "a partition must have two sides that include every node once; to separate some "
+            + "nodes from the rest, list only those nodes")
       }
     }
     return try parse((["partition"] + sides[0]).joined(separator: " "), names) { _ in list.position

@@ -14,7 +14,7 @@ struct ClusterReader {
       Field("nodes", nodesType, "how many nodes are in each location, such as `nodes: {east: 3}`"),
       Field(
         "locations", .list(.anyOf([.text, .record(locationFields)])),
-        "the data centers; by default, those that `nodes` names"),
+        "the data centers; by default, the ones listed in `nodes`"),
       Field("zones", .map(.list(.text)), "the zones of each location, such as `{east: [a, b]}`"),
       Field("shards", .list(.list(.text)), "the nodes of each shard, its primary first"),
     ]
@@ -74,7 +74,8 @@ struct ClusterReader {
     case .sequence:
       if let zones = fields.node("zones") {
         throw reader.fail(
-          zones.position, "`zones` needs counts of nodes; in a list, each node has its own `zone`")
+          zones.position,
+          "`zones` can't be used when `nodes` is a list; set `zone` on each node instead")
       }
       for item in try reader.list(nodes, "nodes", limit: Self.nodeLimit) {
         try add(item, to: &cluster, mayAddLocations: mayAddLocations)
@@ -141,7 +142,7 @@ struct ClusterReader {
   private func checkNotReserved(_ name: String, at position: TextPosition) throws(ScenarioError) {
     if MetricWindow.reserves(name) {
       throw reader.fail(
-        position, "'\(name)' is reserved for conditions; give the location another name")
+        position, "'\(name)' is a reserved word in conditions; rename the location")
     }
   }
 
@@ -173,7 +174,7 @@ struct ClusterReader {
   ) throws(ScenarioError) {
     guard case .mapping(let entries) = node.content else {
       throw reader.fail(
-        node.position, "`zones` must be lists by location, such as `{east: [e1, e2]}`")
+        node.position, "`zones` must map locations to lists, such as `{east: [e1, e2]}`")
     }
     for entry in entries {
       try check(entry.key, at: entry.keyPosition, &cluster, mayAdd: false)

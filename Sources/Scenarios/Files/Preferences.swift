@@ -43,11 +43,11 @@ public struct Preferences: Equatable, Sendable {
       "a configuration",
       [
         Field("theme", .text, "a theme's name or file"),
-        Field("speed", .number(0.1...100), "virtual seconds per second"),
+        Field("speed", .number(0.1...100), "simulation speed, as a multiple of real time"),
         Field("seed", .seed, "the random seed"),
-        Field("color", .choice(colors), "which colors to use"),
-        Field("glyphs", .choice(glyphs), "which characters to draw with"),
-        Field("mouse", .flag, "whether clicks and the wheel work"),
+        Field("color", .choice(colors), "the terminal color mode"),
+        Field("glyphs", .choice(glyphs), "the character set for charts and borders"),
+        Field("mouse", .flag, "whether mouse input is enabled"),
       ])
     let fields = try reader.fields(try YAMLParser.parse(bytes, file: file), table)
     var preferences = Preferences()
@@ -71,7 +71,7 @@ public struct Preferences: Equatable, Sendable {
 
     # A built-in theme, one of your own, or a file; by default, the last one used.
     theme: \(theme)
-    # Virtual seconds per second, 0.1 to 100.
+    # Simulation speed, from 0.1 to 100 times real time.
     speed: 1
     # The random seed; by default, the scenario's own.
     # seed: 7
@@ -79,7 +79,7 @@ public struct Preferences: Equatable, Sendable {
     color: \(colors[0])
     # \(glyphs.joined(separator: ", ")); auto uses the locale and TERM.
     glyphs: \(glyphs[0])
-    # Clicks and the wheel; false turns the mouse off.
+    # Mouse clicks and scrolling; false disables them.
     mouse: true
 
     """

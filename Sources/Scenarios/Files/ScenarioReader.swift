@@ -28,18 +28,18 @@ struct ScenarioReader {
     "a scenario",
     [
       Field("name", .text, "the name in reports and menus; by default, the file's name"),
-      Field("about", .text, "what happens, and what to watch"),
+      Field("about", .text, "a description of the scenario and what to watch for"),
       Field("seed", .seed, "the random seed"),
       Field("for", .duration, "how long `run` simulates (default 60s)", aliases: ["duration"]),
     ] + clusterFields + [
       Field("actions", .list(.record(ActionListReader.plannedFields)), "what happens, and when"),
       Field("objectives", .list(.text), "conditions that must hold, such as availability >= 99%"),
       Field("lesson", LessonReader.type, "steps that guide a learner"),
-      Field("review", .record(ReviewReader.topicFields), "claims that an experiment tests"),
+      Field("review", .record(ReviewReader.topicFields), "design claims to test by simulation"),
       Field("on_call", .record(OnCallReader.fields), "incidents for on-call shifts"),
       Field("events", .integer(0...Recording.maxEvents), "in a recording: the number of events"),
       Field("state_hash", .text, "in a recording: the state hash at the end"),
-      Field("build", .text, "in a recording: the build that recorded it"),
+      Field("build", .text, "in a recording: the clustertop build that made it"),
     ], advice: advice)
 
   /// The top-level YAML sections that hold settings, in the order of `SettingCatalog`.

@@ -24,7 +24,7 @@ struct TraceReader {
 
   static let fields = [
     Field("trace", .text, "a file of keys that clients request in order"),
-    Field("trace_column", .text, "the column of the trace with the keys, by name or number"),
+    Field("trace_column", .text, "the trace file's key column, by name or number"),
     Field("trace_end", .choice(["repeat", "stop"]), "what clients do at the end of the trace"),
   ]
   /// The maximum number of lines, and of requests, in a trace. Each request takes four bytes of
@@ -57,7 +57,8 @@ struct TraceReader {
       return nil
     }
     for entry in workload.entries where ["keys", "distribution"].contains(entry.key) {
-      throw reader.fail(entry.keyPosition, "the trace sets the keys; leave this out")
+      throw reader.fail(
+        entry.keyPosition, "`\(entry.key)` can't be used with `trace`, which supplies the keys")
     }
     let path = resolvePath(try reader.line(node, "trace", limit: 1024))
     guard FileSystem.isFile(path) else {
@@ -110,13 +111,13 @@ struct TraceReader {
       Sanitized.line(name) == name
     else {
       throw ReadError(
-        "is not a key; expected at most \(maxKeyBytes) bytes of printable UTF-8", line: line)
+        "invalid key; expected at most \(maxKeyBytes) bytes of printable UTF-8", line: line)
     }
     if keys.count > KeyTrace.maxKeys {
-      throw tooLarge(counted(KeyTrace.maxKeys, "different key"), line: line)
+      throw tooLarge(counted(KeyTrace.maxKeys, "distinct key"), line: line)
     }
     if keys.byteCount > maxNameBytes {
-      throw tooLarge("\(maxNameBytes >> 20) MiB of different keys", line: line)
+      throw tooLarge("\(maxNameBytes >> 20) MiB of distinct keys", line: line)
     }
   }
 

@@ -42,32 +42,33 @@ extension ActionGrammar {
     case ("burst", 2), ("hot-key", 2), ("ramp", 2): return [("10s", "default"), ("30s", "")]
     case ("cold-cache", 1): return names.locations.map { ($0, "only this location's cache") }
     case ("add", 1): return MachineKind.allCases.map { ($0.rawValue, $0.noun) }
-    case ("add", 2): return [("x2", "several at once"), ("in", "a location")]
-    case ("add", 3) where words[2] != "in": return [("in", "a location")]
+    case ("add", 2): return [("x2", "add two machines"), ("in", "choose a location")]
+    case ("add", 3) where words[2] != "in": return [("in", "choose a location")]
     case ("add", 3...4) where words.last == "in": return targets(.location, names)
     case ("remove", 1):
       return MachineKind.allCases.map { ($0.rawValue, "the newest \($0.noun)") }
         + targets(.host, names)
     case ("resize", 1):
-      return SystemTier.allCases.map { ($0.rawValue, "each of its machines in turn") }
+      return SystemTier.allCases.map { ($0.rawValue, "rolling resize of this tier") }
         + targets(.host, names)
     case ("resize", 2): return MachineSize.allCases.map { ($0.rawValue, "\($0.workers) workers") }
-    case ("join", 2): return [("in", "a location or zone"), ("weight", "its share of the ring")]
+    case ("join", 2):
+      return [("in", "choose a location or zone"), ("weight", "the node's share of the ring")]
     case ("join", 3) where words[2] == "in":
       return names.locations.map { ($0, "location") } + names.zones.map { ($0, "zone") }
-    case ("join", 4) where words[2] == "in": return [("weight", "its share of the ring")]
+    case ("join", 4) where words[2] == "in": return [("weight", "the node's share of the ring")]
     case ("join", 3), ("join", 5):
       return words.last == "weight"
         ? [("1", "the default"), ("2", "twice the usual share of the ring")] : []
-    case ("transfer", 2), ("promote", 2): return [("group", "only this group")]
-    case ("transfer", 3), ("promote", 3): return [("1", "the first group")]
+    case ("transfer", 2), ("promote", 2): return [("group", "only one replica group")]
+    case ("transfer", 3), ("promote", 3): return [("1", "the first replica group")]
     case ("set", 1):
       return SettingCatalog.all.filter(\.live).map { ($0.standardPath, $0.meaning) }
     case ("set", 2): return SettingCatalog.find(words[1]).map(values) ?? []
-    case ("split", 2): return [("8", "default number of splits"), ("1", "undo the split")]
-    case ("read", 2), ("write", 2): return [("via", "a node, or a location's clients")]
+    case ("split", 2): return [("8", "default number of subkeys"), ("1", "undo the split")]
+    case ("read", 2), ("write", 2): return [("via", "choose a node or client location")]
     case ("read", 3), ("write", 3):
-      return names.locations.map { ($0, "a client there") }
+      return names.locations.map { ($0, "a client in this location") }
         + names.nodes.map { ($0, "this node, bypassing the cache") }
     case (_, 1): return targets(record.target, names)
     case (_, let count) where count < 2 + record.amounts.count:

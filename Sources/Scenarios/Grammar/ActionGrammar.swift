@@ -26,7 +26,7 @@ public enum ActionGrammar {
     _ text: String, names: ActionNames? = nil, isInFile: Bool = false
   ) throws(LineError) -> Action {
     guard text.utf8.count <= textLimit else {
-      throw LineError(column: 1, message: "an action is at most \(textLimit) bytes long")
+      throw LineError(column: 1, message: "an action must be at most \(textLimit) bytes long")
     }
     var words = ActionWords(text)
     let verb = try words.next("an action")
@@ -156,7 +156,7 @@ extension ActionGrammar {
       let advice =
         switch verb {
         case "kill": "write `outage\(colon) \(name)` to kill everything there"
-        case "restart", "recover": "`heal\(colon)` ends an outage"
+        case "restart", "recover": "write `heal\(colon)` to end an outage"
         case "partition" where names.locations.contains(name):
           "write `partition\(colon) data-center \(name)`"
         default: "name one, such as \(known.first ?? "n1")"
@@ -216,8 +216,8 @@ extension ActionGrammar {
             || side.count == 2 && side.map(\.text).sorted() == names.locations.sorted()
         else {
           throw LineError(
-            column: side[1].column, message: "name one location, which is separated from all others"
-          )
+            column: side[1].column,
+            message: "too many locations; name only the one to partition from the others")
         }
         return .dataCenter(location: side[side.count - 1].text)
       }
@@ -237,7 +237,8 @@ extension ActionGrammar {
       }
       if let names, names.nodes.allSatisfy(nodes.contains) {
         throw LineError(
-          column: first.column, message: "no node is left for the other side; name only one side")
+          column: first.column,
+          message: "all nodes are on one side of the partition; list only the nodes to separate")
       }
       return .nodes(nodes)
     }
@@ -260,7 +261,7 @@ extension ActionGrammar {
       guard word.text.hasSuffix("ppm"), let parts = Double(word.text.dropLast(3)),
         abs(parts) <= 100_000
       else {
-        throw unexpected(word, "a drift from -100000ppm to 100000ppm")
+        throw unexpected(word, "a clock drift from -100000ppm to 100000ppm")
       }
       return parts / 1e6
     }
@@ -269,7 +270,7 @@ extension ActionGrammar {
       guard let word = words.optional() else { return fallback }
       let text = word.text.hasPrefix("x") ? word.text.dropFirst() : word.text[...]
       guard let factor = Int(text), (2...1000).contains(factor) else {
-        throw unexpected(word, "a factor from x2 to x1000")
+        throw unexpected(word, "a slowdown factor from x2 to x1000")
       }
       return factor
     }
@@ -278,7 +279,7 @@ extension ActionGrammar {
       guard let word = words.optional() else { return 5 }
       let text = word.text.hasPrefix("x") ? word.text.dropFirst() : word.text[...]
       guard let factor = Double(text), (0.01...1000).contains(factor) else {
-        throw unexpected(word, "a factor from x0.01 to x1000")
+        throw unexpected(word, "a traffic multiplier from x0.01 to x1000")
       }
       return factor
     }
@@ -294,7 +295,7 @@ extension ActionGrammar {
     private mutating func share(or fallback: Double) throws(LineError) -> Double {
       guard let word = words.optional() else { return fallback }
       guard case .number(let share)? = try? SettingKind.share.parse(word.text) else {
-        throw unexpected(word, "a share from 0% to 100%")
+        throw unexpected(word, "a percentage from 0% to 100%")
       }
       return share
     }
@@ -313,7 +314,7 @@ extension ActionGrammar {
 
     private mutating func splitCount() throws(LineError) -> Int {
       guard let word = words.optional() else { return 8 }
-      return try number(word, 1...64, "a number of splits")
+      return try number(word, 1...64, "a number of subkeys")
     }
 
     private func number(
@@ -329,19 +330,19 @@ extension ActionGrammar {
       guard !words.consume("all"), let word = words.optional() else { return nil }
       guard let number = Int(word.text), number > 0 else {
         throw unexpected(
-          word, "the number of a fault, from 1; without a number, all links are healed")
+          word, "a fault number (1 or higher); omit the number to heal all links")
       }
       return number
     }
 
     private mutating func groupNumber() throws(LineError) -> Int? {
       guard words.consume("group") else { return nil }
-      return try number(try words.next("the number of a group"), 1...64, "the number of a group")
+      return try number(try words.next("a replica group number"), 1...64, "a replica group number")
     }
 
     private mutating func shardNumber() throws(LineError) -> Int? {
       guard words.peek != "group", let word = words.optional() else { return nil }
-      return try number(word, 1...1024, "the number of a shard")
+      return try number(word, 1...1024, "a shard number")
     }
 
     private mutating func optionalLocation() throws(LineError) -> String? {

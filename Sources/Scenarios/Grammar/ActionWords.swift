@@ -68,6 +68,6 @@ struct ActionWords {
     guard position < words.count else { return }
     let word = words[position]
     throw LineError(
-      column: word.column, message: "'\(word.text)' is one word too many; write: \(form)")
+      column: word.column, message: "unexpected argument '\(word.text)'; write: \(form)")
   }
 }

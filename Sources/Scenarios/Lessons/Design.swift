@@ -129,9 +129,9 @@ public struct Design: Equatable, Sendable {
     let disk = writes * replicas / 1e9
     return [
       "\(NumberFormat.rate(rate.rounded())) at peak",
-      "\(text(workPerRequest, 1))ms each: \(text(busy, 1)) workers busy",
-      "\(text(workers, 0)) per server, at 75% utilization",
-      "so \(text(needed, 0)) must remain if one dies",
+      "\(text(workPerRequest, 1))ms/request: \(text(busy, 1)) workers busy",
+      "\(text(workers, 0)) workers per server, 75% busy",
+      "servers needed: \(text(needed, 0)), plus a spare",
       "\(text(disk, 1)) TB of writes in 5 years",
     ]
   }
@@ -148,23 +148,23 @@ struct DesignReader {
   static let fields = FieldTable(
     "`design`",
     [
-      Field("budget", .number(0...1e9), "the most that the cluster may cost"),
-      Field("parts", .list(.record(partFields)), "what the learner chooses", isRequired: true),
+      Field("budget", .number(0...1e9), "the maximum cost of the cluster"),
+      Field("parts", .list(.record(partFields)), "the design's parameters", isRequired: true),
       Field(
         "for", .duration, "how long the cluster runs before its goals are checked", isRequired: true
       ),
       Field(
-        "passes", .map(.text), "choices that must meet the goals, each with a name",
+        "passes", .map(.text), "named designs that must meet the goals",
         aliases: ["wins"]),
       Field(
-        "fails", .map(.text), "choices that must miss the goals, each with a name",
+        "fails", .map(.text), "named designs that must fail the goals",
         aliases: ["loses"]),
     ])
 
   private static let partFields = FieldTable(
     "a part",
     [
-      Field("name", .text, "its label", aliases: ["what"], isRequired: true),
+      Field("name", .text, "the part's label", aliases: ["what"], isRequired: true),
       Field("set", .text, "the settings that this part controls, or `servers`", isRequired: true),
       Field("values", .text, "the values to choose from, separated by spaces", isRequired: true),
       Field("price", .number(0...1e6), "the price of one unit"),
@@ -183,7 +183,8 @@ struct DesignReader {
       for entry in try reader.entries(node, "`\(name)`", example: "4 servers") {
         let values = try words(entry.value)
         guard values.count == parts.count else {
-          throw reader.fail(entry.value.position, "expected \(parts.count) values, one per part")
+          throw reader.fail(
+            entry.value.position, "expected \(parts.count) values, one per design part")
         }
         trials.append(.init(name: Sanitized.line(entry.key), values: values, wins: wins))
       }

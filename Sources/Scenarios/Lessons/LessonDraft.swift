@@ -11,7 +11,7 @@ public enum LessonDraft {
 
   public static func text(name: String) -> String {
     """
-    # A lesson: a cluster, and what to do with it.
+    # A lesson defines a cluster and the steps that a learner follows on it.
     name: \(YAMLText.scalar(name))
     about: One sentence for the menu.
     cluster:
@@ -22,24 +22,24 @@ public enum LessonDraft {
     workload: {rate: 300}
 
     lesson:
-      title: One of three dies
-      # The heading under which the menu lists it.
+      title: One of three servers fails
+      # The menu heading under which the lesson is listed.
       topic: My lessons
       steps:
-        # What to do. Text in {...} is a metric's value.
+        # Instructions for the learner. {METRIC} is replaced by the metric's value.
         - say: >
             Every order has 3 replicas, and a quorum is 2. Kill one server.
-          # A prediction, and the metric that decides it.
+          # A question for the learner, and the metric that gives the correct answer.
           predict:
             ask: What share of requests will still succeed?
             number: {metric: availability(recent), tolerance: 10%}
-          # Each sentence has a condition. All of them must hold for the time in `for`.
+          # Each goal maps a description to a condition. All must hold for the `for` duration.
           goal:
-            "one server is dead, {nodes.up} run": nodes.up = 2
+            "one server is dead, {nodes.up} are up": nodes.up = 2
           for: 5s
           hint: K kills the selected server.
           conclude: >
-            {availability(recent)} succeed: two replicas make a quorum.
+            {availability(recent)} of requests succeed: two replicas make a quorum.
           # The intended actions: `verify-lessons` runs them, and the goal must be reached.
           act: [{kill: n1}]
           # Actions that must not reach the goal.

@@ -19,7 +19,7 @@ extension LessonProof {
           isComplete == mustComplete
             ? nil
             : "seed \(seed): '\(name)' "
-              + (isComplete ? "completes the lesson, too" : "stops at step \(done + 1)"))
+              + (isComplete ? "completes the lesson but must not" : "stops at step \(done + 1)"))
       }
     }
   }

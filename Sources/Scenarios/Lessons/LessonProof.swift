@@ -123,7 +123,7 @@ public struct LessonProof: Equatable, Sendable {
             let limit = max(elapsed, (last - .zero) + delay + step.holdDuration) + .seconds(5)
             if play(&runner, &simulation, bypass.actions, after: delay, within: limit, name) != nil
             {
-              problems.append("\(name): '\(bypass.name)' reaches the goal, too")
+              problems.append("\(name): '\(bypass.name)' reaches the goal but must not")
             }
           }
         }
@@ -195,7 +195,7 @@ public struct LessonProof: Equatable, Sendable {
     }
     guard let winner else { return false }
     if seedIndex == 0, let maxed, let trial = try test(maxed, before), !trial.0.hasFailed {
-      problems.append("\(name): maxing out everything wins, too, so there is no trade-off")
+      problems.append("\(name): the largest design also passes, so there is no trade-off")
     }
     (runner, simulation) = winner
     recordMeasurements(runner, simulation, name)
@@ -257,11 +257,12 @@ public struct LessonProof: Equatable, Sendable {
     case .choices?:
       let correctCount = runner.correctChoices(in: simulation).count
       if correctCount != 1 {
-        problems.append("\(name): \(correctCount) choices are true; expected 1")
+        problems.append("\(name): the prediction has \(correctCount) correct choices; expected 1")
       }
     case .number(let metric, _, let maximum)?:
       if let value = runner.value(metric, in: simulation), value > maximum {
-        problems.append("\(name): \(metric.unit.words(value)) is beyond the end of the slider")
+        problems.append(
+          "\(name): the correct answer, \(metric.unit.words(value)), exceeds the slider's `max`")
       }
     case nil: break
     }
@@ -294,7 +295,7 @@ extension LessonProof {
           "\(stepName): '\(what)' does not reach the goal: "
             + runner.goals.filter { !$0.holds }.map(\.text).joined(separator: "; "))
       } else if let elapsed, elapsed < thinking {
-        problems.append("\(stepName): 'nothing done' reaches the goal, too")
+        problems.append("\(stepName): 'nothing done' reaches the goal but must not")
       } else {
         compare(runner, simulation, stepStart, what)
       }
@@ -342,7 +343,7 @@ extension LessonProof {
       // If the lesson notices that this action was not asked for, it blocks the step until the
       // action is undone. There is then nothing more to test.
       if runner.detour != nil { continue }
-      for (what, act) in [(press.name, []), ("\(press.name), then as intended", step.act)] {
+      for (what, act) in [(press.name, []), ("\(press.name), then the intended action", step.act)] {
         var (runner, simulation) = (runner, simulation)
         // A transient fault may delay the goal by up to ten seconds.
         let isTransient = press.actions.contains(where: \.endsByItself)
@@ -377,7 +378,7 @@ extension LessonProof {
       }
     }
     if runner.correctChoices(in: simulation) != stepStart.correctChoices {
-      problems.append("\(stepName): '\(what)' reaches the goal, but another choice is correct")
+      problems.append("\(stepName): '\(what)' reaches the goal, but changes the correct answer")
     }
   }
 
@@ -394,9 +395,9 @@ extension LessonProof {
     let median = values[values.count / 2]
     let margin = max(tolerance, maximum / Double(Lesson.Prediction.sliderSteps) / 2)
     if median <= margin, maximum - median <= margin {
-      warnings.append("\(stepName): every prediction is correct")
+      warnings.append("\(stepName): every slider value counts as correct")
     }
-    if median > maximum + margin { warnings.append("\(stepName): no prediction is correct") }
+    if median > maximum + margin { warnings.append("\(stepName): no slider value is correct") }
     if abs((predict.initialValue ?? maximum / 2) - median) <= margin {
       warnings.append("\(stepName): the slider starts on the correct answer, \(words(median))")
     }

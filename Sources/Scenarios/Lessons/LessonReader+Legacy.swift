@@ -7,8 +7,8 @@ extension LessonReader {
     "`lesson`",
     [
       Field("title", .text, "the lesson's name in the menu", isRequired: true),
-      Field("topic", .text, "the heading under which the menu lists it", isRequired: true),
-      Field("steps", .list(.record(legacyStepFields)), "what the learner does", isRequired: true),
+      Field("topic", .text, "the lesson's section heading in the menu", isRequired: true),
+      Field("steps", .list(.record(legacyStepFields)), "the lesson's steps", isRequired: true),
       Field(
         "proof", .record(proofFields), "legacy format: the actions of all steps", isRequired: true),
     ])
@@ -16,12 +16,12 @@ extension LessonReader {
   private static let legacyStepFields = FieldTable(
     "a step",
     [
-      Field("say", .text, "what to do", isRequired: true),
+      Field("say", .text, "instructions for the learner", isRequired: true),
       Field(
         "predict", .record(legacyPredictionFields), "a question that is asked before the action"),
       Field("goal", .text, "the condition that ends the step", isRequired: true),
       Field("hint", .text, "the keys to press, shown on request", isRequired: true),
-      Field("conclude", .text, "what the step showed", isRequired: true),
+      Field("conclude", .text, "the conclusion shown after the step", isRequired: true),
     ])
 
   private static let legacyPredictionFields = FieldTable(
@@ -29,7 +29,7 @@ extension LessonReader {
     [
       Field("ask", .text, "the question", isRequired: true),
       Field("choices", .list(.record(choiceFields)), "the possible answers"),
-      Field("number", .record(numberFields), "an answer on a slider"),
+      Field("number", .record(numberFields), "a numeric answer, chosen on a slider"),
     ])
 
   private static let choiceFields = FieldTable(

@@ -29,28 +29,28 @@ struct LessonReader {
     "`lesson`",
     [
       Field("title", .text, "the lesson's name in the menu", isRequired: true),
-      Field("topic", .text, "the heading under which the menu lists it", isRequired: true),
+      Field("topic", .text, "the lesson's section heading in the menu", isRequired: true),
       Field("review", .list(.choice(review)), "the review topics that the lesson covers"),
       showField,
-      Field("explain", .map(.text), "why `resize` and each kind of machine help in a `stage`"),
-      Field("steps", .list(.record(stepFields)), "what the learner does", isRequired: true),
+      Field("explain", .map(.text), "why resizing or adding each kind of machine helps"),
+      Field("steps", .list(.record(stepFields)), "the lesson's steps", isRequired: true),
     ])
 
   private static let stepFields = FieldTable(
     "a step",
     [
-      Field("say", .text, "what to do; text in {…} is a metric's value", isRequired: true),
+      Field("say", .text, "the instructions; {METRIC} inserts a metric's value", isRequired: true),
       Field(
         "setup", .record(ScenarioReader.setupFields), "start a new cluster with these changes",
         aliases: ["fresh"]),
       Field("predict", .record(predictionFields), "a question that is asked before the action"),
-      Field("control", .anyOf([.text, .map(.text)]), "a setting and its values, for + and -"),
-      Field("goal", .map(.text), "goals, each a sentence with its condition", isRequired: true),
+      Field("control", .anyOf([.text, .map(.text)]), "a setting that the + and - keys adjust"),
+      Field("goal", .map(.text), "goal descriptions mapped to conditions", isRequired: true),
       Field("for", .duration, "how long the goals must hold", aliases: ["duration"]),
       Field("hint", .text, "the keys to press, shown on request", isRequired: true),
-      Field("conclude", .text, "what the step showed", isRequired: true),
+      Field("conclude", .text, "the conclusion shown after the step", isRequired: true),
       Field("act", actions, "the actions that reach the goal"),
-      Field("instead", .map(actions), "actions that must not reach the goal, each with a name"),
+      Field("instead", .map(actions), "named action lists that must not reach the goal"),
       Field("design", .record(DesignReader.fields), "a cluster for the learner to size"),
       Field("stage", .record(stageFields), "a rise in load to handle within a budget"),
       showField,
@@ -66,7 +66,7 @@ struct LessonReader {
       Field(
         "bottleneck", .list(.choice(bottlenecks.map(\.id))),
         "possible bottlenecks; the measured one is the correct answer"),
-      Field("number", .record(numberFields), "an answer on a slider"),
+      Field("number", .record(numberFields), "a numeric answer, chosen on a slider"),
     ])
 
   static let numberFields = FieldTable(
@@ -78,8 +78,8 @@ struct LessonReader {
       Field(
         "tolerance", .text, "how far off a correct prediction may be", aliases: ["near"],
         isRequired: true),
-      Field("max", .text, "where the slider ends", aliases: ["most"]),
-      Field("start", .text, "where the slider begins", aliases: ["first"]),
+      Field("max", .text, "the slider's maximum value", aliases: ["most"]),
+      Field("start", .text, "the slider's initial value", aliases: ["first"]),
     ])
 
   func lesson(_ node: YAMLNode) throws(ScenarioError) -> Lesson {
@@ -186,7 +186,7 @@ struct LessonReader {
     let entries = try reader.entries(node, "`goal`", example: "two servers are dead")
     guard (1...6).contains(entries.count) else {
       throw reader.fail(
-        node.position, "`goal` takes 1 to 6 entries, each a sentence with its condition")
+        node.position, "`goal` needs 1 to 6 entries of the form `DESCRIPTION: CONDITION`")
     }
     var goals: [Lesson.Goal] = []
     for entry in entries {
@@ -250,13 +250,13 @@ struct LessonReader {
     var choices: [Lesson.Prediction.Choice] = []
     for entry in try reader.entries(node, "`choices`", example: "everybody") {
       guard entry.key.count <= 100 else {
-        throw reader.fail(entry.keyPosition, "a choice has at most 100 characters")
+        throw reader.fail(entry.keyPosition, "a choice must be at most 100 characters")
       }
       choices.append(
         .init(text: Sanitized.line(entry.key), when: try reader.condition(entry.value, names)))
     }
     guard (2...9).contains(choices.count) else {
-      throw reader.fail(node.position, "a prediction offers 2 to 9 choices")
+      throw reader.fail(node.position, "a prediction must have 2 to 9 choices")
     }
     return choices
   }
