@@ -67,7 +67,7 @@ extension World {
       let split = placement.ranges?.splittingFullest(
         keys.names, limit: settings.ring.rangeLimit)
       guard let split else {
-        note(.ring, "nothing left to split")
+        note(.ring, "there is no key range to split")
         return nil
       }
       note(

@@ -137,7 +137,7 @@ extension FormReader {
     // Try ASCII first, because checking for ASCII is much faster than validating UTF-8.
     if part.reduce(0, { $0 | $1 }) < 0x80 { return String(decoding: part, as: UTF8.self) }
     guard let text = String(validating: part, as: UTF8.self) else {
-      throw SyntaxError(start, "these bytes are not UTF-8", expected: "text in UTF-8")
+      throw SyntaxError(start, "invalid UTF-8", expected: "a file encoded as UTF-8")
     }
     return text
   }
@@ -155,7 +155,9 @@ extension FormReader {
     var end = at + 1
     while end < bytes.count, bytes[end] != UInt8(ascii: "\"") {
       if isJSON, bytes[end] < 0x20 {
-        throw SyntaxError(end, "\(shown(from: end)) inside a string", expected: "`\"` before it")
+        throw SyntaxError(
+          end, "a control character inside a string, at \(shown(from: end))",
+          expected: "a closing `\"` before it, or an escape such as `\\n`")
       }
       if bytes[end] == UInt8(ascii: "\\") {
         hasEscapes = true
@@ -164,7 +166,7 @@ extension FormReader {
       end += 1
     }
     guard end < bytes.count else {
-      throw SyntaxError(at, "an unterminated string", expected: "`\"` after it")
+      throw SyntaxError(at, "an unterminated string", expected: "a closing `\"`")
     }
     return end
   }
@@ -204,7 +206,8 @@ extension FormReader {
     case UInt8(ascii: "u"): break
     default:
       throw SyntaxError(
-        at - 1, "\(shown(from: at - 1)) after `\\`", expected: "one of \" \\ / b f n r t u")
+        at - 1, "invalid escape: \(shown(from: at - 1)) after `\\`",
+        expected: "one of \" \\ / b f n r t u")
     }
     let start = at
     var code = try hexadecimal()
@@ -214,7 +217,9 @@ extension FormReader {
       code = low & 0xfc00 == 0xdc00 ? 0x10000 + (code & 0x3ff) << 10 + (low & 0x3ff) : code
     }
     guard let scalar = Unicode.Scalar(code) else {
-      throw SyntaxError(start, "half of a surrogate pair", expected: "both halves")
+      throw SyntaxError(
+        start, "an unpaired surrogate in a `\\u` escape",
+        expected: "a high surrogate followed by a low surrogate")
     }
     return scalar
   }
@@ -228,7 +233,8 @@ extension FormReader {
       } else if lower >= UInt8(ascii: "a"), lower <= UInt8(ascii: "f") {
         value = value << 4 | UInt32(lower - UInt8(ascii: "a") + 10)
       } else {
-        throw SyntaxError(at, "\(shown(from: at)) in `\\u`", expected: "four hexadecimal digits")
+        throw SyntaxError(
+          at, "\(shown(from: at)) in a `\\u` escape", expected: "four hexadecimal digits")
       }
       at += 1
     }

@@ -7,12 +7,12 @@ struct HiddenCharacter {
   private let expectation: String
 
   private static let all: [(bytes: [UInt8], name: String, right: String)] = [
-    ("\u{a0}", "a no-break space", "an ordinary one"),
-    ("\u{202f}", "a no-break space", "an ordinary one"),
-    ("\u{200b}", "an invisible character", "nothing there"),
-    ("\u{feff}", "an invisible character", "nothing there"),
-    ("\u{201c}", "a curly quote", "a straight one"),
-    ("\u{201d}", "a curly quote", "a straight one"),
+    ("\u{a0}", "a no-break space", "an ordinary space"),
+    ("\u{202f}", "a no-break space", "an ordinary space"),
+    ("\u{200b}", "an invisible character (U+200B)", "only visible text"),
+    ("\u{feff}", "an invisible character (U+FEFF)", "only visible text"),
+    ("\u{201c}", "a curly quote", "a straight double quote"),
+    ("\u{201d}", "a curly quote", "a straight double quote"),
   ].map { (Array($0.0.utf8), $0.1, $0.2) }
 
   /// Finds the first hidden character outside quoted strings; nil if there is none.
@@ -47,7 +47,7 @@ extension FormReader {
     if start < rest, let hidden = HiddenCharacter(in: bytes[start..<rest]) { return hidden.fault }
     if start + 1 < rest, bytes[start] == UInt8(ascii: "{"), bytes[start + 1] == UInt8(ascii: "'") {
       return SyntaxError(
-        start + 1, "a single quote", expected: "a double quote, as `json.dumps` writes")
+        start + 1, "a single quote", expected: "a double quote, which JSON requires")
     }
     // If the error is at the start of a line that begins a new operation, then the previous
     // operation is missing a closing bracket.

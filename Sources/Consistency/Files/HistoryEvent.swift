@@ -43,8 +43,8 @@ public struct HistoryEvent {
   /// The error for a missing field.
   public func missing(_ field: String, _ value: String, _ forms: FormReader) -> SyntaxError {
     SyntaxError(
-      end, "the operation ends without \(forms.spelled(field))",
-      expected: "\(forms.spelled(field)) and \(value)")
+      end, "the operation has no \(forms.spelled(field)) field",
+      expected: "\(forms.spelled(field)) followed by \(value)")
   }
 
   /// Throws if a client's event has a syntax error.

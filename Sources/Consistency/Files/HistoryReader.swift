@@ -50,7 +50,8 @@ public struct HistoryReader: Sendable {
   public mutating func finish(_ handler: EventHandler) throws(HistoryProblem) {
     try proceed(isEnd: true, handler)
     if events == 0, !isClosed {
-      throw HistoryProblem(line: 1, column: 1, "there is no operation", expected: Self.allForms)
+      throw HistoryProblem(
+        line: 1, column: 1, "the file contains no operations", expected: Self.allForms)
     }
   }
 
@@ -88,7 +89,7 @@ public struct HistoryReader: Sendable {
   private func tooLong() -> HistoryProblem {
     HistoryProblem(
       line: position.line, column: position.column,
-      "more than \(limits.operationBytes) bytes without the end of an operation",
+      "no complete operation within the limit of \(limits.operationBytes) bytes",
       expected: "shorter operations")
   }
 }
@@ -179,8 +180,8 @@ extension HistoryReader {
       throw HistoryProblem(
         line: here.line, column: here.column,
         forms.bytes.count > start
-          ? "the text ends inside the operation that begins here" : "the text ends here",
-        expected: "its closing bracket")
+          ? "the file ends inside the operation that begins here" : "unexpected end of file",
+        expected: "a closing bracket")
     }
     truncatedAt = (here.line, here.column)
   }
@@ -284,7 +285,7 @@ extension HistoryReader {
         let fault =
           lines.lazy.compactMap { LogLines().fault(in: $0) }.first
           ?? lines.lazy.compactMap { LogLines.columnFault(in: $0) }.first
-          ?? SyntaxError(offset, "this is not a history", expected: Self.allForms)
+          ?? SyntaxError(offset, "unrecognized history format", expected: Self.allForms)
         return FilePosition().moved(to: fault.offset, in: buffer).problem(fault)
       }
     }

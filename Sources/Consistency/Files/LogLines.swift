@@ -32,7 +32,7 @@ struct LogLines {
     else { return nil }
     return SyntaxError(
       line.startIndex, "this line is not an operation",
-      expected: "one such as `0 :invoke :read nil`")
+      expected: "an operation such as `0 :invoke :read nil`")
   }
 
   /// Returns an error if this line looks like part of a spreadsheet export. The error is reported
@@ -42,8 +42,8 @@ struct LogLines {
       kinds.contains(where: { has($0, line) })
     else { return nil }
     return SyntaxError(
-      line.startIndex, "the columns have quotes or semicolons, as from a spreadsheet",
-      expected: "tabs or commas, as in `0,:invoke,:read,nil`")
+      line.startIndex, "the line has quotes or semicolons, like a spreadsheet export",
+      expected: "unquoted columns separated by tabs or commas, as in `0,:invoke,:read,nil`")
   }
 
   /// Finds the process field of a log line. This is the word before the first `:invoke`, `:ok`,

@@ -129,14 +129,16 @@ extension OperationRecord {
         (from, value, hasValue) = (pair.from, pair.to, true)
       } else if !mayLackValue(item) {
         throw SyntaxError(
-          item.offset, "a cas without two values", expected: "[from to], or [key [from to]]")
+          item.offset, "a `cas` operation does not have two values",
+          expected: "[from to], or [key [from to]]")
       }
     case .read, .get, .write, .put, .append:
       if let value = item.value {
         (self.value, hasValue) = (value, true)
       } else if item.pair != nil, kind == .invoke || kind == .ok {
         throw SyntaxError(
-          item.offset, "two values for a \(word)", expected: "a whole number, a string or nothing")
+          item.offset, "the `\(word)` operation has two values",
+          expected: "a whole number, a string or no value")
       } else if case .null = item.form, function != .read, kind == .invoke {
         throw SyntaxError(
           item.offset, "\(word == .append ? "an" : "a") \(word) without a value",

@@ -69,15 +69,15 @@ public struct WrittenTypes: Sendable {
         notes.append(HistoryNote(line: line, column: column, text: text))
       }
       func mixed(_ types: String, _ one: String, _ two: String) -> String {
-        "the \(role)s are written both as \(types); \(one) and \(two) are treated as equal"
+        "the \(role)s mix \(types); \(one) and \(two) are treated as equal"
       }
-      note(.digitString, and: [.integer, .decimal], mixed("numbers and as strings", "7", "\"7\""))
-      note(.decimal, and: [.integer], mixed("whole and as decimal numbers", "7", "7.0"))
+      note(.digitString, and: [.integer, .decimal], mixed("numbers and strings", "7", "\"7\""))
+      note(.decimal, and: [.integer], mixed("integers and decimals", "7", "7.0"))
       note(.notANumber, "NaN and nil are treated as equal")
       if ofTransactions {
-        note(.word, and: [.otherString], mixed("words and as strings", ":a", "\"a\""))
+        note(.word, and: [.otherString], mixed("keywords and strings", ":a", "\"a\""))
       } else {
-        note(.word, and: [.colonString], mixed("keywords and as strings", ":a", "\":a\""))
+        note(.word, and: [.colonString], mixed("keywords and strings", ":a", "\":a\""))
         if role == .value { note(.emptyString, "the empty string and nil are treated as equal") }
       }
     }

@@ -63,8 +63,8 @@ public struct HistoryBuilder: Sendable {
     if record.function == .cas, model == .register {
       throw HistoryProblem(
         line: located.line, column: located.column,
-        "a cas, which the model `register` does not have",
-        expected: "reads and writes, or the model `cas-register`")
+        "the `register` model does not support `cas` operations",
+        expected: "only reads and writes, or the `cas-register` model")
     }
     if record.time != nil { hasTimes = true }
     events.append(
@@ -81,7 +81,7 @@ public struct HistoryBuilder: Sendable {
     guard keyBytes + values.textBytes <= limits.textBytes else {
       throw HistoryProblem(
         line: located.line, column: located.column,
-        "more than \(limits.textBytes) bytes of different keys and values",
+        "more than \(limits.textBytes) bytes of distinct keys and values",
         expected: "a shorter history")
     }
   }
@@ -145,7 +145,7 @@ public struct HistoryBuilder: Sendable {
             event,
             "process \(event.process) starts an operation while its operation from line "
               + "\(operations[Int(open)].line) is still open",
-            "its ok, fail or info first")
+            "an `ok`, `fail` or `info` event for the open operation first")
         }
         let session = sessionOf[event.process] ?? sessions
         if session == sessions {
@@ -157,8 +157,10 @@ public struct HistoryBuilder: Sendable {
       }
       guard let open = openOf.removeValue(forKey: event.process) else {
         throw problem(
-          event, "\(event.kind.rawValue) of process \(event.process), which has no open operation",
-          "an invoke before it")
+          event,
+          "`\(event.kind.rawValue)` event for process \(event.process), which has no open "
+            + "operation",
+          "an `invoke` event before it")
       }
       try complete(&operations[Int(open)], event, Int32(position))
       if event.kind == .info { sessionOf[event.process] = nil }
@@ -188,7 +190,7 @@ public struct HistoryBuilder: Sendable {
     guard event.function == operation.function else {
       throw problem(
         event,
-        "\(event.kind.rawValue) of a \(event.function.rawValue), but process "
+        "this `\(event.kind.rawValue)` event completes a \(event.function.rawValue), but process "
           + "\(event.process) invoked a \(operation.function.rawValue) at line \(operation.line)",
         "the completion of that operation")
     }
@@ -197,7 +199,7 @@ public struct HistoryBuilder: Sendable {
     guard event.key == operation.key || event.kind != .ok || keys[Int(event.key)].isEmpty else {
       throw problem(
         event,
-        "the \(event.kind.rawValue) has a different key than the invoke at line "
+        "the `\(event.kind.rawValue)` event has a different key than its `invoke` at line "
           + "\(operation.line)", "the same key")
     }
     switch event.kind {
@@ -216,8 +218,8 @@ public struct HistoryBuilder: Sendable {
       {
         throw problem(
           event,
-          "the ok of a \(event.function.rawValue) has a different value than its invoke at "
-            + "line \(operation.line)", "the same value, or none")
+          "the `ok` event of this \(event.function.rawValue) has a different value than its "
+            + "`invoke` at line \(operation.line)", "the same value, or none")
       }
     }
     operation.complete = position

@@ -71,9 +71,9 @@ public enum PublishedFit: String, CaseIterable, Sendable {
     switch self {
     case .linkedInSSD: "LinkedIn's Voldemort on solid-state disks"
     case .linkedInDisk: "LinkedIn's Voldemort on spinning disks"
-    case .yammer: "Yammer's Riak, with the tail parameter behind the published results"
-    case .yammerAsPrinted: "Yammer's Riak, with the tail parameter as printed in the paper"
-    case .wideArea: "lnkd-disk with one replica per data center, 75ms apart"
+    case .yammer: "Yammer's Riak, with the Pareto shape (3.5) used for the PBS paper's results"
+    case .yammerAsPrinted: "Yammer's Riak, with the Pareto shape (3.35) printed in the PBS paper"
+    case .wideArea: "the lnkd-disk latencies, with one replica per data center, 75ms apart"
     }
   }
 }

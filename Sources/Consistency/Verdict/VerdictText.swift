@@ -33,7 +33,7 @@ public enum VerdictText {
     }
     if unknown > 0 { parts.append("too many states to check on \(unknown) of \(keys) keys") }
     if verdict.keysWithSiblings > 0 {
-      parts.append("reads returned several values on \(verdict.keysWithSiblings) of \(keys) keys")
+      parts.append("reads returned siblings on \(verdict.keysWithSiblings) of \(keys) keys")
     }
     if parts.isEmpty { parts.append(counted(keys, "key")) }
     return parts.joined(separator: "; ")
@@ -43,7 +43,7 @@ public enum VerdictText {
     let what =
       initial == .any
       ? "keys had values before the history began" : "the initial value was \(initial.text)"
-    return "It is linearizable if \(what): try --initial \(initial.text)\n"
+    return "The history is linearizable if \(what): try --initial \(initial.text)\n"
   }
 
   private static func note(_ answer: Answer) -> String {

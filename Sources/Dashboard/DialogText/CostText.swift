@@ -15,8 +15,8 @@ enum CostText {
       }
       writer.pair(
         name,
-        "+\(NumberFormat.millisecondDigits(waited / 1e6))ms over the fastest replica: p50 \(pair(0.5)), "
-          + "p99 \(pair(0.99))")
+        "+\(NumberFormat.millisecondDigits(waited / 1e6))ms after the fastest replica; p50 rises "
+          + "from \(pair(0.5))ms, p99 from \(pair(0.99))ms")
     }
   }
 }

@@ -15,7 +15,7 @@ enum Definitions {
     (
       "N, R, W",
       "N is the number of replicas per key. R and W are how many of them a read and a write wait "
-        + "for. If R + W > N, every read overlaps the last write."
+        + "for. If R + W > N, every read quorum overlaps every write quorum."
     ),
     (
       "CP, AP",
@@ -29,8 +29,8 @@ enum Definitions {
     ),
     (
       "cost",
-      "the failed requests and stale reads between an action and the next one, minus those in the same run without "
-        + "it. @ marks an action that the scenario planned."
+      "the failed requests and stale reads between an action and the next one, minus those in the "
+        + "same run without the action. @ marks an action scheduled by the scenario."
     ),
     (
       "reachable keys",
@@ -39,12 +39,12 @@ enum Definitions {
     (
       "arc",
       "the keys between two tokens of the hash ring. They belong to the node whose token ends the "
-        + "arc. White marks the selected node or keys that move, and red a dead node."
+        + "arc. White marks the selected node or moving keys. Red marks a dead node."
     ),
     ("heartbeats", "a square for each second with a heartbeat, a dot for each second without one."),
     (
       "state",
-      "what the node in the title believes about the others; o switches to another node. "
+      "each node's status as seen by the node in the panel title; press o for another view. "
         + "'Unreachable' means the node is running, but no message reaches it."
     ),
     ("ops/s of a node", "the reads and writes this node serves as a replica."),
@@ -64,8 +64,8 @@ enum Definitions {
     ),
     (
       "linearizable",
-      "the database behaves as if there were only one replica: every read returns the last write. Checked "
-        + "for each key while the cluster runs."
+      "the database behaves as if there were only one replica: every read returns the last "
+        + "write. Checked for each key while the cluster runs."
     ),
     (
       "siblings",
@@ -92,8 +92,8 @@ enum Definitions {
     ),
     (
       "in rotation",
-      "the load balancer sends requests to this web server. It relies on health checks, which can "
-        + "be wrong."
+      "the load balancer sends requests to this web server. It decides from health checks, which "
+        + "can be wrong."
     ),
     (
       "workers, busy",
@@ -106,8 +106,8 @@ enum Definitions {
     ),
     (
       "term, vote, commit, lag",
-      "Raft elects at most one leader per term. A write is committed once a majority has it. Lag: "
-        + "entries this node does not have yet."
+      "Raft elects at most one leader per term. A write is committed once a majority has it. Lag "
+        + "is the number of log entries that this node does not have yet."
     ),
   ].map { Entry(group: "In the details", term: $0.0, meaning: $0.1) }
 

@@ -61,7 +61,8 @@ enum DetailText {
     writer.pair("keys on disk", NumberFormat.count(host.keys))
     writer.pair(
       "hints",
-      "\(NumberFormat.count(host.hintsHeld)) held for others, \(NumberFormat.count(host.hintsAwaited)) waiting for it"
+      "\(NumberFormat.count(host.hintsHeld)) held for other nodes, "
+        + "\(NumberFormat.count(host.hintsAwaited)) waiting for delivery to this node"
     )
     writer.pair(
       "served", "\(counted(host.reads, "read")) and \(counted(host.writes, "write")) as a replica")
@@ -160,7 +161,8 @@ enum DetailText {
       writer.pair("   ended after", NumberFormat.elapsed(fault.at, fault.endedAt))
       writer.pair(
         "   recovered",
-        fault.endedAt.map { NumberFormat.elapsed($0, fault.recovered) + " after its end" } ?? "-")
+        fault.endedAt.map { NumberFormat.elapsed($0, fault.recovered) + " after the fault ended" }
+          ?? "-")
       writer.pair("   false suspicions", "\(fault.falseSuspicions)")
     }
     repair(scene, &writer)
@@ -170,7 +172,7 @@ enum DetailText {
     writer.pair("delivered", NumberFormat.count(counts.delivered))
     writer.pair("lost", NumberFormat.count(counts.lost))
     writer.pair("in flight", NumberFormat.count(counts.inFlight))
-    writer.heading("Membership, per member per second over the whole run")
+    writer.heading("Membership traffic per node per second, averaged over the run")
     let membership = scene.simulation.membership
     writer.pair("detector", membership.detector.rawValue)
     writer.pair("messages sent", NumberFormat.compact(membership.messagesPerMemberSecond ?? 0))
@@ -184,8 +186,10 @@ enum DetailText {
       let needed = scene.simulation.neededSuspectAfter
       writer.pair(
         "longest silence",
-        "\(NumberFormat.age(silence)) without a heartbeat from a running node; suspect_after is \(limit)"
-          + (isNear ? ": raise it\(needed > limit ? " to \(needed)" : ""), or use swim" : ""),
+        "\(NumberFormat.age(silence)) without a heartbeat from a running node; "
+          + "suspect_after is \(limit)"
+          + (isNear
+            ? ": raise it\(needed > limit ? " to \(needed)" : ""), or use the SWIM detector" : ""),
         Style(isNear ? .strong : .text))
     }
   }
@@ -194,7 +198,7 @@ enum DetailText {
   /// stored on the first replica. Then adds the sibling counts for the whole cluster.
   private static func siblings(_ key: String, _ scene: Scene, _ writer: inout LineWriter) {
     let simulation = scene.simulation
-    writer.heading("Its versions on the first replica")
+    writer.heading("Versions of this key on its first replica")
     for sibling in scene.replicas.first.map({ simulation.siblings(ofKey: key, on: $0) }) ?? [] {
       let clock = sibling.clock.entries.map {
         "(\(simulation.host($0.node).name),\($0.counter))"
@@ -204,11 +208,12 @@ enum DetailText {
     let metrics = simulation.siblingMetrics
     writer.pair(
       "siblings",
-      "\(simulation.keysWithSiblings()) keys now, max \(metrics.maxSiblings), "
+      "\(simulation.keysWithSiblings()) keys now, up to \(metrics.maxSiblings) siblings per key; "
         + "\(NumberFormat.count(metrics.readsWithSiblings)) reads returned siblings")
     writer.pair(
       "merges",
-      "\(metrics.merges) writes merged siblings, \(metrics.truncations) clock entries truncated")
+      "\(metrics.merges) writes merged siblings, "
+        + "\(metrics.truncations) vector clock entries truncated")
   }
 
   private static func repair(_ scene: Scene, _ writer: inout LineWriter) {
@@ -217,10 +222,11 @@ enum DetailText {
     writer.pair(
       "hints",
       "\(NumberFormat.count(simulation.hintsStored)) stored, \(NumberFormat.count(simulation.hintsDelivered)) delivered, "
-        + "\(NumberFormat.count(simulation.hintsDropped)) dropped, \(NumberFormat.count(simulation.hintsLost)) lost with their node"
+        + "\(NumberFormat.count(simulation.hintsDropped)) dropped, "
+        + "\(NumberFormat.count(simulation.hintsLost)) lost with the node that held them"
     )
     writer.pair("read repairs", NumberFormat.count(simulation.readRepairs))
-    writer.pair("reads written back", NumberFormat.count(simulation.readsWrittenBack))
+    writer.pair("read write-backs", NumberFormat.count(simulation.readsWrittenBack))
     let trees = simulation.antiEntropyMetrics
     writer.pair(
       "anti-entropy",
@@ -286,7 +292,7 @@ enum DetailText {
           + "up to \(counted(metrics.versionsBehind, "version")) behind")
     writer.pair(
       "writes discarded",
-      "\(NumberFormat.count(metrics.conflicts)) acknowledged, lost to a concurrent write")
+      "\(NumberFormat.count(metrics.conflicts)) acknowledged but overwritten by concurrent writes")
     writer.pair("failures", FailureText.failures(metrics) ?? "none")
     if let retries = FailureText.retries(metrics) { writer.pair("retries", retries) }
   }
@@ -311,8 +317,8 @@ extension DetailText {
     writer.pair("invalidated", NumberFormat.count(cache.invalidated))
     writer.add("")
     writer.add(
-      "While this panel has the focus, K, S and L act on the cache server. If it dies, its load "
-        + "goes to the database.", .soft)
+      "With this panel focused, K kills the cache server, S slows it and L makes its link lossy. "
+        + "If it dies, its load goes to the database.", .soft)
   }
 
   /// Adds details of a cache server to the dialog's text. They include its write mode, the writes
@@ -325,7 +331,8 @@ extension DetailText {
     if mode == .writeBack || cache.dirty > 0 {
       writer.pair(
         "dirty",
-        "\(cache.dirty) keys, lost if it dies; \(NumberFormat.count(cache.flushes)) flushed so far",
+        "\(cache.dirty) keys would be lost in a crash; "
+          + "\(NumberFormat.count(cache.flushes)) flushed so far",
         Style(cache.dirty > 0 ? .strong : .text))
       writer.pair("lost so far", "\(scene.simulation.writesLostWithCaches) acknowledged writes")
     }
@@ -333,12 +340,13 @@ extension DetailText {
       "coalesced", "\(NumberFormat.count(cache.coalesced)) misses shared another request's fetch")
     writer.pair(
       "stale fills",
-      "\(NumberFormat.count(cache.staleFills)) objects older than an acknowledged write")
+      "\(NumberFormat.count(cache.staleFills)) objects were already stale when cached")
     guard let index = scene.simulation.cacheServers.firstIndex(of: cache.host) else { return }
     if scene.settings.cache.servers > 1 {
       writer.pair("open requests", "\(scene.simulation.openRequests(atCache: index)) now")
       writer.pair(
-        "overflowed", "\(scene.simulation.cacheOverflows) requests bypassed a full server")
+        "overflowed",
+        "\(scene.simulation.cacheOverflows) requests were rerouted from a server at its load limit")
     }
     let outlook = scene.simulation.cacheOutlook(index)
     writer.pair(

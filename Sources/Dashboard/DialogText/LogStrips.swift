@@ -29,6 +29,7 @@ struct LogStrips {
 
   /// Explains the two colors of the bars.
   func legend(_ safe: String) -> String {
-    "The bars show entries \(entries.lowerBound) to \(entries.upperBound): green \(safe), yellow not yet."
+    "Log entries \(entries.lowerBound) to \(entries.upperBound): green is \(safe), "
+      + "yellow is not yet \(safe)."
   }
 }

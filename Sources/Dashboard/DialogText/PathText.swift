@@ -8,24 +8,24 @@ enum PathText {
   /// Describes one step of a request's path through the load balancer and a web server.
   static func step(_ step: TraceStep, by: String, to: String) -> (String, Style) {
     switch step.kind {
-    case .balanced: ("load balancer \(by) sends it to \(to)", .text)
+    case .balanced: ("load balancer \(by) sends the request to \(to)", .text)
     case .noWebServer: ("\(by) has no healthy web server", Style(.failed))
-    case .queueFull: ("\(by) rejects it: its queue is full", Style(.failed))
+    case .queueFull: ("\(by) rejects the request: its queue is full", Style(.failed))
     case .begun(let waited):
       (
-        "a worker of \(by) picks it up after \(NumberFormat.duration(nanoseconds: waited)) in the "
-          + "queue",
+        "a worker on \(by) starts the request after \(NumberFormat.duration(nanoseconds: waited)) "
+          + "in the queue",
         waited > 0 ? Style(.strong) : .text
       )
     case .forwarded(let worked):
       (
         (worked > 0
-          ? "\(by) worked on it for \(NumberFormat.duration(nanoseconds: worked)) and"
+          ? "\(by) processes the request for \(NumberFormat.duration(nanoseconds: worked)) and"
           : by)
-          + " calls \(to); its worker waits", .text
+          + " calls \(to); the worker blocks", .text
       )
     case .responded: ("\(by) responds to the load balancer", .text)
-    case .passed: ("\(by) receives it", .text)
+    case .passed: ("\(by) receives the request", .text)
     case .returned: ("\(by) receives the response", .text)
     case .failed, .retried, .overBudget, .notLeader, .shardMoves, .asked, .noLeader: ("", .text)
     }
@@ -45,17 +45,17 @@ enum PathText {
       return "the queue of \(name(steps.last!.by)) was full"
     case (.noAnswer?, nil):
       return (simulation.host(server).kind == .balancer ? "load balancer " : "")
-        + "\(name(server)) never received it"
+        + "\(name(server)) never received the request"
     case (.overloaded?, .passed?):
-      return "the client sent \(name(steps.last!.by)) more requests than path.proxy.limit"
+      return "the client sent \(name(steps.last!.by)) more requests than path.proxy.limit allows"
     case (.noAnswer?, .passed?):
-      return "\(name(steps.last!.by)) forwarded it and never got a response"
+      return "\(name(steps.last!.by)) forwarded the request and never got a response"
     case (.noAnswer?, .asked?), (.timeout?, .asked?):
       return "\(name(steps.last!.by)) was still waiting for \(name(steps.last!.to))"
     case (.noAnswer?, .balanced?):
       return "\(name(steps.last!.to)) never responded to load balancer \(name(steps.last!.by))"
     case (.noAnswer?, .begun?):
-      return "\(name(steps.last!.by)) was still working on it when the client gave up"
+      return "\(name(steps.last!.by)) was still processing the request when the client gave up"
     case (.noAnswer?, .forwarded?):
       return "\(name(steps.last!.by)) was still waiting for \(name(steps.last!.to)) when the "
         + "client gave up"
@@ -72,7 +72,7 @@ enum PathText {
       for step in steps {
         if case .begun(let waited) = step.kind, waited * 2 > trace.ended - trace.invoked {
           return
-            "it waited \(NumberFormat.duration(nanoseconds: waited)) in the queue of "
+            "the request waited \(NumberFormat.duration(nanoseconds: waited)) in the queue of "
             + name(step.by)
         }
       }
@@ -109,17 +109,17 @@ enum PathText {
     if host.kind == .balancer { balancer(host.location, scene, &writer) }
     if let index = simulation.webServers.firstIndex(of: id) { server(index, scene, &writer) }
     if let tier = scene.simulation.webTierView {
-      writer.heading("The whole tier, since the start (Little's law: L = lambda W)")
-      writer.pair("L", "\(NumberFormat.fixed(tier.present, 3)) requests present on average")
+      writer.heading("Little's law (L = lambda x W) for the whole tier, since the start")
+      writer.pair("L", "\(NumberFormat.fixed(tier.present, 3)) requests in the tier on average")
       writer.pair(
-        "lambda W",
+        "lambda x W",
         "\(NumberFormat.fixed(tier.rate, 2))/s x \(NumberFormat.fixed(tier.residenceTime * 1e3, 2))ms = "
           + NumberFormat.fixed(tier.product, 3))
     }
     writer.add("")
     writer.add(
-      "In panel 9, K, S and L act on the selected machine. A dead web server gets "
-        + "requests until its load balancer's health checks fail.", .soft)
+      "In panel 9, K kills the selected machine, S slows it and L makes its link lossy. "
+        + "A dead web server gets requests until its load balancer's health checks fail.", .soft)
   }
 
   /// Summarizes in one line what happened to the requests that a tier received.
@@ -195,22 +195,23 @@ enum PathText {
     }
     writer.pair("load balancer", belief(view))
     writer.pair(
-      "taken out", "\(counted(view.ejections, "time")); \(view.checksFailed) health checks failed")
+      "ejected", "\(counted(view.ejections, "time")); \(view.checksFailed) health checks failed")
     writer.pair(
       "now",
-      "\(view.inService) of \(view.workers) workers busy, \(view.working) of them not waiting, "
+      "\(view.inService) of \(view.workers) workers busy (\(view.working) processing), "
         + "\(view.queued) requests in the queue")
     writer.pair(
       "since the start",
-      "\(NumberFormat.percentDigits(view.utilization))% of the workers busy, "
-        + "\(NumberFormat.percentDigits(view.workingShare))% working; the rest wait for the cache or database"
+      "\(NumberFormat.percentDigits(view.utilization))% of the workers busy: "
+        + "\(NumberFormat.percentDigits(view.workingShare))% processing, the rest blocked on the "
+        + "cache or database"
     )
     writer.pair("requests", "\(view.requests): \(view.succeeded) succeeded, \(view.failed) failed")
     writer.pair(
       "rejected", "\(view.refused) because the queue was full", style(view.refused))
     writer.pair(
       "no response",
-      "\(view.noResponse) of \(view.forwarded) sent to it; \(view.lost) lost when it died",
+      "\(view.noResponse) of \(view.forwarded) requests; \(view.lost) lost when the server died",
       style(view.noResponse))
     writer.pair("queue time", times(view.waits))
     writer.pair("response time", times(view.responses))
@@ -220,8 +221,8 @@ enum PathText {
     guard let line = scene.simulation.queueStats(ofWeb: index) else { return }
     writer.pair(
       "M/M/c",
-      "p on the dashboard shows Erlang's prediction for "
-        + "\(NumberFormat.fixed(line.rate, 1))/s and \(line.servers) workers")
+      "press p on the dashboard for the queueing model's prediction at "
+        + "\(NumberFormat.fixed(line.rate, 1)) req/s with \(line.servers) workers")
   }
 
   private static func style(_ count: Int) -> Style { count > 0 ? Style(.failed) : .text }

@@ -40,7 +40,7 @@ enum PredictionText {
     writer.heading("Formula and source")
     writer.add(prediction.formula, .text)
     writer.add(prediction.source, .soft)
-    writer.heading("It assumes that")
+    writer.heading("The formula assumes that")
     for assumption in prediction.assumptions {
       writer.add(
         (assumption.holds ? "✓ " : "✗ ") + assumption.text

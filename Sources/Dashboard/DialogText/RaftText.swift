@@ -7,7 +7,7 @@ enum RaftText {
   static func lines(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
     let groups = scene.simulation.raftGroups
     guard groups.indices.contains(index) else {
-      writer.add("There is no such group.")
+      writer.add("This Raft group does not exist.")
       return
     }
     let group = groups[index]

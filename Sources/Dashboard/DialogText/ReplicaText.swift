@@ -7,7 +7,7 @@ enum ReplicaText {
   static func lines(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
     let groups = scene.simulation.replicaGroups
     guard groups.indices.contains(index) else {
-      writer.add("There is no such group.")
+      writer.add("This replica group does not exist.")
       return
     }
     let servers = groups[index]
@@ -20,7 +20,8 @@ enum ReplicaText {
       writer.pair(
         "a write waits for",
         isMulti
-          ? "no other primary; it is replicated \(scene.settings.replication.shipDelay) later"
+          ? "no other primary (asynchronous replication after "
+            + "\(scene.settings.replication.shipDelay))"
           : waits(scene.settings.replication))
     }
     writer.heading("Nodes and their logs")
@@ -54,21 +55,21 @@ enum ReplicaText {
       }
       writer.add(
         lag
-          + "A write is lost if no primary has it and no later write replaced it: the "
-          + "concurrent write with the later timestamp won.", .soft)
+          + "Of two concurrent writes, the one with the later timestamp wins. The other counts as "
+          + "lost once no primary has it, unless a subsequent write replaced it.", .soft)
       return
     }
     writer.add(
       "Lag: entries of the current primary's log that this replica lacks, and the age of the "
         + "oldest. A failover has three steps: detected (a replica asks for promotion), promoted "
-        + "(the new primary accepts requests) and redirected (every node it reaches routes to it).",
+        + "(the new primary accepts requests) and redirected (all reachable nodes route to it).",
       .soft)
   }
 
   private static func waits(_ settings: Settings.Replication) -> String {
     switch settings.mode {
-    case .async: "no replica; it is replicated \(settings.shipDelay) later"
-    case .semiSync: "one replica, but at most \(settings.semiSyncTimeout)"
+    case .async: "no replica (asynchronous replication after \(settings.shipDelay))"
+    case .semiSync: "one replica, with a timeout of \(settings.semiSyncTimeout)"
     case .sync: settings.tracksInSyncSet ? "the in-sync replicas" : "all replicas"
     case .majority: "a majority"
     }
@@ -109,8 +110,8 @@ enum ReplicaText {
       }
       writer.pair(
         scene.name(arrival.host),
-        "at \(NumberFormat.clock(arrival.began)), \(arrival.keys) keys, snapshot after "
-          + "\(after(arrival.copiedAt)), then \(arrival.maxLagEntries) entries behind at most, "
+        "at \(NumberFormat.clock(arrival.began)), \(arrival.keys) keys, snapshot loaded after "
+          + "\(after(arrival.copiedAt)), peak lag \(arrival.maxLagEntries) entries, "
           + "caught up after \(after(arrival.countsAt))", column: 12)
     }
   }
@@ -131,8 +132,8 @@ enum ReplicaText {
     if let metrics = scene.simulation.replicationMetrics {
       writer.pair(
         "not being served",
-        "\(scene.simulation.unservedWrites(ofGroup: index)): in a log, but not in the current "
-          + "primary's")
+        "\(scene.simulation.unservedWrites(ofGroup: index)) writes are in a node's log but "
+          + "missing from the current primary's log")
       unknown(metrics.auditDropped, &writer)
     } else if let metrics = scene.simulation.multiPrimaryMetrics {
       unknown(metrics.untracked, &writer)
@@ -148,6 +149,7 @@ enum ReplicaText {
   private static func unknown(_ count: Int, _ writer: inout LineWriter) {
     guard count > 0 else { return }
     writer.pair(
-      "not tracked", "\(count) writes: too many were in flight to track", Style(.strong))
+      "not tracked", "\(count) writes were not checked for loss (tracking limit reached)",
+      Style(.strong))
   }
 }

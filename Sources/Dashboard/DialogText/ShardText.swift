@@ -8,7 +8,7 @@ enum ShardText {
   static func lines(_ scene: Scene, _ writer: inout LineWriter) {
     let simulation = scene.simulation
     guard let epoch = simulation.directoryEpoch else {
-      writer.add("The leaderless engine has no groups: the ring determines each key's replicas.")
+      writer.add("The leaderless engine has no shards: the ring determines each key's replicas.")
       families(scene, &writer)
       queries(scene, &writer)
       return
@@ -127,7 +127,7 @@ enum ShardText {
     let metrics = scene.simulation.queryMetrics
     writer.heading("Multi-key queries")
     guard metrics.begun > 0 else {
-      writer.add("None in this cluster. The setting workload.query_share turns them on.", .soft)
+      writer.add("No multi-key queries yet. Set workload.query_share to enable them.", .soft)
       return
     }
     func time(_ histogram: LatencyHistogram, _ quantile: Double) -> String {

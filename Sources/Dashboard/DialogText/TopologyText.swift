@@ -33,9 +33,9 @@ enum TopologyText {
     }
     writer.add("")
     writer.add(
-      "Latency is one way, without queues: the base plus the mean jitter. Each direction can be "
-        + "blocked on its own. The commands partition, lossy and delay degrade links, and heal "
-        + "repairs them.",
+      "Latencies are one-way: base latency plus mean jitter, excluding queueing. Each direction "
+        + "can be blocked separately. The commands `partition`, `lossy` and `delay` degrade links; "
+        + "`heal` repairs them.",
       .soft)
   }
 

@@ -26,7 +26,7 @@ enum WhyText {
   static func lines(_ number: UInt64, _ scene: Scene, _ writer: inout LineWriter) {
     let simulation = scene.simulation
     guard let trace = simulation.traces.trace(number) else {
-      writer.add("The details of this operation are no longer kept (observe.traces).", .soft)
+      writer.add("This operation's trace was discarded. Raise observe.traces to keep more.", .soft)
       return
     }
     let tried =
@@ -48,7 +48,8 @@ enum WhyText {
   static func afterwards(_ trace: OperationTrace, _ writer: inout LineWriter) {
     writer.heading("Afterwards")
     writer.pair(
-      "hints stored", trace.hints == 0 ? "none" : "\(trace.hints), for replicas that missed it")
+      "hints stored",
+      trace.hints == 0 ? "none" : "\(trace.hints), for replicas that missed the write")
     writer.pair(
       "read repair",
       trace.repairs == 0 ? "none" : "\(counted(Int(trace.repairs), "stale replica")) repaired")
@@ -94,10 +95,10 @@ enum WhyText {
       "+\(NumberFormat.millisecondDigits(nanoseconds: time - trace.invoked))ms"
     }
     writer.pair(
-      "+0ms", trace.attempt > 0 ? "the client sends the first attempt" : "the client sends it"
-    )
+      "+0ms",
+      trace.attempt > 0 ? "the client sends the first attempt" : "the client sends the request")
     guard let server = trace.server else {
-      writer.add("no server answered the client's pings, so it was not sent")
+      writer.add("no server answered the client's pings, so the request was not sent")
       return
     }
     let name = simulation.host(server).name
@@ -111,12 +112,13 @@ enum WhyText {
     }
     if let coordinator = trace.coordinator {
       writer.pair(
-        at(trace.coordinatedAt), "the coordinator \(simulation.host(coordinator).name) receives it")
+        at(trace.coordinatedAt),
+        "the coordinator \(simulation.host(coordinator).name) receives the request")
       writer.pair(
         trace.repliedAt > 0 ? at(trace.repliedAt) : "-",
         trace.repliedAt > 0 ? "the coordinator responds" : "the coordinator has not responded")
     } else if !trace.isThroughCache, !isBalanced {
-      writer.pair("-", "the coordinator \(name) never processed it")
+      writer.pair("-", "the coordinator \(name) never processed the request")
     }
     if trace.outcome != .pending {
       writer.pair(at(trace.ended), trace.failure == .noAnswer ? "the client gives up" : "done")
@@ -132,23 +134,23 @@ enum WhyText {
     writer.heading(
       trace.attempt > 0
         ? "Retried \(trace.attempt == 1 ? "once" : "\(trace.attempt) times"); the last attempt "
-          + "is shown above" : "On the way")
+          + "is shown above" : "Intermediate hops")
     if steps.isEmpty {
-      writer.add("the earlier attempts are no longer kept (observe.traces)", .soft)
+      writer.add("earlier attempts were discarded; raise observe.traces to keep more", .soft)
     }
     for step in steps {
       let to = step.to.map { simulation.host($0).name } ?? "nobody"
       let by = simulation.host(step.by).name
       let text: (String, Style) =
         switch step.kind {
-        case .failed(let reason): ("the attempt at \(to) ends: \(reason.name)", Style(.strong))
+        case .failed(let reason): ("the attempt on \(to) fails: \(reason.name)", Style(.strong))
         case .retried: ("the client retries at \(to)", .text)
         case .overBudget: ("no more retries: client.retry_budget is used up", Style(.failed))
         case .notLeader: ("\(to) tells \(by) that it is not the leader", Style(.strong))
         case .shardMoves:
           ("\(to) tells \(by) that the shard is moving or has moved", Style(.strong))
         case .asked: ("\(by) asks \(to)", .text)
-        case .noLeader: ("\(by) thinks every node of the group is dead", Style(.failed))
+        case .noLeader: ("\(by) considers the whole replica group dead", Style(.failed))
         case .balanced, .noWebServer, .queueFull, .begun, .forwarded, .responded, .passed,
           .returned:
           PathText.step(step, by: by, to: to)
@@ -185,9 +187,9 @@ enum WhyText {
         if version < latest { style = Style(.stale) }
       }
       if asked.reply != .none, trace.repliedAt > 0, asked.repliedAt > trace.repliedAt {
-        words.append("too late to count")
+        words.append("too late for the quorum")
       }
-      if !asked.counts { words.append("a new replica, does not count yet") }
+      if !asked.counts { words.append("new replica, not yet counted in the quorum") }
       if asked.intendedReplica != asked.node {
         words.append("fallback for \(simulation.host(asked.intendedReplica).name), stores a hint")
       }
@@ -206,18 +208,18 @@ enum WhyText {
     let responses = trace.targets.count { $0.counts && $0.reply != .none && $0.reply != .refused }
     let coordinator = trace.coordinator.map { simulation.host($0).name } ?? "no coordinator"
     switch (trace.outcome, trace.failure) {
-    case (.pending, _): return "it is still in flight"
+    case (.pending, _): return "the request is still in flight"
     case (_, .noCoordinator?): return "no server answered the client's pings"
     case (_, .noWebServer?):
       return "the load balancer had no healthy web server left"
     case (_, .notEnoughReplicas?) where simulation.settings.storage.engine != .leaderless:
       return trace.targets.first.map {
-        "\(simulation.host($0.node).name) was not allowed to serve the key's group"
-      } ?? "\(coordinator) thought that the nodes of the key's group were dead"
+        "\(simulation.host($0.node).name) could not serve this key and rejected the request"
+      } ?? "\(coordinator) considered all of the key's replicas dead"
     case (_, .notEnoughReplicas?):
       return "\(coordinator) could reach too few replicas for \(quorum)"
     case (_, .timeout?) where simulation.settings.storage.engine != .leaderless:
-      return "the key's group did not respond to \(coordinator) in time"
+      return "the key's replica group did not respond to \(coordinator) in time"
     case (_, .timeout?):
       return "\(coordinator) needed \(trace.needed) replicas and got \(responses) in time"
     case (_, .overloaded?): return "the server's queue was full"
@@ -225,7 +227,7 @@ enum WhyText {
       if trace.coordinator == nil {
         return trace.isThroughCache
           ? "the cache queried a node that never responded"
-          : "the server it was sent to never responded"
+          : "the server never responded to the request"
       }
       return trace.repliedAt > 0
         ? "\(coordinator)'s response did not reach the client in time"
@@ -242,9 +244,10 @@ enum WhyText {
         return false
       }
       if late > 0 {
-        return "the first responses for \(quorum) were stale; \(late) fresher arrived too late"
+        return "the read quorum (\(quorum)) was stale; \(counted(late, "newer response")) "
+          + "arrived too late"
       }
-      return "no replica that responded for \(quorum) had the latest write"
+      return "no replica in the read quorum (\(quorum)) had the latest write"
     }
     if let slowest = trace.targets.filter({ $0.reply != .none }).map(\.repliedAt).max(),
       trace.repliedAt > 0
@@ -256,6 +259,6 @@ enum WhyText {
       }
       return "most of the time was spent between client and coordinator"
     }
-    return trace.isCacheHit ? "it was a cache hit" : "nothing unusual happened"
+    return trace.isCacheHit ? "the read was a cache hit" : "nothing unusual happened"
   }
 }

@@ -35,7 +35,7 @@ enum ConsistencyMenu {
         violations == 0 ? "" : counted(violations, "violation"))
     }
     add(
-      "Causal consistency", "nobody sees a reply before the question", checker.causal,
+      "Causal consistency", "effects never appear before causes", checker.causal,
       checker.causalUnknownReason?.text ?? checker.causalPattern ?? "")
     let guarantees = rows.count
     for violation in checker.violations {
@@ -67,7 +67,7 @@ enum ConsistencyMenu {
         ? "no stale reads"
         : counted(stale, "stale read")
       return ListRow(
-        group: "Every read fresh so far?",
+        group: "Were all reads fresh so far?",
         name: "\(name): \(text)",
         values: [
           .soft("of \(NumberFormat.count(reads))"),
@@ -82,10 +82,10 @@ enum ConsistencyMenu {
 
   private static func explanation(_ guarantee: SessionGuarantee) -> String {
     switch guarantee {
-    case .readYourWrites: "I read what I wrote"
-    case .monotonicReads: "I never go back to an older value"
-    case .monotonicWrites: "my writes keep their order"
-    case .writesFollowReads: "my write comes after what I read"
+    case .readYourWrites: "a client sees its own writes"
+    case .monotonicReads: "a client's reads never go back in time"
+    case .monotonicWrites: "a client's writes apply in order"
+    case .writesFollowReads: "writes are ordered after prior reads"
     }
   }
 }

@@ -34,7 +34,7 @@ struct FaultForecast {
     let name = record.name.capitalizedFirst + (target.isEmpty ? "" : " \(target)")
     var sentence: Phrase = .strong("\(name): ") + Phrase(record.summary)
     guard let risk, let cost = risk.cost else { return sentence + "." }
-    if cost.detectionTime == nil, risk.isDetectable { sentence += ", and it goes undetected" }
+    if cost.detectionTime == nil, risk.isDetectable { sentence += "; the fault goes undetected" }
     sentence += "."
     if let time = cost.recoveryTime, time > .zero {
       sentence += Phrase(" Errors stop after \(NumberFormat.duration(seconds: time.seconds)).")
@@ -67,7 +67,7 @@ struct FaultForecast {
     for row in 0..<y { canvas.put(x, row, canvas.glyphs.vertical, .strong) }
     canvas.text(0, y, "10s ago", .soft)
     let key = record.key.map(String.init) ?? "x"
-    canvas.phrase(x, y, .key(key) + .soft(" if you press it now"))
+    canvas.phrase(x, y, .key(key) + .soft(" if applied now"))
     canvas.rightAlignedText(canvas.width, y, "in 20s", .soft)
   }
 

@@ -175,9 +175,9 @@ enum FaultMenu {
     } else if !simulation.canFork {
       dialog.notePrefix = .soft("too large to forecast    ")
     } else if simulation.plannedDone < simulation.configuration.actions.count, !scene.hidesCause {
-      dialog.notePrefix = .soft("without the scenario's next actions    ")
+      dialog.notePrefix = .soft("forecast omits scheduled actions    ")
     } else if simulation.storageNodes.count > RiskStudy.maxNodesTried {
-      dialog.notePrefix = .soft("measured on a few of the nodes    ")
+      dialog.notePrefix = .soft("measured on a sample of nodes    ")
     }
     dialog.extraKeys = [("← →", "amount"), ("Tab", "another node")]
     dialog.onKey = { key, reducer in

@@ -24,9 +24,9 @@ struct ForksDialog: Dialog {
       if scene.state.showsImprovements {
         nil
       } else if scene.state.hasOtherFork {
-        ("v", "switch to the other")
+        ("v", "switch to the other fork")
       } else {
-        scene.choice?.key.map { ("\($0)", "choose the other") }
+        scene.choice?.key.map { ("\($0)", "use the other fork's settings") }
       }
     this = forks.first
     other = forks.count > 1 ? forks[1] : nil
@@ -37,7 +37,7 @@ struct ForksDialog: Dialog {
     guard let this else { return "" }
     return .soft(
       "forked at \(NumberFormat.clock(this.branchPoint.at)), compared at \(NumberFormat.clock(this.now))"
-        + (this.now > now ? " if you do nothing more" : ""))
+        + (this.now > now ? " (no further changes)" : ""))
   }
   var width: Int { 112 }
   var keys: [(key: String, does: String)] { (switchKey.map { [$0] } ?? []) + [("Esc", "close")] }

@@ -24,7 +24,7 @@ struct NodeDialog: Dialog {
   var keys: [(key: String, does: String)] {
     [
       ("K", host.state == .killed ? "restart" : "kill"), ("S", "slow"), ("L", "lossy link"),
-      ("Y", "gray failure"), ("o", "use its view"), ("↑ ↓", "another node"), ("Esc", "close"),
+      ("Y", "gray failure"), ("o", "view as node"), ("↑ ↓", "another node"), ("Esc", "close"),
     ]
   }
   func height(width: Int) -> Int { max(14, min(others.count, 24) + 4) + Self.ringHeight }
@@ -95,7 +95,7 @@ struct NodeDialog: Dialog {
     if scene.settings.storage.engine == .leaderless {
       rows += [
         (
-          "hints for it", NumberFormat.count(host.hintsAwaited), "writes it missed, held by others",
+          "hints awaited", NumberFormat.count(host.hintsAwaited), "missed writes, held by peers",
           Double(host.hintsAwaited) / keys
         ),
         (
@@ -116,16 +116,16 @@ struct NodeDialog: Dialog {
 
   /// What `other` believes about this node, and how long it has gone without a heartbeat.
   private func belief(by other: HostView) -> Phrase {
-    guard other.state != .killed else { return .soft("is down itself") }
+    guard other.state != .killed else { return .soft("observer is down") }
     guard let view = scene.simulation.belief(of: other.id, about: host.id) else {
-      return .soft("doesn't know it")
+      return .soft("unknown member")
     }
     let age = NumberFormat.age(view.age)
     switch view.belief {
-    case .alive: return Phrase("sees it alive")
+    case .alive: return Phrase("seen as alive")
     case .suspect: return .strong("? suspect") + .soft(" for \(age)")
-    case .dead: return .bold("declared it dead", .failed)
-    case .left: return .soft("knows that it left")
+    case .dead: return .bold("declared dead", .failed)
+    case .left: return .soft("left the cluster")
     }
   }
 

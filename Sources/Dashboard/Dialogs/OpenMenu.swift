@@ -71,12 +71,14 @@ enum OpenMenu {
     }
     if let left = scene.state.previousCluster {
       add(
-        "Where you were", left, "It is as you left it. You can also press b.", .returnToCluster)
+        "Previous cluster", left, "Resume where you left off (shortcut: b).", .returnToCluster)
     }
     add(
-      "Yours", "My own cluster", "Answer five questions to see what would hurt it.",
+      "Your clusters", "My own cluster", "Answer five questions to find its weak points.",
       .showMyClusterForm)
-    for own in scene.state.ownClusters { add("Yours", own.name, own.about, .open(own.name)) }
+    for own in scene.state.ownClusters {
+      add("Your clusters", own.name, own.about, .open(own.name))
+    }
     let results = scene.state.engineResults
     for engine in Settings.Engine.allCases {
       add(

@@ -47,7 +47,7 @@ extension Overlay {
     // The most relevant settings come first. Settings that have no effect appear only in search
     // results.
     let groups: [(name: String, settings: [SettingDefinition])] = [
-      ("Try these first", []), ("Also used by this cluster", []),
+      ("Try these first", []), ("Other settings in use", []),
       ("Fixed at startup: a change restarts the cluster", []), ("No effect in this cluster", []),
     ]
     let all = SettingCatalog.all.reduce(into: groups) { groups, setting in

@@ -80,7 +80,7 @@ struct PartitionDialog: Dialog {
   }
   var note: Phrase {
     overlay.filter.text.isEmpty
-      ? .soft("choose a shape, then ") + .key("Enter") : .strong(overlay.filter.text)
+      ? .soft("choose a partition, then ") + .key("Enter") : .strong(overlay.filter.text)
   }
   var width: Int { 104 }
   func count(_ size: Size) -> Int { choices.count }

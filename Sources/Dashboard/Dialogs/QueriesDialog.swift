@@ -27,7 +27,7 @@ struct QueriesDialog: Dialog {
   var keys: [(key: String, does: String)] {
     [
       ("i", additions.index ? "drop the index" : "add an index"),
-      ("c", additions.materializedView ? "normalize" : "denormalize each page"), ("Esc", "close"),
+      ("c", additions.materializedView ? "normalize" : "denormalize the feed"), ("Esc", "close"),
     ]
   }
   func height(width: Int) -> Int {
@@ -49,7 +49,7 @@ struct QueriesDialog: Dialog {
     }
     let first = 2 * measured.queries.count + 2
     canvas.hline(0, first - 1, canvas.width)
-    canvas.text(1, first, "Other data models, ms", .strong)
+    canvas.text(1, first, "Time by model (ms)", .strong)
     let names = canvas.width < 90 ? 21 : 29
     let column = max(8, (canvas.width - names - 1) / DataModels.all.count)
     for (index, model) in DataModels.all.enumerated() {

@@ -157,7 +157,7 @@ struct SequenceDiagram {
       hops.append(
         Hop(at: latency, from: from, to: 0, text: "rejected: no quorum", isFailure: true))
     case (_, .timeout?):
-      hops.append(Hop(from: from, to: nil, text: "\(name) waits for more"))
+      hops.append(Hop(from: from, to: nil, text: "\(name) awaits quorum"))
       hops.append(
         Hop(
           at: latency, from: from, to: 0, text: "timeout: \(responses) of \(trace.needed) replicas",
@@ -167,7 +167,7 @@ struct SequenceDiagram {
         Hop(at: latency, from: from, to: 0, text: "rejected: queue full", isFailure: true))
     case (_, .noWebServer?):
       hops.append(
-        Hop(at: latency, from: from, to: 0, text: "rejected: no server left", isFailure: true))
+        Hop(at: latency, from: from, to: 0, text: "rejected: no web server", isFailure: true))
     case (_, .noAnswer?), (_, .noCoordinator?), (_, nil):
       hops.append(Hop(at: latency, from: 0, to: nil, text: "the client gives up", isFailure: true))
     }

@@ -152,7 +152,7 @@ struct ViolationDialog: Dialog {
       }
       if let newer {
         return newer.function == .read
-          ? "One read got \(text(newer.value)). A later one got \(text(read.value)) again."
+          ? "One read got \(text(newer.value)). A later read got the older \(text(read.value))."
           : "The write of \(text(newer.value)) was acknowledged, but a later read still got "
             + "\(text(read.value))."
       }

@@ -29,7 +29,7 @@ struct WhyDialog: Dialog {
       scene.diagnosis.isStale && !scene.diagnosis.isFailing ? stale + failures : failures + stale)
   }
 
-  var title: String { "Why did requests fail or go stale?" }
+  var title: String { "Why did requests fail or read stale data?" }
   var note: Phrase {
     guard let fault else {
       let seconds = Double(diagnosis.window.count) * OutcomeRecord.slice.seconds
@@ -100,7 +100,7 @@ struct WhyDialog: Dialog {
     }
     guard y + 4 < canvas.height else { return }
     canvas.hline(0, y, canvas.width)
-    canvas.phrase(1, y + 1, .strong("One of them, hop by hop"))
+    canvas.phrase(1, y + 1, .strong("An example request, hop by hop"))
     canvas.inside(canvas.bounds.inset(top: y + 2)) { picture(example).draw(&$0, isSpaced: false) }
   }
 
@@ -136,7 +136,7 @@ struct WhyDialog: Dialog {
       .unresponsive where hidesCause:
       return ("Timeouts", "No response came in time.")
     case .clockSkew where hidesCause:
-      return ("Stale reads", "The database returned a replaced value.")
+      return ("Stale reads", "The database returned an outdated value.")
     default:
       let faults = hidesCause ? [] : finding.faults.map { $0.action.label(simulation) }
       return (

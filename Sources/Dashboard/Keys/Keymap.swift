@@ -35,7 +35,7 @@ public enum Keymap {
   private static let basics: [KeyBinding] = [
     KeyBinding(
       [character("?"), .function(1)], .show(.help), word: "help",
-      "Show all keys that work here. Type to filter, Enter runs one."),
+      "Show the keyboard shortcuts. Type to filter; Enter runs the selected one."),
     KeyBinding(
       [character("q"), .function(10), .control("c")], .quit, word: "quit", "Quit the program."),
   ]
@@ -71,7 +71,7 @@ public enum Keymap {
       "Show only nodes whose name contains what you type."),
     KeyBinding(
       [character("F")], .follow, word: "follow",
-      "Follow a key: the ring shows its replicas."),
+      "Follow a database key: the ring shows its replicas."),
     KeyBinding(
       [character(","), .function(2)], .show(.settings), word: "settings",
       "Show all settings with their values and meanings. Enter changes one."),
@@ -98,25 +98,26 @@ public enum Keymap {
   private static let time: [KeyBinding] = [
     KeyBinding(
       [.character(" ")], .pause, word: "pause",
-      "Pause or resume the simulation. All keys and panels still work."),
+      "Pause or resume the simulation. Shortcuts and panels work while paused."),
     KeyBinding(
-      [character(".")], .step, word: "step", "While paused: run one event, and say what happened."),
+      [character(".")], .step, word: "step",
+      "While paused, run the next simulation event and describe it."),
     KeyBinding(
       [character("[")], .seek(-1), word: "back", "Go back one second."),
     KeyBinding([character("]")], .seek(1), word: "forward", "Go forward one second."),
     KeyBinding([character("{")], .seek(-10), "Go back ten seconds."),
     KeyBinding([character("}")], .seek(10), "Go forward ten seconds."),
-    KeyBinding([.end], .live, word: "live", "Go to the latest time."),
+    KeyBinding([.end], .live, word: "live", "Jump to the latest simulated time."),
     KeyBinding(
       [character("v")], .switchFork, word: "other-fork",
-      "After a change in the past: switch between the two forks."),
+      "Switch between the two forks made by rewinding and changing the run."),
     KeyBinding(
       [character("V")], .compareForks, word: "forks",
       "Compare the two forks side by side."),
     KeyBinding(
-      [character("+"), character("=")], .faster, word: "faster", "Double the speed, up to 100."),
-    KeyBinding([character("-")], .slower, word: "slower", "Halve the speed, down to 0.1."),
-    KeyBinding([character("0")], .normalSpeed, word: "realtime", "Set the speed to 1."),
+      [character("+"), character("=")], .faster, word: "faster", "Double the speed, up to 100x."),
+    KeyBinding([character("-")], .slower, word: "slower", "Halve the speed, down to 0.1x."),
+    KeyBinding([character("0")], .normalSpeed, word: "realtime", "Reset the speed to real time."),
   ]
 
   private static let navigation: [KeyBinding] =
@@ -154,7 +155,7 @@ public enum Keymap {
       [character("x")], .show(.faults), word: "faults", "Show all faults and changes."),
     KeyBinding(
       [character("I")], .show(.improve), word: "improve",
-      "Measure which change would help most: its capacity, price and catch."),
+      "Measure which change would help most, with its capacity, price and drawback."),
     KeyBinding(
       [character("u")], .undo, word: "undo", "Undo the last fault or change."),
     KeyBinding(
@@ -187,10 +188,10 @@ public enum Keymap {
       "Submit your prediction, or continue when a step is done."),
     KeyBinding(
       [character("R")], .lessonRetry, word: "retry", in: .lesson,
-      "Retry the step, with the cluster as it was."),
+      "Retry the step from the cluster state it began with."),
     KeyBinding(
       [character("n")], .lessonSkip, word: "skip", in: .lesson,
-      "Skip the step: it is done for you, and you see the result."),
+      "Skip the step: the lesson performs it and shows the result."),
     KeyBinding(
       [character("X")], .lessonLeave, word: "leave", in: .lesson,
       "Leave the lesson. You can continue it from the menu."),

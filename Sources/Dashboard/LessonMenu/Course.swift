@@ -62,7 +62,7 @@ public struct Course {
   }
 
   private static let userClusterTopic = ReviewTopic(
-    name: "My own cluster", about: "What would break it, and what would help?")
+    name: "My own cluster", about: "What would break your cluster, and what would help?")
 
   var count: Int { sections.last?.end ?? 0 }
 

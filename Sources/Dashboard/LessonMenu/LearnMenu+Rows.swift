@@ -66,7 +66,7 @@ extension LearnMenu {
         note: .soft(entry.minutes > 0 ? "\(entry.minutes) min" : ""))
       return [title] + (isWide ? wrapped(entry.about, .soft) : [])
     case .results: return wrapped("Your results, and what to remember", .text)
-    case .userCluster: return wrapped("Describe it in five questions", .strong)
+    case .userCluster: return wrapped("Describe your cluster (five questions)", .strong)
     case .question(let question): return wrapped(question.text, .text)
     case .term(let term):
       let place = course.lesson(term.lesson).map { "lesson \"\($0.title)\"" } ?? term.command
@@ -128,11 +128,11 @@ extension Course.Row {
     switch self {
     case .lesson: "play"
     case .results: "show"
-    case .statement(let statement): statement.trial == nil ? "read why" : "see it happen"
+    case .statement(let statement): statement.trial == nil ? "explanation" : "simulate"
     case .question: "model answer"
     case .term(let term):
-      term.lesson != nil ? "play the lesson" : term.scenario != nil ? "open it" : ""
-    case .userCluster: "five questions"
+      term.lesson != nil ? "play the lesson" : term.scenario != nil ? "open scenario" : ""
+    case .userCluster: "start"
     }
   }
 }

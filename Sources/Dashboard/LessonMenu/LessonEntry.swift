@@ -101,7 +101,7 @@ extension LessonEntry {
   public static let onCallShift: LessonEntry = {
     var shift = LessonEntry(
       id: "night", title: "A night on call", topic: "On call",
-      about: "A random incident, no undo, and a score in the morning.", minutes: 2, steps: 1)
+      about: "Fix a random incident without undo, and get a score.", minutes: 2, steps: 1)
     shift.isOnCallShift = true
     shift.fields = [.text(shift.title, 60)]
     return shift

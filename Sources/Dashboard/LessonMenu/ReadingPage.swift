@@ -52,7 +52,7 @@ struct ReadingPage: PageDialog {
       Paragraph(text: question.answer ?? "This question has no model answer."),
     ]
     if let lesson {
-      paragraphs += [Paragraph(), Paragraph(text: "See it happen: \(lesson.title)", style: .soft)]
+      paragraphs += [Paragraph(), Paragraph(text: "Related lesson: \(lesson.title)", style: .soft)]
     }
   }
 

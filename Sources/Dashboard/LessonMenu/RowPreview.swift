@@ -20,7 +20,7 @@ struct RowPreview {
     switch chosen {
     case .lesson(let entry)?:
       (
-        isNext ? "Next for you" : entry.topic, entry.title,
+        isNext ? "Up next" : entry.topic, entry.title,
         entry.minutes > 0 ? "\(entry.minutes) min" : "", [entry.about, entry.firstPrediction],
         entry.firstPrediction.isEmpty ? "play" : "make a prediction"
       )
@@ -31,16 +31,16 @@ struct RowPreview {
           statement.trial.map {
             $0.label + ": " + $0.sides.map(\.name).joined(separator: ", or ")
           } ?? ""
-        ], statement.trial == nil ? "read why" : "see it happen"
+        ], statement.trial == nil ? "read the explanation" : "run the simulation"
       )
     case .userCluster?:
       (
-        "Yours", "My own cluster", "",
-        ["Describe what you run, see how it fails here, and find out what would help."],
+        "Custom", "My own cluster", "",
+        ["Describe your cluster, simulate its failures, and see what would help."],
         "answer five questions"
       )
     case .results(let path)?:
-      (path.name, "Your results", "", ["Your predictions next to what was measured."], "show them")
+      (path.name, "Your results", "", ["Your predictions vs. the measurements."], "show results")
     case .question(let question)?:
       (
         "Interview question", "", "", [question.text, "Answer it aloud first."],

@@ -193,7 +193,7 @@ struct StatementPage: PageDialog {
     if statement.trial != nil, y < page.height {
       let live = statement.tryLive ?? "experiment freely"
       page.phrase(
-        x, y, .key("o") + .soft("      open it live: ") + .strong(live), end: page.width - 1)
+        x, y, .key("o") + .soft("      open dashboard: ") + .strong(live), end: page.width - 1)
     }
   }
 }

@@ -32,7 +32,7 @@ extension AppReducer {
     switch Keymap.record(for: key, focus: state.focus)?.intent {
     case .quit where !isQuitting:
       state.isQuitting = true
-      say(.note, "Press q again to quit. X leaves only the lesson; t resumes it.")
+      say(.note, "Press q again to quit. To leave just the lesson, press X; t resumes it.")
       return true
     case .open, .returnToCluster:
       say(.note, "You are in a lesson. X leaves it, and t resumes it later.")
@@ -47,7 +47,7 @@ extension AppReducer {
       say(.note, "First watch what the new load does to the system.")
       return true
     case .compareForks, .switchFork:
-      say(.note, "Not during a lesson: it would give away the next answer.")
+      say(.note, "Forks are disabled in lessons: they would reveal the next answer.")
       return true
     default: return false
     }
@@ -156,7 +156,7 @@ extension AppReducer {
       say(
         .note,
         stage == .acting
-          ? "your design is being tested; R restarts"
+          ? "your design is being tested; R restarts the step"
           : "paused: \(stage == .asking ? "make your prediction first (Enter)" : "Enter continues")"
       )
       return true
@@ -168,7 +168,7 @@ extension AppReducer {
   private mutating func blockUndo(_ key: Key) -> Bool {
     switch Keymap.record(for: key, focus: state.focus)?.intent {
     case .undo, .healAll, .recover, .seek, .live, .step:
-      say(.note, "no undo here: find out what is wrong")
+      say(.note, "undo and heal are disabled in this step: diagnose the fault")
       return true
     default: return false
     }
@@ -184,7 +184,7 @@ extension AppReducer {
     guard context.lesson?.isUnguided == true else { return false }
     switch action {
     case .heal, .recover, .thaw:
-      say(.note, "no undo here: find out what is wrong")
+      say(.note, "undo and heal are disabled in this step: diagnose the fault")
       return true
     default: return false
     }
@@ -204,7 +204,7 @@ extension AppReducer {
       perform(by > 0 ? .faster : .slower)
       say(
         .note,
-        "Nothing to adjust in this step: time runs at speed \(Self.short(state.speed)). 0 resets it."
+        "This step has no setting to adjust. Speed is now \(Self.short(state.speed))x; 0 resets it."
       )
       return true
     }

@@ -151,7 +151,7 @@ struct LessonLines {
   private mutating func addTask() {
     guard let step = lesson.step else { return }
     let task =
-      step.isUnguided ? "Find it and fix it" : step.design == nil ? "Now do it" : "Now watch"
+      step.isUnguided ? "Find and fix the fault" : step.design == nil ? "Your task" : "Now watch"
     first = lines(task, Self.emphasis) + [blank] + story
     if let control = step.control { first += [blank] + controlLines(control) }
     first += shortcuts(step)
@@ -252,7 +252,7 @@ struct LessonLines {
   private mutating func addAlarm(_ shift: Shift) {
     first = lines("On call", Self.emphasis) + story
     guard scene.now >= shift.fault.at else {
-      second = lines("All is quiet.", .text)
+      second = lines("No alerts so far.", .text)
       return
     }
     let left = (shift.fault.at + OnCall.length - scene.now).seconds
@@ -261,7 +261,7 @@ struct LessonLines {
       "Failed or stale: "
         + "\(MetricUnit.count.words(Double(OnCall.clientImpact(scene.simulation)))) requests",
       .text)
-    second += lines("\(Int(max(0, left)))s until morning", .soft)
+    second += lines("\(Int(max(0, left)))s left in your shift", .soft)
   }
 
   /// Lines that list the keyboard shortcuts for finding the fault.
@@ -331,7 +331,7 @@ struct LessonLines {
     } else if !scores.isEmpty {
       first += lines("\(right) of \(scores.count) predictions were close.", .text)
     }
-    second = lines("The cluster is yours now. Try what you like.", .text)
+    second = lines("You can now experiment freely with this cluster.", .text)
     second += keys(("Enter", "next lesson"), ("t", "all lessons"))
   }
 }

@@ -34,9 +34,9 @@ struct ResilienceReportPage: Dialog {
   func count(_ size: Size) -> Int { answer.rows.count }
 
   var keys: [(key: String, does: String)] {
-    var keys = [("Enter", "open it live, 10s before the failure"), ("↑ ↓", "choose")]
+    var keys = [("Enter", "simulate from 10s before the failure"), ("↑ ↓", "choose")]
     if results.isDone, !results.advice.isEmpty {
-      keys.append((results.advice.count == 1 ? "1" : "1 2", "try what would help"))
+      keys.append((results.advice.count == 1 ? "1" : "1 2", "try a suggested fix"))
     }
     if lesson != nil { keys.append(("L", "learn why")) }
     return keys + [("s", "save"), ("y", "picture"), ("Esc", "the questions")]
@@ -91,7 +91,7 @@ struct ResilienceReportPage: Dialog {
     y = max(y, 2 + gap) + gap
     drawHeading(
       "What would hurt most",
-      results.isSampled ? "tried on a few nodes of each kind" : "with the failure still in place",
+      results.isSampled ? "tested on a sample of nodes" : "while each failure lasts",
       &canvas, y)
     let product = results.cluster.product
     let caveats = TextWrap.lines(
@@ -169,7 +169,7 @@ struct ResilienceReportPage: Dialog {
   private func drawChart(_ row: ResilienceReport.Row, _ canvas: inout Canvas, _ area: Rect) {
     drawHeading(row.title, "", &canvas, area.y)
     canvas.phraseRight(
-      canvas.width - 2, area.y, Phrase(" ") + .key("Enter") + .soft(" open it live "))
+      canvas.width - 2, area.y, Phrase(" ") + .key("Enter") + .soft(" open in dashboard "))
     let width = min(68, canvas.width * 3 / 5)
     let chart = OutcomeChart(row.worst.cost.record, width: width)
     if let x = chart.column(of: ResilienceTrial.faultTime) {
@@ -191,7 +191,7 @@ struct ResilienceReportPage: Dialog {
 
   /// Draws the advice and returns the next free row.
   private func drawAdvice(_ effects: [[String]], _ canvas: inout Canvas, _ top: Int) -> Int {
-    drawHeading("What would help", "each tested against its target failure", &canvas, top)
+    drawHeading("What would help", "each fix tested on the failure it targets", &canvas, top)
     var y = top + 1
     for (index, advice) in results.advice.map(\.advice).enumerated() {
       let price = advice.price.isEmpty ? "" : "  price: \(advice.price)"

@@ -13,7 +13,7 @@ struct UserClusterQuestions: Dialog {
 
   var title: String { "My own cluster" }
   var note: Phrase { .soft("nothing leaves this computer") }
-  var subtitle: String { "answer five questions to see what would hurt it" }
+  var subtitle: String { "answer five questions to find its weak points" }
   var isPage: Bool { true }
   var width: Int { .max }
   func height(width: Int) -> Int { .max }
@@ -25,11 +25,11 @@ struct UserClusterQuestions: Dialog {
       ("Tab", "next field"),
     ]
     if case .location = page.field { keys += [("r", "rename"), ("+", "add a DC")] }
-    return keys + [("b", "break it now"), ("s", "save"), ("o", "just open it"), ("Esc", "back")]
+    return keys + [("b", "run tests"), ("s", "save"), ("o", "dashboard"), ("Esc", "back")]
   }
 
   private var breakLabel: String {
-    page.preview.failures > 0 ? "break it in \(page.preview.failures) ways" : "break it"
+    page.preview.failures > 0 ? "test \(page.preview.failures) failures" : "test failures"
   }
 
   func enter(_ reducer: inout AppReducer) {}
@@ -177,7 +177,7 @@ struct UserClusterQuestions: Dialog {
     }
     let placed =
       if cluster.voters.isEmpty {
-        cluster.product.decider == .members ? "none" : "on the nodes"
+        cluster.product.decider == .members ? "none" : "colocated"
       } else {
         cluster.voters.map { "\($0.name) \($0.nodes)" }.joined(separator: ", ")
       }
@@ -304,7 +304,7 @@ struct UserClusterQuestions: Dialog {
       return "One primary accepts all writes for a key. If it dies, a replica must be promoted."
     }
     guard cluster.locations.count > 1 else {
-      return "All replicas are in one data center, so losing it loses them all."
+      return "All replicas are in one data center, so an outage there takes down all of them."
     }
     if case .total = cluster.replicas {
       return
