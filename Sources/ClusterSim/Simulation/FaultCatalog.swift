@@ -152,13 +152,14 @@ public enum FaultCatalog {
       summary: "the process dies and its data is gone", target: .host, undo: "restart"),
     FaultDefinition(
       verb: "skew", group: .nodes, name: "clock skew",
-      summary: "its writes look too new or too old", target: .node,
+      summary: "the node's writes get wrong timestamps", target: .node,
       amounts: [.offset(.milliseconds(500)), .drift(0)],
       choices: ["-5s", "-500ms", "500ms", "5s"], defaultChoice: 2, undo: "recover",
       effect: .host(
         refusal: {
           $0.whyUnavailable
-            ?? ($1 == [0, 0] ? "add an offset or a drift, such as 500ms or 50ppm" : nil)
+            ?? ($1 == [0, 0]
+              ? "clock skew needs a nonzero offset or drift, such as 500ms or 50ppm" : nil)
         },
         begin: { $0.clock.set(offset: Int64($1[0]), drift: $1[1], at: $2) },
         end: { $0.clock.set(offset: 0, drift: 0, at: $1) }),
@@ -183,7 +184,7 @@ public enum FaultCatalog {
     ),
     FaultDefinition(
       verb: "outage", group: .network, name: "data center outage",
-      summary: "everything there dies at once", target: .location, undo: "heal"),
+      summary: "all of its hosts die at once", target: .location, undo: "heal"),
     FaultDefinition(
       verb: "burst", key: "B", group: .load, name: "burst", summary: "clients send more requests",
       extraSyntax: "[xFACTOR] [SPAN]", choices: ["x2 10s", "x5 10s", "x10 10s", "x20 10s"],
@@ -198,23 +199,23 @@ public enum FaultCatalog {
       isApplicable: { $0.cache.enabled }, prerequisite: "cache"),
     FaultDefinition(
       verb: "split", group: .cluster, name: "replicate a hot key",
-      summary: "more nodes serve the key you follow", target: .key, extraSyntax: "[COUNT]",
+      summary: "more nodes share the load of one key", target: .key, extraSyntax: "[COUNT]",
       choices: ["2", "4", "8", "16"], defaultChoice: 2),
     FaultDefinition(
       verb: "join", key: "A", group: .cluster, name: "add a node",
-      summary: "it takes over its share of the keys", target: .newNode,
+      summary: "the new node takes over its share of the keys", target: .newNode,
       extraSyntax: "[in LOCATION] [weight W]"),
     FaultDefinition(
       verb: "decommission", key: "D", group: .cluster, name: "remove a node",
-      summary: "it hands over its keys and leaves", target: .node),
+      summary: "the node hands over its keys and leaves", target: .node),
     FaultDefinition(
       verb: "reshard", group: .cluster, name: "split a range",
-      summary: "half of the largest range moves to the emptiest node",
+      summary: "half of the largest key range moves to the emptiest node",
       isApplicable: { $0.storage.engine == .leaderless && $0.ring.scheme == .range },
       prerequisite: "key ranges"),
     FaultDefinition(
       verb: "transfer", group: .cluster, name: "make it leader",
-      summary: "the node leads every group it belongs to", target: .node,
+      summary: "the node becomes leader of its Raft groups", target: .node,
       extraSyntax: "[group NUMBER]",
       isApplicable: { $0.storage.engine == .raft }, prerequisite: "Raft leader"),
     FaultDefinition(
@@ -227,7 +228,7 @@ public enum FaultCatalog {
       isApplicable: { $0.storage.engine != .leaderless }, prerequisite: "shards"),
     FaultDefinition(
       verb: "move-shard", key: "E", group: .cluster, name: "move a shard",
-      summary: "move the busiest shard to another group, under load",
+      summary: "move the busiest shard to another replica group",
       extraSyntax: "[SHARD] [group NUMBER]",
       isApplicable: { $0.storage.engine.type.map { $0.maxShardMoves > 0 } ?? false },
       prerequisite: "movable shards"),
@@ -258,24 +259,26 @@ public enum FaultCatalog {
       verb: "add", name: "add a machine", summary: "a new machine starts and then takes traffic",
       extraSyntax: "KIND [xCOUNT] [in LOCATION]"),
     FaultDefinition(
-      verb: "remove", name: "remove a machine", summary: "it finishes its work and leaves",
+      verb: "remove", name: "remove a machine",
+      summary: "the machine finishes its requests and shuts down",
       target: .host),
     FaultDefinition(
-      verb: "resize", name: "resize a machine", summary: "it restarts with more or fewer workers",
+      verb: "resize", name: "resize a machine",
+      summary: "the machine restarts with more or fewer workers",
       target: .host, extraSyntax: "SIZE"),
     FaultDefinition(
       verb: "ramp", name: "ramp the traffic",
-      summary: "traffic rises or falls steadily to this many requests per second",
+      summary: "traffic rises or falls steadily to RATE requests per second",
       extraSyntax: "RATE [SPAN]"),
     FaultDefinition(
       verb: "set", name: "set", summary: "change a setting while the cluster runs",
       extraSyntax: "PATH VALUE"),
     FaultDefinition(
       verb: "read", name: "read",
-      summary: "one read by a client, bypassing the cache if a node is named", target: .key,
+      summary: "send one client read; with `via NODE`, it bypasses the cache", target: .key,
       extraSyntax: "[via NODE]"),
     FaultDefinition(
-      verb: "write", name: "write", summary: "one write by a client", target: .key,
+      verb: "write", name: "write", summary: "send one client write", target: .key,
       extraSyntax: "[via NODE]"),
   ]
 

@@ -47,13 +47,13 @@ public enum PartitionShape: Hashable, Sendable {
         summary: "isolates one node"),
       Form(
         shape: .bridge(node: node), word: "bridge", target: .node,
-        summary: "two halves, and one node that reaches both"),
+        summary: "separates two halves, except for one node that reaches both"),
       Form(
         shape: .majoritiesRing, word: "majorities-ring",
-        summary: "every node reaches a majority, but each a different one"),
+        summary: "each node reaches a different majority of the nodes"),
       Form(
         shape: .oneWay, word: "one-way",
-        summary: "messages pass only from the first half to the rest"),
+        summary: "half of the nodes can send to the rest, but can't receive from them"),
       Form(
         shape: .nodes(node.split(separator: " ").map(String.init)), word: "nodes", target: .node,
         takesSeveral: true, summary: "separates the nodes you name from the rest"),
@@ -119,7 +119,7 @@ public enum PartitionShape: Hashable, Sendable {
       )
     case .nodes(let names):
       let side = names.joined(separator: " ")
-      return ("custom", "\(side) against the rest.", [side, "the rest"])
+      return ("custom", "\(side) can't reach the rest.", [side, "the rest"])
     }
   }
 }
@@ -143,7 +143,9 @@ extension Simulation {
     case .bridge(let name):
       let bridge = try world.storageNode(name)
       let rest = present.filter { $0 != bridge }
-      guard rest.count > 1 else { throw ActionError("a bridge needs at least two other nodes") }
+      guard rest.count > 1 else {
+        throw ActionError("a bridge partition needs at least two nodes besides the bridge node")
+      }
       var (first, second) = sides(first: rest.prefix((rest.count + 1) / 2))
       first.remove(bridge)
       second.remove(bridge)
@@ -153,7 +155,8 @@ extension Simulation {
       var side: [NodeID] = []
       for name in names { side.append(try world.storageNode(name)) }
       guard present.contains(where: { !side.contains($0) }) else {
-        throw ActionError("a partition needs a node on the other side")
+        throw ActionError(
+          "a partition can't list every node; leave at least one for the other side")
       }
       return world.bothWays(sides(first: side[...]))
     case .dataCenter(let name):
@@ -194,7 +197,7 @@ extension Simulation {
     let count = present.count
     let reach = (count / 2 + 1) / 2
     guard reach * 2 + 1 < count else {
-      throw ActionError("majorities-ring needs at least four nodes")
+      throw ActionError("a majorities-ring partition needs at least four nodes")
     }
     return present.indices.map { index in
       let seen = NodeSet((-reach...reach).map { present[(index + $0 + count) % count] })

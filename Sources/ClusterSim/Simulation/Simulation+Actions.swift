@@ -41,7 +41,7 @@ extension Simulation {
     switch action {
     case .kill(let host): try kill(host, action, source)
     case .restart(let host):
-      try endHostFault(host, in: [.killed], action, source, otherwise: "is not killed")
+      try endHostFault(host, in: [.killed], action, source, otherwise: "is not dead")
     case .freeze(let host): try freeze(host, action, source)
     case .thaw(let host):
       try endHostFault(host, in: [.frozen], action, source, otherwise: "is not frozen")
@@ -59,7 +59,7 @@ extension Simulation {
     case .reshard: try reshard(action, source)
     case .transfer(let node, let group):
       guard var raft = groups.engine as? RaftEngine else {
-        throw ActionError("transfer needs storage.engine raft")
+        throw ActionError("`transfer` needs storage.engine to be raft")
       }
       try raft.transfer(to: node, group: group, action, source, &groups.servers, &world)
       groups.engine = raft
@@ -67,7 +67,7 @@ extension Simulation {
       try clients.split(key, replicas, action, source, &groups, &world)
     case .splitShard where groups.engine == nil, .moveShard where groups.engine == nil:
       throw ActionError(
-        "storage.engine leaderless has no shards; use join, decommission or split")
+        "a leaderless cluster has no shards; use `join`, `decommission` or `split` instead")
     case .splitShard(let shard):
       try groups.engine!.splitShard(shard, action, source, &groups.servers, &world)
     case .moveShard(let shard, let group):
@@ -85,7 +85,7 @@ extension Simulation {
     case .set(let path, let value): try change(path, to: value, action, source)
     case .promote(let node, let group):
       guard var engine = groups.engine as? PrimaryReplicaEngine else {
-        throw ActionError("promote needs storage.engine primary-replica")
+        throw ActionError("`promote` needs storage.engine to be primary-replica")
       }
       try engine.promote(node, group, action, source, &groups.servers, &world)
       groups.engine = engine
@@ -102,7 +102,7 @@ extension Simulation {
     var changed = world.settings
     do { try changed.set(path, to: value) } catch { throw ActionError(error.message) }
     guard SettingCatalog.find(path)!.live else {
-      throw ActionError("\(path) can't be changed while the cluster runs; set it before the start")
+      throw ActionError("\(path) can't be changed during a run; set it before the run starts")
     }
     if let problem = changed.engineContradiction { throw ActionError(problem) }
     var configuration = world.configuration
@@ -129,10 +129,10 @@ extension Simulation {
           + world.settings.storage.engine.rawValue)
     }
     guard changed.ring.scheme != .maglev || world.storageNodes.count <= 5000 else {
-      throw ActionError("maglev supports at most 5,000 nodes")
+      throw ActionError("Maglev hashing (ring.scheme) supports at most 5,000 nodes")
     }
     if changed.cache.enabled, !world.settings.cache.enabled, world.staying(.cache).isEmpty {
-      throw ActionError("every cache server has been removed; write `add cache`")
+      throw ActionError("can't enable the cache without a cache server; run `add cache`")
     }
     if let problem = Sessions.whyNot(change: changed.tiers.sessions.mode, world) {
       throw ActionError(problem)
@@ -195,7 +195,7 @@ extension Simulation {
       throw ActionError("a key must be 1 to 256 bytes long")
     }
     guard world.keys.number(of: key) != nil || world.keys.count < KeyTable.limit else {
-      throw ActionError("the limit is \(NumberFormat.count(KeyTable.limit)) keys")
+      throw ActionError("can't add a key: the limit is \(NumberFormat.count(KeyTable.limit)) keys")
     }
     var coordinator: NodeID?
     // If `via` names a location, route the request as if one of that location's clients had sent

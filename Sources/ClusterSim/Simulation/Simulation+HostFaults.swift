@@ -135,7 +135,7 @@ extension Simulation {
     guard
       injected.activeFaults.contains(where: { affectsOnly($0, id) })
         || world.hosts[id.index].state == .killed
-    else { throw ActionError("nothing is wrong with \(host)") }
+    else { throw ActionError("\(host) has no fault to recover from") }
     world.note(source, action.text)
     endFaults(on: id)
     bringUpAlone(id)

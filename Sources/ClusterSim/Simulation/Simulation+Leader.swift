@@ -54,7 +54,7 @@ extension Simulation {
       if action.endsFault {
         let faulty = activeFaultTimelines.compactMap(\.action.host)
         guard let leader = leaderships.map({ world.name($0.host) }).last(where: faulty.contains)
-        else { throw ActionError("no \(name) or former \(name) has a fault") }
+        else { throw ActionError("no current or former \(name) has an active fault") }
         return leader
       }
       // Choose the leader with the newest term, because a deposed leader may still believe that it

@@ -30,8 +30,9 @@ extension Simulation {
           "\($0.timeline.number) (\($0.timeline.action.text))"
         }
         throw ActionError(
-          "no active fault \(number); "
-            + (numbers.isEmpty ? "none is active" : "active: " + numbers.joined(separator: ", ")))
+          "fault \(number) is not active; "
+            + (numbers.isEmpty
+              ? "there are no active faults" : "active faults: " + numbers.joined(separator: ", ")))
       }
       world.note(source, action.text)
       endFault(number: number)
@@ -112,7 +113,7 @@ extension Simulation {
     _ share: Double, _ length: SimDuration, _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {
     guard share > 0, share <= 1 else {
-      throw ActionError("hot-key: expected a share up to 100%")
+      throw ActionError("hot-key: the share of requests must be above 0% and at most 100%")
     }
     endLoad { if case .hotKey = $0 { true } else { false } }
     world.note(source, action.text)
@@ -202,7 +203,7 @@ extension Simulation {
           .membership,
           "recovered from \(injected.endedFaults[index].timeline.action.text), "
             + (world.now - injected.endedFaults[index].timeline.endedAt!).inSeconds
-            + " after its end")
+            + " after the fault ended")
       }
       return
     }

@@ -21,15 +21,17 @@ extension Simulation {
     _ name: String, _ location: String?, _ weight: Int, _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {
     if let problem = groups.slotLimitError { throw ActionError(problem) }
-    if world.hostID(named: name) != nil { throw ActionError("there is already a host \(name)") }
+    if world.hostID(named: name) != nil { throw ActionError("a host named \(name) already exists") }
     guard !name.isEmpty, name.utf8.count <= 32 else {
       throw ActionError("a node's name must be 1 to 32 bytes long")
     }
     guard (1...64).contains(weight) else {
-      throw ActionError("the weight must be from 1 to 64, not \(weight)")
+      throw ActionError("a node's weight must be from 1 to 64, not \(weight)")
     }
     let (locationIndex, zone) = try world.site(location)
-    guard world.hosts.count < 20_000 else { throw ActionError("the limit is 20,000 hosts") }
+    guard world.hosts.count < 20_000 else {
+      throw ActionError("can't add a node: the limit is 20,000 hosts")
+    }
     world.note(source, action.text)
     beginChange(.join(addNode(name, location: locationIndex, zone: zone, weight: weight)))
   }
@@ -72,7 +74,9 @@ extension Simulation {
     let staying = world.storageNodes.filter {
       world.hosts[$0.index].ringRole == .member && $0 != node
     }
-    guard !staying.isEmpty else { throw ActionError("the last node can't leave") }
+    guard !staying.isEmpty else {
+      throw ActionError("the only remaining node can't be decommissioned")
+    }
     if let problem = groups.slotLimitError
       ?? groups.servers.removalError(staying: staying.count)
     {
@@ -84,14 +88,16 @@ extension Simulation {
   mutating func reshard(_ action: Action, _ source: LogEntry.Kind) throws(ActionError) {
     if world.hasGroups {
       throw ActionError(
-        "storage.engine \(world.settings.storage.engine.rawValue) has no ranges to split")
+        "`reshard` needs storage.engine to be leaderless, not "
+          + "\(world.settings.storage.engine.rawValue)")
     }
     guard let ranges = world.placement.ranges else {
-      throw ActionError("reshard needs ring.scheme range")
+      throw ActionError("`reshard` needs ring.scheme to be 'range'")
     }
     let limit = world.settings.ring.rangeLimit
     guard ranges.splittingFullest(world.keys.names, limit: limit) != nil else {
-      throw ActionError("no range has more than \(limit) keys (ring.range_limit)")
+      throw ActionError(
+        "nothing to split: no key range has more than \(limit) keys (ring.range_limit)")
     }
     world.note(source, action.text)
     ring.beginMove(.reshard, &world)

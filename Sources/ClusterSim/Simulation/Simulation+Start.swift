@@ -29,12 +29,14 @@ extension Simulation {
       throw ActionError("\(problem.path): \(problem.text)")
     }
     if let problem = configuration.shardProblem { throw ActionError("cluster.shards: \(problem)") }
-    if configuration.locations.isEmpty { throw ActionError("a cluster needs a location") }
-    if configuration.nodes.isEmpty { throw ActionError("a cluster needs a node") }
+    if configuration.locations.isEmpty {
+      throw ActionError("a cluster needs at least one location")
+    }
+    if configuration.nodes.isEmpty { throw ActionError("a cluster needs at least one node") }
     if let trace = configuration.trace, trace.names.count != configuration.settings.workload.keys {
       throw ActionError(
-        "workload.keys: the trace sets the number of keys (\(trace.names.count)); leave the "
-          + "setting out")
+        "workload.keys: the key trace already sets the number of keys (\(trace.names.count)); "
+          + "remove this setting")
     }
     let locations = configuration.locations.map(\.name)
     var names: [String] = locations.flatMap {
@@ -57,24 +59,25 @@ extension Simulation {
         throw ActionError("node \(node.name): weight must be from 1 to 64, not \(node.weight)")
       }
       if let zone = node.zone, locations.contains(zone) {
-        throw ActionError("node \(node.name): '\(zone)' is a location; give the zone another name")
+        throw ActionError(
+          "node \(node.name): zone '\(zone)' has the same name as a location; rename the zone")
       }
       let conflicting = configuration.nodes.first {
         $0.zone == node.zone && $0.location != node.location
       }
       if let zone = node.zone, let conflicting {
         throw ActionError(
-          "zone \(zone) is in both \(conflicting.location) and \(node.location); a zone belongs to one "
-            + "location")
+          "zone \(zone) is in both \(conflicting.location) and \(node.location); "
+            + "a zone must belong to only one location")
       }
       names.append(node.name)
     }
     if configuration.settings.ring.scheme == .maglev, configuration.nodes.count > 5000 {
-      throw ActionError("maglev supports at most 5,000 nodes")
+      throw ActionError("Maglev hashing (ring.scheme) supports at most 5,000 nodes")
     }
     if Set(names).count < names.count { throw ActionError("two hosts have the same name") }
     if names.count > 20_000 {
-      throw ActionError("the limit is 20,000 hosts")
+      throw ActionError("a cluster can have at most 20,000 hosts")
     }
   }
 

@@ -123,7 +123,7 @@ extension Simulation {
   ) throws(ActionError) {
     let record = TierCatalog.verbs.first { $0.fault.verb == verb }!
     guard record.act(&self) else {
-      throw ActionError("this cluster has no \(record.tier); enable it in the settings")
+      throw ActionError("this cluster has no \(record.tier) tier; enable it in the settings")
     }
     world.note(source, action.text)
   }

@@ -35,7 +35,7 @@ extension Simulation {
     if trace.value == 0 {
       found =
         trace.isStale
-        ? "\(key) has no value here yet, though it was written \(Self.rounded(trace.staleBy)) ago"
+        ? "\(key) not found (stale read): it was written \(Self.rounded(trace.staleBy)) ago"
         : "\(key) has no value yet"
     } else {
       let more = values > 1 ? " and \(values - 1) more" : ""
@@ -56,7 +56,7 @@ extension Simulation {
     let took = Self.rounded(trace.ended - trace.invoked)
     guard trace.outcome == .ok else {
       return "\(key) = \(trace.value): \(describeFailure(trace))"
-        + (trace.outcome == .info ? "; it may still be written" : "")
+        + (trace.outcome == .info ? "; the write may still take effect" : "")
     }
     return "\(key) = \(trace.value), written. \(responder(trace)) acknowledged it in \(took)"
       + replicaCountText(trace).map { " with \($0)" }.joined()
@@ -83,7 +83,7 @@ extension Simulation {
       switch trace.failure {
       case .notEnoughReplicas?:
         world.hasGroups
-          ? "rejected, no node that can serve it is reachable"
+          ? "rejected, no node that serves the key is reachable"
           : "rejected, too few replicas are reachable"
       case .timeout?:
         world.hasGroups ? "timed out" : "timed out, too few replicas replied"

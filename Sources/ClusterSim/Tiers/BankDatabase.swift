@@ -11,13 +11,13 @@ struct BankDatabase: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.bank.rate", \.tiers.bank.rate, 0...1000,
-      "transfers between bank accounts per second; 0: no bank", live: false),
+      "money transfers per second in the example bank database; 0: disabled", live: false),
     SettingCatalog.choice(
       "path.bank.synchronous", \.tiers.bank.synchronous,
       "when transfers are synced to disk. full: each one; normal: periodically; off: never"),
     SettingCatalog.flag(
       "path.bank.reorders", \.tiers.bank.reorders,
-      "the disk writes unsynced data in any order, so a power failure keeps only some of it"),
+      "the disk reorders unsynced writes, so an arbitrary subset of them survives a power failure"),
     SettingCatalog.bytes(
       "path.bank.disk", \.tiers.bank.disk, 1 << 19...1 << 30,
       "size of the disk; each transfer adds about 13 bytes, and a full disk rejects transfers"

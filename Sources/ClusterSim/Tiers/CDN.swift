@@ -10,16 +10,17 @@ struct CDN: ScalableTier {
   static let settings = [
     SettingCatalog.integer(
       "path.cdn.edges", \.tiers.cdn.edges, 0...1000,
-      "edge servers per location, which share its clients; 0: no CDN", live: false),
+      "CDN edge servers per location; 0: no CDN", live: false),
     SettingCatalog.span(
       "path.cdn.ttl", \.tiers.cdn.ttl, "how long an edge server caches an object",
       SettingCatalog.longSpan),
     SettingCatalog.choice(
       "path.cdn.mode", \.tiers.cdn.mode,
-      "pull: an edge server fetches on a miss; push: it also receives every write"),
+      "pull: edge servers fetch from the origin on a miss; push: every write is also sent to them"),
     SettingCatalog.share(
       "path.cdn.static", \.tiers.cdn.staticShare,
-      "share of requests that are for static files; edges cache only those; 0%: edges cache every read"
+      "share of requests that are for static files. Above 0%, the CDN caches only static files; "
+        + "at 0%, it caches every read"
     ),
   ]
   static let metrics: [MetricDefinition<Self>] = [

@@ -9,16 +9,16 @@ struct DNS: Tier {
       .zero...(.seconds(86_400)), live: false),
     SettingCatalog.choice(
       "path.dns.policy", \.tiers.dns.policy,
-      "which load balancer DNS returns: weighted round robin, the fastest, or the nearest"),
+      "how DNS chooses a load balancer: by weighted round robin, lowest latency or geolocation"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("asked", "queries that reached the name server", \.queries),
-    .count("old_answers", "requests sent to a stale address", \.staleRoutes),
+    .count("old_answers", "requests routed with a stale cached DNS record", \.staleRoutes),
   ]
   static let verbs = [
     Verb<Self>(
       verb: "move-name", name: "change the DNS record",
-      summary: "DNS now returns the next load balancer, in every data center"
+      summary: "DNS now sends each location's clients to the next data center"
     ) { dns, _ in dns.move() }
   ]
 

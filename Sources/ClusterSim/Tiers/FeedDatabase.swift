@@ -7,25 +7,26 @@ struct FeedDatabase: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.feed.rate", \.tiers.feed.rate, 0...2000,
-      "requests per second to a social network's database; 0: no such database", live: false),
+      "requests per second to the example social network database; 0: disabled", live: false),
     SettingCatalog.flag(
       "path.feed.index", \.tiers.feed.index, "posts are indexed by author"),
     SettingCatalog.choice(
       "path.feed.copy", \.tiers.feed.denormalization,
-      "keep a precomputed feed, updated with each post (with_post) or once a second (later)"
+      "when precomputed feeds are updated. with_post: on each post; later: once a second; "
+        + "none: feeds are not precomputed"
     ),
   ]
   static let metrics: [MetricDefinition<Self>] = [
-    .count("pages_shown", "pages shown to users", \.shown),
-    .count("old_pages", "stale feed pages, which lacked an already written post", \.stalePages),
+    .count("pages_shown", "feed pages shown to users", \.shown),
+    .count("old_pages", "stale feed pages, which were missing a published post", \.stalePages),
     .init(
       "page_time", .milliseconds,
-      "mean latency of the last 100 pages, including their wait in the queue", \.pageTime.mean),
+      "mean latency of the last 100 feed page loads, including queueing time", \.pageTime.mean),
     .init(
       "post_time", .milliseconds,
-      "mean latency of the last 100 posts, including their wait in the queue", \.postTime.mean),
+      "mean write latency of the last 100 posts, including queueing time", \.postTime.mean),
     .init(
-      "disk_pages", .count, "mean disk pages read for each of the last 100 feed pages",
+      "disk_pages", .count, "mean disk pages read per feed request, over the last 100 requests",
       \.diskPages.mean),
   ]
 

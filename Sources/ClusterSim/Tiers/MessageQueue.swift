@@ -12,10 +12,10 @@ struct MessageQueue: ScalableTier {
     SettingCatalog.number(
       "path.queue.rate", \.tiers.queue.rate, 0...1_000_000, "jobs enqueued per second"),
     SettingCatalog.distribution(
-      "path.queue.service", \.tiers.queue.service, "time a consumer works on a job"),
+      "path.queue.service", \.tiers.queue.service, "service time of a job on a consumer"),
     SettingCatalog.span(
       "path.queue.visibility", \.tiers.queue.visibility,
-      "how long a delivered job stays hidden; if it is not done by then, another consumer gets it"),
+      "visibility timeout: a delivered job that is not finished within this time is redelivered"),
     SettingCatalog.integer(
       "path.queue.attempts", \.tiers.queue.attempts, 1...1000,
       "maximum deliveries of a job; after that it becomes a dead letter"),
@@ -27,20 +27,21 @@ struct MessageQueue: ScalableTier {
       "jobs are stored on disk; if off, killing the queue loses them"),
     SettingCatalog.flag(
       "path.queue.idempotent", \.tiers.queue.idempotent,
-      "a consumer skips a job that has already been done, so nothing happens twice"),
+      "consumers skip jobs that are already done, so a redelivery has no effect"),
     SettingCatalog.flag(
       "path.queue.writes", \.tiers.queue.writes,
       "client writes are queued and acknowledged at once; a consumer stores them later",
       live: false),
     SettingCatalog.distribution(
       "path.queue.write_service", \.tiers.queue.writeService,
-      "time a consumer works on a write before it sends the write to the database"),
+      "service time of a queued write on a consumer, before it goes to the database"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("deliveries", "jobs delivered to consumers, including redeliveries", \.deliveries),
     .count("redelivered", "jobs delivered more than once", \.redelivered),
     .count("done_twice", "jobs that took effect more than once", \.doneTwice),
-    .count("dead_letters", "jobs set aside after their last delivery failed", \.deadLetters),
+    .count(
+      "dead_letters", "jobs dead-lettered after their last allowed delivery failed", \.deadLetters),
     .count("unsent", "jobs lost because no queue was running", \.unsent),
     .init("age", .milliseconds, "age of the oldest job in the queue", \.age),
   ]

@@ -7,16 +7,16 @@ struct PostStore: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.posts.rate", \.tiers.posts.rate, 0...100,
-      "queries per second to the posts store; 0: no such store", live: false),
+      "queries per second to the example database of users and posts; 0: disabled", live: false),
     SettingCatalog.choice(
-      "path.posts.shape", \.tiers.posts.shape, "data model of the posts store"),
+      "path.posts.shape", \.tiers.posts.shape, "data model of the posts database"),
     SettingCatalog.choice(
       "path.posts.question", \.tiers.posts.question,
-      "the query: a user's page, posts with a tag, friends of friends, or average likes"),
+      "which query runs: a user's page, posts with a tag, friends of friends, or average likes"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .init("answer_time", .milliseconds, "mean latency of the last 20 queries", \.queryLatency.mean),
-    .init("kilobytes", .count, "mean kB read by the last 20 queries") {
+    .init("kilobytes", .count, "mean kB read per query, over the last 20 queries") {
       $0.kilobytes.mean?.rounded()
     },
   ]

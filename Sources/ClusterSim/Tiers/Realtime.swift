@@ -16,7 +16,8 @@ struct Realtime: Tier {
       "path.realtime.interval", \.tiers.realtime.interval, "polling interval"
     ),
     SettingCatalog.number(
-      "path.realtime.rate", \.tiers.realtime.rate, 0.001...1000, "updates per second"),
+      "path.realtime.rate", \.tiers.realtime.rate, 0.001...1000,
+      "updates that the server publishes per second"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .init("delay", .milliseconds, "mean time until an update reaches a browser", \.delay),

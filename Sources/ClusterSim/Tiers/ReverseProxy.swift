@@ -8,10 +8,11 @@ struct ReverseProxy: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.proxy.servers", \.tiers.proxy.servers, 0...2,
-      "reverse proxies per location; 2: an active one and a standby; 0: no proxy", live: false),
+      "reverse proxies per location; 0: no proxy; 2: an active-standby pair", live: false),
     SettingCatalog.choice(
       "path.proxy.tls", \.tiers.proxy.tls,
-      "the connection handshake: plain TCP, TLS or QUIC; 0rtt resumes an earlier session, which saves a round trip"
+      "the connection handshake: plain TCP, TLS or QUIC; the 0-RTT variants save a round trip by "
+        + "resuming an earlier session"
     ),
     SettingCatalog.span(
       "path.proxy.keep_alive", \.tiers.proxy.keepAlive,
@@ -25,13 +26,13 @@ struct ReverseProxy: Tier {
       "requests per second allowed for each client; 0: no limit"),
     SettingCatalog.flag(
       "path.proxy.compress", \.tiers.proxy.compress,
-      "responses shrink to a quarter of their size but cost twice the CPU time"),
+      "compress responses to a quarter of their size, at twice the CPU time per request"),
     SettingCatalog.distribution(
       "path.proxy.service", \.tiers.proxy.service, "CPU time per request"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("connections", "connections opened", \.connections),
-    .count("limited", "requests rejected because of path.proxy.limit", \.limited),
+    .count("limited", "requests rejected by the rate limit (path.proxy.limit)", \.limited),
     .count("bytes", "bytes sent to clients", \.bytes),
     .count("takeovers", "times the standby proxy took over", \.takeovers),
   ]

@@ -368,17 +368,19 @@ extension Services {
   static let settings = [
     SettingCatalog.integer(
       "path.services.count", \.tiers.services.count, 0...2000,
-      "services that each request needs; 0: the web servers do everything (a monolith)", live: false
+      "microservices that each request calls; 0: the web servers do everything (a monolith)",
+      live: false
     ),
     SettingCatalog.choice(
       "path.services.calls", \.tiers.services.calls,
-      "fan-out: the web server calls all at once; chain: each service calls the next", live: false),
+      "fan-out: the web server calls all services in parallel; chain: each service calls the next",
+      live: false),
     SettingCatalog.integer(
       "path.services.pods", \.tiers.services.pods, 1...1000,
-      "pods of each service; a pod works on one call at a time", live: false),
+      "pods per service; each pod handles one call at a time", live: false),
     SettingCatalog.distribution(
       "path.services.service", \.tiers.services.service,
-      "time that a call takes on one CPU"),
+      "service time of a call on one CPU"),
     SettingCatalog.integer(
       "path.services.processors", \.tiers.services.cpus, 1...1000,
       "CPUs per pod; they share the work of each call"),
@@ -387,11 +389,11 @@ extension Services {
       "share of the work that can't run in parallel (Amdahl's law)"),
     SettingCatalog.share(
       "path.services.exchange", \.tiers.services.exchange,
-      "coherence cost of each additional CPU, as a share of the work"
+      "coordination overhead that each extra CPU adds, as a share of a call's single-CPU time"
     ),
     SettingCatalog.share(
       "path.services.errors", \.tiers.services.errors,
-      "error rate of the last service"),
+      "share of calls that fail in one faulty service (the last one in call order)"),
     SettingCatalog.span(
       "path.services.timeout", \.tiers.services.timeout, "how long a caller waits for a service"),
     SettingCatalog.integer(
@@ -400,13 +402,14 @@ extension Services {
     ),
     SettingCatalog.number(
       "path.services.retry_budget", \.tiers.services.retryBudget, 0...10,
-      "retries allowed per first attempt; no limit if it is at least path.services.retries"),
+      "max ratio of retries to original calls; no limit if it is at least "
+        + "path.services.retries"),
     SettingCatalog.flag(
       "path.services.breaker", \.tiers.services.breaker,
-      "circuit breaker: a caller stops calling a service while half of its calls fail"),
+      "circuit breaker: a caller stops calling a service if 50% or more of recent calls fail"),
     SettingCatalog.share(
       "path.autoscaler.target", \.tiers.services.target,
-      "target utilization of the pods; pods are started or stopped to match; 0%: no autoscaler"),
+      "target utilization; the autoscaler adds or removes pods to meet it; 0%: no autoscaler"),
     SettingCatalog.span(
       "path.autoscaler.start_up", \.tiers.services.startUp, "how long a new pod takes to start",
       .zero...(.seconds(3600))),

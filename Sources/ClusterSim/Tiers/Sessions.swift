@@ -54,8 +54,8 @@ struct Sessions: ScalableTier {
   /// Sessions are shared if and only if there is a session store.
   static func whyNot(change mode: Mode, _ world: World) -> String? {
     switch (world.settings.tiers.sessions.mode == .shared, mode == .shared) {
-    case (false, true): "shared sessions need a store; write `add session-store`"
-    case (true, false): "sessions are shared; write `remove session-store` first"
+    case (false, true): "shared sessions need a session store; run `add session-store`"
+    case (true, false): "sessions are kept in a shared store; run `remove session-store` first"
     default: nil
     }
   }

@@ -8,7 +8,7 @@ struct TicketDatabase: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.tickets.rate", \.tiers.tickets.rate, 0...500,
-      "buyers per second at the box office; 0: no box office", live: false),
+      "purchases per second in the example ticket sales database; 0: disabled", live: false),
     SettingCatalog.span(
       "path.tickets.think", \.tiers.tickets.think, "how long a buyer takes to pick a seat",
       .milliseconds(1)...(.seconds(10))),
@@ -18,7 +18,7 @@ struct TicketDatabase: Tier {
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("sold", "buyers who got a ticket", \.sold),
-    .gauge("counted", "tickets sold, according to the database row", \.row.value),
+    .gauge("counted", "tickets sold, according to the counter in the database", \.row.value),
     .count("sold_twice", "tickets sold but not counted (lost updates)", \.soldTwice),
     .count(
       "retries", "times the database aborted a purchase and the buyer retried", \.aborts),

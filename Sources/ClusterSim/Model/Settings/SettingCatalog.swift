@@ -71,32 +71,33 @@ public enum SettingCatalog {
       "all: a write goes to every replica; quorum: only to W of them, chosen at random"),
     flag(
       "storage.read_write_back", \.storage.readWriteBack,
-      "a read writes its value to W replicas before returning (not with per-location levels)"),
+      "a read writes its result back to W replicas before it returns; ignored with per-location "
+        + "consistency levels"),
     choice(
       "storage.versions", \.storage.versions,
       "last-write-wins: the latest timestamp wins; vector: concurrent writes are kept as siblings",
       live: false),
     choice(
       "storage.merge", \.storage.merge,
-      "client: a client that reads siblings writes one merged version back; union: reads return "
-        + "all siblings until the next write"),
+      "how siblings are merged. client: the reader writes back one merged version; union: reads "
+        + "return all siblings until the next write"),
     integer(
       "storage.vector_limit", \.storage.vectorLimit, 1...64,
       "max entries in a vector clock; beyond that, the oldest is dropped"),
     flag(
       "storage.fsync", \.storage.fsync,
-      "a write is synced to disk before it is acknowledged; if off, a kill loses unsynced writes"),
+      "sync each write to disk before acknowledging it; if off, a crash loses unsynced writes"),
     span(
       "storage.sync_interval", \.storage.syncInterval,
       "time between disk syncs while fsync is off"),
     choice(
       "storage.read_level", \.storage.readLevel,
-      "read consistency level. count: any R replicas; local_…: only replicas in the "
-        + "coordinator's location; each_quorum: a majority in every location"),
+      "read consistency level. count: any R replicas; local_one, local_quorum: only replicas in "
+        + "the coordinator's location; each_quorum: a majority in every location"),
     choice(
       "storage.write_level", \.storage.writeLevel,
-      "write consistency level. count: any W replicas; local_… and each_quorum always use a "
-        + "strict quorum"),
+      "write consistency level. count: any W replicas; local_one, local_quorum and each_quorum "
+        + "never use a sloppy quorum"),
     span("storage.timeout", \.storage.timeout, "how long a coordinator waits for replicas"),
     flag("storage.read_repair", \.storage.readRepair, "a read repairs the stale replicas it finds"),
     flag(
@@ -119,7 +120,7 @@ public enum SettingCatalog {
       "keys per second that anti-entropy checks once it has found a difference"),
     integer(
       "storage.tree_depth", \.storage.treeDepth, 1...16,
-      "levels of a Merkle tree below its root; it has 2^depth hash ranges"),
+      "depth of the Merkle trees; each extra level doubles the number of hash ranges"),
   ]
 
   private static let raft: [SettingDefinition] = [
@@ -128,10 +129,11 @@ public enum SettingCatalog {
     span("raft.heartbeat", \.raft.heartbeat, "time between a leader's heartbeats"),
     flag(
       "raft.pre_vote", \.raft.preVote,
-      "check whether an election can be won before raising the term"),
+      "a server checks that it could win an election before it increments its term"),
     flag(
       "raft.ticks", \.raft.ticks,
-      "count time in heartbeats, and ignore vote requests right after a heartbeat, as etcd does",
+      "as in etcd, measure timeouts in ticks of one heartbeat interval, and ignore vote requests "
+        + "right after a heartbeat",
       live: false),
     flag(
       "raft.start_with_leader", \.raft.startsWithLeader,
@@ -155,7 +157,7 @@ public enum SettingCatalog {
     choice(
       "cache.invalidate", \.cache.invalidate,
       "which locations' caches drop a key when it is written"),
-    distribution("cache.service", \.cache.service, "time a cache server works on a request"),
+    distribution("cache.service", \.cache.service, "service time of a cache request"),
     integer(
       "cache.workers", \.cache.workers, 1...10_000, "requests a cache server handles at once"),
     choice(
@@ -172,10 +174,10 @@ public enum SettingCatalog {
         + "ignored with write-back"),
     share(
       "cache.ttl_jitter", \.cache.ttlJitter,
-      "each TTL is shortened by a random share of at most this value"),
+      "max fraction by which each TTL is randomly shortened"),
     flag(
       "cache.coalesce", \.cache.coalesce,
-      "one fetch per key at a time; other misses wait and share its result; not with cache-aside"),
+      "concurrent misses for a key share one database read; ignored with cache-aside"),
     span(
       "cache.flush_interval", \.cache.flushInterval, "write-back: time between a server's flushes"),
     integer(
@@ -188,7 +190,9 @@ public enum SettingCatalog {
       "membership.detector", \.membership.detector,
       "the failure detector; switching it keeps each node's membership list"),
     span("membership.gossip_interval", \.membership.gossipInterval, "time between gossip rounds"),
-    integer("membership.fanout", \.membership.fanout, 1...16, "peers gossiped to each round"),
+    integer(
+      "membership.fanout", \.membership.fanout, 1...16, "peers that a node gossips to in each round"
+    ),
     span(
       "membership.suspect_after", \.membership.suspectAfter,
       "time without a heartbeat before a node is suspected; the default grows with the cluster"),
@@ -200,63 +204,72 @@ public enum SettingCatalog {
       "a node suspected for this long counts as dead"),
     integer(
       "membership.packet", \.membership.packet, 8...20_000,
-      "max table entries in one gossip message"),
+      "max membership entries in one gossip message"),
     span(
-      "membership.swim_period", \.membership.swimPeriod, "swim: one member is pinged each period"),
+      "membership.swim_period", \.membership.swimPeriod,
+      "swim: the protocol period; each node pings one peer per period"),
     span(
       "membership.ping_timeout", \.membership.pingTimeout,
-      "swim: after this long without an ack, other nodes are asked to ping"),
+      "swim: how long a node waits for an ack before it tries indirect pings"),
     integer(
       "membership.indirect", \.membership.indirect, 0...16,
-      "swim: how many other nodes are asked to ping (k)"),
+      "swim: peers that are asked to ping an unresponsive node indirectly (k)"),
     choice(
       "membership.swim_order", \.membership.swimOrder,
-      "swim: which node is pinged next: each once in shuffled order, or any at random"),
+      "swim: the order in which a node pings its peers, either shuffled round robin or random"),
     integer(
       "membership.rumour_mult", \.membership.rumorMult, 1...32,
-      "swim: each rumor is sent this value x ceil(log10(n + 1)) times"),
+      "swim: multiplier for how many times a membership update is sent. With n nodes, the base "
+        + "count is ceil(log10(n + 1))"),
     integer(
       "membership.suspicion_mult", \.membership.suspicionMult, 1...64,
-      "swim: a suspicion lasts this value x max(1, log10 n) periods"),
+      "swim: multiplier for the suspicion timeout. With n nodes, the base timeout is "
+        + "max(1, log10(n)) protocol periods"),
     integer(
       "membership.suspicion_max_mult", \.membership.suspicionMaxMult, 1...64,
-      "lifeguard: the longest suspicion as a multiple of the shortest"),
+      "with Lifeguard: the longest suspicion timeout, as a multiple of the shortest"),
     integer(
-      "membership.piggyback", \.membership.piggyback, 1...256, "swim: max rumors in one message"),
+      "membership.piggyback", \.membership.piggyback, 1...256,
+      "swim: max membership updates piggybacked on one message"),
     flag(
       "membership.lifeguard", \.membership.lifeguard,
       "swim: use the Lifeguard extensions, which reduce false suspicions"),
     choice(
       "membership.phi_model", \.membership.phiModel,
-      "phi: assumed distribution of the gaps between heartbeats"),
+      "phi accrual: assumed distribution of heartbeat intervals"),
     number(
       "membership.phi_suspect", \.membership.phiSuspect, 0.1...100,
-      "phi: a node is suspected once its phi exceeds this value"),
+      "phi accrual: suspicion level (phi) above which a node is suspected"),
     number(
       "membership.phi_threshold", \.membership.phiThreshold, 0.1...100,
-      "phi: a node counts as dead once its phi exceeds this value"),
+      "phi accrual: suspicion level (phi) above which a node is declared dead"),
     integer(
       "membership.phi_window", \.membership.phiWindow, 1...10_000,
-      "phi: number of recent heartbeat intervals in the mean and deviation"),
+      "phi accrual: how many recent heartbeat intervals the detector's statistics cover"),
     span(
       "membership.phi_first", \.membership.phiFirst,
-      "phi: assumed first heartbeat interval; longer intervals are not recorded"),
+      "phi accrual: initial estimate of the heartbeat interval; longer intervals are left out of "
+        + "the detector's statistics"),
     span(
       "membership.phi_min_deviation", \.membership.phiMinDeviation,
-      "phi with the normal model: minimum standard deviation of heartbeat intervals"),
+      "phi accrual with a normal distribution: minimum standard deviation of heartbeat intervals"),
     span(
       "membership.phi_pause", \.membership.phiPause,
-      "phi with the normal model: extra time without a heartbeat that is tolerated",
+      "phi accrual with a normal distribution: acceptable extra delay of a heartbeat",
       anySpan),
     span(
       "membership.phi_local_pause", \.membership.phiLocalPause,
-      "phi: after a pause longer than this, a node suspends failure detection for this long"),
+      "phi accrual: a node that was itself paused for longer than this suspends failure "
+        + "detection for the same period"),
   ]
 
   private static let ring: [SettingDefinition] = [
     integer(
-      "ring.vnodes", \.ring.vnodes, 1...4096, "virtual nodes per unit of weight", live: false),
-    integer("ring.move_rate", \.ring.moveRate, 1...1_000_000, "keys moved or copied per second"),
+      "ring.vnodes", \.ring.vnodes, 1...4096,
+      "virtual nodes per node, multiplied by the node's weight", live: false),
+    integer(
+      "ring.move_rate", \.ring.moveRate, 1...1_000_000,
+      "keys transferred per second while a node joins or leaves"),
     choice(
       "ring.scheme", \.ring.scheme, "how keys are placed on nodes; a change moves the data"),
     choice(
@@ -274,7 +287,9 @@ public enum SettingCatalog {
   private static let network: [SettingDefinition] = [
     span("network.local", \.network.local, "one-way base latency inside a location", anySpan),
     span("network.zone", \.network.zone, "one-way base latency inside a zone", anySpan),
-    latencies("network.between", "one-way base latency between locations, or between each pair"),
+    latencies(
+      "network.between",
+      "one-way base latency between locations: one value for all, or one per pair"),
     distribution(
       "network.local_jitter", \.network.localJitter, "random extra latency inside a location"),
     distribution(
@@ -286,29 +301,32 @@ public enum SettingCatalog {
         + "reordered"),
     choice(
       "network.replica_delays", \.network.replicaDelays,
-      "latency between coordinators and replicas. links: from the network settings; other "
-        + "values: measured in production (Bailis et al. 2012)"
+      "latency between coordinators and replicas. links: use the network settings; the other "
+        + "choices use production latencies published by Bailis et al. (2012)"
     ),
     span(
       "network.retransmit", \.network.retransmit,
-      "tcp: wait before a lost message is retransmitted; doubles each time"),
+      "tcp: retransmission timeout; it doubles with each retransmission"),
     span(
       "network.stream_timeout", \.network.streamTimeout,
       "tcp: a connection that makes no progress for this long breaks"),
   ]
 
   private static let host: [SettingDefinition] = [
-    integer("host.workers", \.host.workers, 1...10_000, "replica requests a node works on at once"),
+    integer(
+      "host.workers", \.host.workers, 1...10_000,
+      "reads and writes that a node serves at once as a replica"),
     integer(
       "host.coordinators", \.host.coordinators, 1...100_000,
       "max requests that a node coordinates at once, while it waits for their replicas"),
     integer(
       "host.queue", \.host.queue, 0...1_000_000,
       "requests that may queue at a node; more are rejected"),
-    distribution("host.read_service", \.host.readService, "time a replica works on a read"),
-    distribution("host.write_service", \.host.writeService, "time a replica works on a write"),
+    distribution("host.read_service", \.host.readService, "service time of a read on a replica"),
+    distribution("host.write_service", \.host.writeService, "service time of a write on a replica"),
     distribution(
-      "host.sync_service", \.host.syncService, "extra time for a write while storage.fsync is on"),
+      "host.sync_service", \.host.syncService,
+      "extra service time of a write while storage.fsync is on"),
   ]
 
   private static let observe: [SettingDefinition] = [
@@ -318,11 +336,12 @@ public enum SettingCatalog {
       live: false),
     integer(
       "observe.traces", \.observe.traces, 64...1_000_000,
-      "recent operations whose details are kept",
+      "number of recent operations whose traces are kept",
       live: false),
     integer(
       "observe.notable", \.observe.notable, 16...100_000,
-      "number of failed, slow and stale operations whose details are kept longer", live: false),
+      "number of older traces that are kept because the operation failed, was slow or was stale",
+      live: false),
     span("observe.slow", \.observe.slow, "a request that takes longer than this counts as slow"),
   ]
 }
@@ -392,7 +411,7 @@ extension SettingCatalog {
     return Nearest.message(
       "setting", path, among: all.map(\.standardPath),
       otherwise: meant.isEmpty
-        ? "`clustertop explain settings` lists them"
+        ? "run `clustertop explain settings` to list all settings"
         : "did you mean \(meant.map { "'\($0)'" }.joined(separator: " or "))?")
   }
 }
@@ -408,7 +427,7 @@ extension SettingDefinition {
   /// Returns the error message for an invalid value of this setting. `path` is the setting's name
   /// as the user typed it.
   public func message(for error: SettingError, path: String) -> String {
-    "\(path): \(error.message)" + (level == nil ? "" : ", or a level such as quorum")
+    "\(path): \(error.message)" + (level == nil ? "" : ", or a consistency level such as quorum")
   }
 }
 
@@ -431,16 +450,16 @@ extension SettingCatalog {
       "with retries: how long one attempt waits for a response"),
     span(
       "client.retry_backoff", \.client.retryBackoff,
-      "wait before the first retry; doubles each time", anySpan),
+      "backoff before the first retry; it doubles with each retry", anySpan),
     share(
       "client.retry_jitter", \.client.retryJitter,
-      "each backoff is shortened by a random share of at most this value"),
+      "max fraction by which each retry backoff is randomly shortened"),
     number(
       "client.retry_budget", \.client.retryBudget, 0...10,
-      "retries allowed per first attempt; no limit if it is at least client.retries"),
+      "max ratio of retries to original requests; no limit if it is at least client.retries"),
     integer(
       "client.retry_burst", \.client.retryBurst, 0...100_000,
-      "max unused retries that a location's clients can save up"),
+      "max retries that can accumulate in each location's retry budget"),
   ]
 
   static let workload: [SettingDefinition] = [
@@ -448,13 +467,15 @@ extension SettingCatalog {
     share("workload.read_share", \.workload.readShare, "share of operations that are reads"),
     share(
       "workload.remote_share", \.workload.remoteShare,
-      "share of operations that come from the locations with weight 0"),
-    integer("workload.keys", \.workload.keys, 1...1_000_000, "keys in use", live: false),
+      "share of operations that come from remote locations (those whose traffic weight is 0)"),
+    integer(
+      "workload.keys", \.workload.keys, 1...1_000_000, "number of distinct keys", live: false),
     choice("workload.distribution", \.workload.distribution, "how clients choose a key"),
-    number("workload.zipf_theta", \.workload.zipfTheta, 0.01...5, "skew of the zipf distribution"),
+    number(
+      "workload.zipf_theta", \.workload.zipfTheta, 0.01...5, "skew of the Zipf key distribution"),
     number(
       "workload.greedy_rate", \.workload.greedyRate, 0...1_000_000,
-      "extra operations per second from greedy clients, one in each location"),
+      "total extra operations per second from misbehaving clients (one per location)"),
     share("workload.hot_share", \.workload.hotShare, "share of operations on the hot key"),
     bytes("workload.value_size", \.workload.valueSize, 0...1_048_576, "size of a value"),
     flag(
@@ -462,19 +483,20 @@ extension SettingCatalog {
       "divide the keys equally into three families: users:…, orders:… and products:…", live: false),
     share(
       "workload.users_share", \.workload.usersShare,
-      "with families: share of requests for user keys"),
+      "with workload.families: share of requests for user keys"),
     share(
       "workload.orders_share", \.workload.ordersShare,
-      "with families: share of requests for order keys; product keys get the rest"),
+      "with workload.families: share of requests for order keys; product keys get the rest"),
     share(
       "workload.query_share", \.workload.queryShare,
       "share of requests that are queries, which read several keys in parallel"),
     integer(
       "workload.fan_out", \.workload.fanOut, 1...128,
-      "keys that a query reads; with families: one user, one order and then products"),
+      "keys that a query reads; with workload.families, one is a user key, one is an order key, "
+        + "and the rest are product keys"),
     flag(
       "workload.query_all_groups", \.workload.queryAllGroups,
-      "a query reads one key from every group instead of fan_out keys (scatter-gather)"),
+      "scatter-gather: a query reads one key per replica group and ignores workload.fan_out"),
   ]
 }
 
@@ -483,7 +505,8 @@ extension SettingCatalog {
   static let replication: [SettingDefinition] = [
     choice(
       "replication.mode", \.replication.mode,
-      "replicas a write waits for. async: none; semi-sync: one, with a timeout; sync: all in-sync replicas; majority: more than half"
+      "replicas a write waits for. async: none; semi-sync: one, with a timeout; sync: all "
+        + "in-sync replicas; majority: more than half"
     ),
     choice(
       "replication.reads", \.replication.reads,
@@ -493,29 +516,34 @@ extension SettingCatalog {
       "async: delay before a log entry is sent to the replicas", anySpan),
     span(
       "replication.semi_sync_timeout", \.replication.semiSyncTimeout,
-      "semi-sync: after this long, writes stop waiting until a replica has caught up"
+      "semi-sync: how long a write waits for a replica; after a timeout, replication is "
+        + "asynchronous until a replica catches up"
     ),
     choice(
       "replication.failover", \.replication.failover,
-      "manual: only by `promote`; hot: a replica takes over at once; cold: it must start up first"),
+      "how a failed primary is replaced. manual: with the `promote` action; hot: a standby takes "
+        + "over at once; cold: a standby must start up first"),
     span(
       "replication.start_up", \.replication.startUp, "how long a cold standby takes to start"),
     choice(
       "replication.decider", \.replication.decider,
-      "who decides on a failover: the group's replicas, nobody, or a majority of separate voters such as Sentinels",
+      "who decides on a failover: the group's replicas, nobody, or a majority of separate voters "
+        + "such as Redis Sentinels",
       live: false),
     voters(
       "replication.voters",
-      "failover voters on their own hosts (v1, v2, …), in total or per location; 0: the nodes vote"),
+      "dedicated hosts that vote on failovers, in total or per location; 0: the database nodes vote"
+    ),
     span(
       "replication.step_down", \.replication.stepDown,
-      "with fencing: how long a primary serves without reaching a majority of the voters"),
+      "with fencing: how long a primary keeps serving after it loses contact with a majority of "
+        + "the failover voters"),
     flag(
       "replication.full_coverage", \.replication.fullCoverage,
-      "all shards stop while one has no primary, as in Redis Cluster"),
+      "all shards stop serving while any shard has no primary, as in Redis Cluster"),
     integer(
       "replication.min_in_sync", \.replication.minInSync, 1...16,
-      "sync: writes are rejected while fewer replicas are in sync (min.insync.replicas)"),
+      "sync: min in-sync replicas needed to accept a write, like Kafka's min.insync.replicas"),
     integer(
       "replication.max_in_sync", \.replication.maxInSync, 1...16,
       "sync: the most replicas that a write waits for, the primary included"),
@@ -527,7 +555,8 @@ extension SettingCatalog {
       "if no in-sync replica is left, promote an out-of-sync one, which can lose writes"),
     flag(
       "replication.fencing", \.replication.fencing,
-      "a promotion needs a majority, and a primary without a majority stops when its lease ends"),
+      "prevent split brain: a promotion needs a majority, and a primary without one stops serving "
+        + "when its lease expires"),
     span(
       "replication.lease", \.replication.lease,
       "how long a primary can go without reaching a majority before it may be replaced"),
@@ -547,7 +576,8 @@ extension SettingCatalog {
       "log entries kept for lagging replicas; one that is further behind needs a full snapshot"),
     flag(
       "replication.replay_on_workers", \.replication.replayOnWorkers,
-      "a replica needs a worker to replay a write; `add replica` and `add shard` turn this on"),
+      "applying a replicated write occupies one of the replica's workers; `add replica` and "
+        + "`add shard` turn this on"),
   ]
 }
 
@@ -559,14 +589,15 @@ extension SettingCatalog {
       "replica groups that the keys are divided into", live: false),
     choice(
       "storage.sharding", \.storage.sharding,
-      "how keys are divided: by hash, by range of names, or by function (one group per family)",
+      "how keys are sharded: by hash, by key range, or by function (users, orders and products "
+        + "in separate replica groups)",
       live: false),
     integer(
       "storage.shard_copy_rate", \.storage.shardCopyRate, 1...1_000_000,
       "keys per second copied while a shard moves"),
     span(
       "storage.shard_patience", \.storage.shardMoveTimeout,
-      "a shard move that makes no progress for this long is canceled, if it still can be"),
+      "a shard move that stalls for this long is canceled, unless it is too late to roll it back"),
     integer(
       "storage.clone_rate", \.storage.cloneRate, 1...1_000_000,
       "keys per second copied when a replica or a shard is added or removed"),
@@ -578,11 +609,13 @@ extension Settings {
   /// if there is no conflict.
   var shardContradiction: String? {
     if workload.families, workload.keys < KeyFamily.allCases.count {
-      return "workload.families needs workload.keys of at least \(KeyFamily.allCases.count)"
+      return
+        "workload.keys must be at least \(KeyFamily.allCases.count) when workload.families is on"
     }
     return storage.engine != .leaderless && storage.sharding == .function
       && storage.shards < KeyFamily.allCases.count
-      ? "storage.sharding function needs storage.shards of at least \(KeyFamily.allCases.count)"
+      ? "storage.shards must be at least \(KeyFamily.allCases.count) when storage.sharding "
+        + "is 'function'"
       : nil
   }
 }

@@ -188,12 +188,13 @@ extension Settings {
     if let problem = shardContradiction { return problem }
     if storage.versions == .vector, !storage.engine.uses("storage.versions") {
       let users = Engine.allCases.filter { $0.uses("storage.versions") }.map(\.rawValue)
-      return "storage.versions vector needs storage.engine \(users.joined(separator: " or "))"
+      return "vector clocks (storage.versions) need storage.engine to be "
+        + "\(users.joined(separator: " or "))"
     }
     if storage.versions == .vector, tiers.queue.writes {
-      return "writes can go through the queue only with storage.versions last-write-wins"
+      return "path.queue.writes needs storage.versions to be last-write-wins"
     }
     return storage.engine != .leaderless && cache.mode == .writeBack
-      ? "cache.mode write-back needs storage.engine leaderless" : nil
+      ? "a write-back cache (cache.mode) needs storage.engine to be leaderless" : nil
   }
 }

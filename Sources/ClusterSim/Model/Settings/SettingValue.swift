@@ -131,7 +131,7 @@ extension SettingKind {
     // If the value has a decimal comma, such as `0,9`, suggest a decimal point. Don't accept the
     // comma, because `1,000` would be ambiguous.
     let hasComma = text.contains(",") && (try? parse(String(text.replacing(",", with: ".")))) != nil
-    let advice = hasComma ? ", and decimals with a point: \(text.replacing(",", with: "."))" : ""
+    let advice = hasComma ? "; use a decimal point: \(text.replacing(",", with: "."))" : ""
     return SettingError("'\(text)' is not valid; expected \(range)\(advice)")
   }
 

@@ -52,27 +52,28 @@ extension SettingCatalog {
       "web servers per location, behind a load balancer; 0: no web tier", live: false),
     integer(
       "path.data_centers", \.path.dataCenters, 0...64,
-      "locations that start with web servers; the others have only users; 0: all", live: false),
+      "how many locations start with servers; the others have only clients; 0: every location",
+      live: false),
     integer(
       "path.web.workers", \.path.workers, 1...10_000,
-      "requests a web server handles at once, each until the cache or database responds"),
+      "workers per web server; a request occupies one until the cache or database responds"),
     integer(
       "path.web.queue", \.path.queue, 0...1_000_000,
       "requests that may queue at a web server; more are rejected"),
     distribution(
       "path.web.service", \.path.service,
-      "time a web server works on a request before forwarding it"),
+      "service time of a request on a web server, before it calls the cache or database"),
     span(
       "path.web.timeout", \.path.timeout, "how long a web server waits for the cache or database"),
     choice(
       "path.balancer.policy", \.path.policy,
-      "how the load balancer chooses a web server; hash: always the same one for a client"),
+      "how the load balancer chooses a web server; hash: a client always gets the same server"),
     flag(
       "path.health.checks", \.path.checks,
       "the load balancer probes its web servers and stops using those that fail"),
     choice(
       "path.health.probe", \.path.probe,
-      "what a health check needs. process: a running server; worker: a free worker as well"
+      "what a health check tests. process: the server is running; worker: it also has a free worker"
     ),
     span("path.health.interval", \.path.checkInterval, "time between two probes of a web server"),
     span(

@@ -77,7 +77,9 @@ extension Simulation {
     if let named, !open.contains(named) {
       throw ActionError("\(world.locationNames[named]) has no data center")
     }
-    guard open.count > 1 else { throw ActionError("the last data center can't be removed") }
+    guard open.count > 1 else {
+      throw ActionError("the only remaining data center can't be removed")
+    }
     let location = named ?? open[open.count - 1]
     try withdrawDatabase(from: location)
     for kind in Self.dataCenterKinds {

@@ -44,7 +44,7 @@ extension Simulation {
     if let problem = whyKeysCannotMove { throw ActionError(problem) }
     let limit = min(Settings.Storage.maxShards, world.keys.count)
     guard layout.count + count <= limit else {
-      throw ActionError("the limit is \(counted(limit, "shard"))")
+      throw ActionError("this cluster can have at most \(counted(limit, "shard"))")
     }
     var sites = layout[0].map { world.hosts[$0.index] }.map {
       (location: Int($0.location), zone: $0.zone == 0 ? nil : $0.zone)
@@ -57,7 +57,7 @@ extension Simulation {
       } else {
         let name = world.locationNames[location]
         throw ActionError(
-          "storage.n has no replica in \(name); write `add replica in \(name)` first")
+          "storage.n places no replicas in \(name); run `add replica in \(name)` first")
       }
     }
     for _ in 0..<count {
@@ -130,7 +130,7 @@ extension Simulation {
 
   private mutating func startNode(in location: Int, zone: UInt16) throws(ActionError) -> NodeID {
     guard world.storageNodes.count < 5000, world.hosts.count < 19_000 else {
-      throw ActionError("the limit is 5,000 database nodes and 19,000 hosts")
+      throw ActionError("can't add a node: the limit is 5,000 database nodes and 19,000 hosts")
     }
     var number = world.storageNodes.count + 1
     while world.hostID(named: "n\(number)") != nil { number += 1 }
@@ -171,7 +171,9 @@ extension Simulation {
     guard world.hasGroups else { return try removeRingNode(stayingNodes.last!) }
     var layout = try editableLayout()
     let size = layout.map(\.count).max()!
-    guard size > 1 else { throw ActionError("there is no replica to remove") }
+    guard size > 1 else {
+      throw ActionError("can't remove a replica: each shard has only one left")
+    }
     for group in layout.indices where layout[group].count == size {
       let leader = leaderships.last { $0.group == group + 1 && $0.until == nil }?.host
       layout[group].remove(at: layout[group].lastIndex { $0 != leader }!)
@@ -183,7 +185,7 @@ extension Simulation {
   mutating func removeShard() throws(ActionError) {
     guard world.hasGroups else { return try removeRingNode(stayingNodes.last!) }
     let layout = try editableLayout()
-    guard layout.count > 1 else { throw ActionError("the last shard can't be removed") }
+    guard layout.count > 1 else { throw ActionError("the only remaining shard can't be removed") }
     if let problem = whyKeysCannotMove { throw ActionError(problem) }
     try setLayout(layout.dropLast())
   }
@@ -216,7 +218,7 @@ extension Simulation {
         guard layout[group].isEmpty || keepingReplicas && steps.count == own.count else { continue }
         guard let step = steps.first(where: { $0.group == group }) else {
           throw ActionError(
-            "\(world.name(node)) has the only replica of its keys; write `add replica` first")
+            "\(world.name(node)) has the only replica of its keys; run `add replica` first")
         }
         layout[group].append(step.to)
       }
@@ -235,7 +237,8 @@ extension Simulation {
     }
     try checkDecommission(of: node)
     guard stayingNodes.count > n else {
-      throw ActionError("N=\(n) needs \(n) nodes; add a node or lower storage.n first")
+      throw ActionError(
+        "replication factor \(n) needs \(counted(n, "node")); add a node or lower storage.n first")
     }
     let location = Int(world.hosts[node.index].location)
     let needed =
@@ -243,7 +246,8 @@ extension Simulation {
     guard stayingNodes.count(where: { Int(world.hosts[$0.index].location) == location }) > needed
     else {
       let name = world.locationNames[location]
-      throw ActionError("storage.n needs \(counted(needed, "node")) in \(name); lower it first")
+      throw ActionError(
+        "the replication factor needs \(counted(needed, "node")) in \(name); lower storage.n first")
     }
     world.hosts[node.index].ringRole = .leaving
     beginChange(.leave(node))
@@ -268,12 +272,12 @@ extension Simulation {
     let (storage, sharded) = (world.settings.storage, world.sharded!)
     let maxMoves = storage.engine.type!.maxShardMoves
     if maxMoves == 0 {
-      return "\(storage.engine.rawValue) can't move keys between shards; "
-        + "set storage.shards before the start"
+      return "the \(storage.engine.rawValue) engine can't move keys between shards; "
+        + "set storage.shards before the run starts"
     }
     if storage.sharding == .function {
-      return "with storage.sharding function, each kind of key has a fixed shard; "
-        + "use move-shard, or shard by hash"
+      return "functional sharding gives each key family a fixed shard; "
+        + "use `move-shard`, or set storage.sharding to hash"
     }
     if let owner = world.directoryOwner, !world.hosts[owner.index].isRunning {
       return "\(world.name(owner)) owns the shard directory and is not running; recover it first"
@@ -281,7 +285,7 @@ extension Simulation {
     // A shard can move only a limited number of times. Stop at half of that limit, because moves
     // that are already planned may need the rest.
     guard sharded.directory.shards.indices.allSatisfy({ sharded.generation(of: $0) < maxMoves / 2 })
-    else { return "the keys have moved too often to move again; start a new run" }
+    else { return "a shard has reached the simulator's limit on moves; start a new run" }
     return nil
   }
 
@@ -331,7 +335,8 @@ extension Simulation {
         || !staying.isEmpty && staying.count(where: down.contains) * 2 >= staying.count
       if let node = down.first(where: wanted.contains) ?? down.first, isBlocked {
         throw ActionError(
-          "group \(group + 1) can't lose a member while \(world.name(node)) is down; recover it first"
+          "can't remove a member of replica group \(group + 1) while \(world.name(node)) is down; "
+            + "recover that node first"
         )
       }
       let minimum = settings.replication.options.minInSync

@@ -40,7 +40,7 @@ extension Simulation {
     if let index = TierCatalog.index(of: kind), world.staying(.web).isEmpty,
       world.staying(kind).isEmpty, (TierCatalog.types[index] as! any ScalableTier.Type).needsWebTier
     {
-      throw ActionError("\(kind.noun)s need a web tier; write `add web` first")
+      throw ActionError("\(kind.noun)s need a web tier; run `add web` first")
     }
     var count = count
     if kind == .cache, !world.settings.cache.enabled, !world.serving(.cache).isEmpty {
@@ -95,9 +95,11 @@ extension Simulation {
   mutating func addMachine(_ kind: MachineKind, in location: Int) throws(ActionError) -> NodeID {
     let limit = kind == .cache ? 16 : 256
     guard world.staying(kind, in: location).count < limit else {
-      throw ActionError("the limit is \(counted(limit, kind.noun)) per location")
+      throw ActionError("a location can have at most \(counted(limit, kind.noun))")
     }
-    guard world.hosts.count < 19_000 else { throw ActionError("the limit is 19,000 hosts") }
+    guard world.hosts.count < 19_000 else {
+      throw ActionError("can't add a machine: the limit is 19,000 hosts")
+    }
     let host: NodeID
     switch kind {
     case .web:
@@ -162,7 +164,7 @@ extension Simulation {
     let id = try machine(named: name)
     switch world.hosts[id.index].machineKind {
     case .replica?: try removeNode(id)
-    case nil: throw ActionError("\(name) can't be removed; to stop it, write `kill \(name)`")
+    case nil: throw ActionError("\(name) can't be removed; to stop it, run `kill \(name)`")
     default: drain(id)
     }
   }
@@ -194,7 +196,7 @@ extension Simulation {
     if host.state == .left { throw ActionError("\(name) has left the cluster") }
     if host.phase == .draining { throw ActionError("\(name) is already leaving") }
     if host.kind == .cache, systemTier(of: id) == nil {
-      throw ActionError("the cache is off; write `add cache` to switch it on")
+      throw ActionError("the cache is off; run `add cache` to turn it on")
     }
     return id
   }

@@ -30,25 +30,26 @@ extension ClientMetrics {
     [
       .count(
         "stale_reads", metric: "",
-        "reads of a value that had already been replaced when they began",
+        "reads that returned a value that was overwritten before the read began",
         \.stale),
       .count(
-        "old_reads", "reads of a value that had been replaced more than 100ms before they began",
+        "old_reads",
+        "reads that returned a value that was overwritten more than 100ms before the read began",
         \.staleBeyondGrace),
       .count(
         "stale_reads.cache", key: "stale_reads_by.cache", metric: "stale_reads{source=cache}",
-        "stale reads caused by a cache that kept a replaced value or had not flushed a write",
+        "stale reads caused by an outdated cache entry or an unflushed write-back cache",
         \.staleFromCache),
       .count(
         "stale_reads.queue", key: "stale_reads_by.queue", metric: "stale_reads{source=queue}",
-        "stale reads that missed a write that was still in the message queue", \.staleFromQueue),
+        "stale reads caused by a write still waiting in the message queue", \.staleFromQueue),
       .count(
         "stale_reads.quorum", key: "stale_reads_by.quorum", metric: "stale_reads{source=quorum}",
         "stale reads that the database caused", \.staleFromQuorum),
     ]
     + MetricDefinition.latencies(
       "staleness.", ["p50", "p99", "max"], key: "staleness_ms",
-      "time since a stale read's value was replaced", \.staleness)
+      "staleness of stale reads (time since the value was overwritten)", \.staleness)
     + [
       .count(
         "conflicts", "acknowledged writes discarded in favor of a concurrent write", \.conflicts)
@@ -66,14 +67,17 @@ extension ClientMetrics {
     .count("begun", "operations that clients started", \.begun),
     .count("attempts", "requests that clients sent, including retries", \.attempts),
     .count("retries", "requests that clients retried after a failure", \.retries),
-    .count("retries_refused", "retries that client.retry_budget did not allow", \.retriesRefused),
+    .count(
+      "retries_refused",
+      "retries skipped because the retry budget (client.retry_budget) was used up", \.retriesRefused
+    ),
     .init("stale_share", .share, "share of successful reads that were stale", \.staleShare),
     .init(
       "hit_ratio", .share, "share of cache lookups that were hits", \.hitRatio),
     .init("old_share", .share, "share of successful reads that were stale by more than 100ms") {
       $0.readLatency.isEmpty ? nil : Double($0.staleBeyondGrace) / Double($0.readLatency.count)
     },
-    .init("load_factor", .count, "requests that clients sent per operation") {
+    .init("load_factor", .count, "mean requests sent per operation, including retries") {
       $0.begun == 0 ? nil : Double($0.attempts) / Double($0.begun)
     },
   ]
@@ -98,7 +102,9 @@ extension QueryMetrics {
       .init("queries.hops", .count, key: "hops", "messages between hosts per successful query") {
         $0.ok == 0 ? nil : Double($0.hops) / Double($0.ok)
       },
-      .init("queries.groups", .count, key: "groups", "groups contacted per successful query") {
+      .init(
+        "queries.groups", .count, key: "groups", "replica groups contacted per successful query"
+      ) {
         $0.ok == 0 ? nil : Double($0.groups) / Double($0.ok)
       },
     ]

@@ -19,7 +19,7 @@ public struct ServerKind: Sendable {
       .gauge("hints", "hints kept for other nodes") { $0.nodes.sum(\.hints.count) },
       .init(
         "ring_share", .share, metric: "ring_share_ratio",
-        "share of the ring that the node owns (the maximum, for several nodes)"
+        "share of the hash ring that the node owns; for a set of nodes, the largest share"
       ) { $0.hosts.map($0.simulation.placement.share).max() },
       .count("messages_in", metric: "messages{direction=in}", "messages received") {
         $0.nodes.sum(\.messagesIn)
@@ -36,7 +36,9 @@ public struct ServerKind: Sendable {
       .gauge("slow_factor", "multiplier on the node's service time") {
         $0.nodes.map(\.slowFactor).max() ?? 1
       },
-      .init("gray", .yesOrNo, "gray failure: it responds to pings but not to requests") {
+      .init(
+        "gray", .yesOrNo, "the node has a gray failure: it responds to pings but not to requests"
+      ) {
         $0.nodes.contains(where: \.gray) ? 1 : 0
       },
       .count("reads", "reads served as a replica") { $0.nodes.sum(\.readsServed) },
@@ -70,10 +72,10 @@ public struct ServerKind: Sendable {
         "invalidated", metric: "invalidations", "objects dropped because their key was written"
       ) { $0.caches.sum(\.store.invalidated) },
       .gauge("objects", "objects in the cache") { $0.caches.sum(\.store.count) },
-      .count("stale_fills", "objects stored after a newer write had been acknowledged") {
+      .count("stale_fills", "values that were already stale when they were cached") {
         $0.caches.sum(\.staleFills)
       },
-      .gauge("dirty", "keys acknowledged but not yet in the database") {
+      .gauge("dirty", "dirty keys, whose acknowledged writes are not yet flushed to the database") {
         $0.caches.sum(\.dirty.count)
       },
       .count("flushes", "dirty keys flushed to the database") { $0.caches.sum(\.flushes) },
@@ -83,7 +85,7 @@ public struct ServerKind: Sendable {
     name: "web", metric: "web", label: "server", hosts: \.webServers,
     definitions: load + requests
       + MetricDefinition<Servers>.latencies(
-        "wait.", ["mean", "p50", "p99"], key: "wait_ms", "wait in a web server's queue"
+        "wait.", ["mean", "p50", "p99"], key: "wait_ms", "queueing time at a web server"
       ) { $0.web.reduce(into: LatencyHistogram()) { $0.merge($1.waits) } }
       + MetricDefinition<Servers>.latencies(
         "response.", ["mean", "p50", "p99"], key: "response_ms", "response time of a web server"
@@ -94,7 +96,9 @@ public struct ServerKind: Sendable {
       $0.web.count(where: \.isUsed)
     },
     .gauge("in_service", "requests that occupy a worker") { $0.web.sum(\.inService) },
-    .gauge("at_work", key: "working", "workers that are processing a request rather than waiting") {
+    .gauge(
+      "at_work", key: "working", "workers that are processing a request, not waiting for a backend"
+    ) {
       $0.web.sum(\.working)
     },
     .gauge("queued", metric: "queue", "requests waiting in the queues of web servers") {
@@ -106,7 +110,7 @@ public struct ServerKind: Sendable {
     ) { $0.web.mean(\.utilization) },
     .init(
       "working", .share, key: "working_share", metric: "working_ratio",
-      "average share of web workers that are processing rather than waiting"
+      "average share of web workers that are processing a request, not waiting for a backend"
     ) { $0.web.mean(\.workingShare) },
   ]
 
@@ -143,7 +147,7 @@ public struct ServerKind: Sendable {
   public static let balancers = ServerKind(
     name: "balancer", metric: "balancer", label: "balancer", hosts: \.balancerHosts,
     definitions: [
-      .gauge("servers_used", "web servers in use") { $0.balancers.sum(\.used) },
+      .gauge("servers_used", "web servers in rotation") { $0.balancers.sum(\.used) },
       .count("forwarded", "requests sent to web servers") { $0.balancers.sum(\.forwarded) },
       .count("answered", "requests that a web server responded to") {
         $0.balancers.sum(\.responded)

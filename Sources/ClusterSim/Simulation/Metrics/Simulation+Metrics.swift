@@ -5,15 +5,15 @@ extension Simulation {
   private static let lossesAndRepairs: [MetricDefinition<Simulation>] = [
     .count(
       "lost_writes", key: "lost_acknowledged_writes", metric: "lost_acknowledged_writes",
-      "acknowledged writes that are lost, or that only a dead primary has"
+      "acknowledged writes that are lost, or that exist only on a dead primary"
     ) { $0.lostAcknowledgedWrites() },
     .count(
       "overwritten_writes",
-      "keys whose last write on one side of a partition was overwritten when it healed",
+      "keys that lost an acknowledged write to a concurrent write when a partition healed",
       \.overwrittenWrites),
     .count(
       "writes_lost_to_clocks",
-      "acknowledged writes discarded for an older one, because clocks disagreed",
+      "acknowledged writes discarded in favor of an older write because of clock skew",
       \.writesLostToClocks),
     .count(
       "writes_lost_with_caches",
@@ -22,7 +22,10 @@ extension Simulation {
     .count("client_retries", "requests that clients retried after a failure") {
       $0.metrics.total.retries
     },
-    .count("client_retries_refused", "retries that client.retry_budget did not allow") {
+    .count(
+      "client_retries_refused",
+      "retries skipped because the retry budget (client.retry_budget) was used up"
+    ) {
       $0.metrics.total.retriesRefused
     },
     .count("read_repairs", "stale replicas repaired by reads", \.readRepairs),
@@ -30,11 +33,12 @@ extension Simulation {
     .count("hints_delivered", "hints delivered to their replica", \.hintsDelivered),
     .count(
       "hints_dropped",
-      "hints dropped because they expired, exceeded the limit, or their replica left",
+      "hints dropped because of expiry, storage.hint_limit, or removal of the target node",
       \.hintsDropped),
     .count("hints_lost", "hints lost to a disk wipe, or to a crash before a sync", \.hintsLost),
     .count(
-      "reads_written_back", "reads that wrote the value back before responding",
+      "reads_written_back",
+      "reads that wrote their result back to a quorum of replicas before returning",
       \.readsWrittenBack),
     .count(
       "unsynced_copies", "replica writes lost because a node was killed before they were synced",
@@ -73,7 +77,7 @@ extension Simulation {
     .count(
       "messages.lost", metric: "messages{state=lost}", "messages that did not arrive",
       \.messageCounts.lost),
-    .count("faults", "faults so far") { $0.faults.last?.number ?? 0 },
+    .count("faults", "faults injected so far") { $0.faults.last?.number ?? 0 },
   ]
 
   /// The metrics of the log-based engines and their shards.
@@ -87,10 +91,10 @@ extension Simulation {
     .count("lost_writes.conflict", "writes lost to a concurrent write on another primary") {
       $0.lostWrites.count(.conflict)
     },
-    .count("promotions", "replicas that became primary (engine primary-replica)") {
+    .count("promotions", "primary-replica: replicas promoted to primary") {
       $0.replicationMetrics?.promotions ?? 0
     },
-    .gauge("split_groups", "groups in which several primaries accept writes") {
+    .gauge("split_groups", "replica groups in split brain, where several primaries accept writes") {
       $0.replicationMetrics?.split ?? 0
     },
     .init("replica_lag", .milliseconds, "how far the slowest replica is behind") {
@@ -101,7 +105,7 @@ extension Simulation {
       $0.raftGroups.flatMap(\.servers).map(\.term).max() ?? 0
     },
     .gauge("groups.led", "raft: groups with a running leader") { $0.raftMetrics?.led ?? 0 },
-    .gauge("shards", "shards in the directory", \.shards.count),
+    .gauge("shards", "number of shards", \.shards.count),
     .init(
       "shards.hottest", .share, "share of all requests that go to the busiest shard", \.hottestShard
     ),
@@ -110,7 +114,7 @@ extension Simulation {
     },
     .gauge("shards.moving", "shards that are moving now") { $0.shardMoves.count { !$0.isOver } },
     .count(
-      "routes.stale", "requests sent to the wrong group because of a stale directory",
+      "routes.stale", "requests sent to the wrong replica group because of a stale shard directory",
       \.routing.stale),
   ]
 

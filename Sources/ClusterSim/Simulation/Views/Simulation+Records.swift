@@ -109,7 +109,7 @@ extension Simulation {
     case .arrival: return StepView("A client sends a request")
     case .clientRetry: return StepView("A client retries or gives up")
     case .pingRound: return StepView("Clients ping the servers")
-    case .actionDue: return StepView("A planned change happens")
+    case .actionDue: return StepView("A scheduled action runs")
     case .faultEnds: return StepView("A fault ends")
     case .deadline, .coordinationDue, .healthDue, .webDue, .sample, .recoveryCheck, .cleanup,
       .hold, .benchHeartbeat:
