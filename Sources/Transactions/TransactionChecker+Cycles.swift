@@ -66,8 +66,9 @@ extension TransactionChecker {
     case .time, .seen:
       let line = history.transactions[Int(edge.witness)].line
       let reason =
-        edge.kind == .time ? "began after \(first) ended" : "saw another write of \(first)"
-      return "line \(line) \(reason), but read \(key) = \(written) from \(second)"
+        edge.kind == .time ? "began after \(first) ended" : "saw another write by \(first)"
+      return "the transaction on line \(line) \(reason), "
+        + "but read \(key) = \(written) from \(second)"
     case .ww: return "\(second) appended \(written) to \(key) after \(first) appended \(before)"
     case .wr: return "\(second) saw \(first)'s write of \(written) to \(key)"
     default:

@@ -46,13 +46,13 @@ extension TransactionChecker {
     for (index, value) in history.list(read.step).enumerated() {
       guard let write = write(read.step.key, value) else {
         find(.garbageRead, [read.transaction]) {
-          "T1 \($0.read(read.step)), but nobody appended \($0.history.names.text(value))"
+          "T1 \($0.read(read.step)), but no transaction appended \($0.history.names.text(value))"
         }
         continue
       }
       guard write.version < 0 else {
         find(.duplicateElements, [read.transaction]) {
-          "T1 \($0.read(read.step)), with \($0.history.names.text(value)) in it twice"
+          "T1 \($0.read(read.step)), which contains \($0.history.names.text(value)) twice"
         }
         continue
       }
@@ -62,8 +62,8 @@ extension TransactionChecker {
         aborted = write.transaction
       } else if let loser = aborted, outcome(write.transaction) == .committed {
         find(.dirtyUpdate, [Int(loser), Int(write.transaction)]) {
-          "T2 appended \($0.history.names.text(value)) to \($0.key(read.step.key)) after an append of T1, "
-            + "which was aborted"
+          "T2 appended \($0.history.names.text(value)) to \($0.key(read.step.key)) "
+            + "after an append by T1, which was aborted"
         }
         aborted = nil
       }

@@ -44,14 +44,14 @@ extension TransactionChecker {
     let agrees = isFirst || agrees(index, previous)
     if !agrees {
       find(.internal, [transaction]) {
-        "T1 \($0.read(step)), which contradicts its own earlier steps"
+        "T1 \($0.read(step)), which contradicts its own earlier reads or writes"
       }
     }
     // Skip a read of a register if it returns the value that the same transaction has already read
     // or written. This is the common case.
     if history.model == .register, !isFirst, agrees { return }
     if isFirst, let write = write(step.key, last(step)), write.transaction == transaction {
-      find(.futureRead, [transaction]) { "T1 \($0.read(step)) before it wrote that" }
+      find(.futureRead, [transaction]) { "T1 \($0.read(step)) before it wrote that value" }
     }
     checkSource(step, of: transaction)
     guard let version = version(step) else { return }
@@ -84,7 +84,7 @@ extension TransactionChecker {
     guard let write = write(step.key, value) else {
       // For lists, `addOrder` has already reported reads of values that nobody wrote.
       if history.model == .listAppend { return }
-      find(.garbageRead, [transaction]) { "T1 \($0.read(step)), but nobody wrote that" }
+      find(.garbageRead, [transaction]) { "T1 \($0.read(step)), a value that no transaction wrote" }
       return
     }
     let writer = Int(write.transaction)

@@ -35,7 +35,8 @@ struct TransactionEvents {
   func histories(keepsOrder: Bool) throws(HistoryProblem) -> [TransactionHistory] {
     guard !events.isEmpty else {
       throw HistoryProblem(
-        line: 1, column: 1, "there is no transaction", expected: "`{:type :ok, :f :txn, :value …}`")
+        line: 1, column: 1, "the history has no transactions",
+        expected: "`{:type :ok, :f :txn, :value …}`")
     }
     let orders = EventOrder.candidates(events, keepsOrder: keepsOrder, hasTimes: hasTimes)
     return try orders.map { order throws(HistoryProblem) in
@@ -71,8 +72,8 @@ struct TransactionEvents {
         history.transactions[begun].steps = event.steps
       } else if outcome == .committed, !history.transactions[begun].steps.isEmpty {
         throw HistoryProblem(
-          line: event.line, column: 1, "a committed transaction without micro-operations",
-          expected: ":value with what each read found")
+          line: event.line, column: 1, "a committed transaction lists no reads or writes",
+          expected: "a :value field with the result of each read")
       }
     }
     return history
@@ -123,12 +124,14 @@ extension TransactionEvents {
   private mutating func append(
     _ step: inout FormReader.Items, of event: HistoryEvent, _ forms: inout FormReader
   ) throws(SyntaxError) {
-    let expected = "`]`: a step has a kind, a key and a value"
-    guard try forms.advance(&step) else { throw forms.unexpected(forms.at - 1, "r, w or append") }
+    let expected = "`]` after the operation's type, key and value"
+    guard try forms.advance(&step) else {
+      throw forms.unexpected(forms.at - 1, "`r`, `w` or `append`")
+    }
     let start = forms.at
     guard let word = try forms.word(), let isWrite = Self.kinds[word] else {
       throw SyntaxError(
-        start, "\(forms.shown(from: start)) in a transaction", expected: "r, w or append")
+        start, "\(forms.shown(from: start)) in a transaction", expected: "`r`, `w` or `append`")
     }
     if isWrite { try settle(word == "append" ? .listAppend : .register, start) }
     guard try forms.advance(&step) else { throw forms.unexpected(forms.at - 1, "a key") }
@@ -146,10 +149,11 @@ extension TransactionEvents {
       guard try !forms.advance(&step) else { throw forms.unexpected(expected) }
     }
     guard !isWrite || value != NameTable.none else {
-      throw SyntaxError(start, "a write without a value", expected: "a value")
+      throw SyntaxError(start, "a write has no value", expected: "a value after the key")
     }
     guard history.elements.count < Int(Int32.max) else {
-      throw SyntaxError(start, "more than two billion values", expected: "a shorter history")
+      throw SyntaxError(
+        start, "the history has more than two billion values", expected: "a shorter history")
     }
     history.steps.append(
       .init(
@@ -185,7 +189,8 @@ extension TransactionEvents {
     hasModel = true
     if history.model == model { return }
     throw SyntaxError(
-      offset, "lists and registers in one history", expected: "either append or w, not both")
+      offset, "the history mixes lists and registers",
+      expected: "either `append` or `w` operations, not both")
   }
 
   private mutating func number(ofKey name: Name) -> Int32 {

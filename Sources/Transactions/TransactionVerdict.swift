@@ -44,7 +44,7 @@ public struct TransactionVerdict: Sendable {
 
     public var title: String {
       switch self {
-      case .garbageRead: "a value nobody wrote"
+      case .garbageRead: "a read of a value that was never written"
       case .duplicateElements: "an append that appears twice"
       case .incompatibleOrder: "reads disagree on the order of writes"
       case .g0: "dirty write"
@@ -52,13 +52,13 @@ public struct TransactionVerdict: Sendable {
       case .g1b: "intermediate read"
       case .g1c: "circular information flow"
       case .dirtyUpdate: "a committed write builds on an aborted one"
-      case .futureRead: "a transaction read what it wrote later"
-      case .internal: "a transaction contradicts itself"
+      case .futureRead: "a transaction read a value before writing it"
+      case .internal: "a read contradicts its own transaction"
       case .lostUpdate: "lost update"
       case .gSingle: "read skew"
       case .gNonadjacent: "long fork"
       case .g2Item: "write skew"
-      case .realtime: "an older state read after a newer one"
+      case .realtime: "a violation of real-time order"
       }
     }
   }

@@ -151,7 +151,7 @@ public struct LessonRunner {
   /// steps about scaling restrict actions.
   public func objection(to action: Action, at now: Instant) -> String? {
     guard step?.growth != nil, !action.isOperation else { return nil }
-    if action.isSetting { return "The traffic and the settings are fixed. Change the machines." }
+    if action.isSetting { return "Traffic and settings are locked here. Change the machines." }
     if stage == .concluding { return "This stage is done. Enter starts the next one." }
     return now < actingStart ? "First watch what the new load does to the system." : nil
   }
@@ -230,7 +230,7 @@ public struct LessonRunner {
         "\(plural(missed.count, "Goal")) missed: "
         + missed.map(\.text).joined(separator: "; ")
         + (began < first + .seconds(1)
-          ? ". It failed from the start." : ". It began to fail after \(Int(began.seconds))s.")
+          ? ". Missed from the start." : ". First missed after \(Int(began.seconds))s.")
     } else {
       results.append(
         StepResult(
@@ -293,7 +293,7 @@ public struct LessonRunner {
     let price = simulation.monthlyPrice
     goals.append(
       GoalStatus(
-        text: "\(NumberFormat.dollars(budget)) a month at most, now \(NumberFormat.dollars(price))",
+        text: "budget \(NumberFormat.dollars(budget)) a month, now \(NumberFormat.dollars(price))",
         holds: price <= budget))
     let allHold =
       goals.allSatisfy(\.holds) && !simulation.isChanging && simulation.now >= actingStart

@@ -65,7 +65,7 @@ public struct LessonSubject: Sendable {
       "The bank",
       [
         ("transfers/s", "bank.acknowledged", true),
-        ("in all accounts", "bank.money", false),
+        ("total balance", "bank.money", false),
         ("acknowledged, but lost", "bank.vanished", false),
       ], main: 0),
     LessonSubject(
@@ -95,7 +95,7 @@ public struct LessonSubject: Sendable {
         ("update delay", "realtime.delay", false),
       ], main: 0),
     LessonSubject(
-      "Who is logged in",
+      "The sessions",
       [
         ("logged in", "sessions.kept", false),
         ("had to log in again", "sessions.logged_out", false),

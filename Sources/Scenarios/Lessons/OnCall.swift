@@ -47,9 +47,10 @@ public struct Shift: Equatable, Sendable {
     let seconds = Int((fault.at - Instant.zero).seconds)
     let move = self.best.map(\.text).joined(separator: ", ")
     return "Night \(number): \(Self.score(you: you, baseline: baseline, best: best)) points. "
-      + "\(what) It began after \(seconds)s. "
+      + "\(what) The incident began after \(seconds)s. "
       + "Failed, stale or lost requests: \(words(Double(you))). "
-      + "Doing nothing: \(words(Double(baseline))). Best known fix, \(move): \(words(Double(best)))."
+      + "With no response: \(words(Double(baseline))). "
+      + "With the best known fix (\(move)): \(words(Double(best)))."
   }
 }
 
@@ -85,7 +86,7 @@ extension Scenario {
           say: .init(parts: [.text(onCall.say)]), cluster: nil, predict: nil, control: nil,
           goals: [Self.shiftEndGoal(at + OnCall.length)], holdDuration: .zero,
           hint:
-            "No hints on call. w shows which requests fail, and 3 z shows which server stands out.",
+            "No hints on call. Press w to see failing requests, or 3 then z to compare servers.",
           conclude: .init(parts: []), act: [], bypasses: [], isUnguided: true, shift: shift)
       ])
     return scenario
@@ -144,8 +145,8 @@ struct OnCallReader {
       Field(
         "say", .text, "what the learner is told when the on-call shift begins", isRequired: true),
       Field(
-        "incidents", .list(.record(incidentFields)), "what may happen", aliases: ["troubles"],
-        isRequired: true),
+        "incidents", .list(.record(incidentFields)), "the possible incidents; each shift has one",
+        aliases: ["troubles"], isRequired: true),
     ])
 
   private static let incidentFields = FieldTable(
@@ -155,8 +156,8 @@ struct OnCallReader {
         "cause", .text, "what happened, revealed after the shift", aliases: ["what"],
         isRequired: true),
       Field(
-        "fault", .text, "the action, in which HOST stands for the affected server", isRequired: true
-      ),
+        "fault", .text, "the action that causes the incident; HOST stands for the affected server",
+        isRequired: true),
       Field("fix", .list(.text), "the best known response", aliases: ["best"], isRequired: true),
     ])
 

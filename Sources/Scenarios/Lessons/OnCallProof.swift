@@ -35,7 +35,9 @@ public struct OnCallProof: Equatable, Sendable {
       let baseline = row.baseline.reduce(0, +)
       let best = row.best.reduce(0, +)
       if Double(best) > Double(baseline) * Self.maxImpactShare {
-        problems.append("'\(incident.what)': the fix only cuts harm from \(baseline) to \(best)")
+        problems.append(
+          "'\(incident.what)': the fix only reduces failed, stale or lost requests from "
+            + "\(baseline) to \(best)")
       }
       rows.append(row)
     }

@@ -55,7 +55,7 @@ public struct ConsistencyChoice: Equatable, Sendable {
     case (.primaryReplica, .write):
       [
         .init("async", "replication.mode=async", "the primary"),
-        .init("semi-sync", "replication.mode=semi-sync", "one replica, for up to 10s"),
+        .init("semi-sync", "replication.mode=semi-sync", "one replica (10s timeout)"),
         .init("sync", "replication.mode=sync", "all replicas"),
       ]
     case (.raft, _): [.init("majority", "") { $0 / 2 + 1 }]

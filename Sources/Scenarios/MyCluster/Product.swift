@@ -77,7 +77,7 @@ public struct Product: Equatable, Sendable {
   public var evidence: String {
     if let testedVersion { return "Failovers were checked against real \(testedVersion)." }
     return sources.isEmpty
-      ? "Not checked against any product."
+      ? "This model was not checked against a real database."
       : "Checked only against the documentation, not against real \(name)."
   }
 
@@ -114,7 +114,7 @@ public struct Product: Equatable, Sendable {
       ])
     func required(_ name: String) throws(ScenarioError) -> YAMLNode {
       guard let node = fields.node(name) else {
-        throw reader.fail(fields.position, "the field `\(name)` is missing here")
+        throw reader.fail(fields.position, "the required field `\(name)` is missing")
       }
       return node
     }
@@ -124,7 +124,7 @@ public struct Product: Equatable, Sendable {
     func halves(_ node: YAMLNode, at separator: String) throws(ScenarioError) -> (String, String) {
       let parts = try line(node).split(separator: separator, maxSplits: 1)
       guard parts.count == 2 else {
-        throw reader.fail(node.position, "expected two parts with '\(separator)' between them")
+        throw reader.fail(node.position, "expected two values separated by '\(separator)'")
       }
       return (String(parts[0]), String(parts[1]))
     }
@@ -147,7 +147,7 @@ public struct Product: Equatable, Sendable {
     id = entry.key
     name = try line(required("name"))
     guard let kind = Kind(rawValue: try line(required("kind"))) else {
-      throw reader.fail(fields.position, "expected a kind among \(Kind.allCases.map(\.rawValue))")
+      throw reader.fail(fields.position, "`kind` must be one of \(Kind.allCases.map(\.rawValue))")
     }
     self.kind = kind
     aliases = try fields.node("aliases").map(line)?[...].words.map(String.init) ?? []

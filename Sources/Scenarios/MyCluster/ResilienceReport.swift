@@ -77,7 +77,7 @@ public struct ResilienceReport: Sendable {
     case .fault("lossy", _, let amounts): return "\(node) drops \(amounts[0].text) of packets"
     case .fault("delay", _, let amounts): return "\(node) is delayed by \(amounts[0].text)"
     case .fault("skew", _, let amounts): return "A clock runs \(amounts[0].text) ahead"
-    case .burst(let factor, _): return "A burst of \(Int(factor))x the requests"
+    case .burst(let factor, _): return "A \(Int(factor))x traffic burst"
     case .hotKey(let share, _): return "One key gets \(NumberFormat.percent(share)) of requests"
     default: return risk.action.text
     }
@@ -158,7 +158,7 @@ public struct ResilienceReport: Sendable {
       "a write waits for \(cluster.write.meaning(replicas))",
     ]
     if product.engine == .leaderless, case .total = cluster.replicas, cluster.locations.count > 1 {
-      parts.append("nothing spreads a key's replicas over the data centers")
+      parts.append("replica placement ignores data centers")
     }
     if let rule = product.setting("replication.decider") { parts.append(rule.meaning) }
     if case .outage(let name) = row.worst.action, let share = cluster.votes(in: name) {

@@ -22,7 +22,7 @@ extension UserCluster {
     let previous = product.name
     product = found
     if isPasted {
-      pasteNotes = ["the paste is from \(previous), so only its nodes and racks are used"]
+      pasteNotes = ["the pasted output is from \(previous), so only its nodes and racks are used"]
     }
     answeredQuestions.append(.product)
   }
@@ -47,8 +47,8 @@ extension UserCluster {
   ) throws(AnswerError) -> Int {
     guard let count = Int(text), range.contains(count) else {
       throw AnswerError(
-        "'\(Sanitized.line(text))' is not a number of \(noun) from \(range.lowerBound) to "
-          + "\(range.upperBound)")
+        "'\(Sanitized.line(text))' is not a valid number of \(noun); expected "
+          + "\(range.lowerBound) to \(range.upperBound)")
     }
     return count
   }
@@ -57,14 +57,14 @@ extension UserCluster {
   public mutating func apply(voters text: String) throws(AnswerError) {
     guard product.voters != nil else {
       let products = Product.all.filter { $0.voters != nil }.map(\.id).joined(separator: ", ")
-      throw AnswerError("\(product.name) has no separate voters; these do: \(products)")
+      throw AnswerError("\(product.name) has no separate voters; only these do: \(products)")
     }
     let chosen =
       Int(text) == nil
       ? try Self.counts(text, "voters", 15)
       : spreadVoters(try Self.number(text, of: "voters", in: 0...15))
     guard Set(chosen.map(\.name)).count == chosen.count else {
-      throw AnswerError("a data center is named twice")
+      throw AnswerError("a data center is listed twice; list each one once")
     }
     _ = try Self.number("\(chosen.reduce(0) { $0 + $1.nodes })", of: "voters", in: 0...15)
     voters = chosen.filter { $0.nodes > 0 }
@@ -80,7 +80,7 @@ extension UserCluster {
   /// Applies a number of shards, or each shard's nodes with its leader first: `n1+n4,n2+n5`.
   public mutating func apply(shards text: String) throws(AnswerError) {
     guard !product.isFullyReplicated, product.engine != .leaderless else {
-      throw AnswerError("\(product.name) has no shards to place")
+      throw AnswerError("\(product.name) has no configurable shards; omit this option")
     }
     if Int(text) != nil {
       let count = try Self.number(text, of: "shards", in: 1...Self.maxShards)
@@ -96,16 +96,16 @@ extension UserCluster {
         else {
           throw AnswerError(
             "'\(Sanitized.line(String(name)))' is not a node from n1 to n\(nodeCount); expected "
-              + "a number, or shards such as n1+n4,n2+n5,n3+n6")
+              + "a shard count, or each shard's nodes, such as n1+n4,n2+n5,n3+n6")
         }
         return number - 1
       }
     }
     guard let size = shards.map(\.count).min(), size > 0 else {
-      throw AnswerError("expected a number, or shards such as n1+n4,n2+n5,n3+n6")
+      throw AnswerError("expected a shard count, or each shard's nodes, such as n1+n4,n2+n5,n3+n6")
     }
     if product.decider == .masters, Set(shards.joined()).count < shards.joined().count {
-      throw AnswerError("a node of \(product.name) belongs to only one shard")
+      throw AnswerError("a node is listed twice; a \(product.name) node can be in only one shard")
     }
     (layout.shards, chosenReplicas) = (shards, .total(size))
     answeredQuestions.append(.replicas)
@@ -130,7 +130,7 @@ extension UserCluster {
 
   private mutating func override(_ path: String, _ value: String) throws(AnswerError) {
     guard let setting = product.setting(path) else {
-      throw AnswerError("\(product.name) has no such setting; Kafka does")
+      throw AnswerError("this setting applies only to Kafka, not to \(product.name)")
     }
     overrides.append(.init(path: path, value: value, meaning: setting.meaning))
   }
@@ -158,7 +158,7 @@ extension UserCluster {
     }
     if product.isFullyReplicated, replicationFactor != (Int(text) ?? replicationFactor) {
       throw AnswerError(
-        "\(product.name) keeps all keys on every node: \(nodeCount) replicas")
+        "\(product.name) keeps all keys on every node, so the replication factor is \(nodeCount)")
     }
     answeredQuestions.append(.replicas)
   }
@@ -195,7 +195,7 @@ extension UserCluster {
     }
     guard let choice = ConsistencyChoice.find(name ?? text, among: accepted) else {
       throw AnswerError(
-        "'\(Sanitized.line(text))' is not a level of \(product.name); expected "
+        "'\(Sanitized.line(text))' is not a consistency level of \(product.name); expected "
           + choices.map(\.id).joined(separator: ", "))
     }
     return choice
@@ -210,7 +210,7 @@ extension UserCluster {
         (SimDuration.zero...SimDuration.seconds(60)).contains(span)
       else {
         throw AnswerError(
-          "'\(Sanitized.line(text))' is not a round-trip time; expected \(example)")
+          "'\(Sanitized.line(text))' is not a valid round-trip time; expected a value \(example)")
       }
       return span
     }
@@ -229,7 +229,7 @@ extension UserCluster {
         pairs.append(LocationValue(name, try time(value)))
       } else {
         throw AnswerError(
-          "'\(Sanitized.line(name))' is not a pair of data centers; expected \(example)")
+          "'\(Sanitized.line(name))' is not a pair of data centers; expected input \(example)")
       }
     }
     pings = pairs
@@ -245,11 +245,11 @@ extension UserCluster {
       let words = part.split { $0 == "=" || $0 == " " || $0 == ":" }.map(String.init)
       guard words.count == 2 else {
         throw AnswerError(
-          "'\(Sanitized.line(String(part)))' is not understood; expected \(example)")
+          "'\(Sanitized.line(String(part)))' is not a NAME=VALUE pair; expected input \(example)")
       }
       pairs.append((words[0], words[1]))
     }
-    guard !pairs.isEmpty else { throw AnswerError("expected something \(example)") }
+    guard !pairs.isEmpty else { throw AnswerError("the value is empty; expected input \(example)") }
     return pairs
   }
 }

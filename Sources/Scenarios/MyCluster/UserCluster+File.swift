@@ -95,14 +95,14 @@ extension UserCluster {
   /// same setting, the later one wins.
   private var lines: [Line] {
     let all =
-      [Line(path: "storage.engine", value: "leaderless", meaning: "any node takes requests")]
+      [Line(path: "storage.engine", value: "leaderless", meaning: "any node accepts requests")]
       + placementLines + product.settings + choiceLines + overrides + voterLines + networkLines
       + [
-        Line(path: "client.routing", value: "direct", meaning: "drivers know the cluster"),
+        Line(path: "client.routing", value: "direct", meaning: "topology-aware drivers"),
         Line(path: "host.coordinators", value: "50000", meaning: "limit on requests in flight"),
-        Line(path: "cache.enabled", value: "false", meaning: "true puts a cache in front"),
+        Line(path: "cache.enabled", value: "false", meaning: "true adds a cache tier"),
         Line(path: "workload.rate", value: "600", meaning: "requests per second"),
-        Line(path: "workload.read_share", value: "80%", meaning: "the others are writes"),
+        Line(path: "workload.read_share", value: "80%", meaning: "the rest are writes"),
       ]
     let distinct = all.indices.filter { index in
       !all[(index + 1)...].contains { $0.path == all[index].path }
@@ -126,8 +126,7 @@ extension UserCluster {
     var lines = [Line(path: "storage.n", value: value, meaning: meaning)]
     if product.engine != .leaderless, shards.isEmpty {
       lines.append(
-        Line(path: "storage.shards", value: "\(shardCount)", meaning: "groups that divide the keys")
-      )
+        Line(path: "storage.shards", value: "\(shardCount)", meaning: "number of shards"))
     }
     if product.engine == .raft {
       lines.append(
@@ -154,7 +153,7 @@ extension UserCluster {
     guard let name = product.voters?.name else { return [] }
     let meaning =
       voterCount > 0
-      ? "\(name)s on hosts of their own, named v1, v2, …"
+      ? "\(name)s on dedicated hosts, named v1, v2, …"
       : product.decider == .members ? "no \(name)s" : "one \(name) runs beside each node"
     return [
       Line(
@@ -174,10 +173,10 @@ extension UserCluster {
     return [
       Line(
         path: "network.between", value: value,
-        meaning: marked(.ping, "one way; a round trip takes \(ping)")),
+        meaning: marked(.ping, "one-way latency; a round trip takes \(ping)")),
       Line(
         path: "network.between_jitter", value: "exponential \(min(.milliseconds(1), ping / 40))",
-        meaning: "added at random"),
+        meaning: "random extra latency per message"),
     ]
   }
 }

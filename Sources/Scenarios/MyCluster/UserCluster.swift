@@ -178,7 +178,7 @@ public struct UserCluster: Equatable, Sendable {
 
   /// Why the cluster is invalid; nil if it is valid.
   public var problem: String? {
-    if nodeCount <= 0 { return "a cluster needs a node" }
+    if nodeCount <= 0 { return "a cluster needs at least one node" }
     if locations.count + voterOnlyLocations.count > Self.maxLocations {
       return "at most \(Self.maxLocations) data centers are supported"
     }
@@ -190,7 +190,7 @@ public struct UserCluster: Equatable, Sendable {
           "'\(Sanitized.line(location.name))' is not a valid name for a data center; \(Name.rule)"
       }
       guard MetricWindow(rawValue: location.name) == nil else {
-        return "'\(location.name)' is reserved for conditions; give the data center another name"
+        return "'\(location.name)' is a reserved word; rename the data center"
       }
       if locations[..<index].contains(where: { $0.name == location.name }) {
         return "there are two data centers named \(location.name)"
@@ -206,9 +206,10 @@ public struct UserCluster: Equatable, Sendable {
     }
     if replicationFactor > nodeCount {
       return
-        "\(replicationFactor) replicas need \(replicationFactor) nodes, and there are \(nodeCount)"
+        "\(replicationFactor) replicas need \(replicationFactor) nodes, but the cluster has "
+        + "\(nodeCount)"
     }
-    if replicationFactor == 0 { return "a key needs a replica in at least one data center" }
+    if replicationFactor == 0 { return "at least one data center must have a replica" }
     if product.decider == .masters, layout.shards.isEmpty {
       if shardCount * replicationFactor > nodeCount {
         return "\(counted(shardCount, "shard")) with \(counted(replicationFactor, "node")) each "

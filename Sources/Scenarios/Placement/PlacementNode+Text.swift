@@ -20,16 +20,16 @@ extension PlacementNode {
       name = String(name[..<mark])
     }
     guard !name.isEmpty else {
-      throw ParseError("a node without a name", expected: "a list such as a,b,c=2")
+      throw ParseError("a node has no name", expected: "a list such as a,b,c=2")
     }
     guard name.utf8.count <= Self.nameLimit, name.unicodeScalars.allSatisfy(Self.isPlain) else {
       throw ParseError(
-        "'\(Sanitized.line(name))' is not a name",
-        expected: "up to \(Self.nameLimit) bytes without spaces, commas and control characters")
+        "'\(Sanitized.line(name))' is not a valid node name",
+        expected: "up to \(Self.nameLimit) bytes without spaces, commas or control characters")
     }
     guard let number = Int(weight), Self.weights.contains(number) else {
       throw ParseError(
-        "'\(Sanitized.line(weight))' is not a weight for \(name)",
+        "'\(Sanitized.line(weight))' is not a valid weight for node \(name)",
         expected: "a whole number from \(Self.weights.lowerBound) to \(Self.weights.upperBound)")
     }
     self.init(name, weight: number)

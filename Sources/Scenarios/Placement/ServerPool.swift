@@ -41,7 +41,8 @@ package struct ServerPool {
       guard pools.count > 1 else { return pools[0] }
       let names = pools.prefix(8).map { Sanitized.line($0.key) }.joined(separator: ", ")
       throw ScenarioError(
-        file: fields.file, message: "has \(pools.count) pools; choose one with --pool: \(names)")
+        file: fields.file,
+        message: "the file has \(pools.count) pools; choose one with --pool: \(names)")
     }
     guard let pool = pools.first(where: { $0.key == name }) else {
       let message = Nearest.message("pool", Sanitized.line(name), among: pools.map(\.key))
@@ -57,7 +58,8 @@ package struct ServerPool {
     let all = FieldReader.Fields(position: pool.keyPosition, entries: entries)
     guard let servers = all.node("servers") else {
       throw fields.fail(
-        pool.keyPosition, "has no `servers`; expected a pool of twemproxy's nutcracker.yml")
+        pool.keyPosition,
+        "the pool has no `servers` field; expected the format of twemproxy's nutcracker.yml")
     }
     for server in try fields.list(servers, "`servers`", limit: Placement.nodeLimit) {
       try add(try fields.scalar(server, "a server"), server.position, fields)
@@ -70,7 +72,8 @@ package struct ServerPool {
       case "modula": scheme = .modulo
       case let other:
         throw fields.fail(
-          node.position, "'\(Sanitized.line(other))' is not supported; expected ketama or modula")
+          node.position,
+          "distribution '\(Sanitized.line(other))' is not supported; expected ketama or modula")
       }
     }
     var function = KeyHash.Function.fnv64a
@@ -102,7 +105,8 @@ package struct ServerPool {
       try add(String(server), TextPosition(line: index + 1, column: 1), fields)
     }
     guard !nodes.isEmpty else {
-      throw ScenarioError(file: fields.file, message: "is empty; expected a server on each line")
+      throw ScenarioError(
+        file: fields.file, message: "the file is empty; expected a server on each line")
     }
   }
 

@@ -49,13 +49,15 @@ enum AvailabilityPrediction {
       name: name, title: title, unit: .share,
       measured: ended == 0 ? nil : Double(ok) / Double(ended), predicted: predicted,
       formula: needed == nil && predicted != nil
-        ? "product over the required locations of: sum over k from n/2 + 1 to n of C(n,k) p^k (1-p)^(n-k)"
-        : "sum over k from \(needed.map(String.init) ?? "R") to N of C(N,k) p^k (1-p)^(N-k)",
-      source: "binomial distribution; see any text on quorums (Naor and Wool, 1998)",
+        ? "sum(k = n/2+1..n) C(n,k) p^k (1-p)^(n-k), multiplied over the required locations, "
+          + "where n is a location's number of replicas and p is its share of running nodes"
+        : "sum(k = \(needed.map(String.init) ?? "R")..N) C(N,k) p^k (1-p)^(N-k), "
+          + "where N is the replication factor and p is the probability that a node is up",
+      source: "binomial model of quorum availability (Naor and Wool, 1998)",
       inputs: inputs,
       assumptions: [
         .init(
-          "the number of dead nodes is random (here it is known: see hypergeometric)",
+          "the number of dead nodes is random (if it is known, use the hypergeometric value)",
           up == members.count),
         .init(
           "nodes fail independently, with the same probability",
@@ -69,9 +71,9 @@ enum AvailabilityPrediction {
       ]
         + rejectionAssumptions(simulation),
       caveat:
-        "It is known which nodes are down. The hypergeometric formula weights all keys equally, "
-        + "but popular keys matter more than others. Full queues and timeouts count as "
-        + "failures.")
+        "The formulas assume random failures, but here specific nodes are down. They also weight "
+        + "all keys equally, although popular keys get more requests. The measurement counts "
+        + "full queues and timeouts as failures.")
   }
 
   /// The prediction's assumptions about the web tier, which may reject a request before the request

@@ -25,23 +25,25 @@ enum CachePrediction {
       name: "hit_ratio_\(name)", title: "hit ratio of \(name)", unit: .share,
       measured: outlook.ratio, predicted: predicted,
       formula: cache.policy == .fifo
-        ? "t from sum of p t / (1 + p t) = size; hits = sum of p (p t / (1 + p t))"
-        : "t from sum of 1 - e^(-p t) = size; hits = sum of p (1 - e^(-p t))",
-      source: "Che, Tung, Wang 2002; FIFO: Martina, Garetto, Leonardi 2014",
+        ? "hit ratio = sum(p h) over all keys, where p is a key's share of requests, "
+          + "h = p t / (1 + p t), and t is chosen so that sum(h) equals the cache capacity"
+        : "hit ratio = sum(p h) over all keys, where p is a key's share of requests, "
+          + "h = 1 - e^(-p t), and t is chosen so that sum(h) equals the cache capacity",
+      source: "Che's approximation (Che et al., 2002), extended to FIFO by Martina et al., 2014",
       inputs: [
         "policy \(cache.policy.rawValue), \(cache.capacity) objects; the last \(outlook.requests) "
           + "requests",
-        "best possible hit ratio for them: \(Prediction.Unit.share.text(outlook.optimum))",
+        "optimal hit ratio for these requests: \(Prediction.Unit.share.text(outlook.optimum))",
       ],
       assumptions: [
-        .init("the policy is lru or fifo", predicted != nil),
+        .init("the eviction policy is LRU or FIFO", predicted != nil),
         .init("nothing expires", view.expired == 0),
-        .init("writes don't drop cached objects", view.invalidated == 0),
+        .init("writes don't invalidate cached objects", view.invalidated == 0),
         .init("the cache is full, or has every key", isWarm(view, simulation)),
         .init("requests are independent of each other", true),
       ],
-      caveat: "Objects that expire or are dropped by a write cause another miss, so the measured "
-        + "ratio is lower. It also includes the misses while the cache was still filling.")
+      caveat: "Expired and invalidated objects cause extra misses, so the measured hit ratio is "
+        + "lower. The measurement also includes the misses during cache warm-up.")
   }
 
   private static func isWarm(_ cache: CacheView, _ simulation: Simulation) -> Bool {

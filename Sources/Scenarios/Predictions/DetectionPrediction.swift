@@ -18,8 +18,8 @@ enum DetectionPrediction {
       inputs: [
         "detector \(settings.detector.rawValue), \(nodes) nodes; "
           + (times.isEmpty
-            ? "no node has stopped yet: K kills one"
-            : "mean of \(times.count) kills, wipes and freezes")
+            ? "no node has stopped yet (press K to kill one)"
+            : "mean over \(times.count) node failures (kills, disk wipes and freezes)")
       ],
       assumptions: [
         .init("no message is lost", simulation.settings.network.loss == 0),
@@ -77,9 +77,10 @@ enum DetectionPrediction {
     case .heartbeat:
       return (
         settings.suspectAfter.seconds + between,
-        "suspect_after + delay - I/2 + I/(f+1): the last heartbeat is I/2 old, and of its f receivers the "
-          + "first checks after I/(f+1)",
-        "derived from the membership.* settings, averaged over when the failure happens"
+        "suspect_after + network delay - I/2 + I/(f+1), where I is the gossip interval and f is "
+          + "the fan-out. On average, the last heartbeat is I/2 old when the node fails, and the "
+          + "first of its f receivers checks for a timeout after I/(f+1).",
+        "derived from the membership.* settings, averaged over the time of the failure"
       )
     case .swim:
       let period = settings.swimPeriod.seconds
@@ -88,8 +89,9 @@ enum DetectionPrediction {
       case .roundRobin:
         return (
           period * (others / Double(nodes) + 1),
-          "T' (n-1)/n until the first ping of n-1 members, and T' until its period is over",
-          "SWIM: Das, Gupta, Motivala, DSN 2002, 4.3, in continuous time"
+          "T (n-1)/n + T, where T is the protocol period and n is the number of nodes. The first "
+            + "term is the wait for the first ping, and the second is the wait for its ack.",
+          "SWIM (Das et al., DSN 2002, section 4.3), adapted to continuous time"
         )
       case .random:
         let q = 1 / others
@@ -99,8 +101,10 @@ enum DetectionPrediction {
         let first = (1 - power(nodes)) / (q * Double(nodes) * (1 - power(nodes - 1)))
         return (
           period * (first + 1),
-          "T' (1-(1-q)^n) / (q n (1-(1-q)^(n-1))) until the first ping, q = 1/(n-1), and T'",
-          "SWIM: Das, Gupta, Motivala, DSN 2002, 3.1, in continuous time"
+          "T (1-(1-q)^n) / (q n (1-(1-q)^(n-1))) + T, where T is the protocol period, n is the "
+            + "number of nodes, and q = 1/(n-1). The first term is the wait for the first ping, "
+            + "and the second is the wait for its ack.",
+          "SWIM (Das et al., DSN 2002, section 3.1), adapted to continuous time"
         )
       }
     case .phi:
@@ -113,8 +117,10 @@ enum DetectionPrediction {
         }
         return (
           silence.map { $0 + between },
-          "phi ln 10 x mean gap + delay - I/2 + I/(f+1); gaps as sampled",
-          "phi accrual, exponential gaps: Hayashibara et al., SRDS 2004; Cassandra"
+          "phi ln(10) m + network delay - I/2 + I/(f+1), where m is the measured mean time "
+            + "between heartbeats, I is the gossip interval, and f is the fan-out",
+          "phi accrual failure detector (Hayashibara et al., SRDS 2004), with exponentially "
+            + "distributed heartbeat intervals, as in Cassandra"
         )
       case .normal:
         let silence = simulation.heartbeatGaps.map { gaps in
@@ -124,8 +130,11 @@ enum DetectionPrediction {
         }
         return (
           silence.map { $0 + between },
-          "mean gap + pause + z sd + delay - I/2 + I/(f+1), Q(z) = 10^-phi; gaps as sampled",
-          "phi accrual, normal gaps: Hayashibara et al., SRDS 2004; Akka"
+          "m + phi_pause + z s + network delay - I/2 + I/(f+1), where m and s are the measured "
+            + "mean and standard deviation of the time between heartbeats, z is the z-score with "
+            + "tail probability 10^-phi, I is the gossip interval, and f is the fan-out",
+          "phi accrual failure detector (Hayashibara et al., SRDS 2004), with normally "
+            + "distributed heartbeat intervals, as in Akka"
         )
       }
     }

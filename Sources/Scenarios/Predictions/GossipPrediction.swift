@@ -22,24 +22,25 @@ enum GossipPrediction {
       name: "gossip_lag", title: "gossip lag", unit: .rounds,
       measured: lag(running, simulation),
       predicted: predicted,
-      formula: "n/(n-1) ln(n / (1+f)) / f: f hear at once, then ds/dt = f s (1 - s) from (1+f)/n; "
-        + "plus one message delay for each of 1 + ln(n / (1+f)) / ln(1+f) hops",
-      source: "logistic spread of a rumor: Demers et al. 1987; serf's convergence curve",
+      formula: "n/(n-1) ln(n / (1+f)) / f + h d, where n is the number of nodes, f is the fan-out, "
+        + "d is the message delay in rounds, and h = 1 + ln(n / (1+f)) / ln(1+f) is the hop count",
+      source: "logistic model of rumor spreading (Demers et al., 1987), as in Serf's convergence "
+        + "curve",
       inputs: [
-        "\(running.count) running nodes, fan-out \(fanout); for every pair, how many heartbeats of "
-          + "one have not reached the other yet"
+        "\(running.count) running nodes, fan-out \(fanout); the lag is the mean number of one "
+          + "node's heartbeats that have not yet reached another node"
       ],
       assumptions: [
         .init("no message is lost", simulation.settings.network.loss == 0),
         PredictionCatalog.noFaults(simulation),
-        .init("a message can carry the whole table", settings.packet >= running.count),
+        .init("the membership table fits in one message", settings.packet >= running.count),
         .init(
-          "rounds are much longer than a message's delay",
+          "the gossip interval is much longer than the network delay",
           settings.gossipInterval.seconds > 10 * oneWay(running, simulation)),
       ],
       caveat:
-        "This is a mean-field approximation: with few nodes, chance and the timing of rounds matter, and messages "
-        + "take time. The value is for this moment only, and varies.",
+        "The formula is a mean-field approximation. In a small cluster, randomness, round timing "
+        + "and network delays matter more. The measurement is a snapshot, so it fluctuates.",
       // For the error estimate, count one independent sample per node, because each node's latest
       // heartbeat is still spreading.
       error: 2 * (predicted / Double(running.count)).squareRoot())
@@ -57,24 +58,26 @@ enum GossipPrediction {
     let period = settings.swimPeriod.seconds
     let timeout = simulation.suspicionTimeout(members: nodes + 1).seconds
     return Prediction(
-      name: "swim_spread", title: "from suspected to dead everywhere", unit: .seconds,
+      name: "swim_spread", title: "time from suspected to dead", unit: .seconds,
       measured: times.isEmpty ? nil : times.reduce(0, +) / Double(times.count),
       predicted: timeout + period * spread(nodes: nodes) / 2,
       formula:
-        "suspicion_mult max(1, log10 n) T' + T' (n-1)/n H(n-1) / 2: a rumor reaches all n in "
-        + "T' (n-1)/n H(n-1), and two spread: suspicion, then death",
-      source: "SWIM: Das, Gupta, Motivala, DSN 2002, 4.1; spread by pair contacts, each stage "
-        + "exponential",
+        "suspicion_mult max(1, log10 n) T + S/2, where T is the protocol period, "
+        + "S = T (n-1)/n H(n-1) is the time for a rumor to reach all n nodes, and H is the "
+        + "harmonic number. The result is the time until every node considers the node dead.",
+      source: "SWIM (Das et al., DSN 2002, section 4.1), with rumors spread by pairwise contacts "
+        + "at exponentially distributed intervals",
       inputs: [
-        "\(nodes) running nodes; a rumor from one reaches all in "
-          + "\(NumberFormat.fixed(spread(nodes: nodes), 2)) periods, and each passes it on "
+        "\(nodes) running nodes; a rumor reaches all of them in "
+          + "\(NumberFormat.fixed(spread(nodes: nodes), 2)) protocol periods, and each forwards it "
           + "at most \(simulation.rumorLimit(members: nodes + 1)) times",
         times.isEmpty
-          ? "no node has stopped yet: K kills one" : "mean of \(times.count) that stopped",
+          ? "no node has stopped yet (press K to kill one)"
+          : "mean over \(times.count) node failures",
       ],
       assumptions: [
         .init("no message is lost", simulation.settings.network.loss == 0),
-        .init("Lifeguard is off, so the timeout is fixed", !settings.lifeguard),
+        .init("Lifeguard is off, so the suspicion timeout is fixed", !settings.lifeguard),
         .init(
           "the membership settings have not changed",
           DetectionPrediction.isUnchanged(simulation)),
@@ -83,8 +86,8 @@ enum GossipPrediction {
           simulation.rumorLimit(members: nodes + 1) >= 4),
       ],
       caveat:
-        "This is a mean over random contacts. The first node to suspect may die itself, and acks "
-        + "carry rumors too.")
+        "The prediction is a mean over random choices of peers. The first node to suspect the "
+        + "failure may itself fail, and acks also carry rumors.")
   }
 
   /// Returns the expected number of protocol periods for a rumor to spread from one node to all n

@@ -32,11 +32,12 @@ enum LatencyPrediction {
       inputs.append("\(trials) trials, +- \(Prediction.Unit.milliseconds.text(forecast.error))")
       if writesBack {
         inputs.append(
-          "\(NumberFormat.percent(share, decimals: 1)) of the reads write back: a second round trip of "
+          "\(NumberFormat.percent(share, decimals: 1)) of reads need a write-back, which adds "
             + Prediction.Unit.milliseconds.text(forecast.writeBack))
       }
     } else {
-      inputs.append("no prediction yet: it needs \(Simulation.minDelaySamples) delays of each kind")
+      inputs.append(
+        "no prediction yet: it needs \(Simulation.minDelaySamples) delay samples per message type")
     }
     return Prediction(
       name: reads ? "read_latency" : "write_latency",
@@ -45,39 +46,41 @@ enum LatencyPrediction {
       predicted: forecast?.mean,
       formula: formula(level, reads: reads, writesBack: writesBack),
       source: writesBack
-        ? "WARS: Bailis et al., VLDB 2012, 4.1; second phase: Attiya, Bar-Noy, Dolev, JACM 1995"
-        : "order statistics of WARS: Bailis et al., VLDB 2012, 4.1", inputs: inputs,
+        ? "WARS latency model (Bailis et al., VLDB 2012, section 4.1), with the write-back phase "
+          + "of the ABD algorithm (Attiya, Bar-Noy and Dolev, JACM 1995)"
+        : "order statistics of the WARS latency model (Bailis et al., VLDB 2012, section 4.1)",
+      inputs: inputs,
       assumptions: [
         PredictionCatalog.noFaults(simulation),
         .init("there is no cache", !simulation.settings.cache.enabled),
-        .init("no node is busier than 80%", isLightlyLoaded(simulation)),
+        .init("every node's utilization is below 80%", isLightlyLoaded(simulation)),
         .init(
           "no backlog remains from earlier load",
           isSteady(simulation, reads ? steadyPeriod.reading : steadyPeriod.writing)),
         PredictionCatalog.hasNoRetries(simulation),
         .init("a request's delays are independent, given the replicas' locations", true),
         .init("strict quorum", storage.quorum == .strict),
-        .init("no keys are moving", simulation.movement == nil),
+        .init("no keys are being rebalanced", simulation.movement == nil),
       ] + (simulation.hasWebTier ? [.init("there is no web tier", false)] : []),
-      caveat: "Jobs of one request queue behind each other and behind those of other requests, so "
-        + "their delays are not quite independent.")
+      caveat: "A request's replica operations share queues with each other and with other "
+        + "requests, so their delays are not fully independent.")
   }
 
   private static func formula(
     _ level: Settings.Level, reads: Bool, writesBack: Bool
   ) -> String {
-    let (leg, number) = reads ? ("R + S", "R") : ("W + A", "W")
+    let (leg, number) = reads ? ("read round trip", "R") : ("write round trip", "W")
     let wait =
       switch level {
       case .count, .one, .two, .three, .quorum, .all:
-        "the \(number)-th smallest of \(leg) over the contacted replicas"
-      case .localOne: "the smallest of \(leg) over the local replicas"
-      case .localQuorum: "the time by which a majority of the local replicas has finished \(leg)"
-      case .eachQuorum: "the time by which a majority in every location has finished \(leg)"
+        "the \(number)-th fastest \(leg) to the contacted replicas"
+      case .localOne: "the fastest \(leg) to a local replica"
+      case .localQuorum: "the time to complete a \(leg) to a majority of the local replicas"
+      case .eachQuorum: "the time to complete a \(leg) to a majority in every location"
       }
-    return "mean of " + wait + " + the client's round trip"
+    return "the mean of the client's round trip plus " + wait
       + (writesBack
-        ? "; a read that writes back also waits until W replicas have its value"
+        ? "; a read with a write-back also waits until W replicas have the value"
         : "")
   }
 

@@ -142,6 +142,6 @@ public enum PredictionCatalog {
   }
 
   static func since(_ simulation: Simulation) -> String {
-    "since \(simulation.steadyPeriod.since), the last change of settings, ring or faults"
+    "since \(simulation.steadyPeriod.since), when the settings, ring or faults last changed"
   }
 }

@@ -21,8 +21,8 @@ enum QueryPrediction {
       source: "Dean and Barroso, The Tail at Scale, CACM 56(2), 2013",
       inputs: inputs(metrics), assumptions: assumptions(simulation, measured, predicted),
       caveat:
-        "Subqueries that wait in the same queue, or for the same slow host, are slow together, so the "
-        + "tail is shorter than predicted.")
+        "Subqueries that share a queue or a slow host have correlated delays, so the tail latency "
+        + "is lower than predicted.")
   }
 
   private static func availability(
@@ -31,12 +31,12 @@ enum QueryPrediction {
     Prediction(
       name: "query_availability", title: "query availability", unit: .share,
       measured: metrics.availability, predicted: metrics.independentAvailability,
-      formula: "a^K: each of K subqueries succeeds with probability a",
-      source: "independent events",
+      formula: "a^K, where K is the number of subqueries and a is the availability of each",
+      source: "the product rule for independent events",
       inputs: inputs(metrics),
       assumptions: assumptions(
         simulation, metrics.availability, metrics.independentAvailability),
-      caveat: "Subqueries that share a group or a coordinator fail together, "
+      caveat: "Subqueries that share a shard or a coordinator fail together, "
         + "so more queries succeed than predicted.")
   }
 
@@ -58,7 +58,7 @@ enum QueryPrediction {
     return [
       PredictionCatalog.noFaults(simulation),
       .init(
-        "subqueries are slow, and fail, independently of each other",
+        "subquery delays and failures are independent",
         abs(measured - predicted) <= 0.1 * max(measured, predicted)),
     ]
   }

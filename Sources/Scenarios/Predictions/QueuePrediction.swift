@@ -17,8 +17,9 @@ enum QueuePrediction {
     return Prediction(
       name: "queue_wait", title: "queueing delay at \(simulation.host(busiest.node).name)",
       unit: .milliseconds, measured: queue.wait, predicted: wait.map { $0 * queue.service },
-      formula: "Erlang C: Wq = C(c, a) S / (c - a), a = arrival rate x S",
-      source: "M/M/c, Erlang 1917; see any text on queueing",
+      formula: "mean wait = C(c, a) S / (c - a), where C is the Erlang C formula, c is the number "
+        + "of workers, S is the mean service time, and a is the arrival rate times S",
+      source: "the M/M/c queueing model (Erlang, 1917)",
       inputs: [
         "the busiest node: \(NumberFormat.fixed(queue.rate, 1)) jobs per second, S = "
           + "\(Prediction.Unit.milliseconds.text(queue.service)), c = \(queue.servers), "
@@ -34,7 +35,7 @@ enum QueuePrediction {
               || areSimilar(host.readService.mean, host.writeService.mean))
         ),
         .init(
-          "requests arrive at random, not in bunches of cache misses",
+          "arrivals are Poisson, without bursts of cache misses",
           !simulation.settings.cache.enabled || simulation.settings.cache.coalesce),
         .init("the queue is not full", queue.wait <= queue.service * Double(host.queue)),
         .init("the workers can keep up", load < Double(queue.servers)),
@@ -45,8 +46,8 @@ enum QueuePrediction {
         PredictionCatalog.hasNoRetries(simulation),
         PredictionCatalog.noFaults(simulation),
       ],
-      caveat: "Reads and writes have different means, so service times are not quite exponential. "
-        + "The jobs of one request don't arrive independently of each other.")
+      caveat: "Reads and writes have different mean service times, so the mix is not exactly "
+        + "exponential. A request's replica operations don't arrive independently of each other.")
   }
 
   /// Whether two mean service times are similar. If they are very different, service times follow a

@@ -22,28 +22,28 @@ enum ReplicaPrediction {
       name: "lost_at_failover", title: "writes lost at a failover", unit: .ratio,
       measured: failovers == 0 ? nil : Double(count) / Double(failovers),
       predicted: forecast.lost,
-      formula: "write rate of a group x ship_delay (semi-sync, sync: 0)",
-      source: "writes in flight: Little 1961, L = lambda W",
+      formula: "a shard's write rate times ship_delay; 0 with semi-sync or sync replication",
+      source: "Little's law (Little, 1961), applied to writes that are not yet replicated",
       inputs: [
-        "\(NumberFormat.fixed(forecast.writesPerGroup, 1)) writes per second per group, "
+        "\(NumberFormat.fixed(forecast.writesPerGroup, 1)) writes per second per shard, "
           + "ship_delay \(replication.shipDelay), \(replication.mode.rawValue)",
         failovers == 0
-          ? "no primary has failed yet: K kills one"
+          ? "no primary has failed yet (press K to kill one)"
           : "\(count) acknowledged writes missing after \(failovers) failovers",
       ],
       assumptions: [
         .init(
-          "keys are spread evenly over the groups",
+          "keys are spread evenly over the shards",
           metrics.groups == 1 || simulation.hottestShare < 0.02),
-        .init("no semi-sync primary has stopped waiting", metrics.fallbacks == 0),
+        .init("semi-sync has not fallen back to async", metrics.fallbacks == 0),
         .init("no split brain", simulation.lostWrites.count(.splitBrain) == 0),
         .init("no failover is under way", metrics.unserved == 0),
         .init("the settings have not changed", isUnchanged(simulation)),
       ],
       caveat:
-        "This is a mean: the number lost in one failover is Poisson distributed. Writes that "
-        + "were on their way when the primary died still arrive, and writes that the dead "
-        + "node coordinated itself were never acknowledged.",
+        "The prediction is a mean: the number of writes lost in one failover is Poisson "
+        + "distributed. Writes in flight when the primary died still reach the replicas, and "
+        + "writes that the dead node coordinated itself were never acknowledged.",
       error: failovers == 0 ? nil : 2 * (forecast.lost / Double(failovers)).squareRoot())
   }
 
@@ -56,9 +56,12 @@ enum ReplicaPrediction {
         ? nil : Double(steadyPeriod.staleReads) / Double(steadyPeriod.storeReads),
       predicted: forecast.stale,
       formula:
-        "share of reads at replicas x sum over keys p (1 - e^(-w p (D - T))): D = ship_delay + "
-        + "network + work, T = the delays of the response and the next read, w = writes per second",
-      source: "Poisson writes: the last one is younger than t with probability 1 - e^(-rate t)",
+        "r sum(p (1 - e^(-w p (D - T)))), summed over all keys, where r is the share of reads "
+        + "that replicas serve, p is a key's share of requests, w is the write rate, D is the "
+        + "replication lag (ship_delay + network delay + service time), and T is the time from "
+        + "a write on the primary until the client's next read runs on a replica",
+      source: "Poisson arrivals: a key with write rate w was written in the last t seconds with "
+        + "probability 1 - e^(-w t)",
       inputs: [
         "reads from \(replication.reads.rawValue); a replica lags by "
           + Prediction.Unit.milliseconds.text(forecast.lag * 1000) + " on average",
@@ -67,10 +70,10 @@ enum ReplicaPrediction {
       ],
       assumptions: [
         PredictionCatalog.noFaults(simulation),
-        .init("asynchronous shipping", replication.mode == .async),
+        .init("replication is asynchronous", replication.mode == .async),
         .init("there is no cache", !simulation.settings.cache.enabled),
         .init(
-          "every group kept its primary",
+          "no shard has changed its primary",
           simulation.lostWrites.count(.splitBrain) == 0
             && !simulation.failovers.contains { $0.promotedAt >= steadyPeriod.since }),
         .init("replicas keep up with the writes", forecast.lag < 10),

@@ -18,21 +18,23 @@ enum RingPrediction {
     return Prediction(
       name: "ring_spread", title: "ring ownership imbalance", unit: .ratio,
       measured: spread.deviation, predicted: predicted,
-      formula: "sd of share / mean share = sqrt((n-1) / (n V + 1)) for n equal nodes",
+      formula: "sqrt((n-1) / (n V + 1)), the coefficient of variation of ring ownership, for n "
+        + "equally weighted nodes with V virtual nodes each",
       source:
-        "a node's share of T random tokens is Beta(V, T - V); Lamping and Veach 2014, table 1",
+        "a node with V of T random tokens owns a Beta(V, T - V) share of the ring "
+        + "(see Lamping and Veach, 2014, table 1)",
       inputs: [
-        "\(members.count) nodes, \(weight * settings.vnodes) virtual nodes in all; the largest share "
-          + "is \(NumberFormat.fixed(spread.largest, 2)) of what it should be"
+        "\(members.count) nodes, \(weight * settings.vnodes) virtual nodes in total; the largest "
+          + "owner has \(NumberFormat.fixed(spread.largest, 2)) times its fair share"
       ],
       assumptions: [
-        .init("the scheme is ring (tokens at random positions)", settings.scheme == .ring),
-        .init("no keys are moving", simulation.movement == nil),
+        .init("placement uses a hash ring with random tokens", settings.scheme == .ring),
+        .init("no keys are being rebalanced", simulation.movement == nil),
       ],
       caveat:
-        "A ring is a single random sample: with n nodes its spread varies by about 1 / sqrt(2 "
-        + "(n-1)) of itself. A share of the ring is not a share of the requests: some keys are "
-        + "more popular.",
+        "A ring is a single random sample: with n nodes, its imbalance has a relative standard "
+        + "error of about 1 / sqrt(2 (n-1)). Ring ownership also differs from request load, "
+        + "because some keys are more popular.",
       error: predicted.map { 2 * $0 / (2 * Double(members.count - 1)).squareRoot() })
   }
 }

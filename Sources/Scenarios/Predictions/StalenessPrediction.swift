@@ -30,17 +30,19 @@ enum StalenessPrediction {
             + "\(NumberFormat.percent(forecast.error, decimals: 3))")
     } else {
       inputs.append(
-        "no prediction: it needs the leaderless engine, numeric R and W, no write-back, and "
-          + "\(Simulation.minDelaySamples) delays of each kind")
+        "no prediction: it needs the leaderless engine, numeric R and W, no read write-back, and "
+          + "\(Simulation.minDelaySamples) delay samples per message type")
     }
     return Prediction(
       name: "stale_reads", title: "stale quorum reads", unit: .share,
       measured: steadyPeriod.storeReads == 0
         ? nil : Double(steadyPeriod.staleReads) / Double(steadyPeriod.storeReads),
       predicted: forecast?.stale,
-      formula: "mean of 1 - e^(-l c): c is when a read after a write is consistent, "
-        + "min over the R fastest of (W - R) minus the W-th of (W + A); l the key's writes per second",
-      source: "WARS: Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, 4.1 and 5.1",
+      formula: "the mean of 1 - e^(-w t), where w is the key's write rate and t is how long reads "
+        + "can miss an acknowledged write. With the one-way delays of the write (W), ack (A) and "
+        + "read (R), t is min(W - R) in the read quorum minus max(W + A) in the write quorum.",
+      source: "WARS latency model (Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, "
+        + "sections 4.1 and 5.1)",
       inputs: inputs,
       assumptions: [
         .init("the engine is leaderless", storage.engine == .leaderless),
@@ -48,14 +50,14 @@ enum StalenessPrediction {
         .init("read repair is off", !storage.readRepair),
         .init("there is no cache", !settings.cache.enabled),
         .init("a request's delays are independent, given the replicas' locations", true),
-        .init("writes of a key rarely overlap", overlap(simulation) < 0.2),
+        .init("concurrent writes to a key are rare", overlap(simulation) < 0.2),
         .init(
           "clocks agree",
           simulation.storageNodes.allSatisfy { !simulation.host($0).isSkewed }),
-        .init("no keys are moving", simulation.movement == nil),
+        .init("no keys are being rebalanced", simulation.movement == nil),
       ],
-      caveat: "Only the last write of a key is simulated. If writes overlap, an older one may "
-        + "arrive late. Read repair and caches change what a replica or a reader sees.",
+      caveat: "The model considers only the latest write to a key. With concurrent writes, an "
+        + "older one may arrive late. The model also ignores read repair and caches.",
       error: forecast?.error)
   }
 

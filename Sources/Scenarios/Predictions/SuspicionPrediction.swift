@@ -26,12 +26,16 @@ enum SuspicionPrediction {
       measured: minutes < 0.1 ? nil : Double(simulation.steadyPeriod.falseSuspicions) / minutes,
       predicted: predicted,
       formula:
-        "n (n-1) / mean gap x E[(gap - t)+] / I: t = mean + pause + z sd with Q(z) = 10^-phi; "
-        + "a check every I catches a gap beyond t with probability (gap - t) / I",
+        "n (n-1) E[max(0, g - t)] / (m I), where n is the number of nodes, g is the time between "
+        + "heartbeats (mean m, standard deviation s), and I is the time between checks. The "
+        + "timeout is t = m + phi_pause + z s, where z is the z-score with tail probability "
+        + "10^-phi.",
       source:
-        "phi accrual, normal gaps: Hayashibara et al., SRDS 2004; check timing: this detector's rules",
+        "phi accrual failure detector (Hayashibara et al., SRDS 2004), with normally distributed "
+        + "heartbeat intervals, adjusted for one check per gossip round",
       inputs: [
-        "\(nodes) nodes, phi_suspect \(NumberFormat.fixed(settings.phiSuspect, 1)); gaps of "
+        "\(nodes) nodes, phi_suspect \(NumberFormat.fixed(settings.phiSuspect, 1)); "
+          + "mean heartbeat interval "
           + (gaps.map {
             "\(Prediction.Unit.milliseconds.text($0.mean * 1000)), sd "
               + Prediction.Unit.milliseconds.text($0.deviation * 1000)
@@ -41,17 +45,18 @@ enum SuspicionPrediction {
       assumptions: [
         PredictionCatalog.noFaults(simulation),
         .init(
-          "gaps are normally distributed: every node gets a heartbeat each round",
+          "heartbeat intervals are normally distributed (each round reaches every node)",
           settings.fanout >= nodes - 1 && isNormal(simulation.settings.network.localJitter)),
         .init("no message is lost", simulation.settings.network.loss == 0),
         .init(
-          "the assumed first interval makes up under 5% of the variance",
+          "the initial estimate of the heartbeat interval causes under 5% of the variance",
           isFirstGapNegligible(gaps, simulation)),
       ],
       caveat:
-        "This is a mean over the timing of the nodes' rounds, which is fixed within a run, so it may "
-        + "be off by half. With Akka's default deviation and pause both sides are 0: try "
-        + "membership.phi_suspect 1, phi_pause 0 and some network jitter.")
+        "The formula averages over the offsets between the nodes' gossip rounds. A run has fixed "
+        + "offsets, so it may differ by 50%. With Akka's defaults, both the measured and predicted "
+        + "rates are 0. To see false suspicions, set membership.phi_suspect to 1 and phi_pause "
+        + "to 0, and add network jitter.")
   }
 
   private static func isFirstGapNegligible(

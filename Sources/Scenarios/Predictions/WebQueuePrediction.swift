@@ -25,19 +25,20 @@ enum WebQueuePrediction {
       name: "web_queue_wait",
       title: "queueing delay at \(simulation.host(simulation.webServers[busiest.index]).name)",
       unit: .milliseconds, measured: queue.wait, predicted: wait.map { $0 * queue.service },
-      formula: "Erlang C: Wq = C(c, a) S / (c - a), a = arrival rate x S",
-      source: "M/M/c, Erlang 1917; see any text on queueing",
+      formula: "mean wait = C(c, a) S / (c - a), where C is the Erlang C formula, c is the number "
+        + "of workers, S is the mean service time, and a is the arrival rate times S",
+      source: "the M/M/c queueing model (Erlang, 1917)",
       inputs: [
-        "the busiest web server: \(NumberFormat.fixed(queue.rate, 1)) requests per second, a "
-          + "worker busy for S = \(Prediction.Unit.milliseconds.text(queue.service)), c = "
+        "the busiest web server: \(NumberFormat.fixed(queue.rate, 1)) requests per second, "
+          + "service time S = \(Prediction.Unit.milliseconds.text(queue.service)), c = "
           + "\(queue.servers), \(NumberFormat.percent(queue.utilization, decimals: 1)) busy",
         PredictionCatalog.since(simulation),
       ],
       assumptions: [
         .init(
-          "a worker's time per request is nearly exponential",
+          "service times are roughly exponential",
           QueuePrediction.isExponential(path.service) && own > 0.9 * queue.service),
-        .init("requests arrive at random, not round-robin or by load", keepsPoisson),
+        .init("the load balancer picks servers at random", keepsPoisson),
         .init("the queue is not full", queue.wait <= queue.service * Double(path.queue)),
         .init("the workers can keep up", load < Double(queue.servers)),
         PredictionCatalog.steadyLoad(queue, capacity: path.queue, simulation),
@@ -48,7 +49,7 @@ enum WebQueuePrediction {
         PredictionCatalog.noFaults(simulation),
       ],
       caveat:
-        "The wait for the cache or database is not exponential. A policy that looks at load makes the "
-        + "queue shorter than the formula predicts.")
+        "The wait for the cache or database is not exponentially distributed. A load-aware "
+        + "balancing policy makes the queue shorter than the formula predicts.")
   }
 }

@@ -28,7 +28,7 @@ public enum RecordingText {
     guard count <= maxActions else {
       throw ScenarioError(
         file: configuration.name,
-        message: "\(count) actions; a recording holds at most \(maxActions)")
+        message: "the session has \(count) actions; a recording holds at most \(maxActions)")
     }
     var lines = [
       "# A recorded session; `clustertop replay FILE` plays it again.",

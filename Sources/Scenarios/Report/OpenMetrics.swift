@@ -46,7 +46,7 @@ public enum OpenMetrics {
       text.summary(location + [("operation", "write")], group.writeLatency)
     }
     text.family(
-      "staleness_seconds", .summary, "time from a value's overwrite to its stale read")
+      "staleness_seconds", .summary, "how long before a stale read its value was overwritten")
     for (location, group) in groups { text.summary(location, group.staleness) }
   }
 

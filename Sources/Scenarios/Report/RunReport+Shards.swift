@@ -46,7 +46,7 @@ extension RunReport {
         "", "Queries",
         "  \(queries.ok) of \(queries.ok + queries.failed) succeeded completely, "
           + "p50 \(time(queries.latency, 0.5)), p99 \(time(queries.latency, 0.99)); "
-          + "single reads p50 \(time(queries.partLatency, 0.5)), "
+          + "subqueries p50 \(time(queries.partLatency, 0.5)), "
           + "p99 \(time(queries.partLatency, 0.99))",
       ]
     }

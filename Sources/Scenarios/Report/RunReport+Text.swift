@@ -28,11 +28,12 @@ extension RunReport {
     if !simulation.faults.isEmpty { lines += ["", "Faults"] + faults(simulation) }
     if !simulation.refusedActions.isEmpty || !run.notReached.isEmpty { lines.append("") }
     lines += simulation.refusedActions.map {
-      "planned, but refused at \($0.at): \(Sanitized.line($0.action)): \(Sanitized.line($0.reason))"
+      "planned action refused at \($0.at): \(Sanitized.line($0.action)): "
+        + Sanitized.line($0.reason)
     }
     lines += run.notReached.map {
-      "planned, but not reached at \($0.at): \(Sanitized.line($0.action.text)): the run ended at "
-        + "\(run.end)"
+      "action planned for \($0.at) did not run: \(Sanitized.line($0.action.text)): "
+        + "the run ended at \(run.end)"
     }
     lines += ["", audits(simulation), "", "Consistency, as `clustertop check` reports it"]
     let keys = verdict.keysChecked + verdict.keysUnknown.count

@@ -106,8 +106,8 @@ extension RunReport {
     var lines =
       [
         "",
-        "Web tier (\(simulation.settings.path.policy.rawValue); held: workers with a request, "
-          + "even if it waits for the cache or database)",
+        "Web tier (\(simulation.settings.path.policy.rawValue); held: workers in use, "
+          + "including those waiting for the cache or database)",
       ] + table.lines
     for location in simulation.balancerHosts.indices {
       let balancer = simulation.balancer(location)

@@ -106,7 +106,7 @@ public struct ScenarioRun {
       if end < needed, !metDuringRun[index] {
         return ObjectiveOutcome(
           condition: condition, isMet: nil, status: status,
-          notCheckedReason: "needs \(needed), but the run ended at \(end)")
+          notCheckedReason: "needs a run of \(needed), but this run ended at \(end)")
       }
       return ObjectiveOutcome(
         condition: condition, isMet: hasHoldDuration ? metDuringRun[index] : status.holdsNow,

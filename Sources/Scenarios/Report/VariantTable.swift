@@ -74,9 +74,9 @@ public struct VariantTable {
 
   /// The rows that appear only with a web tier.
   private static let path = [
-    RowDefinition(label: "lost in web tier", path: ["path", "unanswered"]),
-    RowDefinition(label: "rejected there", path: ["path", "refused"]),
-    RowDefinition(label: "wait in queue", path: ["path", "wait_ms", "mean"], unit: .milliseconds),
+    RowDefinition(label: "web: no response", path: ["path", "unanswered"]),
+    RowDefinition(label: "web: rejected", path: ["path", "refused"]),
+    RowDefinition(label: "web: queue wait", path: ["path", "wait_ms", "mean"], unit: .milliseconds),
   ]
 
   /// The maximum number of phases (periods between faults or setting changes) for which the text

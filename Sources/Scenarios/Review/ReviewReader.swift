@@ -17,11 +17,11 @@ struct ReviewReader {
       Field(
         "keywords", .list(.text), "extra terms for the menu's search", aliases: ["also"]),
       Field("path", .text, "the ID of a learning path, which `clustertop lesson ID` starts"),
-      Field("lessons", .map(.record(cardFields)), "its lessons, by name"),
+      Field("lessons", .map(.record(cardFields)), "the topic's lessons, by name"),
       Field(
         "tour", .anyOf([.list(.text), .map(.text)]),
         "lessons in order, each optionally with a sentence that leads to the next"),
-      Field("summary", .list(.text), "the paragraphs that close the path"),
+      Field("summary", .list(.text), "the paragraphs shown at the end of the learning path"),
       Field("statements", .list(.record(statementFields)), "claims that an experiment tests"),
       Field(
         "terms", .map(.anyOf([.text, .record(termFields)])), "terms with their definitions",
@@ -33,12 +33,12 @@ struct ReviewReader {
     "a lesson's entry",
     [
       Field("term", .text, "the term that the lesson teaches", isRequired: true),
-      Field("teaser", .text, "replaces the lesson's `about` in the menu", aliases: ["line"]),
+      Field("teaser", .text, "menu text that replaces the lesson's `about`", aliases: ["line"]),
       Field(
         "keywords", .list(.text), "extra terms for the menu's search", aliases: ["also"]),
-      Field("takeaway", .text, "what to remember", aliases: ["keep"]),
-      Field("advice", .text, "how to apply it at work", aliases: ["work"]),
-      Field("try", .text, "what to try afterward"),
+      Field("takeaway", .text, "the lesson's main point", aliases: ["keep"]),
+      Field("advice", .text, "how to apply the lesson at work", aliases: ["work"]),
+      Field("try", .text, "an experiment to try after the lesson"),
       Field("next", .text, "the sentence that leads to the next lesson"),
     ])
 
@@ -47,8 +47,8 @@ struct ReviewReader {
     [
       Field("means", .text, "the definition, in one sentence", isRequired: true),
       Field("keywords", .list(.text), "other names of the term"),
-      Field("see", .text, "the nearest lesson, scenario or command"),
-      Field("simulated", .flag, "false if the simulator can't show it"),
+      Field("see", .text, "the most closely related lesson, scenario or command"),
+      Field("simulated", .flag, "false if the simulator doesn't model the term"),
     ])
 
   private static let questionFields = FieldTable(
@@ -67,28 +67,28 @@ struct ReviewReader {
         Field(
           "setup", .record(ScenarioReader.setupFields), "changes to the file's cluster",
           aliases: ["fresh"]),
-        Field("do", LessonReader.actions, "actions that happen in every cluster of the statement"),
-        Field("measure", .map(.text), "a label and the metric that differs"),
-        Field("compare", .map(.record(sideFields)), "two to five clusters, by name"),
+        Field("do", LessonReader.actions, "actions to run in each of the compared clusters"),
+        Field("measure", .map(.text), "the metric to compare, as `label: metric`"),
+        Field("compare", .map(.record(sideFields)), "the two to five clusters to compare, by name"),
         Field(
-          "varies", .list(.text), "every way in which the clusters differ, if there are several"),
+          "varies", .list(.text), "all differences between the clusters, if there are several"),
         Field("larger", .text, "the name of the cluster with the larger value, or `neither`"),
         Field(
-          "tradeoff", .map(.text), "a label and a second metric: the price of the gain",
+          "tradeoff", .map(.text), "a second metric that shows the trade-off, as `label: metric`",
           aliases: ["beside"]),
         Field(
           "warm_up", .duration, "the time before the measurement (default 3s)", aliases: ["after"]),
-        Field("for", .duration, "how long it measures (default 10s)", aliases: ["duration"]),
+        Field("for", .duration, "the measurement period (default 10s)", aliases: ["duration"]),
         Field("assumed", .text, "an assumed input on which the result depends"),
         Field("not_simulated", .text, "what the simulation leaves out", aliases: ["missing"]),
-        Field("try", .text, "what to do once the cluster is open"),
+        Field("try", .text, "what to try after opening the cluster in the dashboard"),
       ])
 
   private static let sideFields = FieldTable(
     "a side",
     [
-      Field("cluster", .record(ClusterReader.fields), "other locations and nodes"),
-      Field("do", LessonReader.actions, "what happens when the measurement begins"),
+      Field("cluster", .record(ClusterReader.fields), "this cluster's own locations and nodes"),
+      Field("do", LessonReader.actions, "actions to run when the measurement begins"),
     ] + SettingFields.paths)
 
   func topic(_ node: YAMLNode) throws(ScenarioError) -> ReviewTopic {
@@ -195,7 +195,7 @@ struct ReviewReader {
     guard said.count == 1, let kind = said.first, let sentenceNode = fields.node(kind.rawValue)
     else {
       throw reader.fail(
-        node.position, "a statement needs exactly one of `pro`, `con` and `note`")
+        node.position, "a review statement needs exactly one of `pro`, `con` or `note`")
     }
     let sentence = try reader.line(sentenceNode, kind.rawValue, limit: 70)
     let why = try reader.line(try reader.require(fields, "why"), "why", limit: 300)
@@ -217,15 +217,15 @@ struct ReviewReader {
       sides.append(try side(entry, common, setup, always: fields.node("do"), paths: &paths))
     }
     guard (2...5).contains(sides.count), let first = sides.first, let last = sides.last else {
-      throw reader.fail(compare.position, "a statement compares 2 to 5 clusters")
+      throw reader.fail(compare.position, "a review statement must compare 2 to 5 clusters")
     }
     let larger = try reader.require(fields, "larger")
     let name = try reader.line(larger, "larger", limit: 40)
     guard let index = [first.name, last.name, "neither"].firstIndex(of: name) else {
       throw reader.fail(
         larger.position,
-        "larger: '\(name)' is not the first or the last cluster; write '\(first.name)', "
-          + "'\(last.name)' or neither")
+        "larger: '\(name)' is not the first or the last cluster in `compare`; expected "
+          + "'\(first.name)', '\(last.name)' or 'neither'")
     }
     let known = ActionNames(of: first.cluster)
     let (label, metric) = try self.parseMetric(
@@ -257,7 +257,7 @@ struct ReviewReader {
   ) throws(ScenarioError) -> (String, Metric) {
     let entries = try reader.entries(node, "`\(name)`", example: "stale reads")
     guard entries.count == 1 else {
-      throw reader.fail(node.position, "`\(name)` takes one metric, with its label")
+      throw reader.fail(node.position, "`\(name)` takes exactly one entry, written `label: metric`")
     }
     let value = entries[0].value
     let text = try reader.scalar(value, "a metric")
@@ -266,7 +266,7 @@ struct ReviewReader {
       throw reader.fail(reader.inside(value, error.column), error.message)
     }
     guard case .measured = metric else {
-      throw reader.fail(value.position, "a statement measures a metric, not a setting")
+      throw reader.fail(value.position, "a review statement must measure a metric, not a setting")
     }
     return (Sanitized.line(entries[0].key), metric.sinceStart)
   }

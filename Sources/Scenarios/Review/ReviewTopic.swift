@@ -92,7 +92,7 @@ public struct Term: Equatable, Sendable {
   /// example.
   public func pointer(to place: String?) -> String? {
     if isSimulated { return place.map { "See: \($0)" } }
-    return "Not simulated here." + (place.map { " Nearest: \($0)" } ?? "")
+    return "Not simulated here." + (place.map { " Related: \($0)" } ?? "")
   }
 }
 

@@ -58,12 +58,12 @@ public struct Risk: Equatable, Sendable {
       }
       if let recoveryTime { return pause(recoveryTime) }
       let share = NumberFormat.percent(settlement.lastingShare)
-      guard settlement.staysDown else { return "\(share) stay slow or fail" }
+      guard settlement.staysDown else { return "\(share) of requests degraded" }
       guard settlement.lastingShare < 0.95 else { return "stays down" }
       let (times, down) = (settlement.recoveryTimes, settlement.downLocations)
       guard down.count == 1, times.count(where: { $0 == nil }) == 1,
         let others = times.compactMap({ $0 }).max()
-      else { return "stays down for \(share)" }
+      else { return "down for \(share) of requests" }
       return "down in \(locations[down[0]]); others \(others == .zero ? "fine" : pause(others))"
     }
 

@@ -27,7 +27,7 @@ public struct SweepMerge {
     var lines = text.split { $0 == "\n" || $0 == "\r\n" }.map(String.init)
     lines.removeAll { $0.allSatisfy(\.isWhitespace) }
     guard let last = lines.popLast() else {
-      throw ScenarioError(file: file, message: "is empty; expected a shard of a sweep")
+      throw ScenarioError(file: file, message: "the file is empty; expected `sweep --shard` output")
     }
     let end = try Self.read(last, file, lines.count + 1)
     guard let shard = end["shard"], let index = shard["index"]?.integer,
@@ -36,18 +36,19 @@ public struct SweepMerge {
     else {
       throw Self.problem(
         file, lines.count + 1,
-        "is not the last line of a shard (`{\"shard\": …}`): the file is truncated or not a shard")
+        "the final `{\"shard\": …}` line is missing: the file is truncated or not a sweep shard")
     }
     if let identity, let one = identity["build"], let other = sweep["build"], one != other {
       throw Self.problem(
         file, lines.count + 1,
-        "was made by build \(other.text), and \(shards.compactMap { $0 }.first ?? "the others") "
-          + "by \(one.text): run all shards with one build")
+        "this shard is from build \(other.text), but "
+          + "\(shards.compactMap { $0 }.first ?? "another") is from build \(one.text); "
+          + "run all shards with the same build")
     }
     if let identity, identity != sweep || shards.count != count {
       throw Self.problem(
         file, lines.count + 1,
-        "belongs to a different sweep from \(shards.compactMap { $0 }.first ?? "the others")")
+        "this shard is from a different sweep than \(shards.compactMap { $0 }.first ?? "the rest")")
     }
     identity = sweep
     total = runCount
@@ -58,13 +59,14 @@ public struct SweepMerge {
     shards[index - 1] = file
     for (offset, line) in lines.enumerated() {
       guard Sanitized.line(line) == line else {
-        throw Self.problem(file, offset + 1, "has control characters; expected sweep output")
+        throw Self.problem(
+          file, offset + 1, "this line has control characters; expected sweep output")
       }
       guard let run = try Self.read(line, file, offset + 1)["run"]?.integer,
         run == index - 1 + offset * count
       else {
         throw Self.problem(
-          file, offset + 1, "run \(index - 1 + offset * count) of the sweep is expected here")
+          file, offset + 1, "expected run \(index - 1 + offset * count) of the sweep on this line")
       }
       runs.append(Run(index: run, text: line, file: file, number: offset + 1))
     }
@@ -90,7 +92,7 @@ public struct SweepMerge {
     for run in runs {
       let value = try Self.read(run.text, run.file, run.number)
       guard let line = SweepLine(value) else {
-        throw Self.problem(run.file, run.number, "is not a run of a sweep")
+        throw Self.problem(run.file, run.number, "this line is not the result of a sweep run")
       }
       summary.add(line)
       text += run.text + "\n"
@@ -105,7 +107,7 @@ public struct SweepMerge {
     do { return try JSONValue(reading: line) } catch {
       throw ScenarioError(
         file: file, line: number, column: error.offset + 1,
-        message: "is not a line of a sweep: expected \(error.expected)")
+        message: "invalid JSON in sweep output: expected \(error.expected)")
     }
   }
 

@@ -12,14 +12,15 @@ public struct SweepPlan: Sendable {
     public init(_ text: String) throws(ScenarioError) {
       let option = "--vary \(text)"
       guard let sign = text.firstIndex(of: "=") else {
-        throw ScenarioError(file: option, message: "write --vary PATH=V1,V2, as in storage.r=1,2")
+        throw ScenarioError(
+          file: option, message: "missing '='; expected PATH=V1,V2, such as storage.r=1,2")
       }
       path = String(text[..<sign])
       values = text[text.index(after: sign)...]
         .split(separator: ",", omittingEmptySubsequences: false)
         .map { String($0.drop { $0 == " " }) }
       if let twice = values.indices.first(where: { values[..<$0].contains(values[$0]) }) {
-        throw ScenarioError(file: option, message: "'\(values[twice])' is given twice")
+        throw ScenarioError(file: option, message: "the value '\(values[twice])' is given twice")
       }
     }
 

@@ -47,7 +47,7 @@ public struct SweepSummary {
         "summary",
         .object([
           ("sweep", identity), ("confidence", .number(0.95)),
-          ("interval", .string("Student t over the seeds of a setting: mean +- t s / sqrt(n)")),
+          ("interval", .string("Student's t interval across seeds: mean +- t s / sqrt(n)")),
           (
             "groups",
             .array(

@@ -51,7 +51,8 @@ struct FieldReader {
     if let node = fields.node(name) { return node }
     let help = fields.table?[name]?.help ?? ""
     throw fail(
-      fields.position, "the field `\(name)` is missing here" + (help.isEmpty ? "" : ": \(help)"))
+      fields.position,
+      "the required field `\(name)` is missing" + (help.isEmpty ? "" : ": \(help)"))
   }
 
   /// The error for a field that is given twice under different names.
@@ -62,7 +63,9 @@ struct FieldReader {
   }
 
   private func unknown(_ key: String, _ table: FieldTable) -> String {
-    if Int(key) != nil { return "'\(key)' is not a field; write decimals with a point, as in 0.5" }
+    if Int(key) != nil {
+      return "'\(key)' is not a field; if it is part of a decimal, write 0.5 rather than 0,5"
+    }
     let (what, word) = ("field of \(table.what)", Sanitized.line(key))
     if let advice = table.advice(word) { return "unknown \(what) '\(word)'; \(advice)" }
     // Omit dotted field names from the list of known fields, because each such field can also be

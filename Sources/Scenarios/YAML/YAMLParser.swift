@@ -27,7 +27,7 @@ package struct YAMLParser {
       throw ScenarioError(file: file, line: 1, column: 1, message: problem)
     }
     guard bytes.count <= YAMLLimits.bytes else {
-      throw ScenarioError(file: file, message: "is larger than 1 MiB, the limit for such a file")
+      throw ScenarioError(file: file, message: "the file exceeds the size limit of 1 MiB")
     }
     let mark: [UInt8] = [0xef, 0xbb, 0xbf]
     let text = bytes.starts(with: mark) ? Array(bytes.dropFirst(mark.count)) : bytes
@@ -73,14 +73,15 @@ package struct YAMLParser {
       case .end:
         guard let root else {
           throw fail(
-            TextPosition(line: 1, column: 1), "is empty; expected fields such as `name: …`")
+            TextPosition(line: 1, column: 1),
+            "the file is empty; expected fields such as `name: …`")
         }
         return root
       // A `---` with nothing after it begins an empty document.
       case .scalar("", .plain): continue
       default:
         guard root == nil else {
-          throw fail(event.position, "a second document starts here; a file can have only one")
+          throw fail(event.position, "a second YAML document starts here; only one is allowed")
         }
         root = try node(from: event, depth: 1)
       }
@@ -96,7 +97,7 @@ package struct YAMLParser {
   private mutating func value(of event: Event, depth: Int) throws(ScenarioError) -> YAMLNode {
     nodes += 1
     guard nodes <= YAMLLimits.nodes else {
-      throw fail(event.position, "more than \(YAMLLimits.nodes) values, the limit for such a file")
+      throw fail(event.position, "the file exceeds the limit of \(YAMLLimits.nodes) values")
     }
     guard depth <= YAMLLimits.depth else {
       throw fail(event.position, "nesting exceeds the limit of \(YAMLLimits.depth) levels")
@@ -142,7 +143,7 @@ package struct YAMLParser {
         throw fail(key.position, "the name of a field must be a single word")
       }
       if let line = lines.updateValue(key.position.line, forKey: name) {
-        throw fail(key.position, "`\(name)` is given twice; first in line \(line)")
+        throw fail(key.position, "`\(name)` is given twice; it first appears on line \(line)")
       }
       let value = try node(from: try next(), depth: depth + 1)
       if name == "<<", style == .plain {
@@ -160,7 +161,7 @@ package struct YAMLParser {
     var entries: [YAMLNode.Entry] = []
     for source in value.items ?? [value] {
       guard let fields = source.entries else {
-        throw fail(position, "`<<` merges a mapping or a list of mappings, not \(source.kind)")
+        throw fail(position, "`<<` needs a mapping or a list of mappings, not \(source.kind)")
       }
       entries += fields
     }
@@ -259,9 +260,9 @@ extension YAMLParser {
     let advice =
       switch what {
       case "mapping values are not allowed in this context":
-        "; put quotes around a text that contains `: `, and check the indentation"
+        "; put quotes around text that contains `: `, and check the indentation"
       case "found character that cannot start any token":
-        "; indent with spaces, not tabs, and put quotes around a text that starts with a special "
+        "; indent with spaces, not tabs, and put quotes around text that starts with a special "
           + "character"
       case "did not find expected key", "did not find expected '-' indicator",
         "did not find expected <document start>":
@@ -270,7 +271,7 @@ extension YAMLParser {
       default: ""
       }
     let space = noBreakSpace.map {
-      "; line \($0.line) has a no-break space in column \($0.column), type a normal one"
+      "; line \($0.line) has a no-break space in column \($0.column); use a regular space"
     }
     return fail(cause(of: what), "invalid YAML: \(what)\(context)\(space ?? advice)")
   }

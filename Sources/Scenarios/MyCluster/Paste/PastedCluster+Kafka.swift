@@ -45,7 +45,8 @@ extension PastedCluster {
     }
     var cluster = PastedCluster(product: "kafka")
     cluster.note(
-      Set(topics).count - 1, "other topic", "left out; this is \(topic) (choose one with --topic)")
+      Set(topics).count - 1, "other topic",
+      "left out; only \(topic) is simulated (choose another with --topic)")
     let own = all.filter { $0["Topic"] == topic }
     let listed = own.filter { !$0.brokers("Replicas").isEmpty }
     var seen: Set<Substring?> = []
@@ -53,13 +54,15 @@ extension PastedCluster {
     cluster.noteRepeated(listed.count - partitions.count)
     let stated = own.compactMap { $0["PartitionCount"].flatMap { UInt32($0) } }.first ?? 0
     cluster.note(Int(stated) - partitions.count, "partition", "missing from the paste")
-    cluster.note(partitions.count - UserCluster.maxShards, "partition", "over the limit; left out")
+    cluster.note(
+      partitions.count - UserCluster.maxShards, "partition",
+      "left out; at most \(UserCluster.maxShards) partitions are simulated")
     cluster.note(
       partitions.count { $0.brokers("Isr").count < $0.brokers("Replicas").count }, "partition",
       "under-replicated; simulated as fully in sync")
     cluster.note(
       partitions.count { ($0.brokers("Leader").first ?? -1) < 0 }, "partition",
-      "without a leader; simulated with one")
+      "without a leader; the simulation assigns a leader")
     let shards = partitions.prefix(UserCluster.maxShards).map { partition in
       let (replicas, leader) = (partition.brokers("Replicas"), partition.brokers("Leader").first)
       return replicas.filter { $0 == leader } + replicas.filter { $0 != leader }
@@ -74,7 +77,8 @@ extension PastedCluster {
       cluster.settings.append(
         .init(path: "replication.min_in_sync", value: "\(count)", meaning: "min.insync.replicas"))
     } else {
-      cluster.notes.append("min.insync.replicas is not shown; 1 is assumed (--min-insync)")
+      cluster.notes.append(
+        "min.insync.replicas is not in the paste, so 1 is assumed; set it with --min-insync")
     }
     if config("unclean.leader.election.enable") == "true" {
       cluster.settings.append(

@@ -21,7 +21,7 @@ extension PastedCluster {
     let distinct = rows.filter { $0.identity.map { seen.insert($0).inserted } ?? true }
     let members = distinct.filter(\.votes)
     noteDown(members.count(where: \.isDown))
-    note(distinct.count - members.count, "node", "without a vote; left out")
+    note(distinct.count - members.count, "node", "non-voting and not simulated")
     noteRepeated(rows.count - distinct.count)
     setNodes(
       (members.filter(\.isLeader) + members.filter { !$0.isLeader }).map { ($0.label, $0.address) })
@@ -67,8 +67,8 @@ extension PastedCluster {
     var cluster = PastedCluster(product: "etcd", members)
     guard cluster.layout.nodes.count > (listsEndpoints ? 1 : 0) else {
       throw PasteError(
-        message: "only one endpoint is listed; `etcdctl endpoint status --cluster` lists all, or "
-          + "give them with --nodes")
+        message: "only one endpoint is listed; paste `etcdctl endpoint status --cluster`, or "
+          + "give the number of nodes with --nodes")
     }
     cluster.note(table?.unreadableRows ?? 0, "row", "unreadable; left out")
     return cluster
@@ -172,7 +172,7 @@ extension PastedCluster {
     if lines.lines.contains(where: { $0.contains("Maintenance mode: on") }) {
       cluster.settings.append(
         .init(path: "replication.failover", value: "manual", meaning: "Patroni is paused"))
-      cluster.notes.append("Patroni is paused, so nothing fails over")
+      cluster.notes.append("Patroni is paused, so automatic failover is off")
     }
     cluster.note(all.count - own.count, "member", "in another cluster or Citus group; left out")
     cluster.note(table.unreadableRows, "row", "unreadable; left out")
@@ -181,7 +181,7 @@ extension PastedCluster {
         ["nofailover", "nosync", "replicatefrom", "priority"].contains(
           where: table.cell($0, "tags").contains)
       },
-      "tag", "not modeled; every replica follows the primary and can be promoted")
+      "Patroni tag", "ignored; every simulated replica follows the primary and can be promoted")
     if rows.contains(where: { role($0) == "standby leader" }) {
       cluster.notes.append("this is a standby cluster; simulated as if its leader accepted writes")
     }
@@ -189,7 +189,8 @@ extension PastedCluster {
       cluster.notes.append("quorum commit is simulated with one synchronous standby")
     }
     if cluster.write == "sync" {
-      cluster.notes.append("synchronous_mode_strict is not shown; if it is on, use --write strict")
+      cluster.notes.append(
+        "synchronous_mode_strict is not in the paste; if it is on, use --write strict")
     }
     return cluster
   }

@@ -80,16 +80,17 @@ extension PastedCluster {
     dataCenters.removeAll { $0.rows.isEmpty }
     guard !dataCenters.isEmpty else {
       throw PasteError(
-        message: "the rows with the nodes are missing; paste all of `nodetool status`")
+        message: "no node is listed; paste all of `nodetool status`")
     }
     let rows = dataCenters.flatMap(\.rows)
     cluster.noteDown(rows.count { $0.state.first != "U" })
     cluster.note(
-      rows.count { $0.state.last != "N" }, "node", "joining, leaving or moving; simulated as normal"
-    )
+      rows.count { $0.state.last != "N" }, "node",
+      "joining, leaving or moving; simulated in the Normal state")
     cluster.noteRepeated(repeated)
     cluster.note(
-      rows.count - Set(rows.map(\.address)).count, "row", "at a repeated address; still counted")
+      rows.count - Set(rows.map(\.address)).count, "node",
+      "listed with another node's address; simulated separately")
     cluster.addNodes(dataCenters)
     cluster.addTokens(rows)
     let isRaw =
@@ -136,7 +137,8 @@ extension PastedCluster {
       let racks = dataCenter.rows.map(\.rack)
       let hasRacks = Set(racks).count > 1 && !racks.contains(nil)
       if racks.contains(nil) {
-        notes.append("the racks of \(location.name) are truncated; none are used")
+        notes.append(
+          "the rack names in \(location.name) are truncated, so it is simulated without racks")
       }
       var zones: [Substring: String] = [:]
       for row in dataCenter.rows {
@@ -154,7 +156,7 @@ extension PastedCluster {
   private mutating func addTokens(_ rows: [Row]) {
     let tokens = rows.compactMap(\.tokens).filter { $0 > 0 }
     guard tokens.count == rows.count, let fewest = tokens.min(), let most = tokens.max() else {
-      notes.append("the token counts are missing; the product's default is used")
+      notes.append("the token counts are not in the paste, so the default num_tokens is used")
       return
     }
     // A node's weight is at most 16, and `ring.vnodes` at most 4,096.
@@ -166,7 +168,8 @@ extension PastedCluster {
     settings.append(.init(path: "ring.vnodes", value: "\(unit)", meaning: "num_tokens, as pasted"))
     if zip(layout.nodes, tokens).contains(where: { $0.weight * unit != $1 }) {
       notes.append(
-        "token counts from \(fewest) to \(most) are rounded to multiples of \(unit), at most 16")
+        "nodes have \(fewest) to \(most) tokens; each count is rounded to a multiple of \(unit), "
+          + "up to \(16 * unit)")
     }
   }
 
@@ -183,8 +186,8 @@ extension PastedCluster {
     guard isEffective, factors.count == dataCenters.count, factors.contains(where: { $0 > 0 })
     else {
       notes.append(
-        "the replication factor can't be derived from the ownership, so it is assumed; `nodetool status KEYSPACE` "
-          + "shows it")
+        "the replication factor can't be derived from the Owns column, so a default is assumed; "
+          + "paste `nodetool status KEYSPACE` instead")
       return
     }
     replicas =
@@ -195,7 +198,7 @@ extension PastedCluster {
       guard let least = shares.min(), let most = shares.max(), most > 1.25 * least else { continue }
       notes.append(
         "nodes in \(location.name) own \(NumberFormat.percent(least)) to "
-          + "\(NumberFormat.percent(most)); the simulated ring's tokens and shares differ")
+          + "\(NumberFormat.percent(most)) of the data; the simulation doesn't copy this imbalance")
     }
   }
 }

@@ -66,7 +66,7 @@ extension PastedCluster {
       return node.flags.contains("master")
         ? !node.isDown : !masters.contains { $0.id == node.masterID }
     }
-    cluster.note(count - nodes.count, "node", "in no shard; left out")
+    cluster.note(count - nodes.count, "node", "not part of any shard; left out")
     var shards = nodes.indices.filter { nodes[$0].servesSlots }.map { [$0] }
     for (index, node) in nodes.enumerated() where !node.flags.contains("master") {
       shards[masters.firstIndex { $0.id == node.masterID }!].append(index)
@@ -76,7 +76,7 @@ extension PastedCluster {
       let smallest = shards.indices.min { shards[$0].count < shards[$1].count }!
       shards[smallest].append(index)
       cluster.notes.append(
-        "\(node.address) is a replaced master; assumed to rejoin as a replica of "
+        "\(node.address) is a failed master with no slots; it is simulated as a replica of "
           + masters[smallest].address)
     }
     cluster.noteDown(nodes.count(where: \.isDown))
@@ -96,12 +96,13 @@ extension PastedCluster {
     let slots = masters.map(\.slots)
     if slots.reduce(0, +) != 16_384 {
       cluster.notes.append(
-        "the masters have \(NumberFormat.count(slots.reduce(0, +))) of 16,384 slots; simulated as all"
-      )
+        "the masters cover \(NumberFormat.count(slots.reduce(0, +))) of 16,384 hash slots; "
+          + "the simulation assumes that all slots are covered")
     }
     if 4 * slots.max()! > 5 * slots.min()! {
       cluster.notes.append(
-        "the masters have \(slots.min()!) to \(slots.max()!) slots; simulated with equal shares")
+        "the masters have \(slots.min()!) to \(slots.max()!) hash slots each; "
+          + "the simulation divides the slots equally")
     }
     return cluster
   }
@@ -129,7 +130,8 @@ extension PastedCluster {
     cluster.note(
       max(0, stated ?? 0) - replicas.count, "replica", "connected but not listed; left out")
     cluster.note(words.count { $0.hasPrefix("role:") } - 1, "other server's section", "not used")
-    cluster.notes.append("Sentinels are not listed; one beside each server is assumed (--voters)")
+    cluster.notes.append(
+      "Sentinels are not in the paste, so one per server is assumed; set the number with --voters")
     return cluster
   }
 }

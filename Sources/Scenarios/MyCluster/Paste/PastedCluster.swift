@@ -49,7 +49,7 @@ public struct PastedCluster: Equatable, Sendable {
   /// `PasteError` if the output is recognized but lists no nodes.
   public static func read(_ text: String) throws(PasteError) -> PastedCluster? {
     guard text.utf8.count <= limit else {
-      throw PasteError(message: "too long to be the output of a supported command")
+      throw PasteError(message: "the paste exceeds 1 MiB; paste only the status command's output")
     }
     let lines = PastedLines(text)
     var found: [PastedCluster] = []
@@ -60,7 +60,7 @@ public struct PastedCluster: Equatable, Sendable {
     }
     guard var first = found.first else { return nil }
     for other in found.dropFirst() {
-      first.notes.append("the paste also has output of \(other.product), which is not used")
+      first.notes.append("the paste also contains \(other.product) output, which is ignored")
     }
     return first
   }
@@ -107,7 +107,8 @@ public struct PastedCluster: Equatable, Sendable {
       layout.nodes[index].zone =
         Name.isName(name) ? name : "host\(distinct.firstIndex(of: host)! + 1)"
     }
-    notes.append("\(hosts.count) nodes share \(distinct.count) machines; each machine is a zone")
+    notes.append(
+      "\(hosts.count) nodes share \(distinct.count) machines; each machine is simulated as a zone")
   }
 
   /// The address without its scheme and port.
