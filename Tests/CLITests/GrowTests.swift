@@ -111,6 +111,6 @@ import Testing
     try player.wait(for: "1 small → 1 large")
     try player.press("Enter n")
     let screen = player.dashboard.draw().text
-    #expect(screen.contains("stage 3 of 9") && screen.contains("own architecture"), "\(screen)")
+    #expect(screen.contains("stage 3 of 9") && screen.contains("reference arch"), "\(screen)")
   }
 }

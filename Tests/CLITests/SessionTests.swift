@@ -40,7 +40,7 @@ import Testing
       do throws(Failure) {
         try film.finish()
         preconditionFailure("nothing was said")
-      } catch { precondition(error.message.contains("the film ends early"), error.message) }
+      } catch { precondition(error.message.contains("recording is truncated"), error.message) }
       var bytes = [UInt8](repeating: 0, count: 1 << 17)
       let file = fopen(path, "r")!
       let count = fread(&bytes, 1, 1 << 17, file)

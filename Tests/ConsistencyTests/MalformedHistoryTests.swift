@@ -30,9 +30,9 @@ struct MalformedHistoryTests: ReadsHistories {
       ("{\"x\":\(deep.prefix(64))‸[", "nested"),
     ]
     let ednTable: [(String, String)] = [
-      ("‸{:process 1", "ends inside"), ("[{:process 1‸}]", "without :type"), ("‸[", "ends inside"),
+      ("‸{:process 1", "ends inside"), ("[{:process 1‸}]", "no :type field"), ("‸[", "ends inside"),
       ("[] ‸x", "after the last"),
-      ("{:a 1‸}}", "without :process"), ("{:process 1 :type :ok :f :read :value 1}\n ‸}", "`}`"),
+      ("{:a 1‸}}", "no :process field"), ("{:process 1 :type :ok :f :read :value 1}\n ‸}", "`}`"),
       ("{:process 1 ‸:process 2}", "twice"), ("{:process ‸1.5}", "whole number"),
       ("{:process 1 :type ‸1}", ":invoke"), ("{:process 1 ‸:type}", "no value"),
       ("\n\n  {:process 1 :type :ok\n    :f ‸:enqueue :value 1}", ":read"),
@@ -61,8 +61,8 @@ struct MalformedHistoryTests: ReadsHistories {
       ("{:process 1 :type :ok :f :read :value 1}\n‸{:process 1\n{:process 2}", "ends inside"),
     ]
     var table: [(String, String)] = [
-      ("‸", "empty"), ("‸ \n\n", "empty"), ("‸hello", "not a history"),
-      ("\n  ‸7", "not a history"), ("[{\"process\":1‸}]", "type"),
+      ("‸", "empty"), ("‸ \n\n", "empty"), ("‸hello", "unrecognized history"),
+      ("\n  ‸7", "unrecognized history"), ("[{\"process\":1‸}]", "type"),
     ]
     table += jsonTable.map { ("\(good)\n\($0.0)", $0.1) }
     table += ednTable

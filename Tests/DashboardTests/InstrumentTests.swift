@@ -58,7 +58,7 @@ import Testing
   @Test func gossipZoom_twoNodes_hasTheirLoad() throws {
     var state = AppState()
     (state.focus, state.isZoomed) = (.nodes, true)
-    #expect(Self.text(try Self.cluster(["east": 2]), state).contains("load as a replica"))
+    #expect(Self.text(try Self.cluster(["east": 2]), state).contains("replica load"))
   }
 
   @Test func hotKeys_nameEveryLocationThatServesAKey() throws {

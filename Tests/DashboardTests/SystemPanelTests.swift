@@ -51,7 +51,7 @@ import Testing
     bench.press(.enter)
     #expect(bench.state.top == .details(.server(bench.simulation.balancerHosts[0])))
     #expect(bench.press(.escape, .left, "K").isEmpty)
-    #expect(bench.state.message?.text.contains("no machine") == true)
+    #expect(bench.state.message?.text.contains("No machine") == true)
   }
 
   @Test func addKey_inEachBox_addsItsKindOfMachine() throws {
@@ -126,7 +126,8 @@ import Testing
       simulation.traces.notableTraces(limit: 500).first { $0.failure == .noAnswer })
     let why = text(.why(lost.number))
     #expect(
-      why.contains("to load balancer lb1") && why.contains("load balancer lb1 sends it to web2"))
+      why.contains("to load balancer lb1")
+        && why.contains("load balancer lb1 sends the request to web2"))
   }
 
   /// A request that the CDN serves reaches no later tier, and a cache hit doesn't reach the

@@ -80,7 +80,7 @@ import Testing
       (Self.scheme.replacing("  base09", with: "\tbase09"), 14, 1, "spaces, not tabs"),
       (Self.scheme.replacing("palette:\n", with: "colors:\n"), 1, 1, "palette"),
       (Self.scheme + "clustertop:\n  newest: base13\n", 22, 11, "not in the palette"),
-      (Self.scheme + "clustertop:\n  newest: green\n", 22, 11, "slot like base0B"),
+      (Self.scheme + "clustertop:\n  newest: green\n", 22, 11, "palette entry like base0B"),
       (Self.scheme + "clustertop:\n  newest:\n", 22, 10, "no value"),
       (Self.scheme + "clustertop:\n  newest: \"base0A base0B\"\n", 22, 11, "one color"),
       (Self.scheme + "clustertop:\n  oldArea: base0A\n", 22, 12, "bottom and top"),
@@ -117,7 +117,8 @@ import Testing
     let file = try ThemeFile(
       Array((Self.scheme + "clustertop:\n  newset: base01\n  footerKey: base02\n").utf8))
     #expect(file.theme == expected && file.notes.count == 1)
-    #expect(file.notes[0].contains("2 roles") && file.notes[0].contains("did you mean newest?"))
+    #expect(
+      file.notes[0].contains("2 unknown color") && file.notes[0].contains("did you mean newest?"))
   }
 
   @Test func anyBytes_areRefusedOrRead_neverFatal() {

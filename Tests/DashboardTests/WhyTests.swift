@@ -45,14 +45,14 @@ import Testing
     #expect(
       timeout.split(separator: "\n").count { $0.contains("no response") }
         == late.targets.count - answers)
-    #expect(timeout.contains("\(3 - answers), for replicas that missed it"))
+    #expect(timeout.contains("\(3 - answers), for replicas that missed the write"))
   }
 
   @Test func allNodesDown_noResponseThenNoCoordinator() throws {
     let cluster = try Fixture.cluster(
       seconds: 7, actions: [(3, .outage(location: "east")), (3, .outage(location: "west"))], plain)
     let (_, silence) = try why(cluster) { $0.failure == .noAnswer && $0.coordinator == nil }
-    #expect(silence.hasPrefix("the server it was sent to never responded"))
+    #expect(silence.hasPrefix("the server never responded to the request"))
     #expect(silence.contains("the client gives up"))
     let (nobody, alone) = try why(cluster) { $0.failure == .noCoordinator }
     #expect(nobody.server == nil && alone.hasPrefix("no server answered the client's pings"))
@@ -92,8 +92,8 @@ import Testing
     }
     let (stale, text) = try why(loose) { $0.isStale }
     #expect(
-      text.hasPrefix("no replica that responded for R=1 had the latest write")
-        || text.hasPrefix("the first responses for R=1 were stale"))
+      text.hasPrefix("no replica in the read quorum (R=1) had the latest write")
+        || text.hasPrefix("the read quorum (R=1) was stale"))
     #expect(text.contains("stale by") && text.contains("\(stale.versionsBehind) version"))
     let (repaired, repair) = try why(loose) { $0.repairs > 0 }
     #expect(repair.contains("\(counted(Int(repaired.repairs), "stale replica")) repaired"))

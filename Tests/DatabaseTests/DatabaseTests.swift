@@ -9,7 +9,7 @@ import Testing
     for (sql, message) in [
       ("SELECT b FROM t", "no such column: b"), ("SELEC a FROM t", "near \"SELEC\": syntax error"),
       ("SELECT a FROM u", "no such table: u"), (" -- nothing", "no statement"),
-      ("SELECT a FROM t; SELECT a FROM t", "more than one statement"),
+      ("SELECT a FROM t; SELECT a FROM t", "more than one SQL statement; give one at a time"),
     ] {
       #expect { try database.run(sql) } throws: { "\($0)" == message }
     }
@@ -89,7 +89,8 @@ import Testing
     #expect {
       try bench.cost(of: "SELECT count(*) FROM post a, post b, post c")
     } throws: {
-      "\($0)" == "stopped after 100 million steps; is a join missing its condition?"
+      "\($0)"
+        == "query stopped after 100 million SQLite instructions; is a join missing its condition?"
     }
   }
 

@@ -64,7 +64,7 @@ struct BadInputTests {
       expected: ["`700`", "sigma from 0.0 to 5.0"]),
     Case(
       arguments: "predict --latency 'mix 50% 1ms else pareto 5ms 0'",
-      expected: ["`0` is not valid", "alpha from 0.5 to 1000.0"]),
+      expected: ["`0` is not a valid parameter", "alpha from 0.5 to 1000.0"]),
     Case(
       arguments: "--theme odd.yaml",
       files: [("odd.yaml", "system: base16\nname: odd\npalette:\n  base00: \"nothing\"\n")],
@@ -105,6 +105,6 @@ struct BadInputTests {
   @Test func unknownTerminalType_isRejected() {
     let outcome = Program.shell(#"env TERM=nosuchterm script -qec "$CT" /dev/null </dev/null"#)
     #expect(outcome.code == 2)
-    #expect(outcome.output.contains("TERM=nosuchterm is not in the terminal database"))
+    #expect(outcome.output.contains("TERM=nosuchterm is not in the terminfo database"))
   }
 }

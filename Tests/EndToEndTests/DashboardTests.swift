@@ -194,7 +194,7 @@ struct DashboardTests {
   @Test func lesson_fromTheMenu_startsWithItsQuestion() {
     let screen = TmuxScreen(120, 40)
     screen.start("lesson --seed 1")
-    screen.wait("Next for you")
+    screen.wait("Up next")
     screen.key("Enter")
     screen.wait("Predict first")
   }

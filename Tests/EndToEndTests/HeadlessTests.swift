@@ -84,15 +84,15 @@ struct HeadlessTests {
     #expect(text.code == 0, "\(text.errors)")
     #expect(!text.output.contains("MISSED") && !text.output.contains("objective met"))
     #expect(text.output.contains("objective NOT JUDGED: load_factor > 2 ("))
-    #expect(text.output.contains(" so far): needs 60s, but the run ended at 10s\n"))
+    #expect(text.output.contains(" so far): needs a run of 60s, but this run ended at 10s\n"))
     #expect(
       text.output.contains(
-        "planned, but not reached at 30s: set client.retry_budget 0.1: the run ended at 10s"))
+        "action planned for 30s did not run: set client.retry_budget 0.1: the run ended at 10s"))
     let json = Program.run("run retry-storm --for 10s --format json")
     #expect(json.code == 0)
     #expect(
       json.output.contains(
-        #""met": null, "not_judged": "needs 60s, but the run ended at 10s"}"#))
+        #""met": null, "not_judged": "needs a run of 60s, but this run ended at 10s"}"#))
     #expect(json.output.contains(#""reason": "not reached: the run ended at 10s"}"#))
     let sweep = Program.run("sweep retry-storm --for 10s --seeds 1-2")
     #expect(sweep.code == 0 && sweep.output.contains(#""holds": null, "#))

@@ -32,7 +32,7 @@ struct HostileFileTests {
       expected: "f:1:4: anchors (`&name`) are not supported"),
     Case(
       name: "many values", make: "{ echo 'actions:'; yes -- '- 1' | head -n 100000; } > f",
-      expected: "more than 20000 values"),
+      expected: "exceeds the limit of 20000 values"),
     Case(
       name: "long text", make: "{ printf 'name: '; head -c 9000 /dev/zero | tr '\\0' 'n'; } > f",
       expected: "f:1:7: a value exceeds the limit of 4096 bytes"),

@@ -23,16 +23,16 @@ struct HostileHistoryTests {
       expected: "1:1: is a binary file"),
     Case(
       name: "300 MB after a good line", make: "echo '\(first)' > f; truncate -s 300M f",
-      expected: "2:1: more than 1048576 bytes without the end of an operation"),
+      expected: "2:1: no complete operation within the limit of 1048576 bytes"),
     Case(
       name: "EDN of 300 MB without an end",
       make: "printf '[{:process 1 :type :invoke :f :read :value nil}\n {:process 2 \"' > f; "
         + "truncate -s 300M f",
-      expected: "2:2: more than 1048576 bytes without the end of an operation"),
+      expected: "2:2: no complete operation within the limit of 1048576 bytes"),
     Case(
       name: "300 MB of blanks",
       make: "truncate -s 300M f; tr '\\0' ' ' < f | head -c 3000000 > g; "
-        + "mv g f", expected: "1:1: more than 1048576 bytes"),
+        + "mv g f", expected: "1:1: no complete operation within the limit of 1048576 bytes"),
     Case(
       name: "deep JSON",
       make:
@@ -61,7 +61,7 @@ struct HostileHistoryTests {
         + "p = \"{\\\"process\\\": 1, \\\"f\\\": \\\"write\\\", \\\"key\\\": \\\"a\\\", "
         + "\\\"value\\\": \" i \", \\\"type\\\": \\\"\"; "
         + "print p \"invoke\\\"}\"; print p \"ok\\\"}\" } }' > f; echo '\(ended)' >> f",
-      expected: "40001:1: ok of process 1, which has no open operation"),
+      expected: "40001:1: `ok` event for process 1, which has no open operation"),
   ]
 
   /// The shell limits each run to 5s of CPU time and 400 MB of address space (the program alone
@@ -87,7 +87,7 @@ struct HostileHistoryTests {
     #expect(outcome.code == 0 && outcome.output.contains("linearizable         yes"))
     #expect(
       outcome.errors
-        == "clustertop: note: f:2:1: the file ends in the middle of this operation, which is left out\n"
+        == "clustertop: note: f:2:1: the file ends in the middle of this operation, so it is ignored\n"
     )
   }
 
@@ -118,7 +118,7 @@ struct HostileHistoryTests {
     let expected = "3 requests for 2 keys\n6\n1 operation on 1 key, from Jepsen's log\n1\n"
     #expect(outcome.output == expected + expected, "\(outcome)")
     let lines = outcome.errors.split(separator: "\n")
-    #expect(lines.count == 2 && lines.allSatisfy { $0.hasSuffix("its end is missing") }, "\(lines)")
+    #expect(lines.count == 2 && lines.allSatisfy { $0.hasSuffix("ends unexpectedly") }, "\(lines)")
   }
 
   /// A trace that repeats one key 10,000 times is accepted, but a few kilobytes that expand to over

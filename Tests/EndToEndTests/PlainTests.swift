@@ -33,8 +33,8 @@ struct PlainTests {
     #expect(output.contains("Type a number from 1 to 38."))
     #expect(
       output.suffix(3) == [
-        "Left the list.",
-        "There is no list to choose 7 from; type faults or lessons.",
+        "List closed.",
+        "There is no list to choose 7 from; type `faults` or `lessons` to open one.",
         "unknown command 'kil'; did you mean 'kill'? Type help.",
       ], "\(output.suffix(4))")
   }
@@ -45,8 +45,8 @@ struct PlainTests {
       ["1", "run 1s", "2", "partition halves", "run 20s", "lessons", ""], "lesson")
     #expect(output.contains("1: CP: the minority refuses, 0 of 2 steps done."))
     #expect(output.contains { $0.hasPrefix("Step 1 of 2. Every key has") })
-    #expect(output.contains("Type a number, or skip."))
-    #expect(output.contains("Time is stopped until you make a prediction."))
+    #expect(output.contains("Type the number of your choice, or type 'skip'."))
+    #expect(output.contains("The simulation is paused until you make a prediction."))
     #expect(output.contains("Still to do: east and west are partitioned."))
     #expect(output.contains { $0.hasPrefix("Right: ") || $0.hasPrefix("Close: ") })
     #expect(output.contains { $0.hasPrefix("Step 2 of 2. ") })

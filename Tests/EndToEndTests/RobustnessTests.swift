@@ -76,7 +76,7 @@ struct RobustnessTests {
       """#)
     let all = outcome.output + outcome.errors
     #expect(!all.unicodeScalars.contains { $0 == "\u{1b}" || $0 == "\u{9b}" }, "\(outcome)")
-    #expect(outcome.errors.contains("t:1:1: has control characters"), "\(outcome.errors)")
+    #expect(outcome.errors.contains("t:1:1: this line has control characters"), "\(outcome.errors)")
     #expect(!outcome.output.contains("OWN SWEEP"))
   }
 

@@ -20,7 +20,8 @@ struct ToolTests {
     let bad = #"{ seq 1 50000; printf 'a\303\251\377b\n'; } > f; "#
     let long = "{ seq 1 50000; head -c 70000 /dev/zero | tr '\\0' x; } > f; "
     for (made, says) in [
-      (bad, ":50001:3: the byte 0xFF is not UTF-8 text"), (long, ":50001:1: a line of more than"),
+      (bad, ":50001:3: the byte 0xFF is not UTF-8 text"),
+      (long, ":50001:1: the line is longer than"),
     ] {
       for (input, name) in [
         ("f", "f"), ("- < f", "standard input"), ("- < <(cat f)", "standard input"),
@@ -44,7 +45,8 @@ struct ToolTests {
     #expect(piped.output == "99999\n", "nothing of what was kept is left: \(piped.output)")
     let nowhere = Program.shell(#"seq 1 9 | TMPDIR=/nowhere "$CT" ring --nodes a --keys -"#)
     #expect(
-      nowhere.code == 2 && nowhere.errors.contains("standard input: can't be stored in /nowhere"))
+      nowhere.code == 2
+        && nowhere.errors.contains("standard input: can't write a temporary copy to /nowhere"))
   }
 
   @Test func ring_showsDifferentKeysDifferently() {
@@ -72,7 +74,7 @@ struct ToolTests {
       #"printf '\357\273\277a\r\nb\r\na\r\n' | "$CT" cache --policy lru --size 9 --bits -"#)
     #expect(keys.output == "MMH\n" && keys.code == 0, "\(keys.errors)")
     let wide = Program.shell(#"printf '\377\376a\0\n\0' | "$CT" cache --policy lru --size 9 -"#)
-    #expect(wide.errors.hasSuffix("standard input:1:1: is text in UTF-16; save it as UTF-8\n"))
+    #expect(wide.errors.hasSuffix("standard input:1:1: is encoded as UTF-16; save it as UTF-8\n"))
     let schedule = Program.shell(
       #"printf '\357\273\277rows 1=10\r\nT1 read 1\r\n' | "$CT" isolation --format json -"#)
     #expect(schedule.output.contains(#""read": {"1": 10}"#), "\(schedule.errors)")
@@ -165,7 +167,8 @@ struct ToolTests {
     let found = Program.shell(make + #""$CT" cache --size 10 --policy lru --format json t"#)
     #expect(found.output.contains(#""hits": 3, "misses": 3"#), "\(found.output)\(found.errors)")
     let asked = Program.shell(make + #"sed s/key/item/ t > u; "$CT" cache u"#)
-    #expect(asked.errors.contains("u: has 4 columns (time, op, item, size); which one is the key?"))
+    #expect(
+      asked.errors.contains("u: has 4 columns (time, op, item, size); specify the key column"))
     let named = Program.shell(
       make
         + #"sed s/key/item/ t | "$CT" ring --nodes a --column item --keys - --format json | head -n 1"#
@@ -211,7 +214,7 @@ struct ToolTests {
   @Test func invalidArguments_areRejectedInOneLine() {
     for (arguments, says) in [
       ("ring", "--nodes is missing"), ("ring --nodes a,b,a", "a is given twice"),
-      ("ring --nodes ''", "without a name"), ("ring --nodes a=0", "from 1 to 1000000"),
+      ("ring --nodes ''", "has no name"), ("ring --nodes a=0", "from 1 to 1000000"),
       ("ring --nodes a=65", "from 1 to 64"), ("ring --nodes a --scheme rign", "'ring'"),
       ("ring --nodes a --keys gone.txt", "gone.txt: can't be read: No such file"),
       ("ring --nodes a --keys .", "is a folder"),
@@ -220,7 +223,8 @@ struct ToolTests {
       ("ring --nodes a,b --leave a,b", "no node would be left"),
       ("ring --nodes a,b --join b", "--join: node b is given twice"),
       ("ring --nodes a --scheme jump --bound 2 --keys -", "--scheme ring"),
-      ("ring --nodes a --bound 2", "--keys FILE"), ("ring --nodes 'a b'", "is not a name"),
+      ("ring --nodes a --bound 2", "--keys FILE"),
+      ("ring --nodes 'a b'", "is not a valid node name"),
       ("cache --size 3", "TRACE is missing"),
       ("cache --size 1,x -", "'x' is not a whole number"), ("cache --size 3 gone", "No such file"),
       ("cache --size 3 --policy lfo -", "did you mean"),
@@ -235,6 +239,7 @@ struct ToolTests {
     }
     let long = Program.shell(
       #"head -c 70000 /dev/zero | tr '\0' x | "$CT" ring --nodes a --keys -"#)
-    #expect(long.code == 2 && long.errors.contains("standard input:1:1: a line of more than 65536"))
+    #expect(
+      long.code == 2 && long.errors.contains("standard input:1:1: the line is longer than 65536"))
   }
 }

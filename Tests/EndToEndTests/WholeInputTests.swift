@@ -29,7 +29,7 @@ struct WholeInputTests {
         let outcome = Program.shell(
           Self.halves + "(\(tool) -c h1; \(rest)) > h; \"$CT\" \(command) h")
         #expect(outcome.code == 2 && outcome.output.isEmpty, "\(outcome)")
-        #expect(outcome.errors.contains("with \(tool), but other data follows"), "\(outcome)")
+        #expect(outcome.errors.contains("\(tool) data followed by other data"), "\(outcome)")
       }
     }
   }
@@ -79,7 +79,7 @@ struct WholeInputTests {
       END
       """)
     #expect(outcome.code == 0)
-    #expect(outcome.errors.contains(":2:1: the keys are written both as numbers and as strings"))
+    #expect(outcome.errors.contains(":2:1: the keys mix numbers and strings"))
   }
 
   @Test(arguments: [
@@ -116,7 +116,7 @@ struct WholeInputTests {
       echo 'workload: {trace: t.csv}' > s.yaml
       "$CT" cache t.csv --size 1 && "$CT" run s.yaml --for 10ms
       """)
-    let note = "clustertop: note: t.csv: left out 2 lines without a key, starting with line 1102\n"
+    let note = "clustertop: note: t.csv: skipped 2 lines without a key, starting with line 1102\n"
     #expect(outcome.code == 0 && outcome.errors == note + note, "\(outcome.errors)")
   }
 

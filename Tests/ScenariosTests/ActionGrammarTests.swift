@@ -134,7 +134,7 @@ import Testing
       ("kil n3", "1: unknown action 'kil'; did you mean 'kill'?"),
       ("kill", "5: the name of a host is missing; write: kill HOST"),
       ("kill n33", "6: unknown host 'n33'; known: n1, n2, n3, c-east, c-west"),
-      ("kill n3 now", "9: 'now' is one word too many; write: kill HOST"),
+      ("kill n3 now", "9: unexpected argument 'now'; write: kill HOST"),
       ("  kill n33", "8: unknown host 'n33'; known: n1, n2, n3, c-east, c-west"),
       ("gray c-east", "6: unknown node 'c-east'; known: n1, n2, n3"),
       ("partition halfs", "11: unknown partition 'halfs'; did you mean 'halves'?"),
@@ -146,15 +146,15 @@ import Testing
       ),
       (
         "heal it",
-        "6: 'it' is not the number of a fault, from 1; without a number, all links are healed"
+        "6: 'it' is not a fault number (1 or higher); omit the number to heal all links"
       ),
-      ("slow n3 x1", "9: 'x1' is not a factor from x2 to x1000"),
-      ("lossy n3 120%", "10: '120%' is not a share from 0% to 100%"),
+      ("slow n3 x1", "9: 'x1' is not a slowdown factor from x2 to x1000"),
+      ("lossy n3 120%", "10: '120%' is not a percentage from 0% to 100%"),
       ("burst x5 10", "10: '10' is not a duration up to 3600s, such as 10s or 500ms"),
-      ("burst xinf", "7: 'xinf' is not a factor from x0.01 to x1000"),
+      ("burst xinf", "7: 'xinf' is not a traffic multiplier from x0.01 to x1000"),
       ("cold-cache wset", "12: unknown location 'wset'; did you mean 'west'?"),
       ("join n3", "6: there is already a node 'n3'; choose another name"),
-      ("transfer n3 group 0", "19: '0' is not the number of a group from 1 to 64"),
+      ("transfer n3 group 0", "19: '0' is not a replica group number from 1 to 64"),
       ("join n9 weight 99", "16: '99' is not a weight from 1 to 64"),
       (
         "join 9n",
@@ -165,18 +165,18 @@ import Testing
       ("set storage.r", "14: storage.r needs a value: 1 to 16"),
       (
         "set storage.r 99",
-        "15: storage.r: '99' is not valid; expected 1 to 16, or a level such as quorum"
+        "15: storage.r: '99' is not valid; expected 1 to 16, or a consistency level such as quorum"
       ),
       (
         "set storage.r=99",
-        "15: storage.r: '99' is not valid; expected 1 to 16, or a level such as quorum"
+        "15: storage.r: '99' is not valid; expected 1 to 16, or a consistency level such as quorum"
       ),
       (
         "set ring.vnodes 3",
         "5: ring.vnodes can't be changed while the cluster runs; set it in the scenario or with --set"
       ),
       ("read", "5: a key is missing; write: read KEY [via NODE]"),
-      ("read k at n1", "8: 'at' is one word too many; write: read KEY [via NODE]"),
+      ("read k at n1", "8: unexpected argument 'at'; write: read KEY [via NODE]"),
       (
         "kill \u{1b}[2J",
         "6: '␛[2J' is not a valid name for a host; a name has 1 to 24 letters, digits, '-', '_' or "
@@ -186,7 +186,8 @@ import Testing
     for (text, expected) in cases { #expect(errorMessage(text) == expected) }
     #expect(errorMessage("").hasPrefix("1: an action is missing; write: kill, freeze, slow"))
     #expect(
-      errorMessage(String(repeating: "k", count: 600)) == "1: an action is at most 512 bytes long")
+      errorMessage(String(repeating: "k", count: 600))
+        == "1: an action must be at most 512 bytes long")
   }
 
   @Test func completions_goThroughTheWordsInOrder() {

@@ -176,17 +176,17 @@ import Testing
       ("availability(wset) < 1%", "14: unknown location 'wset'; did you mean 'west'?"),
       ("availability(west, now) < 1%", "20: unknown window 'now'; known: run, phase, recent, step"),
       ("availability(west < 1%", "19: '<' is not ')'"),
-      ("availability < 120%", "16: '120%' is not a share from 0% to 100%"),
+      ("availability < 120%", "16: '120%' is not a percentage from 0% to 100%"),
       ("p99 < 50", "7: '50' is not a duration such as 50ms or 3s"),
       ("stale_reads > many", "15: 'many' is not a whole number, 0 or more"),
       ("stale_reads(west, recent) > 0", "1: write stale_reads[(LOCATION[, run|phase|step])]"),
       ("hints(west) = 0", "1: write hints[(step)]"),
       ("reachable(n1) = true", "1: write reachable(HOST, HOST)"),
       ("reachable(n1, n7)", "15: unknown host 'n7'; known: n1, n2, n3, c-east, c-west"),
-      ("not hints = 0", "5: 'not' applies only to a yes-or-no metric"),
+      ("not hints = 0", "5: 'not' applies only to a Boolean metric"),
       (
         "hints = 0 und faults = 0",
-        "11: 'und' can't follow a clause; expected and, or, for 3s, or the end"
+        "11: 'und' can't follow a clause; expected 'and', 'or', 'for DURATION' or the end of the condition"
       ),
       ("hints = 0 and", "14: expected a metric, such as availability(west)"),
       ("hints = 0 for", "14: expected a duration after 'for', such as 3s"),

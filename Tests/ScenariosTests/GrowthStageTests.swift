@@ -115,7 +115,8 @@ import Testing
     let text = Self.text(budget: budget, extra: "instead: {biggest: [{resize: web xlarge}]}")
     let scenario = try Scenario.read(Array(text.utf8), file: "l.yaml")
     let proof = try #require(try LessonProof(scenario, seeds: [1]))
-    #expect(proof.problems == (holds ? [] : ["step 1, seed 1: 'biggest' reaches the goal, too"]))
+    #expect(
+      proof.problems == (holds ? [] : ["step 1, seed 1: 'biggest' reaches the goal but must not"]))
   }
 
   @Test(arguments: [

@@ -70,7 +70,7 @@ import Testing
     ("actions: [{at: 1s, kill: n1, n2}]", "`kill: [n1, n2]`"),
     ("actions: [{at: 1s, kill: n3 n4}]", "`kill: [n3, n4]`"),
     ("actions: [{at: 1s, kill: n12}]", "known: n1, n2"),
-    ("actions: [{at: 1s, partition: [[n1], [n2]]}]", "each node is on one of them"),
+    ("actions: [{at: 1s, partition: [[n1], [n2]]}]", "include every node once"),
     ("actions: [{at: 1s, split: [n1, n2]}]", "must be a single value"),
     ("actions: [{at: 1s, kill: leader}]", "a leaderless cluster has no leader"),
     ("storage: {engine: raft}\nactions: [{at: 1s, kill: leader}]", "put `shards: 1` in `storage`"),
@@ -91,7 +91,7 @@ import Testing
     ("replication_factor: 3\nstorage: {n: 2}", "duplicates `n` on line 2"),
     ("storage: {r: one, read_level: all}", "duplicates"),
     ("path: {web.servers: 2, web: {servers: 3}}", "duplicates `web.servers`"),
-    ("<<: 3", "`<<` merges a mapping"),
+    ("<<: 3", "`<<` needs a mapping"),
   ])
   func wrongGuess_isToldWhatToWrite(_ guess: String, _ advice: String) {
     #expect(errorMessage(guess).contains(advice), "\(errorMessage(guess))")
@@ -154,7 +154,7 @@ import Testing
     #expect(lines.first?.hasPrefix("objective met") == true)
     #expect(
       lines.dropFirst() == [
-        "WARNING: the cluster refused 1 planned action (restart n1 at 1s: n1 is not killed)",
+        "WARNING: the cluster refused 1 planned action (restart n1 at 1s: n1 is not dead)",
         "WARNING: the run ends at 2s, before 2 planned actions (kill n1 at 90s, …); write "
           + "`for: 115s` or more",
       ])

@@ -39,8 +39,8 @@ import Testing
     #expect(try Self.keys(nameless, "0").first == "0,get,A,8371")
     #expect(try Self.keys("key,n\n\"a,b\",1\n\"say \"\"x\"\"\",2\n") == ["a,b", "say \"x\""])
     for (text, column, expectedMessage) in [
-      (renamed, nil, "has 4 columns (time, op, item, size); which one is the key?"),
-      (nameless, nil, "has 4 columns; which one is the key?"),
+      (renamed, nil, "has 4 columns (time, op, item, size); specify the key column"),
+      (nameless, nil, "has 4 columns; specify the key column"),
       (Self.trace, "kye", "has no column `kye`"), (nameless, "5", "has no column `5`"),
       ("a\nb\n", "key", "has no columns"),
     ] as [(String, String?, String)] {

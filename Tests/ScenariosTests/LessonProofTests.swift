@@ -70,6 +70,6 @@ import Testing
 
       """)
     #expect(
-      problems.map { $0.contains("maxing out everything wins, too") } == (isFound ? [true] : []))
+      problems.map { $0.contains("the largest design also passes") } == (isFound ? [true] : []))
   }
 }

@@ -194,7 +194,8 @@ import Testing
     let easy = try scenario(
       Self.twoSteps.split(separator: "tolerance: 0").joined(separator: "tolerance: 9"))
     #expect(
-      try LessonProof(easy, seeds: [1])?.warnings.contains("step 1: every prediction is correct")
+      try LessonProof(easy, seeds: [1])?.warnings.contains(
+        "step 1: every slider value counts as correct")
         == true)
     #expect(good.measures.map { $0.map(\.values) } == [[[2, 2], [1, 1]], []])
 
@@ -208,12 +209,12 @@ import Testing
       return proof.problems.joined(separator: "\n")
     }
     #expect(
-      try problem("nodes.up < 3", "nodes.up > 0").contains("'nothing done' reaches the goal, too"))
-    #expect(try problem("slow: n1 x10", "kill: n2").contains("'a slow one' reaches the goal, too"))
+      try problem("nodes.up < 3", "nodes.up > 0").contains("'nothing done' reaches the goal but"))
+    #expect(try problem("slow: n1 x10", "kill: n2").contains("'a slow one' reaches the goal but"))
     #expect(
       try problem("nodes.up = 2 and", "faults = 9 and")
         == "step 2, seed 1: the intended actions don't reach the goal: one is dead")
-    #expect(try problem("faults(step) = 0", "faults(step) < 9").contains("2 choices are true"))
+    #expect(try problem("faults(step) = 0", "faults(step) < 9").contains("2 correct choices"))
   }
 
   /// A step without a prediction accepts any approach, so only its goals can rule out a wrong

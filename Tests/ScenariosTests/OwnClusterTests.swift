@@ -79,7 +79,7 @@ import Testing
     }
     #expect(errorMessage { try $0.apply(product: "casandra") }.contains("did you mean 'cassandra'"))
     #expect(errorMessage { try $0.apply(nodes: "many") }.contains("frankfurt=3,paris=3"))
-    #expect(errorMessage { try $0.apply(nodes: "a=0") }.contains("needs a node"))
+    #expect(errorMessage { try $0.apply(nodes: "a=0") }.contains("needs at least one node"))
     #expect(errorMessage { try $0.apply(replicas: "9") }.contains("9 replicas need 9 nodes"))
     #expect(errorMessage { try $0.apply(replicas: "londn=1") }.contains("'london'"))
     #expect(errorMessage { try $0.apply(read: "most") }.contains("quorum"))

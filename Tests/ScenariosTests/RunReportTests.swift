@@ -137,14 +137,14 @@ import Testing
     var run = try ScenarioRun(scenario)
     run.finish()
     let text = RunReport.text(run, build: "test")
-    #expect(text.contains("\nplanned, but refused at 2s: restart n1: n1 is not killed\n"))
+    #expect(text.contains("\nplanned action refused at 2s: restart n1: n1 is not dead\n"))
     #expect(
       text.contains(
-        "\nplanned, but refused at 3s: move-shard 1 group 2: storage.engine leaderless has"))
+        "\nplanned action refused at 3s: move-shard 1 group 2: a leaderless cluster has"))
     let json = RunReport.json(run, build: "test")
     #expect(
       json.contains(
-        #""actions_not_done": [{"at": 2, "action": "restart n1", "reason": "n1 is not killed"}, "#))
+        #""actions_not_done": [{"at": 2, "action": "restart n1", "reason": "n1 is not dead"}, "#))
     #expect(
       RunReport.json(try self.run("default", seed: 1), build: "test").contains(
         #""actions_not_done": [], "#))
@@ -196,7 +196,9 @@ import Testing
     brief.objectives = [scenario.objectives[3]]
     var briefRun = try ScenarioRun(brief)
     briefRun.finish()
-    #expect(briefRun.objectives.map(\.notCheckedReason) == ["needs 5s, but the run ended at 4s"])
+    #expect(
+      briefRun.objectives.map(\.notCheckedReason) == ["needs a run of 5s, but this run ended at 4s"]
+    )
     var shorter = try ScenarioRun(scenario, for: .seconds(5))
     shorter.finish()
     #expect(shorter.notReached.map(\.action.text) == ["restart n1"])

@@ -51,7 +51,8 @@ import Testing
         == "s.yaml:1:47: zone 'a' is named twice")
     #expect(
       errorMessage("cluster: {nodes: [{name: a, location: e}], zones: {e: [a]}}")
-        == "s.yaml:1:51: `zones` needs counts of nodes; in a list, each node has its own `zone`")
+        == "s.yaml:1:51: `zones` can't be used when `nodes` is a list; set `zone` on each node instead"
+    )
   }
 
   /// `step` is also a window in conditions, but remains a valid location name.
@@ -146,7 +147,7 @@ import Testing
       ),
       (
         "storage:\n  r:   99",
-        "s.yaml:2:8: storage.r: '99' is not valid; expected 1 to 16, or a level such as quorum"
+        "s.yaml:2:8: storage.r: '99' is not valid; expected 1 to 16, or a consistency level such as quorum"
       ),
       ("storage: {r: [1]}", "s.yaml:1:14: storage.r must be a single value, not a list"),
       (
@@ -160,7 +161,7 @@ import Testing
       ),
       (
         "cluster: {}",
-        "s.yaml:1:10: the field `nodes` is missing here: how many nodes are in each location, such as `nodes: {east: 3}`"
+        "s.yaml:1:10: the required field `nodes` is missing: how many nodes are in each location, such as `nodes: {east: 3}`"
       ),
       (
         "cluster: {nodes: a}",
@@ -186,7 +187,7 @@ import Testing
       ),
       (
         "cluster: {locations: [phase], nodes: {phase: 1}}",
-        "s.yaml:1:23: 'phase' is reserved for conditions; give the location another name"
+        "s.yaml:1:23: 'phase' is a reserved word in conditions; rename the location"
       ),
       (
         "cluster:\n  nodes:\n    - {name: a, location: x}\n    - {name: a, location: x}",
@@ -194,7 +195,7 @@ import Testing
       ),
       (
         "cluster:\n  nodes:\n    - {name: a}",
-        "s.yaml:3:7: the field `location` is missing here: the node's data center"
+        "s.yaml:3:7: the required field `location` is missing: the node's data center"
       ),
       (
         "actions: {at: 1s}",
@@ -203,7 +204,7 @@ import Testing
       ),
       (
         "actions:\n  - {kill: n1}",
-        "s.yaml:2:5: the field `at` is missing here: when it happens, such as `at: 20s`"
+        "s.yaml:2:5: the required field `at` is missing: when the action runs, such as `at: 20s`"
       ),
       ("actions:\n  - {at: 1s}", "s.yaml:2:5: an action must say what to do, such as `kill: n3`"),
       (
@@ -222,10 +223,13 @@ import Testing
         "actions:\n  - {at: 1s, kill: }",
         "s.yaml:2:20: the name of a host is missing; write: kill HOST"
       ),
-      ("actions:\n  - {at: 1s, slow: n1 y7}", "s.yaml:2:23: 'y7' is not a factor from x2 to x1000"),
+      (
+        "actions:\n  - {at: 1s, slow: n1 y7}",
+        "s.yaml:2:23: 'y7' is not a slowdown factor from x2 to x1000"
+      ),
       (
         "actions:\n  - {at: 1s, do: \"slow n1 y7\"}",
-        "s.yaml:2:27: 'y7' is not a factor from x2 to x1000"
+        "s.yaml:2:27: 'y7' is not a slowdown factor from x2 to x1000"
       ),
       (
         "actions:\n  - {at: 9s, kill: n9}\n  - {at: 10s, join: n9}",
@@ -233,11 +237,11 @@ import Testing
       ),
       (
         "objectives:\n  - stale_reads > 0 fro 3s",
-        "s.yaml:2:21: 'fro' can't follow a clause; expected and, or, for 3s, or the end"
+        "s.yaml:2:21: 'fro' can't follow a clause; expected 'and', 'or', 'for DURATION' or the end of the condition"
       ),
       (
         "lesson: {title: t}",
-        "s.yaml:1:9: the field `topic` is missing here: the heading under which the menu lists it"
+        "s.yaml:1:9: the required field `topic` is missing: the lesson's section heading in the menu"
       ),
     ]
     for (text, expected) in cases { #expect(errorMessage(text) == expected) }
@@ -264,7 +268,7 @@ import Testing
       ),
       (
         "storage.r=99",
-        "--set storage.r=99: storage.r: '99' is not valid; expected 1 to 16, or a level such as quorum"
+        "--set storage.r=99: storage.r: '99' is not valid; expected 1 to 16, or a consistency level such as quorum"
       ),
       ("storage.r", "--set storage.r: write --set PATH=VALUE, as in storage.r=1"),
     ] {

@@ -97,15 +97,16 @@ import Testing
     #expect(errorMessage(shards) == "merged")
     #expect(errorMessage([shards[0], shards[2]]) == "merge: missing shards: 2/3")
     #expect(errorMessage([shards[0], shards[0]]).contains("f1:5:1: repeats shard 1/3 from f0"))
-    #expect(errorMessage([shards[0], other]).contains("belongs to a different sweep from f0"))
+    #expect(errorMessage([shards[0], other]).contains("is from a different sweep than f0"))
     let later = shards[1].replacing("\"build\": \"test\"", with: "\"build\": \"newer\"")
-    #expect(errorMessage([shards[0], later]).contains("was made by build \"newer\", and f0 by"))
+    #expect(errorMessage([shards[0], later]).contains("from build \"newer\", but f0 is from"))
     #expect(errorMessage(shards.map { $0.replacing("\n", with: "\r\n") }) == "merged")
     #expect(errorMessage([lines.dropLast().joined(separator: "\n")]).contains("is truncated"))
-    #expect(errorMessage([lines.dropFirst().joined(separator: "\n")]).contains("f0:1:1: run 1 "))
-    #expect(errorMessage(["{\"run\": "]).contains("f0:1:9: is not a line of a sweep"))
+    #expect(
+      errorMessage([lines.dropFirst().joined(separator: "\n")]).contains("f0:1:1: expected run 1 "))
+    #expect(errorMessage(["{\"run\": "]).contains("f0:1:9: invalid JSON in sweep output"))
     #expect(errorMessage([""]).contains("is empty"))
-    #expect(errorMessage([try Self.text(plan)]).contains("is not the last line of a shard"))
+    #expect(errorMessage([try Self.text(plan)]).contains("not a sweep shard"))
   }
 
   @Test func plan_badValues_areRefusedWithTheOption() {

@@ -66,14 +66,14 @@ import Testing
       } catch { return error.description }
     }
     #expect(errorMessage("a\nb\n") == "read")
-    #expect(errorMessage("a\n\u{1b}[2J\n").hasPrefix("t.keys:2:1: is not a key"))
+    #expect(errorMessage("a\n\u{1b}[2J\n").hasPrefix("t.keys:2:1: invalid key"))
     #expect(errorMessage("") == "t.keys: is empty; expected one key per line")
     #expect(
       errorMessage("a", "trace: gone") == "s.yaml:1:19: FOLDER/gone: there is no such file")
     #expect(errorMessage("a", "trace: t.keys, trace_end: no").contains("unknown trace_end 'no'"))
     #expect(errorMessage("a", "trace_end: stop").contains("needs a `trace`"))
     #expect(
-      errorMessage("a", "trace: t.keys, keys: 5").hasPrefix("s.yaml:1:27: the trace sets the keys"))
+      errorMessage("a", "trace: t.keys, keys: 5").hasPrefix("s.yaml:1:27: `keys` can't be used"))
     #expect(errorMessage("a", "trase: t.keys").contains("did you mean 'trace'?"))
   }
 }

@@ -54,32 +54,32 @@ import Testing
   @Test func malformedText_isReportedWithItsPosition() {
     let deep = String(repeating: "[", count: 33)
     let cases: [(String, String)] = [
-      ("", "f.yaml:1:1: is empty; expected fields such as `name: …`"),
-      ("# only a comment\n", "f.yaml:1:1: is empty; expected fields such as `name: …`"),
+      ("", "f.yaml:1:1: the file is empty; expected fields such as `name: …`"),
+      ("# only a comment\n", "f.yaml:1:1: the file is empty; expected fields such as `name: …`"),
       (
         "a: 1\n\n  a\u{1}: 2",
         "f.yaml:3:4: the control character U+0001 is not allowed in a YAML file"
       ),
-      ("a: 1\nb: 2\na: 3\n", "f.yaml:3:1: `a` is given twice; first in line 1"),
+      ("a: 1\nb: 2\na: 3\n", "f.yaml:3:1: `a` is given twice; it first appears on line 1"),
       (
         "a: &x 1\nb: *x\n",
         "f.yaml:1:4: anchors (`&name`) are not supported; write the value where it is used"
       ),
       ("a: 1\nb: *x\n", "f.yaml:2:4: aliases (`*name`) are not supported; write the value out"),
       ("a: !!int 1\n", "f.yaml:1:4: tags (`!name`) are not supported; leave the tag out"),
-      ("a: 1\n---\nb: 2\n", "f.yaml:3:1: a second document starts here; a file can have only one"),
+      ("a: 1\n---\nb: 2\n", "f.yaml:3:1: a second YAML document starts here; only one is allowed"),
       ("a:\n  \(deep)\n", "f.yaml:2:34: nesting exceeds the limit of 32 levels"),
       ("[a]: 1\n", "f.yaml:1:1: the name of a field must be a single word"),
       (
         "a: b: c\n",
         "f.yaml:1:5: invalid YAML: mapping values are not allowed in this context"
-          + "; put quotes around a text that contains `: `, and check the indentation"
+          + "; put quotes around text that contains `: `, and check the indentation"
       ),
       (
         "a:\n\tb: 1\n",
         "f.yaml:2:1: invalid YAML: found character that cannot start any token "
           + "(while scanning for the next token); indent with spaces, not tabs, and put quotes "
-          + "around a text that starts with a special character"
+          + "around text that starts with a special character"
       ),
       (
         "a: [1, 2\n",
@@ -126,9 +126,9 @@ import Testing
   @Test func largeInput_endsAtItsBound() {
     #expect(
       errorMessage(bytes: [UInt8](repeating: 0x20, count: (1 << 20) + 1))
-        == "f.yaml: is larger than 1 MiB, the limit for such a file")
+        == "f.yaml: the file exceeds the size limit of 1 MiB")
     let list = "[" + String(repeating: "a,", count: 20_001) + "]"
-    #expect(errorMessage(list).hasSuffix("more than 20000 values, the limit for such a file"))
+    #expect(errorMessage(list).hasSuffix("the file exceeds the limit of 20000 values"))
     // Shapes that are known to be slow in careless parsers, at the size limit.
     for piece in [
       "[", "{", "- ", "? ", "a: ", "{a: ", "'", "\"\\", "\n ", "&a ", "*a ", "!", "%", "|", "#\n",

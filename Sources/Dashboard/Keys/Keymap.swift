@@ -155,7 +155,7 @@ public enum Keymap {
       [character("x")], .show(.faults), word: "faults", "Show all faults and changes."),
     KeyBinding(
       [character("I")], .show(.improve), word: "improve",
-      "Measure which change would help most, with its capacity, price and drawback."),
+      "Measure which change would help most, with its capacity, price and catch."),
     KeyBinding(
       [character("u")], .undo, word: "undo", "Undo the last fault or change."),
     KeyBinding(

@@ -76,7 +76,8 @@ public struct VariantTable {
   private static let path = [
     RowDefinition(label: "web: no response", path: ["path", "unanswered"]),
     RowDefinition(label: "web: rejected", path: ["path", "refused"]),
-    RowDefinition(label: "web: queue wait", path: ["path", "wait_ms", "mean"], unit: .milliseconds),
+    RowDefinition(
+      label: "web: queue wait", path: ["path", "wait_ms", "mean"], unit: .milliseconds),
   ]
 
   /// The maximum number of phases (periods between faults or setting changes) for which the text

@@ -202,15 +202,17 @@ struct DatabaseScalingTests {
   @Test func impossibleChanges_sayWhatToDo() throws {
     var single = try cluster()
     #expect(refusal(&single, .remove(host: "n1")).contains("`add replica` first"))
-    #expect(refusal(&single, .remove(host: "replica")) == "there is no replica to remove")
-    #expect(refusal(&single, .remove(host: "shard")) == "the last shard can't be removed")
+    #expect(
+      refusal(&single, .remove(host: "replica"))
+        == "can't remove a replica: each shard has only one left")
+    #expect(refusal(&single, .remove(host: "shard")) == "the only remaining shard can't be removed")
     #expect(refusal(&single, .add(.replica, count: 16)).contains("at most 16"))
     #expect(single.storageNodes.count == 1 && !single.isChanging)
     var multi = try cluster([("storage.engine", "multi-primary")])
-    #expect(refusal(&multi, .add(.shard)).contains("set storage.shards before the start"))
+    #expect(refusal(&multi, .add(.shard)).contains("set storage.shards before the run starts"))
     var pair = try cluster(east: 2, [("storage.n", "2")])
     try pair.inject(.kill(host: "n2"))
-    #expect(refusal(&pair, .remove(host: "n1")).contains("n2 is down; recover it first"))
+    #expect(refusal(&pair, .remove(host: "n1")).contains("n2 is down; recover that node first"))
   }
 
   /// 30 writes a second of 20ms each keep 0.6 of a worker busy.

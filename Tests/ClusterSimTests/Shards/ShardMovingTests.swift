@@ -169,10 +169,11 @@ struct ShardMovingTests {
     }
     #expect(
       try refusal(.splitShard(shard: nil)) { $0.storage.engine = .leaderless }
-        == "storage.engine leaderless has no shards; use join, decommission or split"
+        == "a leaderless cluster has no shards; use `join`, `decommission` or `split` instead"
     )
     #expect(
-      try refusal(.moveShard(shard: 9, group: 2)) { _ in } == "the shard must be from 1 to 4")
+      try refusal(.moveShard(shard: 9, group: 2)) { _ in }
+        == "the shard number must be from 1 to 4")
     #expect(
       try refusal(.moveShard(shard: 2, group: 2)) { _ in } == "the shard is already in that group")
     #expect(try refusal(.splitShard(shard: 1)) { $0.storage.engine = .multiPrimary } == "done")
