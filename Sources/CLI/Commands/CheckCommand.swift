@@ -14,10 +14,10 @@ extension Option {
     "initial value of every key, or `any` if the initial values are unknown (default nil)")
   static let failedCas = Option(
     "failed-cas", choices: CheckOptions.FailedCas.allCases.map(\.rawValue),
-    "ignore a failed compare-and-set (`drop`, the default) or count it as a mismatch (`observed`)")
+    "ignore a failed cas, as Knossos does (`drop`, the default), or count it as a mismatch")
   static let nilRead = Option(
     "nil-read", choices: CheckOptions.NilRead.allCases.map(\.rawValue),
-    "whether a read of nil matches only nil (`value`, the default) or every value (`any`)")
+    "a read of nil matches only nil (`value`, the default), or anything, as in Knossos (`any`)")
   static let limit = Option(
     "limit", value: "STATES",
     "maximum states to search per key before giving up (default \(CheckOptions().limit))")

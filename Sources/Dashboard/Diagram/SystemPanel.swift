@@ -80,8 +80,8 @@ enum SystemPanel: Panel {
   /// Returns alternative wordings of the note in the title row. The note says what `A` would add
   /// and gives a legend.
   private static func notes(_ scene: Scene) -> [Phrase] {
-    guard scene.state.focus == id else { return [.soft("bars: utilization")] }
-    let legends = ["bars: utilization; dotted: not added", "dotted: not added yet"].map(
+    guard scene.state.focus == id else { return [.soft("bars: how busy")] }
+    let legends = ["bars: how busy; dotted: not there yet", "dotted: not there yet"].map(
       Phrase.soft)
     let box = scene.diagramOutline.resolve(scene.state.diagram).box
     var offer: Phrase = .key("(") + " " + .key(")") + " less or more traffic"
