@@ -74,7 +74,8 @@ public struct Canvas {
       store(gx, gy, Cell(shown, style))
       store(gx + 1, gy, .filler(style))
     } else {
-      // Half of the character is clipped, so draw a space to keep the text aligned.
+      // Only half of this wide character is visible, so draw a space instead to keep the text
+      // aligned.
       if gx >= visible.x && gx < visible.maxX { store(gx, gy, Cell(" ", style)) }
       if gx + 1 >= visible.x && gx + 1 < visible.maxX { store(gx + 1, gy, Cell(" ", style)) }
     }

@@ -1,7 +1,7 @@
 /// One character cell of the screen, stored in eight bytes. A wide character takes two cells, the
 /// second of which is a filler. Every scalar in a grid is printable or a filler.
 public struct Cell: Equatable, Hashable, Sendable {
-  /// The scalar's value; 0 marks the right half of a wide character.
+  /// The Unicode code point of the cell's character. 0 marks the right half of a wide character.
   public var code: UInt32
   public var style: Style
 
@@ -15,7 +15,8 @@ public struct Cell: Equatable, Hashable, Sendable {
     self.style = style
   }
 
-  /// Compares both fields as one number. This must be fast, because every frame compares all cells.
+  /// Compares two cells as 64-bit integers. This must be fast, because every frame compares all
+  /// cells.
   public static func == (lhs: Cell, rhs: Cell) -> Bool {
     unsafeBitCast(lhs, to: UInt64.self) == unsafeBitCast(rhs, to: UInt64.self)
   }

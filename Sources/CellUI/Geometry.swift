@@ -20,7 +20,8 @@ public struct Size: Equatable, Hashable, Sendable {
   }
 }
 
-/// Columns `x ..< x + width` and rows `y ..< y + height`. The size is never negative.
+/// A rectangle that covers columns `x ..< x + width` and rows `y ..< y + height`. Its size is never
+/// negative.
 public struct Rect: Equatable, Hashable, Sendable {
   public var x: Int
   public var y: Int

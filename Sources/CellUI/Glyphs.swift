@@ -5,7 +5,7 @@ import Formatting
 public enum Glyphs: String, CaseIterable, Sendable {
   case braille, block, ascii
 
-  /// True if only seven-bit characters may be sent.
+  /// Whether output to the terminal is limited to 7-bit ASCII.
   public var isASCII: Bool { self == .ascii }
 
   private func pick(_ unicode: Unicode.Scalar, _ ascii: Unicode.Scalar) -> Unicode.Scalar {
@@ -65,14 +65,15 @@ public enum Glyphs: String, CaseIterable, Sendable {
     return n == 0 ? " " : Unicode.Scalar(0x2590 - UInt32(n))!
   }
 
-  /// A cell shaded by `quarters` (0...4), for heat maps without color.
+  /// Returns a shade character for a heat map without color. `quarters` is how much of the cell is
+  /// filled, from 0 to 4.
   public func shade(_ quarters: Int) -> Unicode.Scalar {
     let n = min(max(quarters, 0), 4)
     return isASCII ? [" ", ".", ":", "+", "#"][n] : [" ", "░", "▒", "▓", "█"][n]
   }
 
-  /// The scalar to draw for `scalar`: itself, or a one-column substitute if it can't be shown.
-  /// Returns nil for zero-width scalars, which are omitted.
+  /// Returns `scalar` if the terminal can show it, and otherwise a substitute that is one column
+  /// wide. Returns nil for a zero-width scalar, which is not drawn.
   func shown(_ scalar: Unicode.Scalar) -> Unicode.Scalar? {
     if scalar.value >= 0x20 && scalar.value < 0x7F { return scalar }
     if scalar.isControl {

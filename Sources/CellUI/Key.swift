@@ -32,7 +32,8 @@ public enum Key: Equatable, Hashable, Sendable {
   case paste(String)
   /// The terminal has been resized.
   case resize
-  /// A late reply from the terminal that says whether its background is light.
+  /// The terminal has reported whether its background is light. The reply is delivered as a key
+  /// only if it arrives late.
   case background(isLight: Bool)
 }
 
@@ -58,8 +59,8 @@ extension Key: CustomStringConvertible {
     }
   }
 
-  /// Parses a name in the form of ``description``; nil if it names no key. Mouse, paste and resize
-  /// events cannot be parsed.
+  /// Parses a key name as ``description`` writes it. Returns nil if no key has that name. Mouse,
+  /// paste and resize events cannot be parsed.
   public init?(_ name: String) {
     if let named = Key.names.first(where: { $0.1 == name }), named.0 != .resize {
       self = named.0

@@ -13,7 +13,7 @@ public enum Role: UInt8, CaseIterable, Sendable {
   /// `text` is for sentences and numbers, `strong` for titles and keys, and `soft` for labels and
   /// units.
   case text, strong, soft
-  /// Request outcomes.
+  /// The colors for the three request outcomes.
   case fresh, stale, failed
   /// The colors that identify the first, second and third location, such as a data center.
   case location1, location2, location3
@@ -24,7 +24,7 @@ public enum Role: UInt8, CaseIterable, Sendable {
   /// The role's name in theme files.
   public var name: String { Role.releasedNames[self] ?? "\(self)" }
 
-  /// The roles whose name in theme files differs from their case name.
+  /// The names that theme files use for roles, where they differ from the Swift case names.
   private static let releasedNames: [Role: String] = [
     .fresh: "newest", .stale: "old", .failed: "noAnswer",
     .location1: "place1", .location2: "place2", .location3: "place3",

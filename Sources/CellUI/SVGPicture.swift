@@ -158,7 +158,7 @@ public struct SVGPicture {
     }
   }
 
-  /// The SVG file. Screen readers read `title` aloud.
+  /// Returns the contents of the SVG file. Screen readers read `title` aloud.
   public func text(title: String) -> String { opening(title: title) + shapes + "</svg>\n" }
 
   /// Returns the start of the SVG file, up to and including the shape that paints the background.
@@ -201,7 +201,7 @@ public struct SVGPicture {
     if text.attributes.contains(.bold) { marks += " font-weight=\"700\"" }
     if text.attributes.contains(.italic) { marks += " font-style=\"italic\"" }
     if text.attributes.contains(.underline) { marks += " text-decoration=\"underline\"" }
-    // `textLength` keeps columns aligned with any font.
+    // Set `textLength` so that the columns line up no matter which font is used.
     if text.columns > 1 { marks += " textLength=\"\(text.columns * width)\"" }
     return "<text x=\"\(text.column * width)\" y=\"\(text.row * height + 12)\" "
       + "fill=\"#\(text.color.description)\"\(marks)>\(escaped(String(text.scalars)))</text>\n"
@@ -214,7 +214,7 @@ public struct SVGPicture {
       case "&": result += "&amp;"
       case "<": result += "&lt;"
       case ">": result += "&gt;"
-      // XML forbids these characters, even as references.
+      // XML forbids these characters, even when they are escaped as character references.
       case ..<" ", "\u{fffe}", "\u{ffff}": result += "\u{fffd}"
       default: result.unicodeScalars.append(scalar)
       }

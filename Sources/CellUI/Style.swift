@@ -25,9 +25,9 @@ public struct Style: Equatable, Hashable, Sendable {
   public var attributes: Attributes
   private var shades: UInt8
 
-  /// Creates a style. Shades run from 0 to 15. For a color role that fills chart areas, 0 is the
-  /// bottom of the gradient and 15 is the top. For any other role, shade n mixes in n/16 of the
-  /// page's background color.
+  /// Creates a style. Shades run from 0 to 15. If the color role is one that fills chart areas, the
+  /// shade is a position in the gradient, from bottom (0) to top (15). For any other role, shade n
+  /// mixes in n/16 of the page's background color.
   public init(
     _ role: Role, _ attributes: Attributes = [], on background: Role = .page, shade: UInt8 = 0,
     backgroundShade: UInt8 = 0

@@ -5,7 +5,7 @@ extension Style {
   /// or nil if `scalar` is clear enough.
   public func texture(_ scalar: Unicode.Scalar, ascii: Bool) -> Unicode.Scalar? {
     if isOnFreshArea { return nil }
-    // Keep the spaces between the words of a bar's label.
+    // Don't add texture to a bar's label, because texture would fill the spaces between its words.
     if role == .strong, background.isArea, attributes.contains(.bold) { return nil }
     if let dots = dots(scalar) { return ascii ? Style.texture(role, true) : dots }
     let isEdge = scalar.value > 0x2580 && scalar.value < 0x2588
@@ -16,8 +16,8 @@ extension Style {
         : ink > 0 && !role.isArea ? nil : Style.texture(background, ascii)
     }
     if background == .track { return ink == 0 ? Style.texture(.failedArea, ascii) : nil }
-    // A heat map shows each value as a color shade, so without color the character must show the
-    // shade.
+    // A heat map normally shows values as shades of color. In monochrome, use shaded characters
+    // instead.
     if role == .text, shade > 0, scalar == "█" {
       return (ascii ? Glyphs.ascii : .block).shade(4 - Int(shade) / 4)
     }
@@ -26,8 +26,9 @@ extension Style {
     return ink >= 3 ? Style.texture(role, ascii) : " "
   }
 
-  /// Whether this style is for text on top of a bar segment that represents fresh responses.
-  /// Without color, such text is drawn in reverse video.
+  /// Whether this style is for text drawn over the "fresh" segment of a bar, which shows the
+  /// responses that were not stale. On a terminal without color, such text is drawn in reverse
+  /// video.
   var isOnFreshArea: Bool { role == .strong && background == .freshArea }
 
   /// Removes dots from a braille character so that request outcomes can be told apart without
@@ -45,8 +46,8 @@ extension Style {
   /// Whether the cell's background carries meaning. The plain page background does not.
   private var isPainted: Bool { background.isArea || background >= .text }
 
-  /// Returns the style for drawing a chart's fill pattern. The pattern takes the color of the chart
-  /// area that it replaces, and is drawn on the page background.
+  /// Returns the style for a chart's fill pattern. The pattern stands in for a colored area, so it
+  /// is drawn in that area's color on the page background.
   func ofTexture(_ scalar: Unicode.Scalar) -> Style {
     isPainted && !(role.isArea && Style.coverage(scalar) >= 4)
       ? Style(background, shade: backgroundShade) : Style(role, shade: shade)
@@ -60,7 +61,7 @@ extension Style {
     }
   }
 
-  /// How much of its cell a scalar fills, in eighths.
+  /// Returns how much of a terminal cell the character fills, in eighths.
   private static func coverage(_ scalar: Unicode.Scalar) -> Int {
     switch scalar.value {
     case 0x20, 0x2800: 0

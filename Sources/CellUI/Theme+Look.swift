@@ -1,11 +1,12 @@
 extension Theme {
   /// The concrete colors and attributes that are sent to the terminal for a style.
   public struct Look: Equatable, Hashable, Sendable {
-    /// A palette index, `0xRRGGBB` with ``ColorDepth/direct``, or -1 for the terminal's default.
+    /// The text color. It is a palette index, an `0xRRGGBB` value if the color depth is
+    /// ``ColorDepth/direct``, or -1 for the terminal's default.
     public var foreground: Int
     public var background: Int
-    /// The text attributes to send to the terminal. `.selected` and `.veiled` have already been
-    /// converted to colors, `.reverse` or `.dim`.
+    /// The text attributes to send to the terminal. They never include `.selected` or `.veiled`,
+    /// which have already been replaced with colors, `.reverse` or `.dim`.
     public var attributes: Attributes
   }
 
@@ -15,8 +16,8 @@ extension Theme {
     if style.attributes.contains(.selected) && style.background <= .pop { background = self[.chip] }
     var foreground = self[style.role, style.shade]
     if style.role == .strong, style.background.isArea {
-      // Use the more readable of two text colors, then shift the background until the contrast is
-      // sufficient.
+      // Draw the text in the page color if that is more readable than the text's own color. Then
+      // adjust the background until the contrast is sufficient.
       let page = self[.page]
       let isPage = page.contrast(with: background) > foreground.contrast(with: background)
       let other = isPage ? foreground : page
@@ -57,8 +58,8 @@ extension Theme {
       }
       guard depth != .mono else {
         if veiled { attributes = .dim }
-        // Use reverse video for text on a bar segment that represents fresh responses. In
-        // monochrome, such a segment is drawn as a solid block.
+        // In monochrome, the part of a bar that shows fresh responses is a solid block, so draw any
+        // text on it in reverse video.
         if style.isOnFreshArea { attributes.formSymmetricDifference(.reverse) }
         let isDeep = style.role == .freshArea && style.shade < 11
         if !marked && (isDeep || [.soft, .rule, .track, .failedArea].contains(style.role)) {

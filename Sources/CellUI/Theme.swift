@@ -5,8 +5,8 @@ public struct Theme: Equatable, Sendable {
   /// The theme's name, as shown to the user.
   public var name: String
   public var variant: Variant
-  /// The color of each role, indexed by `Role.rawValue`. These are followed by the top color of
-  /// each chart area's gradient.
+  /// The color of each role, indexed by `Role.rawValue`. The array ends with one extra color per
+  /// chart area, for the top of that area's gradient.
   private var colors: [RGB]
   /// A bit set of the roles that use the terminal's default color. For those roles, `colors` holds
   /// a guess at that color, which is used for blending.
@@ -21,7 +21,7 @@ public struct Theme: Equatable, Sendable {
     terminalColorRoles |= 1 << UInt32(role.rawValue)
   }
 
-  /// A role's color in a shade from 0 to 15, as in ``Style``.
+  /// Returns a role's color at the given shade. Shades run from 0 to 15, as in ``Style``.
   public subscript(role: Role, shade: UInt8 = 0) -> RGB {
     let color = colors[Int(role.rawValue)]
     if shade == 0 { return color }
@@ -99,7 +99,7 @@ public struct Theme: Equatable, Sendable {
     return theme
   }()
 
-  /// base00 to base0F of Themes/dark.yaml.
+  /// The colors `base00` to `base0F` from Themes/dark.yaml.
   public static let standardPalette: [RGB] = [
     0x0D1117, 0x161D28, 0x243145, 0x2C3646, 0x93A0B2, 0xC9D3DF, 0xE0E6ED, 0xF4F7FA,
     0xFF6B85, 0xFF9F43, 0xF0B23E, 0x34D1A9, 0x39D5E8, 0x5BA8FF, 0xCFB2FF, 0xB08968,
@@ -117,7 +117,8 @@ extension Theme {
       (self.fresh, self.stale, self.failed) = (fresh, stale, failed)
     }
 
-    /// The outcome colors of Themes/dark.yaml and light.yaml.
+    /// Returns the colors for fresh, stale and failed requests that Themes/dark.yaml or
+    /// Themes/light.yaml defines.
     public static func builtIn(_ variant: Variant) -> OutcomeColors {
       variant == .dark
         ? OutcomeColors(
@@ -138,14 +139,14 @@ extension Theme {
 }
 
 extension RGB {
-  /// This color, mixed with `page` until their contrast is at most `ratio`.
+  /// Fades this color toward `page` until the contrast between the two is at most `ratio`.
   fileprivate func muted(on page: RGB, ratio: Double) -> RGB {
     let steps = (0...16).lazy.map { self.mixed(with: page, Double($0) / 16) }
     return steps.first { $0.contrast(with: page) <= ratio } ?? page
   }
 
-  /// This color, mixed with `ink` until it has a contrast of 4.5 on all of `backgrounds`, which
-  /// WCAG 2 requires for text.
+  /// Mixes this color with `ink` until it is readable on all of `backgrounds`. Readable means a
+  /// contrast ratio of at least 4.5, which WCAG 2 requires for text.
   fileprivate func readable(on backgrounds: [RGB], toward ink: RGB) -> RGB {
     let steps = (0...16).lazy.map { self.mixed(with: ink, Double($0) / 16) }
     return steps.first { step in backgrounds.allSatisfy { step.contrast(with: $0) >= 4.5 } } ?? ink

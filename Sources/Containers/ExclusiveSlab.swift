@@ -9,8 +9,8 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
   private var cells: UnsafeMutablePointer<SlabTable<Element>.Cell>
   /// The number of initialized slots, including free ones. Only `trim` reduces this number.
   private var size = 0
-  /// The generation number that a newly created storage slot starts with. It is high enough that an
-  /// old handle to a slot removed by `trim` can't match the new slot.
+  /// The initial generation number for new slots. It is high enough that a stale handle to a slot
+  /// removed by `trim` never matches a new slot.
   private var first: UInt32 = 0
   private var firstFree = Self.none
   public private(set) var count = 0
@@ -26,7 +26,8 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
   /// The size of the table in bytes, including free slots.
   public var bytes: Int { size * MemoryLayout<SlabTable<Element>.Cell>.stride }
 
-  /// Copies the storage if it is shared. After making a copy, call this before the first mutation.
+  /// Copies the storage if another slab shares it. After you copy a slab, call this method before
+  /// you mutate it.
   public mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&table) { move(to: table.capacity) }
   }
@@ -60,7 +61,7 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
     return cells[SlabSlots.index(of: handle)].element
   }
 
-  /// Like `remove`, but without copying the value.
+  /// Removes the value, like `remove`, but doesn't return it. This avoids a copy.
   @inline(__always)
   public mutating func discard(_ handle: UInt64) {
     assert(isKnownUniquelyReferenced(&table), "makeUnique() was forgotten")

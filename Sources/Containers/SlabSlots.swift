@@ -25,8 +25,8 @@ public struct SlabSlots: Sendable {
   /// The peak number of slots in use.
   public var size: Int { slots.count }
 
-  /// Allocates a slot and returns its handle. If the slot's index equals the previous `size`, the
-  /// slot is new. Traps beyond `limit` slots.
+  /// Allocates a slot and returns its handle. A free slot is reused if there is one. Otherwise the
+  /// new slot's index is the old `size`. Traps if more than `limit` slots are needed.
   @inline(__always)
   public mutating func allocate() -> UInt64 {
     count += 1

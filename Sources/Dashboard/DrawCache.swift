@@ -139,7 +139,8 @@ final class PictureCache {
         ? nil : canvas.cursor.map { Point($0.x - frame.x, $0.y - frame.y) })
   }
 
-  /// Call when clients' access to the keys has changed.
+  /// Clears the cached forecasts. Call this when the set of keys that clients can read or write
+  /// changes.
   func keysChanged() {
     forecasts = [:]
   }

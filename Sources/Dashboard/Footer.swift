@@ -103,8 +103,8 @@ enum Footer {
     return items
   }
 
-  /// Returns the footer items for the focused panel. The panel's own shortcuts are placed between
-  /// the few shortcuts that always work.
+  /// Returns the footer's keyboard hints for the focused panel. The panel's shortcuts (`own`) go in
+  /// the middle, with the global shortcuts on either side.
   private static func focused(_ own: [Item], _ scene: Scene, width: Int) -> [Item] {
     let before = [Item("?", "help")] + (width >= 100 ? [pause("pause")] : [])
     let hasGrid = scene.state.focus == .quorum && scene.settings.storage.usesNumericQuorum

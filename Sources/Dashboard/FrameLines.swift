@@ -45,7 +45,8 @@ struct FrameLines {
     }
   }
 
-  /// The first cell at which a panel has overwritten one of the dividing lines between panels.
+  /// Returns the first cell where a panel has drawn over a vertical border between panels, or nil
+  /// if all borders are intact.
   func firstGap(_ grid: CellGrid) -> Point? {
     for y in 0..<area.height {
       for x in 0..<area.width where masks[y * area.width + x] == Self.up | Self.down {

@@ -8,12 +8,11 @@ import Scenarios
 struct Layout: Equatable {
   struct Tile: Equatable {
     let panel: PanelID
-    /// The panel's frame, including the line above it and the line between it and its left
-    /// neighbor.
+    /// The panel's frame, including its top and left borders.
     let frame: Rect
   }
 
-  /// The properties of the cluster and the lesson that determine which panels are needed.
+  /// The facts about the cluster and the lesson that decide which panels to show.
   struct Content {
     /// The panel that the lesson focuses on, or nil if the lesson names no panel.
     var instrument: PanelID?

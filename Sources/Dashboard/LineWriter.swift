@@ -41,7 +41,7 @@ struct LineWriter {
     }
   }
 
-  /// Adds one row of a table that contains bar charts.
+  /// Adds a table row, with `strips` drawn as bars in it.
   mutating func add(_ text: String, _ style: Style = .text, strips: [Strip]) {
     lines.append(Line(text: text, style: style, mark: nil, isChosen: false, strips: strips))
   }

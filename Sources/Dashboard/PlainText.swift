@@ -49,7 +49,7 @@ public enum PlainText {
     }
   }
 
-  /// Returns one sentence for each logged event after the first `number` events, oldest first.
+  /// Describes each logged event in one sentence, oldest first, skipping the first `number` events.
   public static func events(_ log: EventLog, since number: Int) -> [String] {
     let fresh = min(max(0, log.total - number), log.count)
     return (0..<fresh).reversed().map { age in

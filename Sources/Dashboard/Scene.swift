@@ -8,15 +8,14 @@ public final class Scene {
   public let simulation: Simulation
   public let state: AppState
   public let lesson: LessonRunner?
-  /// The copies of the simulation that measure the cost of each action and the effect of
-  /// alternative settings.
+  /// The forks that measure the cost of each action and the effect of alternative settings.
   public let counterfactuals: Counterfactuals
   private let record: NodeRecord
   /// The state of the storage nodes, in ID order. Faults are hidden if a lesson asks the learner to
   /// find them.
   var nodes: [HostView] { record.nodes }
-  /// The index in `nodes` of the node whose view of cluster membership is shown. It is nil if there
-  /// are no nodes.
+  /// The dashboard shows cluster membership as one node sees it. This is that node's index in
+  /// `nodes`, or nil if there are no nodes.
   let observer: Int?
   /// For each of `nodes`, whether the observing node believes it alive, suspect or dead. An entry
   /// is nil if the observing node has never heard of that node or is not running itself.
@@ -25,9 +24,8 @@ public final class Scene {
   }
   var up: Int { record.up }
   var present: Int { record.present }
-  /// `keyAccess` says, for each location and key, whether the location's clients get fresh data,
-  /// stale data or no response. `usable` holds the share of keys that each location's clients can
-  /// use.
+  /// `keyAccess[location][key]` says whether that location's clients get fresh data, stale data or
+  /// no response for the key. `usable[location]` is the share of keys that those clients can use.
   let keyAccess: [[KeyAccess]]
   let usable: [Double]
   let pictures: PictureCache
@@ -44,8 +42,8 @@ public final class Scene {
   private(set) lazy var diagramOutline = DiagramOutline(simulation)
   private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)
   let gossipSpread: GossipSpread
-  /// The values that formulas predict for the cluster. The list is empty unless a dialog is showing
-  /// the predictions.
+  /// Analytical predictions for the cluster, computed from formulas. The list is empty unless a
+  /// dialog is showing them.
   let predictions: [Prediction]
   /// The selected node as an index into `nodes`.
   let selected: Int
@@ -81,8 +79,8 @@ public final class Scene {
     pictures = cache?.pictures ?? PictureCache()
     gossipSpread = cache?.gossipSpread ?? GossipSpread()
     quorumSweep = cache?.quorumSweep.results ?? [:]
-    // Take the number of divergent keys from the same per-second counts as the cost panel's chart,
-    // so that the headline agrees with that panel.
+    // Use the same count of divergent keys as the cost panel's chart, so that the headline agrees
+    // with the chart.
     let counted = counterfactuals.recovery.counts.last
     situation = Situation(simulation) { counted ?? cache?.differingKeys ?? 0 }
     diagnosis = Diagnosis(simulation)
@@ -98,10 +96,11 @@ public final class Scene {
     }
   }
 
-  /// Returns the index of the node whose view of cluster membership is shown. This is the node that
-  /// the user chose, or else the first running node, or else the first node. The automatic choice
-  /// avoids nodes that have just restarted, because they missed heartbeats while they were down. It
-  /// also avoids nodes that can't reach most other nodes.
+  /// Returns the index of the node whose view of cluster membership is shown.
+  ///
+  /// The user's choice comes first. Otherwise this picks the first running node, or the first node
+  /// if none is running. It avoids nodes that can't reach most others, and nodes that just
+  /// restarted and so missed heartbeats.
   private static func observer(
     _ state: AppState, _ nodes: [HostView], _ simulation: Simulation
   ) -> Int? {
@@ -126,17 +125,16 @@ public final class Scene {
 
   var now: Instant { simulation.now }
 
-  /// Returns the whole seconds from `start` to the latest metrics sample. The sample time is used
-  /// because panels are redrawn only when metrics are sampled, and they must agree with the status
-  /// line.
+  /// Returns the whole seconds from `start` to the latest metrics sample. Panels are redrawn only
+  /// at each sample, so using the sample time keeps them consistent with the status line.
   func wholeSeconds(since start: Instant) -> Int {
     let period = Metrics.samplePeriod.nanoseconds
     return Int(max(0, now.nanoseconds / period * period - start.nanoseconds) / 1_000_000_000)
   }
   /// Whether the learner must diagnose the fault. If so, nothing on the screen may name the fault.
   var hidesCause: Bool { lesson?.isUnguided ?? false }
-  /// Whether the screen may name the bottleneck. Naming it is not allowed if that would give away a
-  /// lesson's answer.
+  /// Whether the screen may name the bottleneck. It must not if that would give away a lesson's
+  /// answer.
   var marksBottleneck: Bool { !hidesCause && lesson?.stage != .asking }
   /// Whether time is stopped, either by pausing or because a lesson is waiting for the learner.
   var isStill: Bool { state.isPaused || lesson?.isPaused == true }

@@ -31,8 +31,8 @@ public enum Screen {
     if let line = scene.state.line { drawLine(line, scene, lessons(), &canvas) }
   }
 
-  /// The first point where a panel has drawn over a dividing line. Always nil while a dialog is
-  /// open.
+  /// Returns the first cell where a panel has drawn over a border between panels, or nil if there
+  /// is none. Always returns nil while a dialog is open.
   public static func firstGap(
     _ grid: CellGrid, _ state: AppState, _ simulation: Simulation, _ lesson: LessonRunner?
   ) -> Point? {

@@ -22,7 +22,8 @@ enum Words {
     }
   }
 
-  /// The host's actual state, which is "up" if nothing is wrong.
+  /// Returns the symbol and word for the host's actual state, such as "killed", or "up" if nothing
+  /// is wrong.
   static func truth(_ host: HostView, _ glyphs: Glyphs) -> Mark {
     if host.phase == .restarting {
       return Mark(glyph: glyphs.joining, word: "resizing", style: Style(.soft))

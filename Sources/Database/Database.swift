@@ -151,16 +151,16 @@ extension Database {
 
   private mutating func connect() throws(DatabaseError) -> Connection {
     if connection != nil, isKnownUniquelyReferenced(&connection) { return connection! }
-    // Don't count the disk reads that reopen a copied database. Otherwise a copy of the simulation
-    // would have different timing from the original.
+    // Don't count the disk reads needed to reopen a copied database. Otherwise a fork of the
+    // simulation would have different timing from the original.
     var unmetered = disk
     unmetered.isUnmetered = true
     let opened = try Connection(unmetered)
     let session = Session(statements: opened.statements)
-    // Without shared memory, a write-ahead log needs exclusive locking. A rollback journal must not
-    // use exclusive locking, because that mode keeps the journal file. After a power failure, old
-    // pages in the file could be mistaken for new ones. SQLite's checksum would not catch the
-    // mistake, because it covers only every 200th byte.
+    // Use exclusive locking only with a write-ahead log, which needs it when there is no shared
+    // memory. With a rollback journal, exclusive locking would keep the journal file around, and
+    // its old pages could be mistaken for new ones after a power failure. SQLite's checksum would
+    // not catch that, because it covers only every 200th byte.
     let lock = journal == .log ? "EXCLUSIVE" : "NORMAL"
     for setting in [
       "locking_mode = \(lock)", "journal_mode = \(journal.rawValue)",

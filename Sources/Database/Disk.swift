@@ -4,11 +4,11 @@
 public struct Disk: Sendable {
   public static let blockSize = 4096
 
-  /// What a power failure does to writes since the last sync.
+  /// What happens to unsynced writes when the power fails.
   public enum Failure: Sendable {
     /// Every unsynced write is lost.
     case loses
-    /// Each unsynced write is randomly kept, lost or torn, because disks reorder writes.
+    /// A crash randomly keeps, loses or tears each unsynced write, because disks reorder writes.
     case reorders
   }
 
@@ -69,8 +69,8 @@ public struct Disk: Sendable {
   private var cache: [Block] = []
   var cacheLimit: Int
   private var lastRead = Block(file: -1, number: -1)
-  /// The maximum unsynced bytes per file. Beyond that limit, the oldest data is written to disk
-  /// without a sync, as an operating system would do.
+  /// The maximum number of unsynced bytes per file. Beyond this limit, the oldest data is flushed
+  /// to disk without waiting for a sync, as an operating system would do.
   private static let pendingLimit = 4 << 20
   /// The number of writes and syncs left until the power fails, or nil if no failure is scheduled.
   public var stepsUntilFailure: Int?
@@ -251,7 +251,8 @@ extension Disk {
     stepsUntilFailure = nil
   }
 
-  /// A hash of a file's bytes and of the sizes of all files (FNV, word by word).
+  /// Hashes the contents of the named file and the sizes of all files. It applies FNV to 64-bit
+  /// words.
   func fingerprint(of name: String) -> UInt64 {
     var hash: UInt64 = 0xcbf2_9ce4_8422_2325
     for file in files {

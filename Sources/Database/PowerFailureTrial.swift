@@ -26,8 +26,8 @@ public struct PowerFailureTrial: Sendable {
   }
 
   private let bank: Bank
-  /// The power fails after a random number of disk writes and syncs, up to roughly this many. With
-  /// a write-ahead log, the maximum corresponds to about 330 transfers.
+  /// The approximate upper limit on the random number of disk writes and syncs before the power
+  /// fails. With a write-ahead log, this allows about 330 bank transfers.
   private static let maxSteps = 2000
 
   public init(

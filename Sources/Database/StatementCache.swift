@@ -29,7 +29,8 @@ final class StatementCache {
   /// The number of times the progress handler has run for the current statement.
   private let checks = UnsafeMutablePointer<Int>.allocate(capacity: 1)
 
-  /// Resets the work limit. Call this before each statement runs.
+  /// Resets the counter that limits how much work one statement may do. Call this before each
+  /// statement runs.
   func begin() { checks.pointee = 0 }
 
   /// Why the last statement failed.

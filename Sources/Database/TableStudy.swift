@@ -56,7 +56,7 @@ public struct TableStudy: Sendable {
     var random = Random()
     var before = database.disk.usage
     for query in 0..<2 * queries {
-      // The first half of the queries only warms the cache.
+      // Start measuring halfway through. The first half of the queries only warms the cache.
       if query == queries { before = database.disk.usage }
       try database.run("SELECT text FROM post WHERE id = ?", .integer(1 + random.next(rows)))
     }

@@ -53,8 +53,8 @@ struct CostTrial {
     return nil
   }
 
-  /// Runs the simulation until `end` and injects `actions` at their times. It stops injecting at
-  /// the first action whose time is `limit`.
+  /// Runs the simulation until `end`, injecting each action at its scheduled time. If an action is
+  /// scheduled at exactly `limit`, that action and all later ones are skipped.
   private static func replay(
     _ actions: inout ArraySlice<TimedAction>, in simulation: inout Simulation, until end: Instant,
     before limit: Instant? = nil

@@ -94,8 +94,8 @@ struct PathTrial: Sendable {
       }
     }
     let errors = (0..<6).map { part -> Double in
-      // The TTL is divided into six equal intervals. Evaluate the formula at the midpoint of this
-      // interval.
+      // Compare the measured share of stale DNS answers with the formula, at the midpoint of each
+      // sixth of the TTL.
       let age = (Double(part) + 0.5) / 6
       return abs(old[part] / all[part] - 6.0 / 7 * (1 - age))
     }

@@ -91,16 +91,15 @@ struct ScreenClaims {
     isFailing || isStale ? Diagnosis(simulation).blamedFaults : []
   }
 
-  /// Checks that the headline blames the right faults. Harm is measured as the share of requests
-  /// affected. The check passes if the blamed faults alone cause at least half of the original harm
-  /// in a rerun. It also passes if a rerun without those faults has at most half of the original
-  /// harm.
+  /// Checks that the headline blames the right faults, by rerunning the simulation. The check
+  /// passes if the blamed faults alone cause at least half of the harm, or if removing them
+  /// prevents at least half of it. Harm is the share of requests that failed or were stale.
   private var blamesTheRightFault: String? {
     let named = namedFaults
     guard !named.isEmpty else { return nil }
     let diagnosis = Diagnosis(simulation)
-    // Compare shares of requests rather than counts, because a traffic burst multiplies the number
-    // of requests that another fault can harm.
+    // Measure harm as a share of requests, not as a count. A traffic burst would inflate the count
+    // even if another fault causes the harm.
     func loss(_ outcomes: Outcomes) -> Double {
       let lost =
         (diagnosis.isFailing ? outcomes.failed : 0) + (diagnosis.isStale ? outcomes.stale : 0)
@@ -129,8 +128,8 @@ struct ScreenClaims {
     for past in simulation.pastActions where !faults.contains(where: { begins($0, past) }) {
       other.run(until: past.at)
       var action = past.action
-      // Translate the fault's number, because the rerun omits some faults and therefore numbers the
-      // others differently.
+      // The rerun omits some faults, so its fault numbers differ. Look up this fault's number in
+      // the rerun.
       if case .heal(let number?) = action {
         let healed = simulation.faults.first { $0.number == number }
         guard let same = other.activeFaultTimelines.first(where: { $0.action == healed?.action })
@@ -143,8 +142,8 @@ struct ScreenClaims {
     return other.metrics.outcomes.outcomes(in: window)
   }
 
-  /// Whether the action started the fault. One resize can restart several machines, long after the
-  /// resize was requested.
+  /// Whether a past action started the fault. A resize can't be matched by time, because it may
+  /// restart several machines long after it was requested.
   private func begins(_ fault: FaultTimeline, _ past: PastAction) -> Bool {
     guard case .resize(let host, let size) = fault.action,
       case .resize(let target, size) = past.action
@@ -186,8 +185,8 @@ struct ScreenClaims {
     .map { "\($0.actions[0].text) cost \($0.loss), but the run lost \(lost)" }
   }
 
-  /// Checks that both numbers of a phrase such as "30 failed with it, 20 without" count what the
-  /// phrase says, over the same period.
+  /// Checks the numbers in a phrase such as "30 failed with it, 20 without". Both must measure the
+  /// named outcome over the same period.
   private var comparesLikeWithLike: String? {
     let metrics: [(noun: String, count: (Loss) -> Int)] = [
       ("failed", \.failed), ("stale", \.stale), ("write lost", \.writes), ("writes lost", \.writes),

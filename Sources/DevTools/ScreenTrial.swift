@@ -24,7 +24,8 @@ struct ScreenTrial {
     "K", "Down K", "Down Down K", "S", "Y", "L", "B", "H", "C", "A", "D", "P Enter", "P Enter",
     "P Enter", "a", "a", "U", "u",
   ]
-  /// Commands that change the machines. A cluster refuses those that don't apply to it.
+  /// Commands that add, remove or resize machines. A cluster rejects any command that doesn't apply
+  /// to it.
   private static let commands = [
     "add web", "add cache", "add replica", "add shard", "add edge", "add consumer", "remove web",
     "remove cache", "remove replica", "remove n1", "resize n1 large", "resize n2 small",

@@ -28,7 +28,7 @@ public struct ShardSwarm {
     /// `storage.fsync` is off: a killed node loses its latest writes.
     case unsynced
     case wiped
-    /// Clocks are set to the wrong time.
+    /// The fault that sets hosts' clocks to the wrong time.
     case clocks
   }
   /// The result of a run.
@@ -57,10 +57,11 @@ public struct ShardSwarm {
   public let seed: UInt64
   var stream: RandomStream
   var promise: Promise
-  /// Whether shards move during the run. With false, the run has the same faults and no moves,
-  /// which shows whether the moves cause a violation.
+  /// Whether shards move during the run. Set it to false to run the same faults without moves, and
+  /// so find out whether the moves cause a violation.
   public var movesShards = true
-  /// Whether replicas and shards are added and removed, instead of shards being moved one by one.
+  /// Whether the run adds and removes replicas and shards. If false, it moves individual shards
+  /// instead.
   public var scales = false
   public var harm: ExtraFault?
   private var harmStream: RandomStream
@@ -79,7 +80,8 @@ public struct ShardSwarm {
     var outcome = Outcome(seed: seed)
     var sim = start(&outcome)
     for _ in 0..<Self.actions {
-      // A new machine takes 5s to start.
+      // If the trial scales the cluster, wait longer between actions, because a new machine takes
+      // 5s to start.
       run(&sim, milliseconds: 100 + stream.below(scales ? 5000 : 1400), &outcome)
       let change = scales ? scaling(sim) : change(sim)
       if movesShards { attempt(change, &sim, &outcome) }
@@ -129,8 +131,8 @@ public struct ShardSwarm {
   private func attempt(_ action: Action, _ sim: inout Simulation, _ outcome: inout Outcome) {
     guard (try? sim.inject(action)) != nil else { return }
     if case .promote = action { outcome.isPromotedByHand = true }
-    // Adding a replica causes reads to go to the replicas, which would break the linearizability
-    // guarantee.
+    // Adding a replica also routes reads to replicas, which would violate linearizability. Route
+    // them back to the primary.
     if case .add = action, promise.readsPrimary {
       try? sim.inject(.set(path: "replication.reads", value: "primary"))
     }
@@ -219,8 +221,8 @@ public struct ShardSwarm {
 
   // MARK: Actions
 
-  /// A third of the time, returns a fault of this run's extra kind (`ExtraFault`) to replace the
-  /// next ordinary fault. Otherwise returns nil, and the ordinary fault is kept.
+  /// With probability 1/3, returns a fault of this run's `ExtraFault` kind, to be injected instead
+  /// of the next ordinary fault. Otherwise returns nil.
   private mutating func harmful(_ sim: Simulation) -> Action? {
     guard let harm, harmStream.chance(1, 3) else { return nil }
     let node = sim.host(harmStream.pick(sim.storageNodes)).name

@@ -27,9 +27,8 @@ public struct Swarm {
   private var wiped = false
   private var skewed = false
   private var ringChanged = false
-  /// Whether this run checks linearizability, as a quarter of all runs do. Such a run uses settings
-  /// that guarantee linearizability, and injects only faults under which that guarantee must still
-  /// hold.
+  /// Whether this run checks linearizability. One run in four does. Those runs use settings that
+  /// guarantee linearizability, and inject only faults under which the guarantee must still hold.
   private let isRegister: Bool
 
   public init(seed: UInt64) {
@@ -234,9 +233,9 @@ public struct Swarm {
     }
   }
 
-  /// Runs until everything has converged or the time limit is reached. A coordinator that was
-  /// killed during a write leaves no hint, so those replicas are repaired by anti-entropy or by
-  /// reading every key.
+  /// Runs until everything has converged or the time limit is reached. A coordinator that is killed
+  /// during a write leaves no hint. The replicas that missed such a write are repaired by
+  /// anti-entropy, or else by reading every key.
   private mutating func converge(_ sim: inout Simulation) {
     var waited = 0.0
     // TCP connections may still hold messages that were sent during a partition, so wait until the
@@ -263,8 +262,8 @@ public struct Swarm {
     while waited < Self.livenessTimeout, !(isQuiet(sim) && sim.divergentKeys() == 0) {
       sim.run(until: sim.now + .seconds(1))
       waited += 1
-      // Keep reading, because after a vector clock has been truncated, a single read may not find
-      // every version.
+      // Read every key again at intervals. After a vector clock has been truncated, a single read
+      // may not find every version.
       if !sim.configuration.settings.storage.antiEntropy, Int(waited) % 5 == 0 {
         readEveryKey(&sim, sim.storageNodes.filter { sim.host($0).ringRole == .member })
       }
@@ -318,9 +317,9 @@ public struct Swarm {
 }
 
 extension Swarm {
-  /// Returns the web tier settings for this run. A quarter of all runs have a web tier, which is
-  /// small enough to be overloaded. These choices use their own random stream, so that they don't
-  /// affect the other runs.
+  /// Returns random web tier settings for this run. One run in four gets a web tier, sized small
+  /// enough to become overloaded. The settings come from a separate random stream, so that runs
+  /// without a web tier are unaffected.
   static func pathChoices(_ stream: inout RandomStream) -> [(String, String)] {
     guard stream.below(4) == 0 else { return [] }
     let interval = SimDuration.milliseconds(100 + Int64(stream.below(900)))
@@ -336,8 +335,8 @@ extension Swarm {
     ]
   }
 
-  /// If the cluster has a web tier, makes half of the host faults target a load balancer or a web
-  /// server.
+  /// Picks a random load balancer or web server as a fault's target. Returns nil half of the time,
+  /// and always if the cluster has no web tier.
   static func pathHost(_ stream: inout RandomStream, _ sim: Simulation) -> String? {
     guard sim.hasWebTier, stream.below(2) == 0 else { return nil }
     return sim.host(stream.pick(sim.balancerHosts + sim.webServers)).name

@@ -10,7 +10,7 @@ struct Trial: Sendable {
     /// A log of the run's settings and actions, which is printed if a guarantee is violated.
     var story: [String] = []
     var stateHash = ""
-    /// Counts that are summed over all seeds.
+    /// The trial's named counters for this seed. Each counter is later summed over all seeds.
     var counts: [(name: String, value: Int)] = []
   }
 

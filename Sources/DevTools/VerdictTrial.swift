@@ -12,7 +12,7 @@ public struct VerdictTrial {
   public private(set) var linearizable = Answer.unknown
   public private(set) var causal = Answer.unknown
   public private(set) var stateHash = ""
-  /// What the verdicts disagree about; nil if they agree.
+  /// A description of how the verdicts differ, or nil if they agree.
   public private(set) var difference: String?
 
   /// Runs a trial for `seconds` of virtual time. The seed determines every random choice.
@@ -82,7 +82,8 @@ public struct VerdictTrial {
       while checker.checkNextKey() {}
       return difference(own, checker.verdict())
     } catch {
-      // A run without operations exports an empty text, which is not a valid history.
+      // Ignore the error if the run had no operations. Such a run exports an empty file, which is
+      // not a valid history.
       return lines.isEmpty && own.operations == 0 ? nil : "the exported history: \(error)"
     }
   }
@@ -134,8 +135,8 @@ public struct VerdictTrial {
     settings.workload.keys = 5 + stream.below(40)
     settings.workload.rate = Double(50 + stream.below(400))
     settings.workload.readShare = 0.3 + 0.6 * stream.unit()
-    // Every fifth seed keeps concurrent versions (siblings). Such a run needs few writes per key,
-    // or there would be too many siblings.
+    // One seed in five uses vector clocks, which keep concurrent versions (siblings). Limit the
+    // writes per key in those runs, or there would be too many siblings.
     if seed % 5 == 0 {
       settings.storage.versions = .vector
       settings.storage.merge = .client

@@ -4,14 +4,16 @@ import Consistency
 /// Runs the whole simulation under the assumptions of the WARS staleness model (Bailis et al.), and
 /// compares the results with that model's prediction.
 public enum WARSComparison {
-  /// The number of standard errors allowed for random variation. With about a hundred comparisons,
-  /// one benchmark run in a thousand fails by chance.
+  /// A result may differ from the prediction by this many standard errors. A benchmark run makes
+  /// about a hundred comparisons, so one run in a thousand fails by chance.
   private static let errors = 4.5
 
-  /// Compares the simulation with the prediction, and describes the first difference that is too
-  /// large. Returns nil if there is none. The probability of a consistent read may differ by
-  /// `share`. The p50 latency may differ by the fraction `median`, and the p99.9 latency by the
-  /// fraction `tail`. Each tolerance is widened to allow for random variation.
+  /// Compares the simulation with the prediction. Returns a description of the first difference
+  /// that exceeds its tolerance, or nil if there is none.
+  ///
+  /// `share` is the absolute tolerance for the probability of a consistent read. `median` and
+  /// `tail` are the relative tolerances for the p50 and p99.9 latencies. Each tolerance is widened
+  /// to allow for random variation.
   public static func difference(
     _ run: WARSRun, _ fit: PublishedFit, r: Int, w: Int, _ times: [Double], share: Double = 0.003,
     median: Double = 0.01, tail: Double = 0.03

@@ -10,8 +10,8 @@
 /// the client receives the write's acknowledgment.
 public struct WARSRun {
   public let delays: ReplicaDelays
-  /// For each tested delay between a write and its read, the number of reads. `stale` counts how
-  /// many of those reads were stale.
+  /// The number of reads for each tested write-to-read delay. `stale` counts how many of those
+  /// reads were stale.
   public private(set) var reads: [Int]
   public private(set) var stale: [Int]
   /// The latency of each operation, in nanoseconds.
@@ -19,8 +19,8 @@ public struct WARSRun {
   private var writeLatencies: [Int64] = []
   public private(set) var stateHash = ""
 
-  /// Runs the experiment. For each delay in `after`, it performs `trials` writes, and follows each
-  /// write with one read after that delay.
+  /// Runs the experiment. Each trial is a write, a pause and a read. There are `trials` trials for
+  /// each pause length in `after`.
   public init(
     _ delays: ReplicaDelays, n: Int, r: Int, w: Int, after: [SimDuration], trials: Int, seed: UInt64
   ) {

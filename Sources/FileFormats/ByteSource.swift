@@ -29,7 +29,7 @@ public struct ByteSource: ~Copyable {
   /// The maximum compression ratio. Even repetitive logs stay below it. Without this limit, a file
   /// of a few kilobytes could keep the program busy for hours.
   private static let maxRatio = 500
-  /// The decompressed size in bytes up to which the compression ratio is not limited.
+  /// The limit on the compression ratio applies only after this many bytes have been decompressed.
   private static let alwaysAllowedBytes = 64 << 20
 
   /// Creates a source that reads from `file` and closes the file when done.

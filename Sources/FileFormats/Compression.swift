@@ -5,7 +5,8 @@ enum Compression: CaseIterable {
   /// The number of leading bytes needed to identify a format.
   static let signatureLength = 6
 
-  /// Returns nil if `start` is not the start of a compressed file.
+  /// Detects the compression format from a file's first bytes. Returns nil if the file is not
+  /// compressed.
   init?(_ start: some Collection<UInt8>) {
     // A zstd file may begin with a skippable frame, as files written by pzstd do (RFC 8878, 3.1.2).
     if start.first.map({ $0 & 0xf0 }) == 0x50, start.dropFirst().starts(with: [0x2a, 0x4d, 0x18]) {
@@ -29,7 +30,7 @@ enum Compression: CaseIterable {
     }
   }
 
-  /// The command that decompresses such a file.
+  /// The shell command that decompresses a file in this format.
   var tool: String { self == .zip ? "unzip" : "\(self) -d" }
 
   var unpackFirst: String { "is compressed with \(self); unpack it first, with `\(tool)`" }

@@ -1,7 +1,7 @@
 /// Recognizes files that are not plain text by their first bytes.
 public enum FileKind {
-  /// Returns what kind of file this is and how to convert it, such as `is compressed with gzip; …`,
-  /// or nil for plain text.
+  /// Returns error text that says what kind of file this is and how to convert it, such as `is
+  /// compressed with gzip; …`. Returns nil if the file is plain text.
   public static func problem(_ start: some Collection<UInt8>) -> String? {
     if let format = Compression(start) { return format.unpackFirst }
     if start.starts(with: [0xff, 0xfe]) || start.starts(with: [0xfe, 0xff]) {

@@ -90,7 +90,8 @@ extension KeyLayout {
       }
     }
     end()
-    // psql and MySQL may draw a border around the table.
+    // psql and MySQL may draw a `|` at both ends of a row, which leaves an empty first and last
+    // field.
     if separator == UInt8(ascii: "|"), fields.count > 2, fields.first == [], fields.last == [] {
       return Array(fields.dropFirst().dropLast())
     }
@@ -122,7 +123,7 @@ extension KeyLayout {
     "subscribe", "time", "unwatch",
   ]
 
-  /// Parses Redis's quoted words, with escapes such as `\"` and `\x00`.
+  /// Splits a line of Redis output into its quoted words, decoding escapes such as `\"` and `\x00`.
   static func redisWords(_ line: ArraySlice<UInt8>) -> [[UInt8]] {
     var words: [[UInt8]] = []
     var word: [UInt8]?

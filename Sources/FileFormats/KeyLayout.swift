@@ -10,7 +10,7 @@ public struct KeyLayout: Sendable {
 
   enum Form: Equatable, Sendable {
     case lines
-    /// A table column, counted from 0.
+    /// The keys are in one column of a table. Columns are counted from 0.
     case column(Int, separator: UInt8)
     case redisMonitor
     case redisReply
@@ -74,7 +74,8 @@ public struct KeyLayout: Sendable {
           message: "has no columns, so column `\(Sanitized.line(column))` can't be selected; "
             + "omit the column")
       }
-      // A table may have a single column, or no rows.
+      // Even without a column separator, the file may be a table with a header. The table may have
+      // just one column, or no rows.
       (form, headerLines) = (
         .lines, isRuled ? filled[1] + 1 : Self.isHeader(sample) ? numbers[0] + 1 : 0
       )
@@ -119,7 +120,7 @@ public struct KeyLayout: Sendable {
 // This extension detects whether a file's lines form a table.
 extension KeyLayout {
   private static func known(_ lines: [ArraySlice<UInt8>]) -> Form? {
-    // `redis-cli monitor` begins with `OK`.
+    // Skip the `OK` line that `redis-cli monitor` prints first.
     let commands = lines.first?.elementsEqual("OK".utf8) == true ? lines.dropFirst() : lines[...]
     if !commands.isEmpty, commands.allSatisfy({ redisKeys($0) != nil }) { return .redisMonitor }
     if lines.allSatisfy({ requestPath($0) != nil }) { return .accessLog }
@@ -129,8 +130,9 @@ extension KeyLayout {
     return nil
   }
 
-  /// Returns the indices of a table's lines, excluding any title, code fence or Excel `sep=,` line.
-  /// Returns nil if most lines have no columns, and throws if the number of columns varies.
+  /// Returns the indices of the lines that form a table, skipping any title, code fence or Excel
+  /// `sep=,` line. Returns nil if most lines have no columns. Throws if the number of columns
+  /// varies.
   private static func table(
     _ numbers: [Int], _ lines: [ArraySlice<UInt8>]
   ) throws(ColumnError) -> [Int]? {
@@ -149,8 +151,8 @@ extension KeyLayout {
     return nil
   }
 
-  /// Returns the separator that occurs equally often on every line. If several do, the most
-  /// frequent one wins.
+  /// Detects the column separator, which must occur the same number of times on every line. If
+  /// several characters qualify, the most frequent one wins.
   private static func separator(_ lines: [ArraySlice<UInt8>], isCertain: Bool) -> UInt8? {
     guard lines.count > 1 || isCertain else { return nil }
     var best: (separator: UInt8, count: Int)?
@@ -175,8 +177,8 @@ extension KeyLayout {
     return rows[0].count > 2 && varying.count > 1 && hasNumbers ? blank : nil
   }
 
-  /// Returns whether the first row is a header. It is a header if it has a word above a numeric
-  /// column, or if it contains a typical name for a key column.
+  /// Returns whether the first row is a header. A header either contains a typical name for a key
+  /// column, or has text in a column whose other rows are all numbers.
   private static func isHeader(_ rows: [[String]]) -> Bool {
     if Set(rows[0]).count < rows[0].count || rows[0].contains(where: { isNumber($0.utf8) }) {
       return false

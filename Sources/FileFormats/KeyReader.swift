@@ -55,8 +55,8 @@ public struct KeyReader: ~Copyable {
   /// The bytes that the last call to `advance` read. They are valid until the next call.
   public var newBytes: UnsafeRawBufferPointer { .init(rebasing: buffer[pass.newBytes]) }
 
-  /// A note about lines that don't match the file's layout, which was detected from its first
-  /// lines. Nil if all lines match.
+  /// A note about the lines that were skipped because they don't match the file's layout. The
+  /// layout is detected from the first lines. Nil if no line was skipped.
   public var skippedLinesNote: String? {
     pass.skipped.map {
       "skipped \(counted($0.count, "line")) without a key, starting with line \($0.firstLine)"
@@ -71,7 +71,8 @@ public struct KeyReader: ~Copyable {
     pass = Pass()
   }
 
-  /// Restarts reading from the first line of `copy`, which is a source with the same bytes.
+  /// Starts reading again from the first line. `copy` must contain the same bytes as the original
+  /// source.
   public mutating func restart(with copy: consuming ByteSource) {
     source = copy
     pass = Pass()

@@ -34,7 +34,7 @@ public enum Sanitized {
     case 0x7f: "\u{2421}"
     // C1 controls, line and paragraph separators, and characters that change the writing direction.
     case 0x80..<0xa0, 0x200e, 0x200f, 0x2028...0x202e, 0x2066...0x2069, 0xfeff: "\u{fffd}"
-    // Noncharacters, which XML and YAML forbid.
+    // Replace the Unicode noncharacters U+FFFE and U+FFFF, which XML and YAML forbid.
     case 0xfffe, 0xffff: "\u{fffd}"
     default: nil
     }

@@ -96,8 +96,7 @@ private func runDriver(
   _ target: Target
 ) -> CInt
 
-/// The fuzzer's entry point, under the name that the package manager expects for this target's
-/// `main`.
+/// The fuzzer's entry point. SwiftPM expects this target's `main` to be named `Fuzz_main`.
 @_cdecl("Fuzz_main")
 public func fuzzMain(
   _ count: CInt, _ words: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>?

@@ -9,7 +9,8 @@ public struct Anomaly: Sendable {
     case possible
   }
 
-  /// A schedule, and a check of its results that tells whether the anomaly happened.
+  /// A test for an anomaly. `steps` is the schedule to run, and `happened` checks whether the
+  /// results show the anomaly.
   struct Trial: Sendable {
     let steps: String
     let happened: @Sendable (Playback) -> Bool
@@ -18,8 +19,7 @@ public struct Anomaly: Sendable {
   public let name: String
   public let title: String
   let trial: Trial
-  /// A variant of the anomaly's test schedule in which the transaction that suffers the anomaly
-  /// also writes.
+  /// A variant of the test schedule in which the affected transaction writes as well as reads.
   var writing: Trial?
 
   public func protection(at level: Level) -> Protection {

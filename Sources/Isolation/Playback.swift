@@ -93,8 +93,8 @@ private struct Player<Database: Engine> {
   private mutating func settle() {
     while true {
       if waiting.indices.contains(where: { resume($0) }) { continue }
-      // Look for deadlocks only at this point, because only now do we know which transaction each
-      // blocked statement is waiting for.
+      // Look for deadlocks only after no statement can resume. Only then is it known which
+      // transaction each blocked statement is waiting for.
       if waiting.reversed().contains(where: { breakDeadlock($0.transaction) }) { continue }
       if let index = postponed.firstIndex(where: { !isWaiting(transaction($0)) }) {
         start(postponed.remove(at: index))
@@ -104,7 +104,7 @@ private struct Player<Database: Engine> {
     }
   }
 
-  /// Tries to continue the waiting statement at this index. Returns true if anything changed.
+  /// Tries to resume the blocked statement `waiting[index]`. Returns true if it made progress.
   private mutating func resume(_ index: Int) -> Bool {
     let (current, step, _) = waiting[index]
     let progress = database.advance(current)
@@ -119,7 +119,8 @@ private struct Player<Database: Engine> {
       waiting.append(entry)
       return true
     }
-    // Don't report a step as having waited if another transaction's abort unblocked it immediately.
+    // The step that was just started doesn't count as having waited, because another transaction's
+    // abort unblocked it immediately.
     finish(step, progress, waited: step != latest)
     return true
   }

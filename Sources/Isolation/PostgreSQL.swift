@@ -21,7 +21,7 @@ struct PostgreSQL: Engine {
     var locker: Int?
   }
 
-  /// A statement in progress. `targets` are the versions it still has to change.
+  /// A SQL statement in progress. `targets` holds the row versions that it has yet to change.
   private struct Statement {
     var action: Schedule.Action
     var targets: [Int] = []
@@ -155,8 +155,8 @@ extension PostgreSQL {
     return .done(read: nil)
   }
 
-  /// Updates the next target row, or deletes it if `change` returns nil. If no `change` is given,
-  /// only locks and reads the row.
+  /// Processes the statement's next row. `change` returns the row's new value, or nil to delete the
+  /// row. If `change` itself is nil, the row is only locked and read.
   private mutating func change(
     _ condition: Schedule.Condition, by current: Int, _ change: ((Int) -> Int?)?
   ) -> Progress {

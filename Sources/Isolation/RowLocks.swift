@@ -87,8 +87,8 @@ struct RowLocks {
       && (held.scope == .nextKey || held.scope == wanted.scope)
   }
 
-  /// The owners of the conflicting locks: those that are granted, and those that were queued
-  /// earlier.
+  /// Returns the owners of the locks that block `wanted`. A conflicting lock blocks it if that lock
+  /// is already granted or is ahead of it in the queue.
   private func blocking(_ wanted: Lock, before index: Int) -> [Int] {
     var owners: [Int] = []
     for (number, other) in locks.enumerated() where conflicts(other, of: wanted) {
@@ -122,8 +122,8 @@ struct RowLocks {
   /// Removes the matching locks, and grants any locks that were waiting only for them.
   private mutating func remove(_ isFree: (Lock) -> Bool) {
     let freed = locks.filter(isFree).map(\.id)
-    // Compute the waiters' weights first, because the order in which locks are granted depends on
-    // the wait-for graph before the release.
+    // Compute the waiters' weights before releasing any locks. The weights decide which waiter gets
+    // a lock first, and they must reflect the wait-for graph as it was before the release.
     var weights: [Int: Int] = [:]
     for lock in locks where lock.isWaiting {
       weights[lock.owner] = schedulingWeight(of: lock.owner)

@@ -34,8 +34,8 @@ public struct Schedule: Sendable {
     case all
     case ids([Int])
     case value(Int)
-    /// Matches rows whose value, divided by the first number, leaves the second number as the
-    /// remainder.
+    /// Matches rows where `value % divisor == remainder`. The associated values are the divisor and
+    /// the remainder.
     case remainder(Int, Int)
 
     func matches(_ row: Row) -> Bool {

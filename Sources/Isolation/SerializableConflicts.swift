@@ -12,17 +12,17 @@ struct SerializableConflicts {
     var isReadOnly = false
     /// The commit sequence number, or nil if the transaction has not committed.
     var commit: Int?
-    /// The number of commits before the transaction's snapshot.
+    /// The number of transactions that had committed when this transaction took its snapshot.
     var snapshot = 0
-    /// The earliest commit sequence number among the transactions in `out`. Those transactions
-    /// changed data that this transaction read. The value is set when this transaction commits.
+    /// The earliest commit sequence number among the transactions that changed data that this
+    /// transaction read (`out`). It is set when this transaction commits.
     var earliestOut: Int?
     /// The read-write conflicts. `out` lists the transactions that changed data that this
     /// transaction read. `in` lists the transactions that read data that this transaction changed.
     var out: [Int] = []
     var `in`: [Int] = []
-    /// The transaction's predicate locks (SIREAD locks in PostgreSQL). They cover either the whole
-    /// table, or the index page and individual row versions.
+    /// These three fields are the transaction's predicate locks (SIREAD locks in PostgreSQL). A
+    /// lock covers the whole table, the index page or a single row version.
     var readTable = false
     var readIndex = false
     var readVersions: [Int] = []
@@ -63,12 +63,13 @@ extension SerializableConflicts {
     }
   }
 
-  /// The other concurrent transactions that read this version or the whole table. A nil version
-  /// stands for a new row.
+  /// Returns the transactions that overlap `current` and that read this row version or the whole
+  /// table. Pass nil as the version for a newly inserted row.
   func readers(of version: Int?, besides current: Int) -> [Int] {
     transactions.indices.filter {
       let it = transactions[$0]
-      // Locks on more than two rows of a page are promoted to a lock on the whole page.
+      // A transaction that read more than two rows counts as a reader of every row, because its row
+      // locks are promoted to a page lock.
       return $0 != current && isConcurrent($0, current)
         && (it.readTable
           || version.map { it.readVersions.contains($0) || it.readVersions.count > 2 } ?? false)
@@ -112,8 +113,9 @@ extension SerializableConflicts {
     return nil
   }
 
-  /// Whether this dependency completes a dangerous structure: two consecutive read-write
-  /// dependencies whose last transaction committed first.
+  /// Whether the dependency from `reader` to `writer` completes what serializable snapshot
+  /// isolation calls a dangerous structure. That is a chain of two read-write dependencies, T1 → T2
+  /// → T3, in which T3 committed first.
   private func isDangerous(reader: Int, writer: Int) -> Bool {
     let (r, w) = (transactions[reader], transactions[writer])
     if w.commit != nil, w.earliestOut != nil { return true }
@@ -171,8 +173,8 @@ extension SerializableConflicts {
 
 // These methods report the engine's reads and writes to the conflict tracker.
 extension PostgreSQL {
-  /// Records what a statement read and which transactions have changed it since. Returns why the
-  /// statement must fail, or nil.
+  /// Records what a statement read, and which concurrent transactions have changed that data.
+  /// Returns an error message if the statement must fail, or nil otherwise.
   mutating func recordRead(
     _ condition: Schedule.Condition, _ seen: [Int], by current: Int, _ snapshot: Int
   ) -> String? {
@@ -190,8 +192,8 @@ extension PostgreSQL {
       hasLooked = !versions.isEmpty
       for index in versions.indices { writers += writer(of: index, isSeen: seen.contains(index)) }
     }
-    // A transaction that has been marked for abort fails here, but only if its statement examined
-    // at least one row version.
+    // If the transaction is marked for abort, fail it now, provided that this statement examined at
+    // least one row version.
     if hasLooked, conflicts.isDoomed(current) { return SerializableConflicts.failure }
     for writer in writers
     where writer != current && writer < states.count - 1
@@ -204,8 +206,8 @@ extension PostgreSQL {
     return nil
   }
 
-  /// Returns the transaction, if any, whose change to this row version is not visible in the
-  /// reader's snapshot.
+  /// Returns the transaction that created or removed this row version without the reader seeing the
+  /// change. The array is empty if there is no such transaction.
   private func writer(of index: Int, isSeen: Bool) -> [Int] {
     let version = versions[index]
     guard states[version.creator] != .aborted else { return [] }
@@ -214,8 +216,8 @@ extension PostgreSQL {
     return [remover]
   }
 
-  /// Records a write to a version, or an insert if `version` is nil. Returns why the statement must
-  /// fail, or nil.
+  /// Records a write to a row version, or an insert if `version` is nil. Returns the reason why the
+  /// statement must fail, or nil if it may proceed.
   mutating func recordWrite(_ version: Int?, by current: Int) -> String? {
     guard level == .postgresqlSerializable else { return nil }
     if conflicts.isDoomed(current) { return SerializableConflicts.failure }

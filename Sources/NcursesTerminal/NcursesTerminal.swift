@@ -192,8 +192,8 @@ public final class NcursesTerminal: Terminal {
 }
 
 extension NcursesTerminal {
-  /// The maximum number of Unicode scalars kept from a paste. This limit is higher than any
-  /// parser's, so a truncated paste is still rejected as too long instead of being partly read.
+  /// The maximum number of Unicode scalars kept from a paste. It exceeds every parser's own limit,
+  /// so a parser rejects a truncated paste as too long instead of reading part of it.
   private static let pasteLimit = 1 << 21
 
   /// The next key that has already arrived; nil if there is none.
@@ -247,7 +247,8 @@ extension NcursesTerminal {
         }
       case CT_NOTHING:
         if pendingSignal != nil || !ct_input_ready(200) {
-          // The rest of the paste may still arrive on a slow link, and must not be read as keys.
+          // Stay in paste mode. On a slow link, the rest of the pasted text may still arrive, and
+          // it must not be read as key presses.
           isInPaste = true
           return String(text)
         }

@@ -84,8 +84,8 @@ public struct TerminalEnvironment: Equatable, Sendable {
     return number == 7 || number > 8 ? .light : .dark
   }
 
-  /// Whether COLORTERM reliably indicates support for 24-bit color. GNU screen inherits that
-  /// variable, but its versions before 5 don't support 24-bit color.
+  /// Whether COLORTERM announces 24-bit color. Always false inside GNU screen, which inherits the
+  /// variable but has no 24-bit color before version 5.
   public static var announcesTrueColor: Bool {
     ["truecolor", "24bit"].contains(Environment.variable("COLORTERM") ?? "") && !isGNUScreen
   }

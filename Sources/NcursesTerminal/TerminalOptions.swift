@@ -28,7 +28,7 @@ public struct TerminalOptions: Sendable {
   }
 }
 
-/// Why the terminal cannot be used, in one line for the user.
+/// An error that tells the user, in one line, why the terminal cannot be used.
 public struct TerminalError: Error, Equatable, CustomStringConvertible {
   public var message: String
 

@@ -9,7 +9,7 @@ public final class ChildProcess {
   public enum Streams {
     /// Standard output and standard error go to a new file at this path.
     case file(String)
-    /// The child leads a new session on the terminal at this path.
+    /// The child starts a new session and uses the terminal device at this path.
     case terminal(String)
   }
 

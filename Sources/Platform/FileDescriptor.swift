@@ -115,7 +115,7 @@ public struct FileDescriptor: Equatable, Sendable {
   }
 }
 
-// These members apply to terminals.
+// Helpers for file descriptors that refer to a terminal.
 extension FileDescriptor {
   public var isTerminal: Bool { isatty(number) == 1 }
 

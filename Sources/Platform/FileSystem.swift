@@ -98,7 +98,7 @@ public enum FileSystem {
     rmdir(path)
   }
 
-  /// The target of the symbolic link at `path`; nil if there is none.
+  /// Returns the target of the symbolic link at `path`, or nil if `path` is not a symbolic link.
   public static func linkTarget(_ path: String) -> String? {
     var buffer = [UInt8](repeating: 0, count: Int(PATH_MAX))
     let count = readlink(path, &buffer, buffer.count)

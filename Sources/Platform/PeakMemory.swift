@@ -1,6 +1,6 @@
 /// Reads the process's current and peak resident memory.
 public enum PeakMemory {
-  /// Resets the recorded peak memory usage, if the kernel allows it.
+  /// Resets the kernel's record of this process's peak memory usage, if the kernel allows it.
   public static func reset() {
     guard let file = try? FileDescriptor.open(writing: "/proc/self/clear_refs") else { return }
     try? file.write("5")

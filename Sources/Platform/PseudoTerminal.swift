@@ -5,13 +5,14 @@ public final class PseudoTerminal {
   /// The controlling side of the terminal. Reading it returns the child's output, and writing to it
   /// sends the child keystrokes.
   public let controller: FileDescriptor
-  /// The child's side, kept open so that the terminal outlives the child.
+  /// The child process's end of the pseudo-terminal. It is kept open so that the terminal outlives
+  /// the child.
   private let device: FileDescriptor
 
   public init() throws(SystemError) {
     let controller = try FileDescriptor.open("/dev/ptmx", O_RDWR)
-    // The ioctls TIOCSPTLCK and TIOCGPTN unlock the terminal and get its number. Swift does not
-    // import these constants.
+    // TIOCSPTLCK unlocks the terminal, and TIOCGPTN gets its number. The ioctl codes are written in
+    // hex because Swift does not import these constants.
     var (lock, number) = (Int32(0), Int32(0))
     do throws(SystemError) {
       try checked(ioctl(controller.number, 0x4004_5431, &lock))

@@ -3,7 +3,7 @@ import FileFormats
 /// An error in an input file, with its position and what was expected. When it is thrown, nothing
 /// has been changed.
 public struct ScenarioError: Error, Equatable, Sendable, CustomStringConvertible {
-  /// The file as the user named it.
+  /// The file's path, exactly as the user gave it.
   public let file: String
   /// The 1-based line; 0 if the error has no position, as with an unreadable file.
   public let line: Int

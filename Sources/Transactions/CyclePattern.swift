@@ -17,20 +17,21 @@ struct CyclePattern {
   /// A cycle of transactions that overwrote each other's writes.
   static let writes = CyclePattern(
     first: .ww, start: 0, accept: 0, next: [[0, -1, -1, -1, 0, -1]])
-  /// A cycle in which each transaction depends on what another one wrote.
+  /// A cycle of write-read and write-write dependencies (circular information flow). Each
+  /// transaction read or overwrote a value that the previous one wrote.
   static let information = CyclePattern(
     first: .wr, start: 0, accept: 0, next: [[0, 0, -1, -1, 0, -1]])
-  /// A cycle with exactly one read-write dependency, in which a transaction read a value that
-  /// another then replaced.
+  /// A cycle with exactly one read-write dependency. A read-write dependency means that one
+  /// transaction read a value and another then overwrote it.
   static let single = CyclePattern(
     first: .rw, start: 1, accept: 0, next: [[0, 0, -1, -1, 0, 0], [0, 0, -1, -1, 1, 0]])
   /// A cycle with read-write dependencies, but never two in a row. Snapshot isolation forbids such
   /// cycles (Fekete et al., "Making Snapshot Isolation Serializable", TODS 2005).
   static let apart = CyclePattern(
     first: .rw, start: 1, accept: 0, next: [[0, 0, 1, -1, 0, 0], [0, 0, -1, -1, 1, 0]])
-  /// A cycle with no two consecutive read-write dependencies, like `apart`. It starts with a
-  /// dependency that was inferred from a third transaction's reads. The history then shows that one
-  /// of those reads was stale, but not which one.
+  /// Matches a cycle that starts with a `seen` dependency, which is inferred from a third
+  /// transaction's reads. As in `apart`, no two read-write dependencies are consecutive. Such a
+  /// cycle proves that one of those reads was stale, but not which one.
   static let torn = CyclePattern(first: .seen, start: 0, accept: 0, next: apart.next)
   /// A cycle with two consecutive read-write dependencies, as in write skew.
   static let adjacent = CyclePattern(
@@ -42,8 +43,8 @@ struct CyclePattern {
   static let time = CyclePattern(first: .time, start: 0, accept: 0, next: [[0, 0, 0, 0, 0, 0]])
 }
 
-/// The strongly connected components of the dependency graph for one pattern of cycle (Tarjan, SIAM
-/// J. Comput. 1972). A component with a single vertex does not count as a cycle.
+/// The strongly connected components of the dependency graph, computed for one `CyclePattern`
+/// (Tarjan, SIAM J. Comput. 1972). A component with a single vertex does not count as a cycle.
 struct CyclicGroups {
   private let states: Int
   private var group: [Int32]

@@ -1,9 +1,10 @@
 /// Finds short dependency cycles, to show why a history violates an isolation level.
 struct CycleSearch {
   private let graph: DependencyGraph
-  /// The search visits pairs of a graph vertex and a state of the `CyclePattern`. For each pair,
-  /// `met` holds the number of the last search that reached it. `cost` holds the length of the path
-  /// to the pair, and `through` and `from` hold the last edge and the previous state on that path.
+  /// The search's bookkeeping, with one element for each pair of a graph vertex and a
+  /// `CyclePattern` state. `met` is the number of the last search that reached the pair. `cost` is
+  /// the length of the path to it. `through` is that path's last edge, and `from` is the pattern
+  /// state before that edge.
   private var met: [Int32]
   private var cost: [Int32]
   private var through: [Int32]

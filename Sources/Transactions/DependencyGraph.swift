@@ -12,16 +12,16 @@ struct DependencyGraph {
     case wr
     /// A read-write dependency: the transaction `from` read a value that `to` then replaced.
     case rw
-    /// A real-time dependency, which arises in one of two ways. In the first, the transaction
-    /// `from` ended before `to` began. In the second, a third transaction, `witness`, began after
-    /// `from` had ended but read the value that `to` wrote.
+    /// A real-time dependency: the transaction `from` ended before `to` began. This edge is also
+    /// added if a third transaction, `witness`, began after `from` ended and read the value that
+    /// `to` wrote.
     case time
-    /// An edge that leaves a helper vertex (junction). It counts as the same kind as the edge that
-    /// entered that vertex.
+    /// An edge out of a junction, which is a helper vertex rather than a transaction. It takes on
+    /// the kind of the edge that entered the junction.
     case on
-    /// A dependency inferred from a third transaction's reads. The reader saw a write by `from`.
-    /// However, for a key that both `from` and `to` wrote, the reader saw the value that `to`
-    /// wrote. Under snapshot isolation, this proves that `to` came after `from`.
+    /// A dependency inferred from a third transaction's reads. That reader saw some write by
+    /// `from`, but for a key that both `from` and `to` wrote, it saw the value from `to`. Under
+    /// snapshot isolation, this proves that `to` came after `from`.
     case seen
   }
 
@@ -32,7 +32,8 @@ struct DependencyGraph {
     var key: Int32 = -1
     /// The transaction whose read of the key proves this dependency, or -1 if there is none.
     var witness: Int32 = -1
-    /// The version that `from` read or wrote, and the version that `to` wrote.
+    /// `before` is the version that transaction `from` read or wrote. `after` is the version that
+    /// transaction `to` wrote.
     var before: Name = NameTable.none
     var after: Name = NameTable.none
   }

@@ -19,8 +19,8 @@ extension TransactionChecker {
         reads.append(Read(transaction: number, step: step))
       }
     }
-    // For each key, the number of list elements that precede the first one appended by an aborted
-    // transaction.
+    // For each key, the index of the first list element that an aborted transaction appended. The
+    // elements before it are sound.
     var sound = [Int](repeating: .max, count: history.keys.count)
     for key in longest.indices {
       if let index = longest[key] { sound[key] = addOrder(reads[index]) }
@@ -38,8 +38,8 @@ extension TransactionChecker {
     }
   }
 
-  /// Adds a version of the key for each element of a list that was read. Returns how many elements
-  /// come before the first one that was appended by an aborted transaction.
+  /// Records one version of the key for each element of the list that `read` returned. Returns the
+  /// length of the list up to the first element appended by an aborted transaction.
   private mutating func addOrder(_ read: Read) -> Int {
     var sound = Int.max
     var aborted: Int32?

@@ -1,6 +1,6 @@
-/// Checks histories of registers, in which a read reveals only which write it saw. The order of two
-/// writes is known if a transaction read a key before writing it. Every write comes after the
-/// initial state.
+/// Checks histories whose keys are registers. Reading a register reveals only the latest write, so
+/// the order of writes must be inferred. If a transaction reads a key and then writes it, its write
+/// follows the one that it read. Every write follows the initial state.
 extension TransactionChecker {
   mutating func listRegisterVersions() {
     for transaction in history.transactions {
@@ -25,9 +25,9 @@ extension TransactionChecker {
     linkWhatReadersSaw()
   }
 
-  /// Orders two transactions that wrote the same key, based on what a third transaction read.
-  /// Suppose that the reader saw a write by A, or began after A had ended. If it nevertheless read
-  /// B's value for the key, then B came after A.
+  /// Infers the order of two writers of a key from what a third transaction read. Suppose that the
+  /// reader saw a write by A, or began after A had ended. If it still read B's value for the key,
+  /// then B came after A.
   private mutating func linkWhatReadersSaw() {
     // For each key, the committed writers, sorted by when they ended.
     var ended = [[(end: Int, writer: Int32)]](repeating: [], count: history.keys.count)
@@ -45,8 +45,7 @@ extension TransactionChecker {
     while first < byReader.count {
       let reader = byReader[first].transaction
       let end = byReader[first...].firstIndex { $0.transaction != reader } ?? byReader.count
-      // Only the first 32 versions that a transaction read are compared, because the cost is
-      // quadratic.
+      // Compare only the first 32 versions that a transaction read, because the cost is quadratic.
       let versions = byReader[first..<min(end, first + 32)].map { self.versions[Int($0.version)] }
       first = end
       for version in versions where version.writer >= 0 {
@@ -66,8 +65,8 @@ extension TransactionChecker {
     history.steps(of: Int(writer)).prefix(32).contains { $0.isWrite && $0.key == key }
   }
 
-  /// Adds the real-time dependencies for a reader. Only the last few writers that ended before the
-  /// reader began need an edge, because every other writer ended before those did.
+  /// Adds the real-time dependencies for a reader. Of the writers that ended before the reader
+  /// began, only the last few need an edge, because the rest ended before those did.
   private mutating func linkTime(
     _ version: Version, _ reader: Int32, _ ended: [(end: Int, writer: Int32)]
   ) {
@@ -104,8 +103,8 @@ extension TransactionChecker {
     return writers
   }
 
-  /// Orders each reader after the writer of the version that it read, and before the transactions
-  /// that overwrote that version.
+  /// Adds the dependency edges for reads. A reader comes after the transaction that wrote the
+  /// version that it read. It comes before any transaction that overwrote that version.
   mutating func linkReads() {
     let reads = laterReads.isEmpty ? reads : (reads + laterReads).sorted()
     var first = 0

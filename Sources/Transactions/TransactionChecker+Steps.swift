@@ -1,9 +1,11 @@
-/// Finds anomalies inside one transaction, or between one read and the write it saw.
+/// Finds the anomalies that involve only one transaction, or only one read and the write that it
+/// observed.
 extension TransactionChecker {
   /// The reads and writes that one transaction has made to one key so far.
   private struct Access {
     var transaction = -1
-    /// The indices of the transaction's steps on this key. -1 means that there is no such step.
+    /// The indices of the transaction's last step on this key and of its first read of the key, or
+    /// -1 if there is none.
     var last = -1
     var firstRead = -1
     var hasWritten = false
@@ -47,8 +49,8 @@ extension TransactionChecker {
         "T1 \($0.read(step)), which contradicts its own earlier reads or writes"
       }
     }
-    // Skip a read of a register if it returns the value that the same transaction has already read
-    // or written. This is the common case.
+    // Skip the common case: a register read that returns the value that its own transaction has
+    // already read or written.
     if history.model == .register, !isFirst, agrees { return }
     if isFirst, let write = write(step.key, last(step)), write.transaction == transaction {
       find(.futureRead, [transaction]) { "T1 \($0.read(step)) before it wrote that value" }
@@ -76,13 +78,14 @@ extension TransactionChecker {
     return before < 0 || rest == history.list(history.steps[before])
   }
 
-  /// Checks the newest write that a read saw. The write must exist in the history. The transaction
-  /// that made it must not have aborted, and must not have overwritten the value itself.
+  /// Checks that the newest value that a read observed has a valid source. Some transaction must
+  /// have written the value, and must not have aborted (G1a) or overwritten it later (G1b).
   private mutating func checkSource(_ step: TransactionHistory.Step, of transaction: Int) {
     let value = last(step)
     guard value != NameTable.none else { return }
     guard let write = write(step.key, value) else {
-      // For lists, `addOrder` has already reported reads of values that nobody wrote.
+      // In a list-append history, `addOrder` has already reported any read of a value that was
+      // never written.
       if history.model == .listAppend { return }
       find(.garbageRead, [transaction]) { "T1 \($0.read(step)), a value that no transaction wrote" }
       return
@@ -116,7 +119,7 @@ extension TransactionChecker {
     }
   }
 
-  /// The index of the version a read saw; nil if unknown.
+  /// Returns the index of the version that a read observed, or nil if it is unknown.
   private func version(_ step: TransactionHistory.Step) -> Int32? {
     let value = last(step)
     if value == NameTable.none { return step.key }
@@ -124,7 +127,7 @@ extension TransactionChecker {
     return version
   }
 
-  /// The newest value that a read saw.
+  /// Returns the newest value that a read observed. For a list, this is the last element.
   private func last(_ step: TransactionHistory.Step) -> Name {
     history.model == .register ? step.value : history.list(step).last ?? NameTable.none
   }

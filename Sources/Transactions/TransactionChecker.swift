@@ -9,14 +9,14 @@ public struct TransactionChecker {
 
   struct Write {
     var transaction: Int32
-    /// Whether this is the transaction's last write to the key. Other transactions may see only the
-    /// last write.
+    /// Whether this is the transaction's last write to the key. Its earlier writes to the key must
+    /// never be visible to other transactions.
     var isLast: Bool
     /// The write's index in `versions`; -1 for an append that no read saw.
     var version: Int32 = -1
   }
 
-  /// A state of a key that a transaction may have read.
+  /// One version of a key, which transactions may have read.
   struct Version {
     var key: Int32
     /// The most recently written value in this version of the key, or `NameTable.none` for the
@@ -45,7 +45,8 @@ public struct TransactionChecker {
   /// For each version, the transactions that definitely or possibly overwrote it.
   var successors: [[DependencyGraph.Writer]] = []
   var reads: [Visit] = []
-  /// Register reads that returned a different value than the same transaction had seen earlier.
+  /// Non-repeatable reads: each returned a different register value from the one that its
+  /// transaction had seen earlier.
   var laterReads: [Visit] = []
   var updates: [Visit] = []
   /// For each kind of anomaly, the first example that was found and a count of all occurrences.
@@ -98,7 +99,8 @@ public struct TransactionChecker {
 
   func write(_ key: Int32, _ value: Name) -> Write? { writes[Self.code(key, value)] }
 
-  /// Adds a version for a written value.
+  /// Appends a version to `versions` for the write of `value` to `key`. The version has no writer
+  /// if its transaction is unknown or aborted.
   mutating func addVersion(_ key: Int32, _ value: Name) {
     let code = Self.code(key, value)
     let writer = writes[code]?.transaction ?? -1
@@ -135,9 +137,8 @@ public struct TransactionChecker {
     }
   }
 
-  /// Adds edges that order each transaction before all those that began after it ended. The edges
-  /// pass through helper vertices. Each helper vertex stands for a moment between the end of some
-  /// transactions and the start of others.
+  /// Adds real-time edges: a transaction comes before every transaction that began after it ended.
+  /// The edges pass through helper vertices, each of which represents a point in time.
   private mutating func linkTime() {
     var events: [(position: Int, transaction: Int32, isEnd: Bool)] = []
     for (number, transaction) in history.transactions.enumerated() {

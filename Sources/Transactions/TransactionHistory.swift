@@ -35,7 +35,7 @@ public struct TransactionHistory: Sendable {
     var key: Int32
     /// The value that the step wrote, or the value that it read from a register.
     var value: Name
-    /// The contents of the list that was read, as a range of `elements`.
+    /// For a read of a list, the range of `elements` that holds the values that the read returned.
     var list: Range<Int32>
   }
 
@@ -60,8 +60,9 @@ public struct TransactionHistory: Sendable {
 /// whole number n. Every other key or value has a negative code.
 typealias Name = Int32
 
-/// Assigns integer codes to keys and values that are not small whole numbers. Most values in a
-/// history are small whole numbers and need no table lookup, so long lists can be read quickly.
+/// Assigns an integer code to each key and value. Small whole numbers are encoded directly, and
+/// everything else is stored in this table. Most values in a history are small numbers, so long
+/// lists are read quickly, without table lookups.
 struct NameTable: Sendable {
   static let none: Name = 0
   private static let smallLimit = 1_000_000_000

@@ -21,8 +21,8 @@ public struct TransactionReader {
     var reader = HistoryReader()
     let decide: HistoryReader.EventHandler = { (event, forms) throws(SyntaxError) in
       answer = try TransactionEvents.isTransaction(event, &forms)
-      // The first operation is enough to recognize the kind of history, so throw an error to stop
-      // reading.
+      // One operation is enough to tell whether this is a transaction history. Throw an error only
+      // to stop the reader.
       throw forms.unexpected("the end")
     }
     do throws(HistoryProblem) {

@@ -68,8 +68,8 @@ public struct TransactionVerdict: Sendable {
     /// The number of anomalies of this kind. It is nil for cycles, because the search reports only
     /// the smallest cycle and does not count the others.
     public var count: Int?
-    /// The indices of the transactions in the history. In a cycle, each must precede the next, and
-    /// the last must precede the first.
+    /// The transactions involved, as indices into the history. If they form a cycle, each must
+    /// precede the next, and the last must precede the first.
     public var transactions: [Int]
     /// For a cycle, the reason why each transaction precedes the next. The reasons refer to the
     /// first transaction as T1.

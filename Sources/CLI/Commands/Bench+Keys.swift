@@ -47,8 +47,8 @@ extension Bench {
   /// The number of slices of background work to time after each key press.
   private static let slicesPerKey = 40
 
-  /// Presses each sequence of keyboard keys, always starting from the same dashboard state. For
-  /// each key press, returns the keys pressed so far and how long the user would wait, in
+  /// Measures input latency. Plays each sequence of key presses from the same initial dashboard
+  /// state. For each press, returns the sequence so far and how long the user would wait, in
   /// milliseconds.
   private static func waits(
     for sequences: [[Key]], in scenario: String, _ size: Size

@@ -8,8 +8,7 @@ package struct Bench: Sendable {
   package struct Outcome {
     var operations: Int
     var stateHash: String
-    /// The CPU time of the part of the benchmark that is measured. Nil means that the whole
-    /// benchmark is measured.
+    /// The CPU time of the benchmark's timed section. If nil, the whole benchmark is timed.
     var nanoseconds: Int64?
     /// Extra counts for the benchmark's JSON output, each paired with its JSON key.
     var counts: [(String, Int)] = []
@@ -93,10 +92,11 @@ package struct Bench: Sendable {
       nanoseconds: Clock.cpuTime - start)
   }
 
-  /// Forks the default scenario after 30 simulated seconds, kills a node in the fork, and runs the
-  /// fork for 20 seconds, as `risks` does for each failure. Each fork counts as one operation. A
-  /// fork is copied lazily (copy-on-write), so the metric `start_ms` includes the fork's first 10ms
-  /// of simulated time.
+  /// Measures the cost of a fork as `risks` uses it. Each operation forks the default scenario at
+  /// 30 simulated seconds, kills a node, and runs the fork for 20 seconds.
+  ///
+  /// `start_ms` includes the fork's first 10ms of simulated time, because copy-on-write defers the
+  /// copying until the fork runs.
   private static let fork = Bench(
     name: "fork", sizes: [8], range: 8...8, operations: 20
   ) { _, operations, seed throws(Failure) in
@@ -162,12 +162,15 @@ extension Bench {
   /// Measures client operations on the leaderless engine, with the network, queueing and all
   /// metrics enabled.
   ///
-  /// Arrivals are Poisson at 1,000 req/s of simulated time, and half are reads. There are three
-  /// nodes with N=3 R=2 W=2, every hop is exponential with a mean of 1ms, and there are no service
-  /// times and no cache. The transport is UDP, because TCP's ordering would change the latency
-  /// distribution. Only a handful of operations are in flight, as in the reference implementation
-  /// (a 4-ary heap in C++, which does 3.8M ops/s at this rate and 3.1M ops/s at 50,000 req/s). The
-  /// live consistency checker is off, because `bench verdict` measures that checker separately.
+  /// The cluster has three nodes with N=3 R=2 W=2, no cache and no service times. Arrivals are
+  /// Poisson at 1,000 req/s of simulated time, and half are reads. Each hop's delay is exponential
+  /// with a mean of 1ms. The transport is UDP, because TCP's ordering would change the latency
+  /// distribution. The live consistency checker is off, because `bench verdict` measures it
+  /// separately.
+  ///
+  /// Only a handful of operations are in flight, as in the C++ reference implementation. That
+  /// implementation uses a 4-ary heap and runs 3.8M ops/s at this rate, or 3.1M ops/s at 50,000
+  /// req/s.
   static let quorum = Bench(
     name: "quorum", sizes: [3], range: 3...3, operations: 1_000_000
   ) { _, operations, seed in

@@ -160,7 +160,8 @@ private struct ReplayProgress {
 
   init(requests: Int) { self.requests = max(1, requests) }
 
-  /// Counts one request. Returns false once a signal has arrived.
+  /// Counts one request toward the progress bar. Returns false if a signal, such as Ctrl-C, has
+  /// asked the program to stop.
   @inline(__always)
   mutating func tick() -> Bool {
     done += 1

@@ -67,8 +67,8 @@ extension Command {
       }
       let name = arguments.operands.first ?? "default"
       let scenario = try ScenarioLoader.loadOrCommand(name, arguments)
-      // An on-call scenario describes only a healthy system. Open it as an on-call exercise (a
-      // "night"), which adds an incident.
+      // An on-call scenario file describes only the healthy system. Open it as an on-call exercise,
+      // which adds an incident.
       return try open(
         scenario, lesson: Catalog.onCallShifts.contains(name) ? name : nil, menu: false, arguments)
     })

@@ -96,8 +96,8 @@ private struct ImproveCommand {
         change.action?.text ?? "no change", change.capacityText, change.priceText, change.readyText,
       ])
     }
-    // The catches (drawbacks) are appended after the table's columns, because `TextTable` would
-    // right-align them.
+    // Append the drawbacks ("the catch") outside the table, because `TextTable` would right-align
+    // them.
     let width = table.lines[0].columns
     let rows = zip(table.lines, ["the catch"] + study.ranking.map(\.catchText)).map {
       $0.leftAligned(width) + "  " + $1

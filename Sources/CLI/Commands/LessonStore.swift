@@ -115,8 +115,8 @@ enum LessonStore {
     return (builtInEntries + [.onCallShift] + own).map(progress.applied)
   }
 
-  /// The ID of the lesson that starts or continues a learning path. Nil if `name` is not a path, or
-  /// if a lesson has that name.
+  /// Returns the ID of the next lesson to play on the learning path `name`. Returns nil if there is
+  /// no such path, or if a lesson has the same name.
   static func lesson(onPath name: String, _ progress: LessonProgress) -> String? {
     guard !Catalog.lessonNames.contains(name) else { return nil }
     let entries = entries(progress)

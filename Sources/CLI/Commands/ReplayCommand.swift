@@ -61,8 +61,8 @@ extension Command {
     if let file = arguments.text(.metrics) {
       try OutputFile.replace(file, with: OpenMetrics.text(run.simulation))
       if isReportReplaced, outcome(run) == ExitCode.checkFailed {
-        // The metrics replace the report on standard output, so only an error message can tell the
-        // user why the exit code is 1.
+        // Standard output holds the metrics instead of the report, so explain exit code 1 with an
+        // error message.
         throw .checkFailed(
           "the replay differs from the recording: state hash \(run.simulation.stateHash)")
       }

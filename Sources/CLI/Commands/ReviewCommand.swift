@@ -41,14 +41,14 @@ extension Command {
 struct MeasuredStatement: Sendable {
   let statement: Statement
   let values: [Double?]
-  /// The values of a second metric, which shows what the claimed benefit costs. There is one value
-  /// for each of the two simulated clusters.
+  /// The cost side of the claim's trade-off, measured by a second metric. There is one value per
+  /// simulated cluster.
   let tradeoffs: [Double?]
   /// Whether the measured values support the claim. Nil if the claim has no experiment.
   let holds: Bool?
 
-  /// Runs the experiment of each claim (`Statement`), using all cores, and passes the results to
-  /// `body` in order.
+  /// Runs each statement's experiment in parallel on all cores, and passes the results to `body` in
+  /// order.
   static func each(
     _ statements: [Statement], _ body: (MeasuredStatement) throws(Failure) -> Void
   ) throws(Failure) {

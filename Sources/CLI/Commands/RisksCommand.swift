@@ -96,8 +96,8 @@ private struct RisksCommand {
     return RiskStudy(simulation, simultaneous: actions, for: span, objectives: scenario.objectives)
   }
 
-  /// If `before` is true, returns the scenario's actions that are scheduled before the injected
-  /// failure. Only these are simulated. If `before` is false, returns the remaining actions.
+  /// Returns the scenario's actions that are scheduled before the injected failure or, if `before`
+  /// is false, all the others. Only the actions before the failure are simulated.
   private func plannedActions(before: Bool) -> [TimedAction] {
     scenario.configuration.actions.filter { ($0.at < .zero + at) == before }
   }

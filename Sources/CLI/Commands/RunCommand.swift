@@ -76,8 +76,8 @@ private struct RunCommand {
       ScenarioLoader.warnOfLateActions(scenario, for: length)
     }
     guard run.holds == false else { return ExitCode.success }
-    // When an output file goes to standard output, no report is printed. An error message must then
-    // tell the user which objectives were missed.
+    // No report is printed when standard output carries an output file. In that case, list the
+    // missed objectives in an error message.
     if streamed != nil { throw .checkFailed(missed(run)) }
     return ExitCode.checkFailed
   }

@@ -30,9 +30,9 @@ enum ScenarioLoader {
     }
   }
 
-  /// Prints a note on standard error for each `PATH=VALUE` override that has no effect, or a
-  /// surprising effect, in any of the scenarios. If the user wrote the scenario (`isUserDefined`),
-  /// also prints the warnings about the scenario's own settings.
+  /// Warns on standard error about each `PATH=VALUE` override that is ignored or has a surprising
+  /// effect in any of the scenarios. For a scenario that the user wrote (`isUserDefined`), also
+  /// warns about its own settings.
   static func noteIgnored(_ changes: [String], _ scenarios: [Scenario], isUserDefined: Bool = false)
   {
     var messages: [String] = []
@@ -55,9 +55,8 @@ enum ScenarioLoader {
     for note in messages { Descriptor.printError(note) }
   }
 
-  /// Warns on standard error about actions that are scheduled after the end of the run. There is no
-  /// warning if the actions are missed only because `--for` shortens the run, since the user chose
-  /// that.
+  /// Warns on standard error about actions that are scheduled after the end of the run. It doesn't
+  /// warn if the only reason is that the user shortened the run with `--for`.
   static func warnOfLateActions(_ scenario: Scenario, for length: SimDuration?) {
     guard scenario.lateActionsWarning(for: nil) != nil,
       let warning = scenario.lateActionsWarning(for: length)

@@ -77,7 +77,7 @@ extension Command {
       return whole.holds ? ExitCode.success : ExitCode.checkFailed
     })
 
-  /// The maximum length of a line in a shard file, in bytes.
+  /// The maximum length of a line in the output file of `sweep --shard`, in bytes.
   private static var lineLimit: Int { 1 << 20 }
 
   private static func text(of file: String) throws(Failure) -> String {

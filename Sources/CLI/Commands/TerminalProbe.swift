@@ -10,7 +10,8 @@ import Scenarios
 struct TerminalProbe {
   private let environment: TerminalEnvironment
   private let theme: ThemeStore.Entry
-  /// The color depth for samples, which is monochrome if standard output is not a terminal.
+  /// The color depth used to print the color samples. It is monochrome if standard output is not a
+  /// terminal.
   private let depth: ColorDepth
   private var lines: [String] = []
 

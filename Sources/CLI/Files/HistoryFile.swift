@@ -1,8 +1,8 @@
 import Consistency
 import Platform
 
-// Opens history files, and detects when the user has passed another file of a Jepsen run by
-// mistake.
+// Opens history files. A Jepsen run produces several files, so this also detects when the user has
+// passed the wrong one.
 extension InputFile {
   /// Opens a history file. If `path` is the folder of a Jepsen run, or a file of that run other
   /// than the history, throws a `Failure` that names the right file.

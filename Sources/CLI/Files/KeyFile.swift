@@ -26,10 +26,11 @@ struct KeyFile: ~Copyable {
     self.isQuiet = isQuiet
   }
 
-  /// Validates the whole input first, so that an error near the end is reported before any key is
-  /// processed. `forEachKey` then starts at the first line. Input from a pipe is spooled to disk.
+  /// Validates the whole input, so that an error near the end is reported before any key is
+  /// processed. Afterward, `forEachKey` starts again from the first line. Input from a pipe is
+  /// spooled to disk.
   ///
-  /// Throws `Failure` as `forEachKey` does, and for a line that is not UTF-8.
+  /// Throws `Failure` if a line is not UTF-8, or for any error that `forEachKey` would throw.
   mutating func checkText() throws(Failure) {
     let name = name
     let check = { (key: UnsafeRawBufferPointer, line: Int) throws(Failure) in

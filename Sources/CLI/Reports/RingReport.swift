@@ -20,8 +20,8 @@ struct RingReport {
 
   private var before: Placement { tally.before }
 
-  /// Each node's share of the key space if no keys were given, and otherwise each node's number of
-  /// keys.
+  /// The load on each node: its number of keys or, if the user gave no keys, its share of the key
+  /// space.
   private var amounts: [Double] { isSample ? before.shares : tally.owned.map(Double.init) }
 
   private var total: Double { isSample ? 1 : Double(tally.count) }
@@ -55,8 +55,8 @@ struct RingReport {
     return text + hashText + movesText
   }
 
-  /// A warning for the user if the hash function has too few possible values for ketama, which
-  /// sends nearly all keys to one server. It is empty otherwise.
+  /// A warning to show if the hash function's range is too small for ketama, or an empty string.
+  /// With such a hash, nearly all keys land on one server.
   private var hashText: String {
     guard before.scheme == .ketama, let hash = before.hash, hash.valueCount < 1 << 32 else {
       return ""

@@ -13,7 +13,7 @@ final class AsciicastTerminal: Terminal {
   private var shown: CellGrid?
   private var writer: Writer
 
-  /// The output file and the first error in writing to it.
+  /// Writes lines to the output file and remembers the first write error.
   private struct Writer: ~Copyable {
     var file: OutputFile
     /// The first write error. Once it is set, nothing more is written.

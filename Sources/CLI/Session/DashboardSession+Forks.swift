@@ -1,8 +1,8 @@
 import ClusterSim
 import Dashboard
 
-// Handles forks, which are alternative branches of a run. An action taken after rewinding starts a
-// new fork, and the original run is kept so that the user can switch back.
+// Handles forks, which are alternative versions of a run. An action taken after rewinding starts a
+// new fork. The original run is kept so that the user can switch back.
 extension DashboardSession {
   mutating func inject(_ action: Action) {
     activeLesson?.runner.willAct(in: timeline.simulation)
@@ -28,7 +28,7 @@ extension DashboardSession {
       "Back at \(StepText.clock(record.at)), before: \(record.action.label(timeline.simulation)). "
         + "v switches to the original run.")
     if activeLesson != nil {
-      // In a lesson, don't keep the branch of the run that contains the undone action.
+      // In a lesson, discard the fork that still contains the undone action.
       timeline.savedForks = []
       state.hasOtherFork = false
       state.message = Message(.done, "Undone: \(record.action.label(timeline.simulation))")
@@ -45,7 +45,7 @@ extension DashboardSession {
     state.message = Message(.done, text)
   }
 
-  /// Switches to the saved branch of the run, which must have caught up to the current time.
+  /// Switches to the run's saved fork. That fork must already have caught up to the current time.
   mutating func switchFork() {
     timeline.switchFork(&state.undo)
     pacer.reset()
@@ -54,10 +54,10 @@ extension DashboardSession {
       .done, "Switched to the other fork. v switches back, V compares.")
   }
 
-  /// Shows the CAP trade-off by comparing two runs since the latest fault. One is the real run. The
-  /// other is a copy that makes the opposite choice between consistency and availability. If the
-  /// cluster has no settings for that choice, the copy omits the fault instead. Call this only
-  /// after the background copies have caught up with the real run.
+  /// Shows the CAP trade-off by comparing the real run with a fork, from the latest fault onward.
+  /// The fork makes the opposite choice between consistency and availability. If the cluster has no
+  /// settings for that choice, the fork omits the fault instead. Call this only after the
+  /// background forks have caught up with the real run.
   mutating func compareCAPSettings() {
     let (simulation, counterfactuals) = (timeline.simulation, timeline.counterfactuals)
     guard let fault = counterfactuals.latestFaultBaseline?.cost,

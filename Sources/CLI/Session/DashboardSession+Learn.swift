@@ -59,8 +59,8 @@ extension DashboardSession {
   }
 }
 
-/// Stores the measured values of the system design claims that the learner has viewed on the review
-/// pages. The file is in the state folder.
+/// Remembers which system design claims the learner has viewed on the review pages, and the values
+/// measured for each. They are saved in a file in the state folder.
 enum SeenStatements {
   private static let file = "statements"
 

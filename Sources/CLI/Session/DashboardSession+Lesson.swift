@@ -2,18 +2,19 @@ import ClusterSim
 import Dashboard
 import Scenarios
 
-/// A lesson in progress, with the learner's position in it and its simulated cluster.
+/// A lesson in progress. It holds the step that the learner has reached and the lesson's simulated
+/// cluster.
 struct ActiveLesson {
   let id: String
   var runner: LessonRunner
   /// The cluster as it was when the step began.
   @OnHeap var start: Timeline
-  /// The simulated time at which playback of the current lesson step's solution began.
+  /// The simulated time at which the current step's solution began to play.
   private var solutionStart = Instant.zero
   /// The actions of the step's solution that have not been played yet.
   private var pendingActions: ArraySlice<TimedAction> = []
-  /// Tries single failures on the system that the learner has built, to find the most harmful one.
-  /// The study begins when the lesson is done.
+  /// A study that finds the single failure most harmful to the learner's system. It begins when the
+  /// lesson is done.
   @OnHeap var weakestPointStudy: RiskStudy? = nil
 
   /// Loads the lesson and builds its cluster. Throws `Failure` if the lesson doesn't exist or its
@@ -166,8 +167,8 @@ extension DashboardSession {
     }
   }
 
-  /// Continues playing the lesson's solutions. If `steps` is given, stops once that many steps are
-  /// done. Returns false if `mayContinue` stopped playback early.
+  /// Continues playing back the solution of each lesson step. If `steps` is given, stops after that
+  /// many steps. Returns false if `mayContinue` interrupted the playback.
   mutating func playSolutions(until steps: inout Int?, while mayContinue: () -> Bool) -> Bool {
     guard var activeLesson else { return true }
     defer {
@@ -176,9 +177,8 @@ extension DashboardSession {
     }
     while activeLesson.playSolution(&timeline, while: mayContinue) {
       guard activeLesson.runner.stage == .concluding else {
-        // In a lesson where the learner builds up a system, a step's solution may fail on the
-        // learner's own design. In that case, restart the lesson and play the solutions of all
-        // steps up to this one.
+        // In a lesson where the learner builds up a system, a step's solution may not work on the
+        // learner's design. If so, restart the lesson and play every solution up to this step.
         if steps == nil, activeLesson.runner.lesson.isGrowth,
           var fresh = try? ActiveLesson(activeLesson.id, seed: seed), fresh.startSolution(&timeline)
         {
@@ -203,8 +203,8 @@ extension DashboardSession {
     return false
   }
 
-  /// While the lesson's last page is open, runs one short slice of the search for the failure that
-  /// would hurt the learner's system most.
+  /// Advances the search for the failure that would hurt the learner's system most. The search runs
+  /// only while the lesson's last page is open. Returns true if work remains.
   mutating func advanceWeakestPointStudy() -> Bool {
     guard state.overlays.last?.kind == .lessonEnd else { return false }
     let isRunning = activeLesson?.weakestPointStudy?.advance() == true

@@ -3,7 +3,7 @@ import Dashboard
 import Platform
 import Scenarios
 
-// Describes and tests the user's own cluster.
+// The "my cluster" feature, in which users describe their own cluster and test it against failures.
 extension DashboardSession {
   /// Shows the form in which the user describes their own cluster. If that cluster has already been
   /// tested against failures, shows the results too.
@@ -22,8 +22,8 @@ extension DashboardSession {
     } catch { state.message = Message(.error, error.message) }
   }
 
-  /// Briefly advances the simulations that test the user's own cluster against failures. Closing
-  /// the page that shows the results cancels these simulations.
+  /// Runs one short slice of the failure tests on the user's own cluster. The tests are canceled
+  /// when the user closes the results page.
   mutating func advanceMyClusterTrial() -> Bool {
     guard myClusterTrial != nil else { return false }
     let hasMore =

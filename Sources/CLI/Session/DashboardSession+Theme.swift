@@ -16,8 +16,8 @@ extension DashboardSession {
       show(next)
       if keepsProgress { try StateFolder.write(ThemeStore.stateFile, name + "\n") }
     } catch {
-      // Make the broken theme the current one, but keep the old colors. Otherwise the next key
-      // press would try the same broken file again.
+      // Switch to the broken theme's name but keep the old colors. The next key press then moves
+      // past the broken theme instead of trying it again.
       if theme.name != name { show(ThemeStore.Entry(name: name, path: nil, theme: theme.theme)) }
       state.message = Message(.error, error.message)
     }

@@ -16,7 +16,7 @@ struct DashboardSession {
   var longTask: LongTask?
   /// The simulations that compare storage engines. They run while the list of clusters is open.
   var engineTrials: OnHeap<EngineComparison>?
-  /// Measures the impact of each fault while the fault menu is open.
+  /// The study that measures the impact of each fault while the fault menu is open.
   var faultStudy: OnHeap<RiskStudy>?
   /// Measures how much each possible change to the system would help. It runs while the list of
   /// improvements is open.
@@ -24,8 +24,8 @@ struct DashboardSession {
   /// The background simulations that test the system design claims on the open review page, or nil
   /// if there is nothing to test.
   var statementTrials: OnHeap<StatementTrials>?
-  /// Whether the learner's saved results and own topics for the review pages have been loaded into
-  /// `state.learn`.
+  /// Whether `state.learn` has been loaded with the learner's saved results and custom review
+  /// topics.
   var hasLoadedCourse = false
   /// Tests the user's own cluster against failures while the page with the results is open.
   var myClusterTrial: OnHeap<ResilienceTrial>?

@@ -4,12 +4,12 @@ import Dashboard
 /// Work that takes longer than one frame. It is done in short pieces, so that key presses are
 /// handled promptly.
 enum LongTask {
-  /// Runs the saved branch of the run up to the current time, then switches to that branch.
+  /// Runs the saved fork up to the current time, then switches to it.
   case switchFork
-  /// Runs the two branches of the run up to the time at which they are compared.
+  /// Runs both forks up to the time at which they are compared.
   case compare([Timeline])
-  /// Lets the background simulations catch up, then compares the run with a copy that makes the
-  /// opposite choice between consistency and availability.
+  /// Waits for the background simulations to catch up, and then compares the run with a fork that
+  /// makes the opposite CAP trade-off.
   case compareCAP
   /// Previews a change by running two copies of the simulation, one without the change and one with
   /// it, until the given time.

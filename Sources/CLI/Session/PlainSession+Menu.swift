@@ -78,7 +78,8 @@ extension PlainSession {
     return nil
   }
 
-  /// Performs the action if it is complete, and otherwise lists its possible completions.
+  /// Performs the action that `start` names. If `start` is only the beginning of an action, lists
+  /// the ways to complete it.
   private mutating func complete(with start: String) throws(Failure) {
     menu = .none
     if (try? ActionGrammar.parse(start, names: names)) != nil { return try act(start) }

@@ -18,7 +18,7 @@ struct PlainSession {
   private var drawCache = DrawCache()
   /// The number of log events already printed.
   private var printedEventCount = 0
-  /// Whether a replay ended in a different state than its recording.
+  /// Whether the replay ended in a different state from the recorded run.
   private var replayDiverged = false
 
   private static let defaultLength = SimDuration.seconds(1)

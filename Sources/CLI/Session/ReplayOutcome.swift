@@ -1,6 +1,7 @@
 /// How a replayed recording ended.
 struct ReplayOutcome {
-  /// The recording's state hash, or nil if it has none.
+  /// The hash of the final simulation state that was saved in the recording, or nil if none was
+  /// saved.
   let recorded: String?
   let reached: String
   /// A recorded action that was rejected during the replay.

@@ -2,8 +2,8 @@ import ClusterSim
 import Dashboard
 import Scenarios
 
-/// The dashboard's background jobs, most urgent first. Each answers a what-if question by
-/// simulating copies of the run.
+/// The dashboard's background jobs, most urgent first. Each job answers a what-if question by
+/// simulating forks of the run.
 private enum Job: CaseIterable {
   case myCluster, statements, weakestPoint, faultMenu, improvements, engines, actionCosts,
     quorumSweep, gossipSpread
@@ -15,8 +15,8 @@ extension DashboardSession {
   /// Runs one slice of the most urgent job. Returns false if no job has anything to do.
   mutating func doBackgroundWork() -> Bool { Job.allCases.contains { advance($0) } }
 
-  /// Whether background measurements are running for a page that covers the view of the cluster. If
-  /// so, simulated time is stopped to give the measurements all the CPU.
+  /// Whether background measurements are running for a page that hides the dashboard. The main
+  /// simulation pauses meanwhile, so that the measurements get all the CPU.
   var isMeasuringPage: Bool { myClusterTrial != nil || statementTrials != nil }
 
   private mutating func advance(_ job: Job) -> Bool {

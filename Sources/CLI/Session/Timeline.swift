@@ -7,8 +7,8 @@ import Scenarios
 /// checkpoint and the log.
 struct Timeline {
   private(set) var simulation: Simulation
-  /// Copies of the run that omit the user's actions. Comparing with them shows what each action
-  /// cost.
+  /// Forks of the run that omit the user's actions. Comparing the run with them shows what each
+  /// action cost.
   private(set) var counterfactuals = Counterfactuals()
 
   /// The scenario's objectives, such as a latency target. The list of suggested improvements (the
@@ -23,8 +23,8 @@ struct Timeline {
   /// The checkpoints in time order. The first is the start of the run and is never dropped.
   private var checkpoints: [Checkpoint]
 
-  /// The branch of the run that is set aside when the user rewinds and then takes an action. At
-  /// most one branch is saved.
+  /// The fork that keeps the original run when the user rewinds and then takes an action. At most
+  /// one fork is saved.
   struct SavedFork {
     @OnHeap var timeline: Timeline
     var undo: [UndoRecord] = []
@@ -49,7 +49,7 @@ struct Timeline {
     var rejected: String?
   }
   private var replay: Replay?
-  /// The outcome of the replay, set when its end is reached.
+  /// The outcome of replaying the recording, or nil until the replay reaches its end.
   private var replayOutcome: ReplayOutcome?
   /// The destination of the seek (a jump in simulated time) that is in progress, or nil if there is
   /// none.
@@ -70,12 +70,12 @@ struct Timeline {
     checkpoints = [Checkpoint(simulation, position: 0, counterfactuals)]
   }
 
-  /// The latest time that the run has reached, or nil if the timeline is not rewound.
+  /// If the run has been rewound, the furthest time that it had reached. Otherwise nil.
   @inline(__always)
   var liveEdge: Instant? { isBehind ? edge.now : nil }
 
-  /// Whether the timeline is rewound to an earlier moment. This property is inlined because a call
-  /// would copy the simulation.
+  /// Whether the timeline is rewound to an earlier moment. The getter must be inlined, because a
+  /// non-inlined call would copy the whole simulation.
   @inline(__always)
   var isBehind: Bool {
     position < log.count || simulation.eventsProcessed < edge.events || simulation.now < edge.now
@@ -189,9 +189,9 @@ struct Timeline {
 
   var actionCount: Int { log.count }
 
-  /// Returns a recording of all actions up to the latest moment of the run, and the recording's end
-  /// time. If there are more than `maxActions` actions, the recording ends just before the first
-  /// action over the limit.
+  /// Returns a recording of all actions in the run, and the time at which the recording ends. If
+  /// there are more than `maxActions` actions, the recording ends just before the first one over
+  /// the limit.
   func recording(build: String, maxActions: Int = .max) -> (recording: Recording, end: Instant) {
     var last = self
     if log.count > maxActions {
@@ -265,8 +265,8 @@ struct Timeline {
     return true
   }
 
-  /// Does one short slice of work on the counterfactuals, which are copies of the run without the
-  /// user's actions. Returns false if they have nothing to do.
+  /// Briefly advances the baselines, which are forks of the run without the user's actions. Returns
+  /// false if they have nothing to do.
   mutating func advanceCounterfactuals() -> Bool { counterfactuals.advance(simulation) }
 
   /// Returns a fork that starts at the last checkpoint before `moment` and replays the run up to
@@ -305,9 +305,8 @@ struct Timeline {
       || checkpoints.reduce(0) { $0 + $1.bytes } > Self.maxBytes
   }
 
-  /// Drops one checkpoint. Removing a checkpoint leaves a gap in time, so this picks the one with
-  /// the smallest ratio of gap to age. Recent checkpoints therefore stay dense, and old ones become
-  /// sparse.
+  /// Drops one checkpoint. It picks the one whose removal leaves the smallest time gap relative to
+  /// its age, so recent checkpoints stay dense and old ones become sparse.
   private mutating func thin() {
     var best = 1
     var minCost = Double.infinity
@@ -326,8 +325,8 @@ struct Timeline {
 
 // Undoes an action by rewinding.
 extension Timeline {
-  /// Rewinds to just before an action, and saves what followed as a separate branch of the run.
-  /// Returns false if the action is not in the current branch.
+  /// Rewinds to just before an action, and saves the original run as a fork. Returns false if the
+  /// action has not happened in the current run.
   mutating func rewind(_ action: Action, at time: Instant) -> Bool {
     let done = log[..<position].lastIndex { $0.done.action == action && $0.done.at == time }
     guard let done else { return false }
@@ -343,7 +342,7 @@ extension Timeline {
 
 // Switches between the two forks of a run and compares them.
 extension Timeline {
-  /// Saves the original timeline as a branch of the run that the user can switch back to.
+  /// Saves the original timeline as a fork that the user can switch back to.
   mutating func saveFork(_ original: Timeline) {
     var original = original
     original.savedForks = []
@@ -351,22 +350,22 @@ extension Timeline {
     savedForks = [SavedFork(timeline: original, branchPoint: branchPoint)]
   }
 
-  /// Starts moving the saved branch of the run to the current time. Returns false if no branch is
-  /// saved.
+  /// Starts fast-forwarding or rewinding the saved fork to this run's current time. Returns false
+  /// if there is no saved fork.
   mutating func startSeekingOtherFork() -> Bool {
     guard !savedForks.isEmpty else { return false }
     savedForks[0].timeline.startSeek(to: (simulation.now, .max))
     return true
   }
 
-  /// Continues moving the saved branch of the run to the current time. Returns true once it has
-  /// caught up.
+  /// Continues fast-forwarding or rewinding the saved fork to this run's current time. Returns true
+  /// once the fork has reached that time.
   mutating func continueSeekingOtherFork(while mayContinue: () -> Bool) -> Bool {
     savedForks[0].timeline.continueSeek(while: mayContinue)
     return savedForks[0].timeline.destination == nil
   }
 
-  /// Switches to the saved branch of the run and to that branch's undo history.
+  /// Switches to the saved fork of the run, and swaps `undo` for that fork's undo history.
   mutating func switchFork(_ undo: inout [UndoRecord]) {
     guard let other = savedForks.popLast() else { return }
     let this = SavedFork(timeline: self, undo: undo, branchPoint: other.branchPoint)
@@ -375,12 +374,11 @@ extension Timeline {
     undo = other.undo
   }
 
-  /// How long the two branches of a forked run must run before they are compared. Before that, they
-  /// hardly differ.
+  /// How long two forks must run before they are compared. Any earlier, they would hardly differ.
   private static let minComparisonDelay = SimDuration.seconds(20)
 
-  /// Returns the two branches of the run, the current one first. Both are set to run to the time at
-  /// which they will be compared. Call `continueSeek` on each to get there.
+  /// Returns the two forks of the run, the current one first. Each is set to seek to the time at
+  /// which the two will be compared. Call `continueSeek` on each fork to run it to that time.
   func forksToCompare() -> [Timeline] {
     guard let other = savedForks.first else { return [] }
     let moment = max(simulation.now, other.branchPoint.at + Self.minComparisonDelay)
@@ -392,8 +390,7 @@ extension Timeline {
     }
   }
 
-  /// Returns the results of each branch of the run, counted from the point where the branches
-  /// diverged.
+  /// Returns the results of each fork, counted from the point where the forks diverged.
   func compared(_ forks: [Timeline]) -> [ForkSummary] {
     guard let branchPoint = savedForks.first?.branchPoint else { return [] }
     return forks.map { ForkSummary($0.simulation, since: branchPoint) }

@@ -1,7 +1,7 @@
 import ClusterSim
 import Platform
 
-/// Identifies the running program.
+/// The version and build ID of the running program.
 enum Build {
   static let version = "0.2.0"
 

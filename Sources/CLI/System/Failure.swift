@@ -25,8 +25,8 @@ package struct Failure: Error {
     }
   }
 
-  /// Creates the failure for an error in the file `name`. If a signal interrupted the read, the
-  /// signal is reported instead.
+  /// Creates a `Failure` for an error in reading the file `name`. If a signal interrupted the read,
+  /// the signal is reported instead.
   init(_ name: String, _ error: ReadError) {
     let position = error.position.map { ":\($0.line):\($0.column)" } ?? ""
     self = StopSignal.pending.map(Self.signal) ?? Failure("\(name)\(position): \(error.message)")

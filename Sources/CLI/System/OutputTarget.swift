@@ -8,15 +8,15 @@ struct OutputTarget {
     case regular(UInt32?)
     /// A pipe, a terminal or a device.
     case special
-    /// A file descriptor that is already open, such as `-`, `/dev/stdout` or `/dev/fd/3`. Reopening
-    /// the file by name would create a second file position, and writes through the two descriptors
-    /// would overwrite each other.
+    /// A target that names an already open file descriptor, such as `-`, `/dev/stdout` or
+    /// `/dev/fd/3`. It must not be reopened by name. That would create a second file offset, and
+    /// writes through the two descriptors would overwrite each other.
     case open(FileDescriptor)
   }
   let path: String
   let kind: Kind
 
-  /// Whether the target is standard output, under any of its names.
+  /// Whether the target is standard output, whichever path was used to name it.
   var isStandardOutput: Bool { kind == .open(.standardOutput) }
 
   /// Returns true if writing to both targets would interleave their output, or would make one

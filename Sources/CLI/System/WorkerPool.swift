@@ -45,8 +45,8 @@ enum WorkerPool {
     }
     private let state = Mutex(State())
     private let count: Int
-    /// How many jobs the workers may get ahead of the oldest result that the caller has not yet
-    /// consumed. This limits the number of buffered results.
+    /// Limits the number of buffered results. Workers may run at most this many jobs past the
+    /// oldest result that the caller has not consumed.
     private let ahead: Int
     private let job: @Sendable (Int) -> Result
 

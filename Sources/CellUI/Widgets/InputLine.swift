@@ -70,8 +70,8 @@ public struct InputLine: Equatable, Sendable {
     let used = canvas.text(x, y, prompt, promptStyle, width: width)
     let available = width - used
     guard available > 0 else { return }
-    // `first` is the index of the first visible scalar, and `before` is the number of columns from
-    // that scalar to the cursor.
+    // `first` is the index of the first visible Unicode scalar. `before` is the number of columns
+    // between that scalar and the cursor.
     var first = 0
     var before = scalars[..<cursor].reduce(0) { $0 + $1.columns }
     while before >= available && first < cursor {

@@ -18,8 +18,8 @@ public struct Distribution: Hashable, Sendable {
   }
 
   public let first: Shape
-  /// The share of samples that come from the first distribution of a mixture. It is greater than 0,
-  /// and is 1 if there is no second distribution.
+  /// In a mixture of two distributions, the share of samples that come from the first. It is always
+  /// greater than 0, and is 1 if there is only one distribution.
   public let share: Double
   public let second: Shape?
 
@@ -174,15 +174,18 @@ extension Distribution: CustomStringConvertible {
     "lognormal MEDIAN SIGMA", "pareto LOWEST ALPHA", "SPAN", "mix SHARE FORM else FORM",
   ]
 
-  /// The allowed parameter ranges. Values outside them are unrealistic for a cluster: with a
-  /// smaller alpha or a larger sigma, one sample in a thousand is a million times the median.
+  /// The allowed ranges of the parameters. Values outside them are unrealistic for a cluster. With
+  /// a smaller alpha or a larger sigma, one sample in a thousand would be a million times the
+  /// median.
   public static let spans: ClosedRange<SimDuration> = .zero...(.seconds(60))
   public static let sigmas = 0.0...5.0
   public static let alphas = 0.5...1000.0
 
-  /// Parses one of `forms`; a bare duration is a constant. Durations follow `SimDuration.parse` and
-  /// must be within `spans`. Sigma and alpha must be within their ranges, and the bounds of a
-  /// uniform distribution must be in order.
+  /// Parses a distribution written in one of the syntaxes in `forms`. A bare duration means a
+  /// constant.
+  ///
+  /// Durations use the syntax of `SimDuration.parse` and must be within `spans`. Sigma and alpha
+  /// must be within their ranges, and a uniform distribution's bounds must be in order.
   public static func parse(_ text: some StringProtocol) -> Result<Distribution, ParseError> {
     let words = text.split(separator: " ").map { String($0) }
     return Result { () throws(ParseError) in

@@ -15,7 +15,7 @@ enum EventKind: UInt8, CaseIterable {
   /// A coordinator's timeout fires after being postponed while the coordinator was frozen. `b` is
   /// the handle of the coordinated request.
   case coordinationDue
-  /// The scenario's scheduled action with index `a` is due.
+  /// It is time to apply one of the scenario's scheduled actions. `a` is the action's index.
   case actionDue
   /// A temporary fault ends. `a` is the fault's number.
   case faultEnds
@@ -53,14 +53,14 @@ enum EventKind: UInt8, CaseIterable {
   /// A replica has replayed a log entry. `a` is the host's epoch, which changes on restart, and `b`
   /// is the index of the replica's server.
   case replay
-  /// A primary announces itself to all nodes. `a` is its host's epoch, which changes on restart.
-  /// `b` holds the server's index and its timeline number.
+  /// A primary announces itself to all nodes. `a` is the epoch of the primary's host, which changes
+  /// on restart. `b` holds the primary's server index and timeline number.
   case logAnnounce
   /// A node starts routing requests to a new primary. `a` is the node's epoch, which changes on
   /// restart. `b` holds the primary's server index and timeline number.
   case addressMoves
-  /// A client retries an operation or abandons an attempt: `a` selects between the two, and `b` is
-  /// the operation.
+  /// A client's retry backoff has ended, or an attempt or a whole operation has timed out. `a` says
+  /// which, and `b` is the operation's handle.
   case clientRetry
   /// The next chunk of a snapshot is due. `a` is the sender's epoch, which changes on restart, and
   /// `b` identifies the transfer.
@@ -74,11 +74,12 @@ enum EventKind: UInt8, CaseIterable {
   /// A load balancer's round of health checks has timed out. `a` is the load balancer's epoch,
   /// which changes on restart, and `b` is the round's number.
   case healthDue
-  /// A web server's timeout for a cache or database call fires after being postponed while the
-  /// server was frozen. `b` is the call's handle.
+  /// A web server's call to the cache or database times out. This event is for a timeout that was
+  /// postponed because the server was frozen. `b` is the call's handle.
   case webDue
-  /// A timer of a `Tier` (such as the CDN) fires. `a` packs together the tier's index, the kind of
-  /// timer and the host's epoch, which changes on restart. The tier may use `b` for any purpose.
+  /// A timer of a `Tier` (such as the CDN) fires. `a` packs three values: the tier's index, the
+  /// kind of timer, and the host's epoch, which changes on restart. The tier may use `b` for any
+  /// purpose.
   case tier
 
   /// Whether the event is postponed while its host is frozen.

@@ -31,8 +31,8 @@ struct EventQueue {
 
   private(set) var keys: UnsafeMutablePointer<Key>
   private var payloads: UnsafeMutablePointer<Payload>
-  /// The number of positions in use in the event heap. A pop leaves the root empty until the next
-  /// push, and an empty root still counts.
+  /// The number of heap positions in use. This includes the root even when a pop has left it empty
+  /// for the next push to fill.
   private var used = 0
   /// If the last pop left the heap's root empty, this is the index of the popped event's payload.
   /// Otherwise it is `noSlot`.
@@ -43,7 +43,7 @@ struct EventQueue {
   /// The number of payload slots that have ever been used. Slots with higher indexes are untouched.
   private var slotsUsed = 0
   private var capacity: Int
-  /// The number of heap positions whose keys are initialized and may be used.
+  /// The number of initialized slots in the heap's array of keys. Only these slots may be used.
   private var initializedCount: Int
   private var nextSequence: UInt64 = 0
   private var tables: EventTables
@@ -187,8 +187,8 @@ extension EventQueue {
     return event(key)
   }
 
-  /// The position of the smallest of the four keys starting at `first`. It is computed without
-  /// branches, because the CPU could not predict them.
+  /// Returns the position of the smallest of the four keys starting at `first`. The code is
+  /// branchless, because the CPU couldn't predict these comparisons.
   @inline(__always)
   private func minOfFour(_ first: Int) -> Int {
     let group = keys + first
@@ -203,7 +203,7 @@ extension EventQueue {
     Int(truncatingIfNeeded: unsafeBitCast(condition, to: UInt8.self))
   }
 
-  /// Puts a key into the heap's empty root and restores the heap order.
+  /// Sifts `key` down from the heap's vacant root until the heap is in order again.
   @inline(__always)
   private mutating func siftDown(_ key: Key) {
     let keys = self.keys
@@ -303,10 +303,9 @@ extension EventQueue {
 /// `makeUnique()` is called, and that method checks for uniqueness atomically.
 extension EventQueue: @unchecked Sendable {}
 
-// A fast path for events that are pushed in time order because they have a fixed delay, such as a
-// message from a host to itself. These events wait in a ring buffer, `lane`, instead of the heap.
-// The buffer costs one extra comparison per pop, whereas the heap would move a dozen keys per
-// event.
+// A fast path for events that are scheduled in time order. This happens when the delay is fixed, as
+// for a message from a host to itself. Such events wait in a ring buffer, `lane`, instead of the
+// heap. The buffer adds one comparison per pop, whereas the heap would move a dozen keys per event.
 extension EventQueue {
   struct LaneEntry {
     var key: Key
@@ -317,8 +316,8 @@ extension EventQueue {
   /// not fit or are out of order go to the heap.
   static var laneSize: Int { 64 }
 
-  /// Adds an event whose time is probably no earlier than that of the last event added with this
-  /// method. If so, the event can go into a ring buffer instead of the heap.
+  /// Adds an event, with a fast path for events that are added in time order. Such events go into a
+  /// ring buffer instead of the heap. An out-of-order event falls back to the heap.
   @inline(__always)
   mutating func pushInOrder(time: Int64, kind: EventKind, node: UInt16, b: UInt64) {
     assertUnique()

@@ -28,8 +28,8 @@ final class EventTables {
       to: EventQueue.LaneEntry.self, capacity: EventQueue.laneSize)
   }
 
-  /// Marks a range of heap positions as free. The heap always reads all four children of a
-  /// position, so the range is extended to the end of the last group of four.
+  /// Marks a range of heap slots as free. A few slots past `end` are cleared too, because the 4-ary
+  /// heap always reads all four children of a node.
   func clear(from first: Int, to end: Int) {
     (keys + first).initialize(repeating: EventQueue.never, count: end + Self.after - first)
   }
@@ -39,7 +39,7 @@ final class EventTables {
     memory.deallocate()
   }
 
-  /// The bytes allocated for a capacity: 32 per event, plus about 2 KiB.
+  /// Returns the bytes to allocate for `capacity` events, which is 32 per event plus about 2 KiB.
   static func bytes(capacity: Int) -> Int {
     let keyBytes = (before + capacity + after) * MemoryLayout<EventQueue.Key>.stride
     return keyBytes + capacity * MemoryLayout<EventQueue.Payload>.stride

@@ -1,9 +1,11 @@
-/// The benchmarks of `clustertop bench` that measure only the simulation kernel, without a cluster:
-/// the event queue, the time type, sequence numbers and the state hash. The caller measures the
-/// time. The benchmarks are in this module because the compiler can't inline the queue into another
-/// module's loops.
+/// Benchmarks of the simulation kernel alone, for `clustertop bench`. They cover the event queue,
+/// the time type, sequence numbers and the state hash. The caller does the timing.
+///
+/// The benchmarks live in this module because the compiler can't inline the event queue into
+/// another module's loops.
 public enum KernelBench {
-  /// The number of operations, and a hash that is the same for all runs with the same seed.
+  /// A benchmark's result: the number of operations that it ran, and its state hash. Runs with the
+  /// same seed have the same hash.
   public typealias Outcome = (operations: Int, stateHash: StateHash)
 
   /// Runs the classic "hold" benchmark for priority queues. `size` events are pending, and each
@@ -68,9 +70,9 @@ public enum KernelBench {
     return (merged, hash)
   }
 
-  /// Returns the highest memory use of the event queue, in bytes per pending event, over all queue
-  /// sizes from 1,000 to `maxEvents` + 1 events. Memory use per event is highest just after the
-  /// queue's tables grow.
+  /// Returns the event queue's worst-case memory use, in bytes per pending event. Measures every
+  /// queue size from 1,000 to `maxEvents` + 1, because the worst case occurs just after the queue's
+  /// tables grow.
   public static func bytesPerPendingEvent(maxEvents: Int) -> Double {
     var queue = EventQueue()
     var worst = 0.0

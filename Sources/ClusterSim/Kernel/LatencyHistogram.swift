@@ -10,8 +10,8 @@ public struct LatencyHistogram: Equatable, Sendable {
   private var minLatency: Int64 = .max
   private var maxLatency: Int64 = 0
 
-  /// There is one linear group of 64 buckets below 2^10 ns, then one group per power of two up to
-  /// 2^39 ns.
+  /// Latencies below 2^10 ns go into 64 equal buckets. Above that, each power of two up to 2^39 ns
+  /// gets its own 64 buckets.
   private static var linearBits: Int { 10 }
   private static var lastBit: Int { 38 }
   private static var bucketCount: Int { 64 * (lastBit - linearBits + 2) }
@@ -23,7 +23,7 @@ public struct LatencyHistogram: Equatable, Sendable {
 
   public var isEmpty: Bool { total == 0 }
 
-  /// The largest latency in nanoseconds, exactly; nil when empty.
+  /// The exact maximum latency in nanoseconds, or nil if the histogram is empty.
   public var max: Int64? { isEmpty ? nil : maxLatency }
 
   /// The smallest latency in nanoseconds, exactly; nil when empty.
@@ -38,8 +38,8 @@ public struct LatencyHistogram: Equatable, Sendable {
     precondition(nanoseconds >= 0)
     if counts.isEmpty { counts = ContiguousArray(repeating: 0, count: Self.bucketCount) }
     let bucket = Self.bucket(nanoseconds)
-    // A bucket's count stops at its maximum instead of overflowing. That takes 4 x 10^9 samples, so
-    // it hardly affects a quantile.
+    // Saturate the count instead of overflowing. This happens only after 4 x 10^9 samples in one
+    // bucket, so it hardly affects quantiles.
     counts[bucket] &+= counts[bucket] == .max ? 0 : 1
     total &+= 1
     sum &+= UInt128(UInt64(bitPattern: nanoseconds))
@@ -81,8 +81,8 @@ public struct LatencyHistogram: Equatable, Sendable {
     maxLatency = Swift.max(maxLatency, other.maxLatency)
   }
 
-  /// The samples recorded since `earlier`, a previous state of this histogram. The minimum and
-  /// maximum still refer to the whole histogram.
+  /// Returns a histogram of the samples recorded since `earlier`, which is an older copy of this
+  /// histogram. The result's minimum and maximum still cover all samples.
   func since(_ earlier: LatencyHistogram) -> LatencyHistogram {
     if earlier.isEmpty { return self }
     var rest = self

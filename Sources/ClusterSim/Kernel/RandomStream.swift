@@ -28,9 +28,9 @@ public struct RandomStream: Hashable, Sendable {
   private var s2: UInt64
   private var s3: UInt64
 
-  /// Creates the stream for a purpose; `index` distinguishes several streams with the same purpose.
-  /// For a fixed seed and purpose, no two indices share a state, because each seeding step is a
-  /// bijection.
+  /// Creates the random stream for one purpose. Use `index` to get several independent streams for
+  /// the same purpose. Given a seed and a purpose, each index yields a different state, because
+  /// every seeding step is a bijection.
   public init(seed: UInt64, purpose: UInt64, index: UInt64 = 0) {
     var bySeed = SplitMix64(seed: seed)
     var byPurpose = SplitMix64(seed: bySeed.next() ^ purpose)
@@ -38,7 +38,7 @@ public struct RandomStream: Hashable, Sendable {
     self.init(state: (byIndex.next(), byIndex.next(), byIndex.next(), byIndex.next()))
   }
 
-  /// The generator at a given state, which must not be all zero.
+  /// Creates a generator with the given state, which must not be all zeros.
   init(state: (UInt64, UInt64, UInt64, UInt64)) {
     precondition(state.0 | state.1 | state.2 | state.3 != 0, "xoshiro256** needs a state")
     (s0, s1, s2, s3) = state

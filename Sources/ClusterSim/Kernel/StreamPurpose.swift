@@ -5,7 +5,7 @@ enum StreamPurpose: UInt64 {
   case workload, arrivals, host
   /// Chooses which replicas to contact when a request goes to only some of them.
   case targets = 301
-  /// Chooses which subkey to read when a hot key has been split into several.
+  /// The random stream that picks which subkey to read after a hot key has been split.
   case split = 601
   /// Chooses when multi-key queries arrive and which keys they read.
   case queries = 602
@@ -19,13 +19,14 @@ enum StreamPurpose: UInt64 {
   case cacheLifetimes = 40
   /// Draws the random part of a client's backoff before a retry.
   case retries = 701
-  /// Draws the times at which jobs arrive at the message queue.
+  /// The random stream for the times at which jobs arrive at the message queue.
   case jobs = 901
-  /// Chooses when updates for browsers are created, and when each browser first polls for them.
+  /// Draws the times at which real-time updates are published, and the time of each browser's first
+  /// poll.
   case deferred = 902
   case replicaDelays = 41
-  /// Chooses the web server for a request, including the two candidates that a load balancer
-  /// compares.
+  /// The random stream that picks a web server for each request. It also draws the two candidates
+  /// when a load balancer compares two servers.
   case balancing = 801
   /// Draws the samples for forecasts. The simulated cluster's behavior does not depend on this
   /// stream.

@@ -33,7 +33,8 @@ public struct TimeSeries: Sendable {
     }
   }
 
-  /// The sample from `ago` intervals back: 0 is the latest, and `count` - 1 the oldest kept.
+  /// The sample from `ago` intervals ago. Pass 0 for the latest sample, or `count - 1` for the
+  /// oldest one kept.
   public subscript(ago: Int) -> Double {
     precondition(ago >= 0 && ago < samples.count)
     let index = oldest + samples.count - 1 - ago

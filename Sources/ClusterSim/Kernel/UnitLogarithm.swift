@@ -9,10 +9,9 @@ enum UnitLogarithm {
   /// The lookup table divides each power of two into 2^7 intervals.
   static var intervalBits: UInt64 { 7 }
   static var width: UInt64 { 1 << (52 - intervalBits) }
-  /// The bit pattern of the number at which the logarithm table's first interval starts. That
-  /// number is half an interval above 0.6875, so that one of the intervals is centered on 1. In
-  /// that interval the midpoint c is 1 and r = m / c - 1 is exact, so rounding never makes a result
-  /// negative.
+  /// The bit pattern of the number at which the table's first interval starts. That number is
+  /// 0.6875 plus half an interval, which makes 1 the midpoint of one of the intervals. There, `r =
+  /// m / c - 1` is exact because the midpoint c is 1, so rounding can't make a result negative.
   static var first: UInt64 { 0.6875.bitPattern + width / 2 }
 
   /// Returns -ln(n / 2^53) for n in 1...2^53. The result is accurate to 2 x 10^-15 and one unit in

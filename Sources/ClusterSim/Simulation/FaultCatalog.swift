@@ -1,11 +1,11 @@
 /// The kind of argument that follows an action's verb. The prompt asks the user for it.
 public enum FaultTarget: Sendable {
-  /// A storage node by name.
+  /// The argument is the name of a storage node.
   case node
-  /// Any server by name.
+  /// The action targets any kind of server, given by name.
   case host
   case location
-  /// A partition shape.
+  /// The argument is the shape of a network partition.
   case partition
   case key
   /// The name of a node that is about to join.
@@ -31,8 +31,8 @@ public enum FaultTarget: Sendable {
 /// What a fault does to its host. The fault's parameters are passed as numbers without units, with
 /// times in nanoseconds.
 enum HostEffect: Sendable {
-  /// Changes the host until the fault ends. `refusal` returns the reason if the fault can't be
-  /// applied now.
+  /// The fault changes the host's state until it ends. `refusal` returns the reason why the fault
+  /// can't be applied now, or nil if it can.
   case host(
     refusal: @Sendable (Host, [Double]) -> String? = { host, _ in host.whyUnavailable },
     begin: @Sendable (inout Host, [Double], _ now: Int64) -> Void,
@@ -71,18 +71,19 @@ public struct FaultDefinition: Sendable {
   public var isApplicable: @Sendable (Settings) -> Bool = { _ in true }
   /// What a cluster lacks if the action doesn't apply to it, such as "cache".
   public var prerequisite = ""
-  /// The effect on the target host, for a fault that is applied through the generic `Action.fault`
-  /// case.
+  /// What the fault does to its target host. It is set only for faults that use the generic
+  /// `Action.fault` case.
   var effect: HostEffect?
-  /// Display text for the fault (`label`) and the resulting state (`state`), given the host name
-  /// and the first amount. If nil, the dashboard shows the action's text.
+  /// `label` describes the fault, and `state` describes the state that it leaves the host in. Both
+  /// take the host's name and the fault's first numeric argument. If they are nil, the dashboard
+  /// shows the action's text.
   public var label: (@Sendable (String, Double) -> String)?
   public var state: (@Sendable (String, Double) -> String)?
   /// Returns a description of a host that has this fault, phrased to complete the sentence "The
   /// host is …". Returns nil if the host doesn't have the fault.
   public var hostFault: (@Sendable (HostView) -> String?)?
-  /// The cause to report when this fault harms a request. It applies only to faults with a `host`
-  /// effect.
+  /// The cause to report when this fault harms a request. It is used only for faults that affect a
+  /// host.
   var cause: Cause.Kind?
 
   public enum Group: String, Sendable {

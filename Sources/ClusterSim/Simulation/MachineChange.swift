@@ -34,11 +34,12 @@ struct MachineChange {
   /// The maximum time that a rebooted database node waits to catch up before it serves requests
   /// anyway.
   static let catchUpTimeout = SimDuration.seconds(20)
-  /// The maximum time that starting or resizing a machine waits for the database to finish moving
+  /// How long a machine that is being started or resized may wait for the database to finish moving
   /// data. The limit is needed because a fault can stall the move.
   static let databaseTimeout = SimDuration.seconds(120)
 
-  /// Whether the change keeps other machines of the tier from restarting.
+  /// Whether the machine is in the middle of a restart. No other machine of its tier may restart
+  /// meanwhile.
   var isRestart: Bool {
     switch step {
     case .steppingDown, .stopping, .rebooting, .catchingUp: true

@@ -171,8 +171,8 @@ extension Simulation {
     }
   }
 
-  /// Returns the two sides of a partition that separates `nodes` from the other storage nodes. Each
-  /// remaining host joins the side that has most of its location's nodes.
+  /// Returns the two sides of a partition that separates `nodes` from the other storage nodes.
+  /// Every other host joins the side that has most of the storage nodes in its location.
   private func sides(first nodes: ArraySlice<NodeID>) -> (NodeSet, NodeSet) {
     var first = NodeSet(nodes)
     for location in world.clients.indices {

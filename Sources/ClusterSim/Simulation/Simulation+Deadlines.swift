@@ -1,6 +1,6 @@
 extension Simulation {
-  /// Times out expired requests. Operations wait for `client.timeout`, and coordinators wait
-  /// `storage.timeout` for their replicas.
+  /// Fails the requests whose deadline has passed. A client waits `client.timeout` for an
+  /// operation, and a coordinator waits `storage.timeout` for its replicas.
   mutating func expireDeadlines(_ line: DeadlineQueue.Kind) {
     let now = world.now
     switch line {

@@ -23,9 +23,9 @@ extension Simulation {
     }
   }
 
-  /// Whether a job skips the queue of waiting requests. Replication jobs do, because otherwise a
-  /// saturated replica would respond so late that its primary would lose its lease. An overloaded
-  /// database then could not be scaled out.
+  /// Whether a job skips the queue of waiting requests. Replication jobs skip it. Otherwise a
+  /// saturated replica would respond so late that its primary would lose its lease, making it
+  /// impossible to scale out an overloaded database.
   @inline(__always)
   private mutating func isUrgent(_ kind: MessageKind) -> Bool {
     (kind == .logShip || kind == .snapshotChunk || kind == .shardCopy)
@@ -148,8 +148,8 @@ extension Simulation {
     }
   }
 
-  /// Accepts a request to coordinate. Until the replicas have responded, the request counts toward
-  /// the host's limit on concurrently coordinated requests.
+  /// Accepts a request that this host will coordinate. The request counts toward the host's
+  /// concurrency limit until the replicas have responded.
   @inline(__always)
   mutating func acceptRequest(_ handle: UInt64, at host: NodeID) {
     databaseTraffic.arriving += 1

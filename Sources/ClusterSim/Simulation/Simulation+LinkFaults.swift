@@ -9,8 +9,8 @@ extension Simulation {
     applyLinkFault(links, .blocked, action)
   }
 
-  /// Applies a link fault to each given pair of host sets. The fault affects all messages sent from
-  /// the pair's `from` hosts to its `to` hosts.
+  /// Applies a link fault to each pair of host sets. The fault affects all messages that a host in
+  /// `from` sends to a host in `to`.
   mutating func applyLinkFault(
     _ links: [(from: NodeSet, to: NodeSet)], _ effect: LinkRule.Effect, _ action: Action
   ) {
@@ -71,7 +71,8 @@ extension Simulation {
     beginFault(action, .cold(emptied))
   }
 
-  /// Ends each cold-cache fault once its caches are 90% as full as before, or after 30 seconds.
+  /// Ends each cold-cache fault once its caches have refilled to 90% of their previous object
+  /// count, or after 30 seconds.
   mutating func endColdCacheFaults() {
     for fault in injected.activeFaults {
       guard case .cold(let emptied) = fault.effect else { continue }
@@ -236,8 +237,8 @@ extension Simulation {
     return replicasAgree()
   }
 
-  /// Whether the replicas on running nodes agree. Always true for engines with replica groups, and
-  /// while a link fault is active.
+  /// Whether the replicas on running nodes agree. Returns true without checking if the engine uses
+  /// replica groups or a link fault is active.
   private mutating func replicasAgree() -> Bool {
     guard !world.hasGroups, world.network.rules.isEmpty else { return true }
     let key = differingKey(runningOnly: true, from: injected.lastDiffering)

@@ -5,21 +5,21 @@ extension Simulation {
   /// of a write that was acknowledged before they began.
   public var writesLostToClocks: Int { world.lostWrites.count(.clocks) }
 
-  /// The number of keys that lost an acknowledged write when a partition healed, summed over all
-  /// partitions. For each such key, one side's newest acknowledged write was discarded in favor of
-  /// a concurrent write.
+  /// The number of keys that lost an acknowledged write when a network partition healed, summed
+  /// over the run. Such a loss happens when both sides wrote the key, and one side's latest
+  /// acknowledged write is discarded.
   public var overwrittenWrites: Int { world.divergentWrites.overwritten }
 
-  /// Returns the number of keys that had a write overwritten when partitions healed at the given
-  /// time.
+  /// Returns the number of keys that had a write overwritten as a result of the partitions that
+  /// healed at `time`.
   public func overwrittenWrites(healedAt time: Instant) -> Int {
     injected.endedFaults.reduce(0) {
       $0 + ($1.timeline.endedAt == time ? $1.timeline.overwrittenWrites : 0)
     }
   }
 
-  /// Checks whether the current simulation event destroyed the last replica of an acknowledged
-  /// write.
+  /// Records the acknowledged writes whose last replica was destroyed during the current simulation
+  /// event.
   mutating func settleLosses() {
     for write in world.deferred.writtenBack
     where !caches.keepsWrite(write.key, write.version, &world) {
@@ -62,9 +62,9 @@ extension Simulation {
     }
   }
 
-  /// Whether a client retry may have overwritten the key's latest acknowledged write. This is
-  /// assumed if any write has been retried and some disk holds a newer version of the key than
-  /// `frontier`.
+  /// Whether a client's retry may have overwritten the key's latest acknowledged write. This is
+  /// assumed whenever any write was ever retried and some disk holds a version of the key newer
+  /// than `frontier`.
   private func isOverwritten(_ key: UInt32, beyond frontier: Version) -> Bool {
     !world.retriedWrites.isEmpty
       && world.storageNodes.contains { world.hosts[$0.index].store.get(key).version > frontier }
@@ -120,8 +120,8 @@ extension Simulation {
     noteLosses(of: keys, .message)
   }
 
-  /// Returns each key's latest version, searching all disks, hints and dirty cache entries. The
-  /// result is valid only for the keys in `asked`.
+  /// Returns the latest version of each key in `asked`, searching all disks, hints and dirty cache
+  /// entries. The array is indexed by key, and its entries for other keys are meaningless.
   private func latestOnDisks(of asked: some Sequence<UInt32>) -> ContiguousArray<Version> {
     var latest = ContiguousArray(repeating: Version.none, count: world.keys.count)
     for node in world.storageNodes {
@@ -144,13 +144,13 @@ extension Simulation {
     return latest
   }
 
-  /// Returns each key's latest version among the writes that are on their way to a disk or are held
-  /// by a coordinator.
+  /// Returns, for each key, the latest version that is still in flight. Such a version is in a
+  /// message or is held by a coordinator.
   private func latestInFlight() -> ContiguousArray<Version> {
     var latest = ContiguousArray(repeating: Version.none, count: world.keys.count)
     world.messages.visit { _, message in
-      // A client's write in flight has no version yet. A write that a cache is flushing to the
-      // database does have one.
+      // Include `clientWrite` messages, because a cache's flush is sent as one and carries a
+      // version. A real client's write has no version yet.
       guard message.kind.changesDisk || message.kind == .clientWrite else { return }
       latest[Int(message.key)] = max(
         latest[Int(message.key)], world.effectiveVersion(message.entry, message.key))
@@ -162,10 +162,9 @@ extension Simulation {
     return latest
   }
 
-  /// Returns the number of lost acknowledged writes. This includes permanent losses. It also
-  /// includes each write that is currently missing, meaning that no disk, hint or dirty cache entry
-  /// has its version or a newer one. Missing writes are counted only if `AcknowledgedWrites` still
-  /// tracks them.
+  /// Returns the number of acknowledged writes that are permanently lost or currently missing. A
+  /// write is missing if no disk, hint or dirty cache entry has its version or a newer one. Missing
+  /// writes count only while `AcknowledgedWrites` still tracks them.
   public func lostAcknowledgedWrites() -> Int {
     if groups.engine?.detectsLostWrites(world.settings.storage.versions) == true {
       return world.lostWrites.count + unservedWrites

@@ -2,8 +2,8 @@
 // hold 16.7 million entries each, but an extreme overload would exhaust the machine's memory before
 // filling them.
 extension Simulation {
-  /// An error message with advice if too much work is in flight, and nil otherwise. Once the run is
-  /// overloaded, time advances without processing events.
+  /// An error message with advice for the user if too much work is in flight, or nil otherwise. An
+  /// overloaded run stops processing events, although its time still advances.
   public var overload: String? {
     guard isOverloaded else { return nil }
     return "stopped at \(world.now): more than a million requests and messages are waiting; "
@@ -28,10 +28,12 @@ extension Simulation {
     }
   }
 
-  /// The approximate size of a checkpoint in bytes, once the run has advanced and no longer shares
-  /// memory with the checkpoint. The size includes every disk, each key's acknowledged writes,
-  /// every group's histograms and time series, and every node's membership table. For the
-  /// consistency checker and the traces, it includes only what changes in one simulated second.
+  /// The approximate size of a checkpoint in bytes, once it no longer shares memory with the
+  /// running simulation.
+  ///
+  /// The estimate counts disks, acknowledged writes, histograms, time series and membership tables
+  /// in full. For the consistency checker and the traces, it counts only the data that changes in
+  /// one simulated second.
   public var approximateBytes: Int {
     let hosts = storageNodes.count + 2
     return settings.workload.keys * (hosts * 24 + 288 + 120) + hosts * (8 << 10)

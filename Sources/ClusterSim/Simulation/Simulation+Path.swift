@@ -1,6 +1,6 @@
 // Routes messages and events of the web tier.
 extension Simulation {
-  /// Handles the messages of the web tier; the rest of the cluster never sees these kinds.
+  /// Handles a web tier message. No other component receives these kinds of message.
   @inline(never)
   mutating func receiveOnPath(_ handle: UInt64, at host: NodeID) {
     switch world.messages[handle].kind {
@@ -35,7 +35,7 @@ extension Simulation {
     webTier.callBackend(message, &world)
   }
 
-  /// The names of balancers and web servers.
+  /// Returns the host names of the load balancers and web servers for a cluster of the given size.
   public static func pathNames(
     locations: Int, servers: Int
   ) -> (balancers: [String], servers: [String]) {

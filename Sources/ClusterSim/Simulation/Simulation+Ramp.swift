@@ -6,7 +6,8 @@ struct TrafficRamp {
   let length: SimDuration
 }
 
-// A ramp changes the setting `workload.rate` itself, so the setting always holds the present rate.
+// Ramps the request rate gradually. A ramp updates the setting `workload.rate` as it goes, so the
+// setting always holds the current rate.
 extension Simulation {
   /// The request rate that a `ramp` action is heading for, or nil if no ramp is under way.
   public var rampTarget: Double? { ramp?.targetRate }

@@ -55,8 +55,8 @@ extension Simulation {
     beginSteadyPeriod()
   }
 
-  /// Whether the key is available to clients in this location. The caller passes in one copy of the
-  /// simulation's `world`, so that each call doesn't have to make its own copy.
+  /// Whether the key is available to clients in this location. `world` is a copy of the
+  /// simulation's world. The caller passes it in so that repeated calls share one copy.
   func isAvailable(
     _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World
   ) -> Bool {

@@ -84,7 +84,8 @@ extension Simulation {
     }
   }
 
-  /// Splits the largest range in two and moves one half, without stopping clients.
+  /// Splits the key range that has the most keys, and moves one half. Client requests continue
+  /// during the move.
   mutating func reshard(_ action: Action, _ source: LogEntry.Kind) throws(ActionError) {
     if world.hasGroups {
       throw ActionError(
@@ -113,8 +114,7 @@ extension Simulation {
   }
 
   /// Removes a drained node from the cluster once it has no work in progress, no undelivered hints
-  /// and no keys. The keys must be checked because a late write may have stored one after the
-  /// node's cleanup.
+  /// and no keys. Even a drained node can hold a key, if a late write arrived after its cleanup.
   mutating func retire(_ node: NodeID) {
     let host = world.hosts[node.index]
     // If `remove` has taken a dead node out of its replica groups, the node has no data to hand

@@ -26,8 +26,8 @@ extension Simulation {
     return collectHosts(ofTier: index) { $0.tiers[index] = type.init(&$0.world) }
   }
 
-  /// Runs `body` on behalf of a tier. Assigns any hosts that `body` adds to the tier, and returns
-  /// them.
+  /// Runs `body` with tier `index` as the current tier. Any hosts that `body` creates are assigned
+  /// to that tier and returned.
   mutating func collectHosts(ofTier index: Int, _ body: (inout Self) -> Void) -> [NodeID] {
     let first = world.hosts.count
     world.currentTier = UInt16(index)
@@ -50,9 +50,9 @@ extension Simulation {
     tiers[Int(tier)]!.flow.count(to: world.now)
   }
 
-  /// Passes a web server's request to the next tier that web servers call, such as the session
-  /// store or the services. Returns false if no such tier is left. The request's `slot` field holds
-  /// the index in `TierCatalog` at which to continue.
+  /// Sends a web server's request to the next backend tier, such as the session store or the
+  /// services. Returns false if there are no more tiers to call. `request.slot` is the index in
+  /// `TierCatalog` at which to look for the next tier.
   @inline(never)
   mutating func callNextTier(_ request: Message, of operation: UInt64) -> Bool {
     guard request.failure == 0, let tier = world.calledTiers.first(where: { $0 >= request.slot })

@@ -5,8 +5,8 @@ struct Autoscaler {
   static let period = SimDuration.seconds(15)
   /// The number of pods doesn't change while the load is within this fraction of the target.
   private static let tolerance = 0.1
-  /// The number of autoscaler periods (five minutes in total) over which recommended sizes are
-  /// remembered. The service never shrinks below the largest of them, so that a short lull doesn't
+  /// How long the autoscaler remembers its recommended sizes, in periods (20 periods are five
+  /// minutes). The service never shrinks below the largest remembered size, so a short lull doesn't
   /// remove pods.
   private static let stabilizationWindow = 20
 
@@ -22,8 +22,8 @@ struct Autoscaler {
     // extra pods again in every period.
     if ratio > 1 { ratio *= Double(running) / Double(all) }
     if abs(ratio - 1) <= tolerance || ratio < 1 && load > target { return all }
-    // A ratio such as 1.2 has no exact binary form. Subtract a tiny amount so that 50 pods become
-    // 60, not 61.
+    // Subtract a tiny amount before rounding up, because a ratio such as 1.2 is inexact in floating
+    // point. Otherwise 50 pods could scale to 61 instead of 60.
     return max(1, Int((ratio * Double(all) - 1e-9).rounded(.up)))
   }
 

@@ -52,8 +52,8 @@ struct BankDatabase: Tier {
   private struct Transaction {
     let transfer: Bank.Transfer
     let since: Int64
-    /// The disk as it was before the transaction. `steps` counts the transaction's writes and
-    /// syncs.
+    /// `disk` is the disk's state before the transaction began. `steps` is the number of disk
+    /// writes and syncs that the transaction performs.
     let disk: Disk
     let steps: Int
     let began: Int64
@@ -95,7 +95,7 @@ struct BankDatabase: Tier {
     world.setTimer(client, Timer.begin, after: 0)
   }
 
-  /// The initial bank, which is built once and then copied.
+  /// The bank database in its initial state. It is built once and then copied.
   private static let initialState: Bank = {
     do throws(DatabaseError) { return try Bank(.log, .full) } catch {
       preconditionFailure("can't create the database: \(error)")

@@ -52,8 +52,8 @@ struct CDN: ScalableTier {
     let host: NodeID
     /// The cached responses and their expiry times, by object.
     var cached: [UInt32: (reply: Message, expires: Int64)] = [:]
-    /// The client requests that are waiting for the origin's response, grouped by the operation
-    /// that was forwarded to the origin. `waiting` is the total number of such requests.
+    /// The client requests that are waiting for the origin to respond, keyed by the operation that
+    /// was forwarded to the origin.
     var open: [UInt64: [Message]] = [:]
     var waiting = 0
     /// For each object, the operation that is fetching it.
@@ -194,7 +194,7 @@ struct CDN: ScalableTier {
     )
   }
 
-  /// Sends a newly written version to every CDN edge, including the edge that sends it.
+  /// Sends a newly written version from the edge `host` to every CDN edge, including itself.
   private mutating func push(_ reply: Message, from host: NodeID, _ world: inout World) {
     for edge in edges where world.hosts[edge.host.index].state != .left {
       pushes += 1

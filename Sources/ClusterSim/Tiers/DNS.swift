@@ -36,22 +36,22 @@ struct DNS: Tier {
 
   private struct Resolver {
     let host: NodeID
-    /// The cached address, which is valid until `expires`, and the revision of the DNS record that
-    /// supplied it.
+    /// The cached DNS answer. `address` is valid until `expires`, and `revision` is the version of
+    /// the DNS record that it came from.
     var address: NodeID?
     var revision = 0
     var expires: Int64 = 0
-    /// Requests waiting for the name server. `queriedAt` is when the query was sent.
+    /// The requests that are waiting for the name server to answer a query.
     var waiting = Fifo<Message>()
     var queriedAt: Int64?
   }
 
   private let server: NodeID
-  /// The resolvers, by location.
+  /// The DNS resolvers, indexed by location.
   private var resolvers: [Resolver] = []
   /// The number of consecutive health checks that each load balancer has failed.
   private var failures: [Int] = []
-  /// Increases whenever the record changes.
+  /// A counter that increases whenever the DNS record changes.
   private var revision = 1
   private var moves = 0
   private var turn = 0
@@ -93,7 +93,8 @@ struct DNS: Tier {
       return
     }
     resolvers[index].waiting.append(request)
-    // Query again only if the last query seems to be lost.
+    // Send another DNS query only if the previous one has gone unanswered for so long that it is
+    // probably lost.
     if let queriedAt = resolvers[index].queriedAt,
       world.now.nanoseconds - queriedAt < Self.interval
     {
@@ -141,7 +142,8 @@ struct DNS: Tier {
 
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     for (index, balancer) in world.balancerHosts.enumerated() {
-      // A health check enters a data center through its reverse proxies, as requests do.
+      // Health checks take the same route as requests, so a data center is healthy only if one of
+      // its reverse proxies responds too.
       let proxies = world.entryPoints[index].first { $0.holder != nil }?.hosts
       let isHealthy =
         responds(balancer, world) && proxies?.contains { responds($0, world) } != false
@@ -175,7 +177,8 @@ struct DNS: Tier {
       // Rotate through the load balancers in proportion to their locations' client weights.
       let weights = candidates.map { world.clients[$0].weight }
       turn += 1
-      // Stepping by the golden ratio spreads the choices evenly, whatever the weights are.
+      // Pick a point from 0 to 1 by stepping by the golden ratio. Successive points are spread
+      // evenly, so the choices follow any set of weights closely.
       var point = (Double(turn) * 0.618_033_988_749_895).truncatingRemainder(dividingBy: 1)
       point *= weights.reduce(0, +)
       for (index, weight) in zip(candidates, weights) {

@@ -14,7 +14,8 @@ extension MessageQueue {
     let job: UInt64
     let write: Write
     let consumer: NodeID
-    /// The cache server or coordinator that the write was sent to, and when, in nanoseconds.
+    /// `server` is the cache server or coordinator that the write was sent to. `sentAt` is the send
+    /// time, in nanoseconds.
     var server = UInt16.max
     var sentAt: Int64 = 0
   }
@@ -123,7 +124,8 @@ extension MessageQueue {
 }
 
 extension MessageQueue.Write {
-  /// The write that a delivery carries, or nil if the delivery is a background job.
+  /// Decodes the client write from a message that delivers a job to a consumer. Returns nil if the
+  /// job is a background job.
   init?(_ delivery: Message) {
     guard delivery.entry.value != 0 else { return nil }
     self.init(key: delivery.key, value: delivery.entry.value, location: Int(delivery.handle))

@@ -104,7 +104,7 @@ struct MessageQueue: ScalableTier {
   /// Jobs that were removed from the queue but may still be running on a consumer.
   private var removed: [UInt64: RemovedJob] = [:]
   private struct RemovedJob {
-    /// Deliveries that have not been acknowledged yet.
+    /// The number of deliveries of this job that consumers have not acknowledged yet.
     var open: Int
     var effects: Int
   }
@@ -114,7 +114,7 @@ struct MessageQueue: ScalableTier {
   /// The writes that had to wait for an earlier write to the same key, and can now be delivered.
   /// They are delivered before the jobs in `backlog`.
   private var unblocked = Fifo<UInt64>()
-  /// The job of each key's latest write in the queue.
+  /// Maps each key to the job that carries its latest queued write.
   var latestWrites: [UInt32: UInt64] = [:]
   /// The writes that consumers are working on.
   var calls = Slab<Call>()
@@ -127,8 +127,8 @@ struct MessageQueue: ScalableTier {
   private(set) var doneTwice = 0
   private(set) var deadLetters = 0
   private(set) var unsent = 0
-  /// The lost jobs, or nil if the queue carries client writes. Those are reported with the other
-  /// lost writes instead.
+  /// The jobs that the queue has lost. Nil if the queue carries client writes, because those losses
+  /// are reported as lost writes instead.
   var lostWork: LostWork? {
     carriesWrites ? nil : LostWork(flow.lost, "job is lost", "jobs are lost")
   }
@@ -139,8 +139,8 @@ struct MessageQueue: ScalableTier {
 
   init(_ world: inout World) {
     let count = world.settings.tiers.queue.consumers
-    // If the queue starts without consumers, it is being added to a running system in order to
-    // handle that system's writes.
+    // A queue that starts without consumers is being added to a running system. Its purpose is then
+    // to carry that system's writes.
     if count == 0 { world.settings.tiers.queue.writes = true }
     queue = world.addHost("queue", .tier, location: 0)
     producer = world.clientHosts[0]
@@ -213,8 +213,8 @@ struct MessageQueue: ScalableTier {
   func workers(of host: Host) -> Int { host.workerCount }
 
   mutating func add(_ host: NodeID, _ world: inout World) {
-    // Give the default size only to consumers that exist from the start, and to the first consumer
-    // added later. Any other consumer already has the size of the newest existing one.
+    // The initial consumers get the default size, and so does a new consumer if it is the only one.
+    // Any other new consumer has already inherited the size of the newest existing one.
     if world.hosts[host.index].phase == .serving || world.machines(.consumer) == [host] {
       world.hosts[host.index].workerCount = carriesWrites ? MachineSize.medium.workers : 1
     }
@@ -239,7 +239,8 @@ struct MessageQueue: ScalableTier {
       && (jobs.isEmpty || world.settings.tiers.queue.consumers > 0)
   }
 
-  /// Whether a consumer gets new jobs. The last consumers drain the backlog before they leave.
+  /// Whether a consumer still gets new jobs. A consumer that is leaving gets none, unless all
+  /// consumers are leaving and must first drain the backlog.
   private func takesJobs(_ host: NodeID, _ world: inout World) -> Bool {
     world.hosts[host.index].phase == .serving
       || world.hosts[host.index].phase == .draining && world.settings.tiers.queue.consumers == 0
@@ -300,8 +301,8 @@ struct MessageQueue: ScalableTier {
     let job = jobs.remove(handle)
     if let successor = job.successor { unblocked.append(successor) }
     if let key = job.write?.key, latestWrites[key] == handle { latestWrites[key] = nil }
-    // Track the removed job only if it has had more than one delivery, because a job that was
-    // delivered once can't take effect twice.
+    // Keep tracking the removed job only if it was delivered more than once. Only such a job can
+    // take effect twice.
     if job.deliveries > 1 {
       removed[handle] = RemovedJob(open: job.deliveries - effects, effects: effects)
     }
@@ -380,8 +381,9 @@ struct MessageQueue: ScalableTier {
     }
   }
 
-  /// Called when a job's visibility timeout expires. Requeues the job or makes it a dead letter. A
-  /// client's write has been acknowledged, so it never becomes a dead letter.
+  /// Called when a job's visibility timeout expires. Requeues the job, or dead-letters it if it has
+  /// used up its attempts. A client's write is always requeued, because it has already been
+  /// acknowledged.
   private mutating func requeue(_ job: UInt64, _ world: inout World) {
     guard jobs.contains(job), jobs[job].isInFlight else { return }
     let isWrite = jobs[job].write != nil

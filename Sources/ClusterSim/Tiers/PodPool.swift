@@ -1,11 +1,11 @@
 /// The pods of one service. Each handles one call at a time; other calls wait in a queue.
 struct PodPool {
   var pods: Int
-  /// Pods that are still starting.
+  /// The number of pods that are still starting.
   private var starting = 0
   private var busy = 0
   private var queue = Fifo<UInt64>()
-  /// The nanoseconds of work started since the autoscaler last ran.
+  /// The total service time of the jobs started since the autoscaler last ran, in nanoseconds.
   private var worked: Int64 = 0
   private var scaler = Autoscaler()
   private static let maxQueueLength = 1000
@@ -22,7 +22,7 @@ struct PodPool {
     return true
   }
 
-  /// The next job, if a pod is free for it.
+  /// Dequeues the next job and assigns a pod to it. Returns nil if there is no job or no free pod.
   mutating func begin() -> UInt64? {
     guard busy < pods, let job = queue.popFirst() else { return nil }
     busy += 1
@@ -33,8 +33,8 @@ struct PodPool {
 
   mutating func end() { busy -= 1 }
 
-  /// Runs the autoscaler for the target load. Returns how many pods to add or remove, and the new
-  /// number of pods.
+  /// Runs the autoscaler, which aims for the utilization `target`. Returns the change in the number
+  /// of pods (negative to remove pods) and the new total.
   mutating func scale(to target: Double) -> (more: Int, size: Int) {
     let period = Double(Autoscaler.period.nanoseconds)
     let load = min(1, Double(worked) / Double(pods) / period)

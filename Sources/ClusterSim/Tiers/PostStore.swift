@@ -1,7 +1,7 @@
 import Database
 
-/// Users, friendships and posts, stored in one of five data models. A query takes as long as the
-/// lookups that it needs in that model.
+/// A tier that stores users, friendships and posts in one of five data models. A query's latency
+/// depends on the lookups that it needs in that model.
 struct PostStore: Tier {
   static let name = "posts"
   static let settings = [

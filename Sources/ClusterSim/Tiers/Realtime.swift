@@ -78,7 +78,7 @@ struct Realtime: Tier {
     connect(&world)
   }
 
-  /// Starts all browsers, spread over one polling interval.
+  /// Starts every browser at a random time within one polling interval.
   private mutating func connect(_ world: inout World) {
     let time = Double(world.settings.tiers.realtime.interval.nanoseconds)
     for browser in seen.indices {

@@ -61,15 +61,15 @@ struct ReverseProxy: Tier {
     var hasAddress: Bool
     /// When this proxy last heard from the other proxy.
     var heardAt: Int64 = 0
-    /// When the proxy's CPU will be free.
+    /// The time at which the proxy's CPU becomes free.
     var busyUntil: Int64 = 0
     var cached: [UInt32: (reply: Message, expires: Int64)] = [:]
-    /// When each connection was last used.
+    /// When each connection was last used, in nanoseconds, keyed by peer.
     var connections: [UInt32: Int64] = [:]
     /// For rate limiting, the theoretical arrival time of each client's next request, as defined by
     /// the generic cell rate algorithm (GCRA).
     var nextAllowedAt: [UInt16: Int64] = [:]
-    /// The handles of forwarded requests, by operation.
+    /// Maps each operation to the handle of its forwarded request.
     var open: [UInt64: UInt64] = [:]
   }
 
@@ -123,8 +123,8 @@ struct ReverseProxy: Tier {
     advance(handle, at: index, &world)
   }
 
-  /// Whether a client is within its rate limit. It may send up to a second's worth of requests at
-  /// once.
+  /// Whether a client is within its rate limit. The limit allows a burst of up to one second's
+  /// worth of requests.
   private mutating func isWithinRateLimit(_ request: Message, at index: Int, _ world: World) -> Bool
   {
     let limit = world.settings.tiers.proxy.limit

@@ -1,11 +1,11 @@
 /// A tier whose machines can be added, removed and resized while the system runs.
 ///
-/// When the first machine is added at run time, the tier is created before the setting that enables
-/// it is turned on. `init` must therefore work without machines. A tier without machines keeps its
-/// counters and passes requests through.
+/// `init` must work without machines. When the first machine is added at run time, the tier is
+/// created first and enabled afterward. A tier without machines keeps its counters and passes
+/// requests through.
 protocol ScalableTier: Tier {
   static var machineKind: MachineKind { get }
-  /// Whether the tier gets requests only if there are web servers.
+  /// Whether only web servers call this tier, so that it gets no requests without them.
   static var needsWebTier: Bool { get }
 
   /// Registers a new machine, which is still starting.

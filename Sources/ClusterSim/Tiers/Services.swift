@@ -30,7 +30,7 @@ struct Services: ScalableTier {
     let call: UInt64
     let index: Int
   }
-  /// One instance of a service.
+  /// One running instance of a service, with its own host and pool of pods.
   private struct Service {
     let host: NodeID
     /// The service that this instance runs, identified by its position in the call chain.
@@ -44,11 +44,10 @@ struct Services: ScalableTier {
   }
 
   private var services: [Service] = []
-  /// The services that each request must call, identified by their positions in the call chain, in
-  /// ascending order.
+  /// The services that every request must call, as indices into the call chain, in ascending order.
   private var roles: [Int] = []
-  /// The service instances that receive calls in round-robin order, indexed by the caller's
-  /// location and then by service.
+  /// The round-robin state for choosing a service instance, indexed by the caller's location and
+  /// then by service.
   private var rotations: [[Int: Rotation]] = []
   private struct Rotation {
     let instances: [Int]
@@ -86,7 +85,7 @@ struct Services: ScalableTier {
 
   func workers(of host: Host) -> Int { host.workerCount }
 
-  /// Adds an instance of the service that has the fewest pods in the host's location.
+  /// Makes the host a new instance of whichever service has the fewest pods in the host's location.
   mutating func add(_ host: NodeID, _ world: inout World) {
     if world.machines(.service) == [host] {
       world.hosts[host.index].workerCount = world.settings.tiers.services.pods
@@ -231,7 +230,8 @@ struct Services: ScalableTier {
     return true
   }
 
-  /// Records the success or failure of one call that a caller is waiting for.
+  /// Records the result of one of a caller's outstanding calls. After the last result, the caller
+  /// resumes.
   private mutating func finish(_ id: UInt64, _ end: Flow.End, _ world: inout World) {
     waits[id].open -= 1
     if end != .passed { waits[id].end = end }
@@ -277,8 +277,8 @@ struct Services: ScalableTier {
     }
   }
 
-  /// Called when a pod finishes its own work. In a chain, the pod now calls the next service and
-  /// waits for it.
+  /// Called when a pod finishes its own work on a request. If the services call each other in a
+  /// chain, the pod now calls the next service and waits for it.
   private mutating func worked(_ job: UInt64, _ world: inout World) {
     let options = world.settings.tiers.services
     let index = jobs[job].index
@@ -349,7 +349,7 @@ struct Services: ScalableTier {
     }
   }
 
-  /// Drops everything that a killed caller was waiting for.
+  /// Drops the pending calls of a caller that was killed.
   private mutating func forget(_ caller: NodeID) {
     var gone: [UInt64] = []
     waits.visit { id, wait in if wait.caller == caller { gone.append(id) } }
@@ -438,9 +438,9 @@ extension Services {
     var target = 0.0
     var startUp = SimDuration.seconds(20)
 
-    /// Returns how long a pod with several CPUs takes for a job that would take `work` on one CPU.
-    /// The result is the sum of the job's serial part, its parallel part divided by the number of
-    /// CPUs, and the cost of keeping the CPUs coherent.
+    /// Returns how long a job takes on a pod with several CPUs, if it takes `work` on one CPU. The
+    /// serial part takes the same time, and the parallel part is divided among the CPUs. Each extra
+    /// CPU also adds a coherency cost.
     func time(for work: Int64) -> Int64 {
       if cpus == 1 { return work }
       let count = Double(cpus)

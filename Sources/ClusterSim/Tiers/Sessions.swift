@@ -22,7 +22,7 @@ struct Sessions: ScalableTier {
   enum TierMessage: UInt8 { case lookup, found }
   enum Timer: UInt8 { case timeout }
 
-  /// For each location, the session stores among which its users are divided.
+  /// The session stores in each location. A location's users are divided among its stores.
   private var stores: [[NodeID]] = []
   /// The session mode to use while there is no session store.
   private var modeWithoutStore = Mode.sticky
@@ -50,8 +50,8 @@ struct Sessions: ScalableTier {
     machinesChanged(&world)
   }
 
-  /// Returns why the session mode can't be changed to `mode` during the run, or nil if it can.
-  /// Sessions are shared if and only if there is a session store.
+  /// Returns the reason why a running cluster can't switch to session mode `mode`, or nil if it
+  /// can. Switching to or from shared sessions requires adding or removing the session store.
   static func whyNot(change mode: Mode, _ world: World) -> String? {
     switch (world.settings.tiers.sessions.mode == .shared, mode == .shared) {
     case (false, true): "shared sessions need a session store; run `add session-store`"
@@ -80,8 +80,8 @@ struct Sessions: ScalableTier {
     stores = serving.indices.map { location in
       world.nearest(to: location) { !serving[$0].isEmpty }.map { serving[$0] } ?? []
     }
-    // Hosts that are still running hand over their sessions, so their users don't have to log in
-    // again.
+    // Move the sessions on running hosts to their new stores, so that those users don't have to log
+    // in again.
     guard activeSessions > 0 else { return }
     for user in holders.indices {
       guard let holder = holders[user], world.hosts[holder.index].isRunning,
@@ -91,7 +91,7 @@ struct Sessions: ScalableTier {
     }
   }
 
-  /// A store answers each lookup when it arrives, so it never has work left.
+  /// Always true. A session store answers each lookup immediately, so it never has pending work.
   func isIdle(_ host: NodeID, _ world: World) -> Bool { true }
 
   private func store(for user: UInt16, in location: Int) -> NodeID? {

@@ -1,5 +1,5 @@
-/// An optional system on or next to the request path, such as a CDN or a message queue. Each tier
-/// declares its own settings, metrics and actions, and is registered with one line in
+/// An optional component on or next to the request path, such as a CDN or a message queue. Each
+/// tier declares its own settings, metrics and actions, and is registered with one line in
 /// `TierOptions`.
 ///
 /// A tier uses only its own state and the shared `World`, never another component. Its hosts are
@@ -11,7 +11,7 @@ protocol Tier: SendableMetatype {
   /// The kinds of timers that the tier's hosts can set.
   associatedtype Timer: RawRepresentable where Timer.RawValue == UInt8
 
-  /// The tier's key under `tiers` in reports.
+  /// The name under which the tier appears in a report's `tiers` section.
   static var name: String { get }
   /// The tier's settings. The first setting enables the tier: the tier is off while that setting
   /// has its default value.
@@ -37,8 +37,8 @@ protocol Tier: SendableMetatype {
   init(_ world: inout World)
   mutating func receive(
     _ kind: TierMessage, _ message: Message, at host: NodeID, _ world: inout World)
-  /// Handles a client's request at a host that the tier registered in `world.entryPoints`, or a web
-  /// server's write at the host in `world.writeQueue`.
+  /// Handles a request that arrives at one of the tier's hosts. It is either a client's request to
+  /// a host in `world.entryPoints`, or a web server's write to the host in `world.writeQueue`.
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World)
   /// Handles the response to a request that this tier forwarded. The tier gets the response only if
   /// it set itself as the request's sender.
@@ -124,13 +124,13 @@ enum HostChange { case killed, started }
 /// of the other counts.
 public struct Flow: Sendable, Equatable {
   public private(set) var entered = 0
-  /// Requests that the tier served itself.
+  /// The number of requests that the tier served without forwarding them.
   public private(set) var served = 0
   /// Requests forwarded to the servers behind the tier.
   public private(set) var passed = 0
   /// Requests rejected on arrival.
   public private(set) var refused = 0
-  /// Requests accepted but never served.
+  /// The number of requests that were accepted but never served.
   public private(set) var lost = 0
   public private(set) var waiting = 0
   /// The number of waiting requests, integrated over time up to `countedTo`, in
@@ -181,7 +181,7 @@ public struct Flow: Sendable, Equatable {
   }
 }
 
-/// A tier-specific action, in addition to the faults that any host can have.
+/// An action that only this tier supports, as opposed to a fault that can affect any host.
 struct Verb<Owner>: Sendable {
   /// The word that the user types, such as `purge-queue`.
   let verb: String
@@ -226,7 +226,8 @@ extension World {
     send(onward)
   }
 
-  /// Responds to a client's request with a reply from upstream or from the tier's cache.
+  /// Sends `reply` to the client as the response to `request`. The reply comes from upstream or, if
+  /// `isCached` is true, from the tier's cache.
   mutating func respond(_ request: Message, with reply: Message, isCached: Bool) {
     var response = reply
     response.from = request.to
@@ -258,8 +259,8 @@ extension World {
       b: messages.insert(onward))
   }
 
-  /// The one-way delay between two hosts in nanoseconds, excluding jitter but including delays
-  /// added by faults.
+  /// Returns the one-way delay between two hosts, in nanoseconds. It includes delays added by
+  /// faults, but not jitter.
   func delay(_ from: NodeID, to: NodeID) -> Int64 {
     let (one, other) = (Int(hosts[from.index].location), Int(hosts[to.index].location))
     let base = one == other ? settings.network.local.nanoseconds : remoteBaseLatency(one, other)

@@ -42,7 +42,7 @@ public enum TierCatalog {
     return first.get(settings) != first.get(Settings()) && first.ignored(in: settings) == nil
   }
 
-  /// Names of the hosts of all tiers that are on.
+  /// Returns the host names of all enabled tiers.
   public static func hostNames(_ configuration: ClusterConfiguration) -> [String] {
     types.filter { isOn($0, configuration.settings) }.flatMap { $0.hostNames(configuration) }
   }

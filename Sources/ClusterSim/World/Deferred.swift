@@ -1,15 +1,14 @@
 /// Work that one component leaves for the others, to be run right after the current event.
 struct Deferred {
   var isEmpty = true
-  /// The duplicated or lost messages that some component must be told about, for example to free a
-  /// payload that it stores for them.
+  /// Messages that the network duplicated or lost. The components that use these messages must be
+  /// notified, for example so that they can free a stored payload.
   var fates: [MessageFate] = []
-  /// The queued jobs and requests that can start now. A job can start when its host has a free
-  /// worker. A request can start when its host has the capacity to coordinate it.
+  /// The queued work that can start now. `jobs` were waiting for a free worker on their host.
+  /// `requests` were waiting for their host to have the capacity to coordinate them.
   var jobs: [(message: UInt64, host: NodeID)] = []
   var requests: [(message: UInt64, host: NodeID)] = []
-  /// The keys for which a replica's data was lost during the current event, with the cause of each
-  /// loss.
+  /// The keys that some replica lost during the current event, and the cause of each loss.
   var losses: [(keys: ContiguousArray<UInt32>, cause: LostWrite.Cause)] = []
   /// Writes that a cache server acknowledged before the database had them.
   var writtenBack: [(key: UInt32, version: Version)] = []
@@ -33,15 +32,16 @@ enum Symptom {
   /// be retried.
   case failed(FailureReason, FailureSite?, retry: UInt64?)
   case stale(StaleRead)
-  /// A read missed a write that had been in the message queue since this time, in nanoseconds.
+  /// A read missed a write that was waiting in the message queue. `since` is when the write was
+  /// queued, in nanoseconds.
   case missedQueuedWrite(since: Int64)
 }
 
 struct StaleRead {
   let returned: Versioned
-  /// The host that accepted the write that this stale read missed.
+  /// The host that accepted the missed write.
   let writer: NodeID
-  /// When the missed write was acknowledged, in nanoseconds.
+  /// The time in nanoseconds at which the write that this read missed was acknowledged.
   let since: Int64
   let isFromCache: Bool
   /// True if the read missed a write because of last-write-wins: the write had a lower timestamp
@@ -97,7 +97,7 @@ extension World {
     begin(job: next, at: host)
   }
 
-  /// Ends one of the requests that the host is coordinating, so that the next request in its queue
+  /// Frees one of the host's coordinator slots when a request ends, so that the next queued request
   /// can start.
   @inline(__always)
   mutating func releaseCoordinator(at host: NodeID) {
@@ -108,8 +108,8 @@ extension World {
   }
 }
 
-/// Records that the network duplicated or lost a message. It is used for messages whose payload
-/// belongs to another component.
+/// A note that the network duplicated or lost a message. It is needed when another component owns
+/// the message's payload.
 struct MessageFate {
   var message: Message
   var isDuplicated: Bool

@@ -24,8 +24,8 @@ extension World {
     settings.cache.capacity * hosts[server.index].workerCount / MachineSize.small.workers
   }
 
-  /// The first cache server clockwise from the key, skipping servers that the location's clients
-  /// consider down. Nil if they consider all of them down.
+  /// Returns the first cache server clockwise from the key on the ring. Skips servers that the
+  /// location's clients consider down, and returns nil if that leaves none.
   @inline(__always)
   func cacheServer(for key: UInt32, location: Int) -> NodeID? {
     guard let ring = clients[location].cacheRing else {
@@ -138,7 +138,8 @@ extension World {
       }
     for location in locations where !clients[location].activeCaches.isEmpty {
       if boundsCacheLoads {
-        // With bounded loads, any of the location's servers may have the key.
+        // With bounded-load consistent hashing, any of the location's cache servers may hold the
+        // key, so invalidate it on all of them.
         for cache in clients[location].activeCaches where cache.rawValue != server {
           send(
             Message(kind: .cacheInvalidate, from: writer, to: cache.rawValue, key: key))

@@ -1,4 +1,4 @@
-// This extension models disk writes and the effect of a crash on them.
+// The methods below model disk writes and the effect of a crash on them.
 extension World {
   /// Stores a version on a node's disk. The newer version wins or, with vector clocks, all
   /// concurrent versions are kept.
@@ -26,8 +26,8 @@ extension World {
     }
   }
 
-  /// Returns the number of the sync interval that a node's disk is in now. The number increases
-  /// each time the disk syncs. Different nodes sync at different times.
+  /// Returns the index of a node's current sync interval. The index increases each time the node's
+  /// disk syncs. Different nodes sync at different times.
   func syncInterval(of node: NodeID) -> Int64 {
     let length = settings.storage.syncInterval.nanoseconds
     return (now.nanoseconds + Self.phase(of: node, length)) / length
@@ -51,9 +51,8 @@ extension World {
     }
   }
 
-  /// Returns the version to use when comparing a stored or returned value with others. A write that
-  /// was retried has one version per attempt, and this returns the version of the attempt that was
-  /// acknowledged.
+  /// Returns the version by which `found` should be ordered. A retried write gets a new version on
+  /// each attempt, so this returns the version of the acknowledged attempt.
   @inline(__always)
   func effectiveVersion(_ found: Versioned, _ key: UInt32) -> Version {
     !retriedWrites.isEmpty ? acknowledged.acknowledgedVersion(found, key: key) : found.version
@@ -64,8 +63,8 @@ extension World {
   @inline(__always)
   func has(_ bug: PlantedBug) -> Bool { plantedBug == bug }
 
-  /// Stores a version on a node's disk, like the other `storeVersion` method. If a test has planted
-  /// the bug `bug`, the version overwrites whatever is stored, even something newer.
+  /// Stores a version on a node's disk, normally only if it is newer than the stored one. If a test
+  /// has injected `bug`, this overwrites even a newer version.
   @inline(__always)
   mutating func storeVersion(
     _ entry: Versioned, key: UInt32, at node: NodeID, overwritingIf bug: PlantedBug

@@ -1,8 +1,8 @@
 // These methods run client-side health checks. A location's clients judge a server's health only by
 // their own pings.
 extension World {
-  /// Makes a server, and every host with a lower index, known to a location's clients. The server
-  /// is considered up until it stops responding to pings.
+  /// Extends a location's health table so that it covers `server` and all lower host indexes.
+  /// Clients treat a newly added server as up until it stops responding to pings.
   mutating func learnServer(_ server: NodeID, location: Int) {
     while clients[location].lastPong.count <= server.index {
       clients[location].lastPong.append(now.nanoseconds)
@@ -70,8 +70,8 @@ extension World {
     clients[location].coordinators = ContiguousArray((near.isEmpty ? usable : near).map(\.rawValue))
   }
 
-  /// Whether the node accepts requests. It does from when it has joined the ring until it has
-  /// handed over its keys, except during a planned restart.
+  /// Whether the node accepts requests. A node starts accepting them when it has joined the ring,
+  /// and stops when it has handed over its keys. It also pauses during a planned restart.
   func serves(_ node: NodeID) -> Bool {
     switch hosts[node.index].ringRole {
     case .member: hosts[node.index].phase != .restarting

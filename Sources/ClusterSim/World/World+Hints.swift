@@ -63,7 +63,7 @@ extension World {
     setTimer(holder, .hintDrain, after: Self.drainPeriod)
   }
 
-  /// The replicas of a key with the leaderless engine.
+  /// Returns the nodes that replicate a key when the storage engine is leaderless.
   func ringReplicas(of key: UInt32) -> [NodeID] { replicas(of: key, in: placement) }
 
   /// The N replicas of a key under the given placement.
@@ -74,7 +74,8 @@ extension World {
     }
   }
 
-  /// Returns the index of the key's precomputed list of replicas in the current `placement`.
+  /// Returns the key's slot in `placement`, which holds a precomputed list of replicas for each
+  /// slot.
   @inline(__always)
   func position(of key: UInt32) -> Int {
     placement.slot(of: key, token: keys.tokens[Int(key)])

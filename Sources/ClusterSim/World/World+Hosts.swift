@@ -81,8 +81,8 @@ struct EntryPoint {
 }
 
 extension World {
-  /// Adds hosts of `currentTier` to the path that a location's requests take. The tiers on that
-  /// path stay in the order of `TierCatalog`.
+  /// Adds hosts of `currentTier` to a location's request path. The tiers on the path stay in
+  /// `TierCatalog` order.
   mutating func addEntryPoint(
     _ hosts: [NodeID], in location: Int, holder: NodeID? = nil, isPinged: Bool = false
   ) {
@@ -100,16 +100,18 @@ extension World {
     if hosts[id.index].phase == .serving { entryPoints[location][index].hosts.append(id) }
   }
 
-  /// Returns the host that a request goes to next. The request is in `location`, and `tier` is the
-  /// index in `TierCatalog` of the last tier that it passed. A request first passes the DNS
-  /// resolvers and CDN edges near the users. It then passes the reverse proxy and the load balancer
-  /// of the data center that serves `origin`.
+  /// Returns the next host on a request's path. The path leads through the DNS resolvers and CDN
+  /// edges near the users, and then through the reverse proxy and load balancer of the data center
+  /// that serves `origin`.
+  ///
+  /// `location` is where the request is now. `tier` is the `TierCatalog` index of the last tier
+  /// that it passed.
   func nextHop(after tier: Int, in location: Int, toward origin: Int, for request: UInt32) -> NodeID
   {
     for entryPoint in entryPoints[location]
     where entryPoint.tier > tier && entryPoint.holder == nil && !entryPoint.hosts.isEmpty {
-      // Pick the host by hashing. Round robin would space the requests too evenly, and they must
-      // reach each host at random times.
+      // Pick the host by hashing, so that requests reach each host at random times. Round robin
+      // would space them too evenly.
       var hash = StateHash()
       hash.mix(UInt64(request))
       let host = entryPoint.hosts[Int(hash.value % UInt64(entryPoint.hosts.count))]

@@ -23,8 +23,8 @@ extension Settings.Storage {
 // These methods run for every request. They are `mutating` only because Swift would copy the whole
 // `World` struct to call a non-mutating method.
 extension World {
-  /// How many responses a request coordinated in this location waits for. Returns 0 if the
-  /// consistency level needs a local replica and there is none.
+  /// Returns the number of replica responses that a coordinator in `location` must wait for.
+  /// Returns 0 if the consistency level needs a local replica and there is none.
   mutating func requiredResponses(_ kind: Coordination.Kind, key: UInt32, location: Int) -> Int {
     switch settings.storage.level(kind) {
     case .count, .one, .two, .three, .quorum, .all: return settings.storage.requiredResponses(kind)!
@@ -59,8 +59,8 @@ extension World {
     return count == 0 ? 0 : count / 2 + 1
   }
 
-  /// Whether the key's replicas on one side of a network partition satisfy a consistency level that
-  /// counts replicas per location.
+  /// Whether a request can meet a per-location consistency level, such as `each_quorum`, using only
+  /// the key's replicas on one side of a partition.
   mutating func meetsByLocation(
     _ kind: Coordination.Kind, key: UInt32, side: NodeSet, from entry: Int
   ) -> Bool {

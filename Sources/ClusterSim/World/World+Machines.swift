@@ -1,7 +1,7 @@
 // Looks up machines by kind and location.
 extension World {
-  /// Adds a host for a tier such as the CDN, and marks it as a machine that the user can remove or
-  /// resize.
+  /// Adds a host to a tier such as the CDN. The host is marked as a machine, so that the user can
+  /// remove or resize it.
   mutating func addMachine(_ name: String, _ kind: MachineKind, location: Int) -> NodeID {
     let id = addHost(name, .tier, location: location)
     hosts[id.index].machineKind = kind
@@ -22,7 +22,8 @@ extension World {
     machines(kind, in: location).filter { hosts[$0.index].phase == .serving }
   }
 
-  /// The machines of one kind that have not been removed, including those that are still starting.
+  /// Returns the machines of one kind that are not being removed. Machines that are still starting
+  /// are included.
   func staying(_ kind: MachineKind, in location: Int? = nil) -> [NodeID] {
     machines(kind, in: location).filter { hosts[$0.index].phase != .draining }
   }
@@ -32,8 +33,8 @@ extension World {
     staying(kind, in: location).filter { hosts[$0.index].phase != .starting }
   }
 
-  /// Counts the machines of one kind that have started and have not been removed, and returns the
-  /// highest count of any location.
+  /// Returns the largest number of machines of this kind in any one location. Machines that are
+  /// still starting or have been removed don't count.
   func installedPerLocation(_ kind: MachineKind) -> Int {
     clients.indices.map { installed(kind, in: $0).count }.max() ?? 0
   }

@@ -6,9 +6,9 @@ extension World {
   /// when it arrives. A message on a connection is retransmitted until it gets through or the
   /// connection breaks.
   ///
-  /// The message is built directly in its final storage. Building it elsewhere and copying it would
-  /// store it twice. The CPU would also stall, because the copy's wide loads must wait for the
-  /// narrow stores before them.
+  /// This method is inlined so that the message is built directly in its final storage. A copy
+  /// would write the message twice and cause a store-forwarding stall (wide loads waiting for
+  /// narrow stores).
   @inline(__always)
   mutating func send(_ message: Message) {
     let handle = messages.insert(message)
@@ -26,9 +26,9 @@ extension World {
     messageCount.inFlight += 1
     hosts[from.index].messagesOut += 1
     if from == to {
-      // The published delay measurements follow the WARS model (write, ack, read, response), which
-      // assumes that no replica is on the coordinator's host. To match that model, a replica on the
-      // coordinator's host gets the same delays as the other replicas.
+      // Published delay measurements follow the WARS model (write, ack, read, response), in which
+      // every replica is remote. To match that model, delay the message even though this replica is
+      // on the coordinator's host.
       if let measured = settings.network.replicaDelays.sample(kind, &replicaDelayStream) {
         depart(handle, to: to, latency: measured)
       } else {
@@ -113,8 +113,8 @@ extension World {
     return added
   }
 
-  /// Lengthens the latency if needed, so that a stream delivers its messages in the order they were
-  /// sent.
+  /// Returns the message's latency, increased if needed so that the message can't overtake an
+  /// earlier one on the same connection.
   @inline(__always)
   private mutating func inOrder(_ from: NodeID, _ to: NodeID, _ latency: Int64) -> Int64 {
     let arrival = streams.arrival(
@@ -123,7 +123,7 @@ extension World {
   }
 
   /// Retransmits a message that a partition blocked. Returns false if the message is a datagram or
-  /// its connection has timed out. Unlike in TCP, the backoff doesn't keep growing, because a
+  /// its connection has timed out. The backoff stops growing sooner than TCP's does, because a
   /// database reconnects as soon as it hears from the peer again.
   mutating func retransmit(_ handle: UInt64) -> Bool {
     let message = messages[handle]
@@ -142,7 +142,7 @@ extension World {
     return true
   }
 
-  /// Removes a message that was lost to packet loss, a partition or a dead host.
+  /// Removes a message that will never arrive, because of packet loss, a partition or a dead host.
   mutating func lose(_ handle: UInt64) {
     messageCount.inFlight -= 1
     messageCount.lost += 1

@@ -19,9 +19,9 @@ extension World {
     return storageNodes.first { hosts[$0.index].ringRole != .left }
   }
 
-  /// Returns the next batch of a moving shard's keys to copy from a host, and the key at which the
-  /// following batch starts. The batch has at most `order.limit` keys, all of which satisfy
-  /// `isWanted`. They are sorted by key number.
+  /// Returns the next batch of keys to copy from a host during a shard move, and the key at which
+  /// to resume. The batch is sorted by key number, and holds at most `order.limit` keys that
+  /// satisfy `isWanted`.
   func nextKeysToCopy(
     _ order: ShardCopyRequest, from host: NodeID, where isWanted: (UInt32, Versioned) -> Bool
   ) -> (keys: [(key: UInt32, entry: Versioned)], next: UInt32?) {
@@ -116,17 +116,16 @@ extension World {
 
   // MARK: Availability
 
-  /// Whether every key is equally available to a location's clients. That is so if they can reach
-  /// every node, no rebalancing is in progress, and the consistency levels don't depend on
-  /// locations.
+  /// Whether all keys are equally available to a location's clients. This requires that the clients
+  /// can reach every node, no rebalance is in progress, and no consistency level is location-aware.
   func reachesAllNodes(for location: Int) -> Bool {
     pendingPlacement == nil && reach[location].count == ringMemberCount
       && settings.storage.requiredResponses(.read) != nil
       && settings.storage.requiredResponses(.write) != nil
   }
 
-  /// Whether the location can reach enough of the key's replicas (or, with a sloppy quorum, enough
-  /// nodes).
+  /// Whether clients in `location` can reach enough of the key's replicas for a read or write. With
+  /// a sloppy quorum, any reachable node counts.
   mutating func isAvailableOnRing(_ kind: Operation.Kind, key: UInt32, location: Int) -> Bool {
     let coordinationKind: Coordination.Kind = kind == .read ? .read : .write
     guard let responses = settings.storage.requiredResponses(coordinationKind) else {

@@ -8,9 +8,9 @@ struct WriteQueue {
 
 // Follows each write that goes through the message queue until the database has it.
 extension World {
-  /// Returns the message queue that a write to this key must go through, if any. A closed queue
-  /// still accepts writes to keys that have queued writes. Otherwise, the new writes would overtake
-  /// the queued ones.
+  /// Returns the host of the message queue that a write to this key must go through, or nil to
+  /// bypass the queue. A closed queue still takes writes for any key that has writes waiting in it,
+  /// so that new writes cannot overtake queued ones.
   mutating func queueHost(forWriteTo key: UInt32) -> NodeID? {
     guard let writeQueue, writeQueue.isOpen || queuedWrites.isPending(key) else { return nil }
     return writeQueue.host
@@ -28,7 +28,8 @@ extension World {
 
   /// Called when a consumer learns that the database has stored a queued write.
   mutating func storeQueuedWrite(key: UInt32, value: UInt64, _ storage: QueuedWrites.Storage) {
-    // A read that began more than one client timeout ago can no longer succeed.
+    // Forget writes that were stored more than one client timeout ago. Any read that began before
+    // they were stored has ended by now.
     queuedWrites.forget(storedBefore: (now - settings.client.timeout).nanoseconds)
     if let write = queuedWrites.store(key: key, value: value, storage) { finishIfComplete(write) }
   }
@@ -42,8 +43,8 @@ extension World {
     reportLoss(key: key, value: value, acknowledged: acknowledgment.at)
   }
 
-  /// Once a queued write is both acknowledged to its client and stored in the database, starts
-  /// tracking it like any other acknowledged write.
+  /// Starts tracking a queued write as an ordinary acknowledged write. Does nothing until the write
+  /// has been both acknowledged to its client and stored in the database.
   private mutating func finishIfComplete(_ write: QueuedWrites.Write) {
     guard let client = write.acknowledgment, let storage = write.storage else { return }
     let operation = Operation(

@@ -25,9 +25,9 @@ extension World {
     hosts[node.index].coordinated += 1
     hosts[node.index].coordinationTimes.record(
       now.nanoseconds - coordinations[handle].began)
-    // The reply reports how long the request waited after the first replica responded. That time is
-    // stored plus 1, so that 0 can mean unknown. The time is unknown after a failure, and with
-    // engines that don't wait for several replicas.
+    // Tell the requester how long the coordinator waited for the other replicas after the first one
+    // responded. The value is the wait plus 1, so that 0 can mean unknown. The wait is unknown if
+    // the request failed or the engine doesn't wait for several replicas.
     let firstAnswer = coordinations[handle].firstReplyAt
     let waited =
       failure == nil && firstAnswer > 0
@@ -59,8 +59,9 @@ extension World {
 
   // MARK: Traces and samples
 
-  /// Records the coordinator in the request's trace. Returns the trace's ID. Returns 0 if the
-  /// client has given up, unless the history is being exported.
+  /// Records the coordinator in the request's trace, and returns the trace's ID. If the client has
+  /// already given up, the request is traced only when the history is being exported. Otherwise the
+  /// result is 0.
   @inline(__always)
   mutating func traceCoordination(_ request: Message, by node: NodeID, needed: Int) -> UInt64 {
     guard !traces.hasEnded(request.trace) else {
@@ -87,7 +88,7 @@ extension World {
     traces.replicated(coordinations[handle].trace, by: node, at: now.nanoseconds)
   }
 
-  /// The name of a key by its number.
+  /// Returns the name of the key with this number.
   func keyName(_ key: UInt32) -> String { keys.names[Int(key)] }
 
   /// Adds a step to the trace of the operation with this handle, if the operation is still in
@@ -108,13 +109,14 @@ extension World {
     operations[operation].route.extend(from: sender, to: receiver)
   }
 
-  /// Whether to sample the current message's delay, which is true for one message in four. The
-  /// choice is derived from the state hash, so that sampling consumes no random numbers.
+  /// Whether to record this message's delay as a sample. One message in four is sampled. The choice
+  /// comes from the state hash, so it consumes no random numbers.
   @inline(__always)
   private var isSampled: Bool { hash.value & 3 == 0 }
 
-  /// Records a latency sample: how long a replica took to finish its work for a pending request.
-  /// The write-back phase of a read is not sampled, because it began later than the read.
+  /// Records how long it took from the start of a request until a replica finished its work on it.
+  /// A read's write-back phase is not sampled, because that phase starts later than the request
+  /// does.
   @inline(__always)
   mutating func sampleWork(_ leg: DelaySamples.Leg, _ message: Message) {
     guard isSampled, coordinations.contains(message.coordination),
@@ -125,7 +127,8 @@ extension World {
       now.nanoseconds - coordinations[message.coordination].began)
   }
 
-  /// Samples the delay of a response that has arrived.
+  /// Records how long a replica's response took to reach the coordinator, if delays are being
+  /// sampled.
   @inline(__always)
   mutating func sampleResponse(_ leg: DelaySamples.Leg, _ message: Message) {
     guard isSampled else { return }

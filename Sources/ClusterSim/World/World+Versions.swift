@@ -1,16 +1,17 @@
-/// One of several concurrent versions (siblings) of a key that are stored on a disk.
+/// One sibling of a key, as stored on a node's disk. Siblings are versions that were written
+/// concurrently.
 public struct SiblingView: Sendable, Equatable {
-  /// The number of the write operation.
+  /// The value that was written, which is the sequence number of the write operation.
   public let value: UInt64
   public let coordinator: NodeID
   public let clock: VectorClock
 }
 
-// How coordinators and replicas compare versions: by timestamp (`last-write-wins`) or by what their
-// writers had read (`vector`, Dynamo section 4.4).
+// Coordinators and replicas compare versions in one of two ways. `last-write-wins` compares
+// timestamps, and `vector` compares vector clocks (Dynamo, section 4.4).
 extension World {
-  /// Merges two entries of a key, keeping the newer one or, with vector clocks, all concurrent
-  /// versions.
+  /// Merges two entries for the same key. Last-write-wins keeps the newer one, whereas vector
+  /// clocks keep all concurrent versions.
   @inline(__always)
   mutating func merged(_ left: Versioned, _ right: Versioned) -> Versioned {
     switch settings.storage.versions {
@@ -75,8 +76,8 @@ extension World {
     return vector.table.entry(of: set)
   }
 
-  /// Returns the acknowledged versions of a key that the given version sets don't cover. A set
-  /// covers a version if it contains or supersedes that version.
+  /// Returns the key's acknowledged versions that are missing from all of the given sibling sets. A
+  /// version isn't missing if a set contains it or a version that supersedes it.
   func uncovered(_ key: UInt32, by sets: ContiguousArray<UInt32>) -> [SiblingTable.Sibling] {
     guard vector.acknowledged(key) != 0 else { return [] }
     var missing = vector.table.missing(in: 0, of: vector.acknowledged(key))

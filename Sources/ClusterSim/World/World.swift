@@ -1,7 +1,7 @@
-/// The state that all components share: time and events, hosts, the network, key placement and the
-/// records of the run.
+/// The state that all components share: the clock, the event queue, the hosts, the network, key
+/// placement and the run's records.
 ///
-/// State that several components read belongs here, and only one component writes it. State that
+/// State belongs here if several components read it, but only one of them may write it. State that
 /// only one component needs stays in that component.
 struct World {
   let configuration: ClusterConfiguration
@@ -18,10 +18,11 @@ struct World {
   var hosts = ExclusiveArray<Host>()
   var members: ContiguousArray<Member?> = []
   var census = BeliefCensus()
-  /// For each location, the working storage nodes that its clients can use. These are the nodes
-  /// that are reachable from the best coordinator available to those clients.
+  /// For each location, the working storage nodes that its clients can reach through their best
+  /// available coordinator.
   var reach: [NodeSet] = []
-  /// For each location, the location of the best coordinator available to its clients.
+  /// Maps each client location to the location of the best coordinator that those clients can
+  /// reach.
   var coordinatorLocations: [Int] = []
   var storageNodes: [NodeID] = []
   var cacheServers: [NodeID] = []
@@ -34,9 +35,11 @@ struct World {
   /// For each location, the tiers that a client's request passes through before the load balancer,
   /// in order.
   var entryPoints: [[EntryPoint]] = []
-  /// For each location, the location whose web servers serve its users.
+  /// `servingLocations[i]` is the location whose web servers handle requests from the users in
+  /// location `i`.
   var servingLocations: [Int] = []
-  /// The catalog indexes of the tiers that web servers call for each request, in ascending order.
+  /// The tiers that web servers call for each request, as indexes into `TierCatalog` in ascending
+  /// order.
   var calledTiers: [UInt16] = []
   var writeQueue: WriteQueue?
   /// For each user, the web server to which a sticky session binds that user. Empty without sticky
@@ -70,8 +73,7 @@ struct World {
   var operationDeadlines = DeadlineQueue()
   var coordinations = ExclusiveSlab<Coordination>()
   var coordinationDeadlines = DeadlineQueue()
-  /// The values of writes that were sent more than once. Replicas may store them under different
-  /// versions.
+  /// The values of retried writes. Replicas may store such a value under different versions.
   var retriedWrites = RecentValues()
 
   // The assignment of keys to shards and replica groups. It is nil with the leaderless engine.
@@ -102,8 +104,8 @@ struct World {
   var hintsStored = 0
   var hintsDelivered = 0
   var hintsDropped = 0
-  /// The number of hints that were lost, either with their holder's disk or because the holder was
-  /// killed before syncing them.
+  /// The number of hints that were lost. A hint is lost if its node loses the disk, or is killed
+  /// before syncing the hint.
   var hintsLost = 0
 
   /// A deliberate bug that tests inject to verify the checkers.

@@ -30,12 +30,13 @@ struct CausalCheck {
   private var order: CausalOrder
   /// Values written by operations that did not fail.
   private var written: Set<Written> = []
-  /// For each written value, the number that the causal order checker (`order`) assigned to its
-  /// write. An entry is added when the write is passed to that checker.
+  /// Maps each written value to the ID that `order`, the causal order checker, gave its write. A
+  /// value is added when its write is passed to `order`.
   private var fedWrites: [Written: Int32] = [:]
   /// Maps each session's number in the history to its number in `order`.
   private var sessions: [Int32: Int32] = [:]
-  /// The queued events of each session that is blocked until a write has been processed.
+  /// The events that each blocked session has yet to process. A session is blocked while it waits
+  /// for a write to be processed.
   private var parked: [Int32: [Event]] = [:]
   /// For each value whose write has not been processed yet, the sessions that are waiting for that
   /// write.
@@ -100,9 +101,9 @@ struct CausalCheck {
     if !cycle.isEmpty { order.foundCycle(cycle) }
   }
 
-  /// Passes a session's events to the causal order checker until an event has to wait for an
-  /// unprocessed write. Then processes the queued events of every other session that was waiting
-  /// for one of these writes.
+  /// Passes a session's events to the causal order checker. If an event depends on a write that the
+  /// checker hasn't seen, the session's remaining events are queued. Each processed write resumes
+  /// the sessions that were waiting for it.
   private mutating func feed(_ events: [Event], of session: Int32) {
     var ready = [(session, events)]
     while let (session, events) = ready.popLast() {
@@ -122,8 +123,8 @@ struct CausalCheck {
     }
   }
 
-  /// Passes the event to the causal order checker and returns nil. If the event read a value whose
-  /// write has not been processed yet, returns that key and value instead.
+  /// Passes one event to the causal order checker, and normally returns nil. If the event read a
+  /// value whose write hasn't been processed yet, returns the key and value that it must wait for.
   private mutating func feed(_ event: Event) -> Written? {
     let operation = operations[Int(event.number)]
     let value = Written(key: operation.key, value: operation.value)

@@ -1,17 +1,17 @@
 import Containers
 
-/// Checks causal consistency incrementally, for histories in which each value is written to a key
-/// only once. It looks for the four bad patterns of Bouajjani, Enea, Guerraoui and Hamza (POPL
-/// 2017, definition of CC and table 2).
+/// Checks causal consistency incrementally, for histories that never write the same value to a key
+/// twice. It looks for the four bad patterns of Bouajjani, Enea, Guerraoui and Hamza (POPL 2017,
+/// definition of CC and table 2).
 ///
 /// The causal order is the order within each session, plus an edge from every write to the reads
-/// that returned its value. A write must be passed in before those reads, so that its vector clock
-/// is known immediately. The clock counts, for each session, how many of that session's writes came
-/// earlier. The live checker and the `check` command both pass events in the history's order, so
-/// they give the same answer and reach the memory limit at the same event.
+/// that returned its value. Pass in a write before those reads, so that its vector clock is already
+/// known. For each session, the clock counts the writes that causally precede this write. The live
+/// checker and the `check` command both pass events in history order, so they give the same answer
+/// and reach the memory limit at the same event.
 ///
-/// A session gets an entry in the vector clocks only once one of its writes is acknowledged or
-/// read. Most sessions that end with a write of unknown outcome never need an entry.
+/// A session gets an entry in the vector clocks only after one of its writes is acknowledged or
+/// read. This saves the entry for most sessions that end with a write of unknown outcome.
 struct CausalOrder: Sendable {
   enum Pattern: String, Sendable {
     /// A read of a value that nobody wrote.
@@ -27,21 +27,22 @@ struct CausalOrder: Sendable {
 
   enum Finding: Equatable, Sendable {
     case holds
-    /// Causal consistency is violated. The payload is the kind of violation and the caller's
-    /// identifiers for the operations involved, in order.
+    /// Causal consistency is violated. The associated values are the kind of violation and the
+    /// operations involved, in order. Operations are identified by the IDs that the caller gave
+    /// them.
     case broken(Pattern, [Int32])
     /// The check gave up because the vector clocks would exceed their memory limit.
     case tooLong
   }
 
   private struct Session: Sendable {
-    /// The index of this session's entry in every vector clock, or -1 until it has one.
+    /// This session's index in the vector clocks, or -1 if it hasn't been assigned one yet.
     var slot: Int32 = -1
     /// The number of the session's writes that were acknowledged.
     var writes: Int32 = 0
     /// The index of the session's write that is in progress, or -1 if there is none.
     var pending: Int32 = -1
-    /// The writes that causally precede the session's next operation.
+    /// A vector clock of the writes that causally precede the session's next operation.
     var clock: ContiguousArray<Int32> = []
   }
 
@@ -57,7 +58,8 @@ struct CausalOrder: Sendable {
     /// The first read that returned this write's value, or -1 if there is none. That read is
     /// reported if the write turns out to have failed.
     var reader: Int32 = -1
-    /// The writes that causally precede this one, not counting itself.
+    /// A vector clock of the writes that causally precede this write. The write itself is not
+    /// included.
     var clock: ClockLog.Handle
   }
 
@@ -113,8 +115,8 @@ struct CausalOrder: Sendable {
     freeSessions.append(session)
   }
 
-  /// Begins a write or compare-and-set, and returns the number to pass to `read`. For a
-  /// compare-and-set, first call `read` with the value that it found.
+  /// Begins a write or compare-and-set, and returns an ID that later calls to `read` use to refer
+  /// to it. For a compare-and-set, first call `read` to record the value that it found.
   mutating func beginWrite(_ session: Int32, key: Int32, name: Int32) -> Int32 {
     if isFinished { return -1 }
     let own = sessions[Int(session)]
@@ -129,7 +131,7 @@ struct CausalOrder: Sendable {
     return write
   }
 
-  /// Acknowledges the session's write in progress.
+  /// Records that the session's pending write was acknowledged.
   mutating func acknowledge(_ session: Int32) {
     guard !isFinished, case let write = sessions[Int(session)].pending, write >= 0 else { return }
     publish(write)
@@ -148,14 +150,14 @@ struct CausalOrder: Sendable {
     if writes[Int(write)].reader >= 0 { stop(.thinAirRead, [writes[Int(write)].reader]) }
   }
 
-  /// Whether the caller must keep the details of the next read of this write's value. The details
-  /// are needed if the write later fails, because that read is then reported as a violation.
+  /// Whether the caller must remember the next read that returns this write's value. If the write
+  /// later fails, that read is reported as a violation.
   func wantsReader(_ write: Int32) -> Bool {
     !isFinished && write >= 0 && writes[Int(write)].isPending && writes[Int(write)].reader < 0
   }
 
-  /// Records that a read or compare-and-set found the value of `write`. A `write` of -1 means the
-  /// initial value.
+  /// Records that a read or compare-and-set observed the value written by `write`. Pass -1 if it
+  /// observed the initial value.
   mutating func read(_ session: Int32, key: Int32, of write: Int32, name: Int32) {
     if isFinished { return }
     guard write >= 0 else {
@@ -173,9 +175,9 @@ struct CausalOrder: Sendable {
       know(session, source.slot, source.index)
       return
     }
-    // The session had already seen this write. The read is stale if the session has also seen a
-    // causally later write to the key. Writes become visible in causal order, so there is no such
-    // write if this one is the key's newest visible write.
+    // The session has seen this write before, so the read is stale only if the session has also
+    // seen a causally later write to the key. Writes become visible in causal order. If this is the
+    // key's newest visible write, no later one exists.
     if keys[Int(key)].newest == write { return }
     let other = newestKnown(session, key) { other in
       other != write && clocks.entry(writes[Int(other)].clock, source.slot) >= source.index
@@ -230,9 +232,9 @@ struct CausalOrder: Sendable {
     words += more
   }
 
-  /// Returns a write to the key that this session has seen and that satisfies `fits`. For each
-  /// writing session, only the last write seen is checked, because it causally follows that
-  /// writer's earlier writes.
+  /// Returns a write to the key that this session has seen and that satisfies `fits`. It checks
+  /// only the last write seen from each writer, because that write causally follows the writer's
+  /// earlier ones.
   private func newestKnown(
     _ session: Int32, _ key: Int32, where fits: (Int32) -> Bool
   ) -> Int32? {

@@ -1,5 +1,5 @@
-/// Stores immutable vector clocks. Each entry of a clock counts one session's earlier writes.
-/// Entries beyond a clock's length count as 0.
+/// Stores immutable vector clocks. A clock has one entry per session, which counts the writes seen
+/// from that session. Missing trailing entries count as 0.
 struct ClockLog: Sendable {
   /// The position of a stored vector clock.
   struct Handle: Sendable {
@@ -28,8 +28,8 @@ struct ClockLog: Sendable {
     slot < handle.length ? chunks[Int(handle.chunk)][Int(handle.offset + slot)] : 0
   }
 
-  /// Raises each entry of `clock` to at least the matching entry of the stored clock. `clock` must
-  /// be at least as long as the stored clock.
+  /// Merges the vector clock stored at `handle` into `clock`, taking the maximum of each entry.
+  /// `clock` must be at least as long as the stored clock.
   func merge(_ handle: Handle, into clock: inout ContiguousArray<Int32>) {
     let (offset, length) = (Int(handle.offset), Int(handle.length))
     chunks[Int(handle.chunk)].withUnsafeBufferPointer { kept in

@@ -122,7 +122,8 @@ extension FormReader {
       !isJSON || Self.isDigit(part.last!),
       let value = Double(String(decoding: part, as: UTF8.self)), value.isFinite
     else { return isJSON ? nil : .other }
-    // A `Double` represents whole numbers below 2^53 exactly.
+    // Read a whole number with an exponent, such as `1e3`, as an integer. It must be below 2^53, so
+    // that the `Double` is exact.
     if part.contains(where: { $0 | 0x20 == UInt8(ascii: "e") }), value.magnitude < 0x1p53,
       let whole = Int64(exactly: value)
     {
@@ -261,7 +262,7 @@ extension FormReader {
       expected: expected)
   }
 
-  /// The word as the file's format spells it: `"read"` in JSON, `:read` in EDN.
+  /// Returns the word in the file's syntax: `"read"` in JSON, or `:read` in EDN.
   public func spelled(_ word: String) -> String { isJSON ? "\"\(word)\"" : ":\(word)" }
 
   public func spelled(_ words: [String]) -> String {
@@ -281,8 +282,8 @@ extension FormReader {
     return "`\(OverlapChart.visible(text, limit: 24))`"
   }
 
-  /// Whether the token at this offset runs to the end of the file. If so, an error there may only
-  /// mean that the file is truncated.
+  /// Whether the token at this offset extends to the end of the file. If so, a syntax error in the
+  /// token may just mean that the file is truncated.
   func endsEarly(at offset: Int) -> Bool {
     var end = bytes.count
     while end > offset, bytes[end - 1] <= 0x20 { end -= 1 }

@@ -10,15 +10,15 @@ public struct HistoryEvent {
   /// which performs no reads or writes.
   public internal(set) var isClient = true
   public internal(set) var kind: OperationRecord.Kind?
-  /// The operation, such as `read` or `txn`.
+  /// The name of the operation, such as `read` or `txn`.
   public internal(set) var function: String?
   var functionOffset = 0
   /// The offset in the text at which the event's value begins.
   public internal(set) var value: Int?
   /// The event's parsed value, or nil if the value is a collection.
   var atom: FormReader.Atom?
-  /// The offsets of the event's first byte and of its end. A missing field is reported at the end
-  /// offset.
+  /// The byte offsets at which the event starts and ends. An error about a missing field points to
+  /// `end`.
   public internal(set) var start = 0
   var end = 0
   /// The event's position among all events of the run. The file may list the events in a different
@@ -40,20 +40,21 @@ public struct HistoryEvent {
 
   public init() {}
 
-  /// The error for a missing field.
+  /// Returns the syntax error to throw when the event lacks `field`.
   public func missing(_ field: String, _ value: String, _ forms: FormReader) -> SyntaxError {
     SyntaxError(
       end, "the operation has no \(forms.spelled(field)) field",
       expected: "\(forms.spelled(field)) followed by \(value)")
   }
 
-  /// Throws if a client's event has a syntax error.
+  /// Throws the first syntax error in the event's fields, if any. Errors are reported only for
+  /// client events.
   public func check() throws(SyntaxError) {
     if let fault { throw fault }
   }
 }
 
-// These initializers parse the supported notations of an event.
+// These initializers parse a history event from each of the supported formats.
 extension HistoryEvent {
   /// The event fields that the parser understands. The first four are in the same order as the
   /// columns of Jepsen's log.

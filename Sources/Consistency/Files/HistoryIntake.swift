@@ -15,8 +15,8 @@ public struct HistoryIntake: Sendable {
   /// Parses the next bytes of the file. Throws if they are malformed.
   public mutating func feed(_ bytes: some Sequence<UInt8>) throws(HistoryProblem) {
     // Move the builder to a local variable so that the reader's callback can mutate it. The
-    // callback passes each event directly to the builder instead of buffering it, because records
-    // are large and a history has millions of them.
+    // callback passes each event straight to the builder. Buffering would be costly, because a
+    // history has millions of large records.
     var builder = self.builder
     self.builder = nil
     var problem: HistoryProblem?
@@ -44,7 +44,8 @@ public struct HistoryIntake: Sendable {
     return (histories[0], format)
   }
 
-  /// Returns one history for each possible order of the events, the most likely order first.
+  /// Finishes reading and returns the candidate histories. If the file's events can be ordered in
+  /// more than one way, there is one history per order, the most likely first.
   public mutating func histories() throws(HistoryProblem) -> ([History], HistoryReader.Format) {
     var records: [HistoryReader.LocatedRecord] = []
     var types = types
@@ -94,7 +95,7 @@ extension HistoryReader {
     public var record: OperationRecord
     public var line: Int
     public var column: Int
-    /// The record's position among all events of the run, if the file states it.
+    /// The record's index among all events of the run, or nil if the file doesn't give one.
     var index: Int64?
     /// Whether the file ends right after the record's value, so that the value may be cut short.
     var mayBeTruncated = false

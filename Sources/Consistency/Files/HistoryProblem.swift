@@ -24,7 +24,7 @@ public struct HistoryProblem: Error, Equatable, Sendable, CustomStringConvertibl
 /// A syntax error in one chunk of a file. It has only a byte offset, which is later converted to a
 /// line and column.
 public struct SyntaxError: Error {
-  /// The offset in bytes from the beginning of the chunk.
+  /// The error's offset in bytes from the start of the input chunk being parsed.
   public let offset: Int
   public let problem: String
   public let expected: String

@@ -9,7 +9,7 @@ public struct HistoryReader: Sendable {
     case edn = "EDN"
     case log = "Jepsen's log"
 
-    /// Whether this format's order of events is trusted even if the events' timestamps imply a
+    /// Whether to trust the order in which the file lists events, even if their timestamps imply a
     /// different order.
     public var keepsOrder: Bool { self == .edn || self == .log }
   }
@@ -171,9 +171,9 @@ extension HistoryReader {
     forms.at = end
   }
 
-  /// Records that the file ends in the middle of the operation that begins at `start`. Throws
-  /// instead if that operation is the first in the file. Also throws if more operations follow,
-  /// because the real problem is then a missing bracket.
+  /// Records that the file is truncated inside the operation that begins at `start`. Throws instead
+  /// if that is the file's first operation. Also throws if more operations follow, because the real
+  /// problem is then a missing bracket.
   private mutating func endEarly(_ forms: FormReader, _ start: Int) throws(HistoryProblem) {
     let here = position.moved(to: min(start, forms.bytes.count), in: forms.bytes)
     guard events > 0, !hasLineLike(start, forms.bytes) else {
@@ -186,7 +186,7 @@ extension HistoryReader {
     truncatedAt = (here.line, here.column)
   }
 
-  /// Whether another operation seems to follow the one at `start`. That is so if a later line
+  /// Guesses whether another operation follows the one at `start`. Returns true if a later line
   /// begins with the same kind of bracket in the same column.
   private func hasLineLike(_ start: Int, _ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
     guard start < bytes.count else { return false }
@@ -214,8 +214,8 @@ extension HistoryReader {
     }
   }
 
-  /// Whether the value at the end of a line cannot have been cut short, because it is `nil` or ends
-  /// with a bracket or a quote.
+  /// Whether the value at the end of a line is certainly complete rather than truncated. That holds
+  /// if it is `nil` or ends with a bracket or a quote.
   private func isWhole(_ value: Int?, _ line: Slice<UnsafeBufferPointer<UInt8>>) -> Bool {
     guard let value, let last = line.last else { return false }
     return "])}\"".utf8.contains(last) || line[value...].elementsEqual("nil".utf8)
@@ -266,7 +266,8 @@ extension HistoryReader {
       }
       return
     }
-    // In a log, `#` starts a comment. In EDN, `#` is followed by a tag or a bracket.
+    // Tell a log from EDN by what follows a leading `#`. In a log it starts a comment, whereas in
+    // EDN it is followed by a tag or a bracket.
     let index = pending.firstIndex(of: first)! + 1
     let isComment = first == UInt8(ascii: "#") && index < pending.count && pending[index] <= 0x20
     if "{[(;#".utf8.contains(first), !isComment {

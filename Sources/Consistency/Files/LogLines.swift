@@ -1,8 +1,8 @@
 /// Finds operations such as `3  :invoke  :write  4` in Jepsen's log, with or without the logger's
 /// prefix.
 struct LogLines {
-  /// Whether any line so far had the prefix of Jepsen's logger. If so, lines without the prefix are
-  /// not treated as operations.
+  /// Whether any line so far has started with Jepsen's log prefix. If so, only lines with that
+  /// prefix count as operations.
   private(set) var isJepsens = false
   private static let logger = Array("jepsen.util".utf8)
   private static let kinds = ["invoke", "ok", "fail", "info"].map { Array(":\($0)".utf8) }
@@ -24,7 +24,8 @@ struct LogLines {
     if Self.kinds.contains(where: { Self.has($0, line) }), let hidden = HiddenCharacter(in: line) {
       return hidden.fault
     }
-    // Look for a process number or a keyword followed by another keyword, as in `0 :write 1`.
+    // Look for a line that resembles an operation, such as `0 :write 1`. Its first word is a
+    // process number or a keyword, and its second word is a keyword.
     let words = line.split(maxSplits: 2, whereSeparator: Self.isBlank)
     let colon = UInt8(ascii: ":")
     guard !isLogged, words.count > 1, words[0].startIndex == line.startIndex,

@@ -1,5 +1,5 @@
-// Converts events to records of single operations. In histories with keys, an event's value is
-// `[key value]`.
+// Converts history events to single-operation records. If the history has keys, each event's value
+// has the form `[key value]`.
 extension OperationRecord {
   /// The names of operations. Key-value stores use `get` and `put` for reads and writes. A mutex is
   /// treated as a register that is either `locked` or empty.
@@ -16,7 +16,7 @@ extension OperationRecord {
     }
   }
 
-  /// A parsed part of an operation's value, with its offset.
+  /// A parsed part of an operation's value, and its offset in the source text.
   private struct Item {
     enum Form {
       case null
@@ -111,7 +111,7 @@ extension OperationRecord {
     // A failed operation often has an error message in place of its key and value.
     guard kind == .invoke || kind == .ok else { return }
     if let keyOffset { types.record(.key, at: keyOffset, event, forms) }
-    // The value in a read's invocation is only a placeholder.
+    // Skip the value in a read's invocation, because it is only a placeholder.
     guard event.value != nil, self.function != .read || kind == .ok else { return }
     if case .list(let items) = item.form {
       for item in items { types.record(.value, at: item.offset, event, forms) }
@@ -151,8 +151,8 @@ extension OperationRecord {
     }
   }
 
-  /// Whether this event may omit the operation's value. A completion need not repeat the value, and
-  /// failed or hung operations often give an error reason in its place.
+  /// Whether `item` is allowed to be something other than the operation's value. A completion may
+  /// hold null instead, and a `fail` or `info` event often holds an error reason.
   private func mayLackValue(_ item: Item) -> Bool {
     if case .null = item.form { return kind != .invoke }
     return kind == .fail || kind == .info
@@ -170,7 +170,7 @@ extension HistoryValue {
     }
   }
 
-  /// The value as the text of a key. As keys, `7` and `"7"` are the same.
+  /// The value converted to a key name. The number `7` and the string `"7"` name the same key.
   var text: String {
     switch self {
     case .integer(let number): "\(number)"

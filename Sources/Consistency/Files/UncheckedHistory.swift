@@ -46,8 +46,8 @@ public enum UncheckedHistory: String, Sendable {
       }
       return isReport ? .etcdReport : nil
     }
-    // In a transaction, the `:f` field may have any name. Identify the workload by the
-    // transaction's first step instead, which is in the event's value.
+    // A transaction's `:f` field can be anything, so it doesn't identify the workload. Use the
+    // first step in the event's value instead.
     if let value = event.value {
       forms.at = value
       if var steps = try forms.open(), try forms.advance(&steps), var step = try forms.open(),

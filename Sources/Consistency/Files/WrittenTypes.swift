@@ -1,6 +1,6 @@
-/// Records which types a history uses for its keys and values, so that the user can be told about
-/// mixed types. The checkers treat `7` and `"7"` as equal, for example, because many stores return
-/// every value as a string.
+/// Records the data types of a history's keys and values, so that the user can be warned if types
+/// are mixed. Mixing matters because the checkers treat `7` and `"7"` as equal, since many stores
+/// return every value as a string.
 public struct WrittenTypes: Sendable {
   public enum Role: Int, CaseIterable, Sendable { case key, value }
 
@@ -55,8 +55,8 @@ public struct WrittenTypes: Sendable {
     }
   }
 
-  /// Returns a note for the user about each pair of types that the checker treats as equal, if the
-  /// history uses both types.
+  /// Returns notes that warn the user when the history mixes two value types that the checker
+  /// treats as equal.
   public func notes(ofTransactions: Bool) -> [HistoryNote] {
     var notes: [HistoryNote] = []
     for role in Role.allCases {

@@ -1,9 +1,8 @@
-/// Checks the session guarantees, such as read your writes, for one key. The check relies on the
-/// order of the key's versions.
+/// Checks the session guarantees, such as read your writes, for one key.
 ///
-/// That order comes from the `version` field of the records. If the records have no versions and
-/// every value is written only once, a guarantee holds as long as some order of the values
-/// satisfies it.
+/// The check needs the order of the key's versions, which it takes from each record's `version`
+/// field. If the records have no versions and every value is written only once, a guarantee holds
+/// if any order of the values satisfies it.
 struct SessionCheck {
   /// A violation of a session guarantee. It lists the operations involved, in order. They all
   /// belong to one process and one key.
@@ -16,10 +15,10 @@ struct SessionCheck {
   private(set) var breaches: [Breach] = []
 
   private let operations: ContiguousArray<HistoryOperation>
-  /// The key's operations that definitely happened.
+  /// The indices in `operations` of the key's operations that definitely took effect.
   private let numbers: [Int32]
   private let initial: ValueTable.ID
-  /// All operations of the key.
+  /// The indices of all operations on the key, in order of invocation.
   private let all: [Int32]
 
   /// Runs the check. `numbers` holds the indices of one key's operations, in order of invocation.
@@ -69,7 +68,7 @@ struct SessionCheck {
 
 // This extension checks the session guarantees by comparing version numbers.
 extension SessionCheck {
-  /// What a process has read and written of this key so far.
+  /// The reads and writes that one process has made on this key so far.
   private struct Session {
     var count = 0
     var lacksRead = false
@@ -125,8 +124,8 @@ extension SessionCheck {
     if version > session.newestRead?.version ?? .min { session.newestRead = (version, number) }
   }
 
-  /// Whether both operations read or wrote the value of the same write. A retried write may have
-  /// several versions, which all count as one write.
+  /// Whether both operations read or wrote a value that comes from the same write. A retried write
+  /// may have several versions, but it still counts as one write.
   private func isSameWrite(_ one: Int32, _ other: Int32) -> Bool {
     guard operations[Int(one)].function != .cas, operations[Int(other)].function != .cas,
       operations[Int(one)].value == operations[Int(other)].value
@@ -221,7 +220,7 @@ extension SessionCheck {
   }
 }
 
-// This extension checks the session guarantees by inferring the order of versions from their
+// The methods below check the session guarantees by inferring the order of versions from their
 // values.
 extension SessionCheck {
   private mutating func checkByValue(_ order: ValueOrder) {

@@ -1,6 +1,6 @@
-/// Infers the order of a key's versions from its operations, if each value is written only once.
-/// The initial value is the oldest, and each guarantee requires some values to be older than
-/// others. A guarantee is violated if these requirements form a cycle.
+/// Infers the order of a key's versions from its operations, provided that each value is written
+/// only once. The initial value is the oldest. Each session guarantee adds constraints of the form
+/// "this value is older than that one", and is violated if they form a cycle.
 struct ValueOrder {
   private let operations: ContiguousArray<HistoryOperation>
   private let numbers: [Int32]
@@ -35,8 +35,8 @@ struct ValueOrder {
     self.sessions = sessions
   }
 
-  /// Returns the operations that violate this session guarantee by requiring contradictory orders
-  /// of the key's values. The operations are returned in order. Returns nil if there is no
+  /// Looks for operations that violate this session guarantee, because they imply contradictory
+  /// orders of the key's values. Returns their indices in ascending order, or nil if there is no
   /// contradiction.
   func contradiction(_ guarantee: SessionGuarantee) -> [Int32]? {
     var constraints = Constraints(initial: initial)
@@ -99,9 +99,9 @@ struct ValueOrder {
       if reads[value] == nil {
         constraints.add(node: all, value, number)
       } else {
-        // The session is writing a value that it read earlier. The graph node `all` stands for
-        // every value read so far, including this one, so an edge from `all` would make this value
-        // older than itself. Add a separate edge from each of the other values instead.
+        // The session is writing a value that it read earlier. The graph node `all` includes that
+        // value, so an edge from `all` would order the value before itself. Add a separate edge
+        // from each of the other values instead.
         for (old, read) in reads.sorted(by: { $0.value < $1.value }) {
           constraints.add(old, value, [read, number])
         }
@@ -112,8 +112,8 @@ struct ValueOrder {
   /// Adds the constraints for read-your-writes: no earlier write of the session may be newer than
   /// the value that the session reads.
   private func readYourWrites(_ session: [Int32], _ constraints: inout Constraints) {
-    // For each of the session's writes, a graph node that stands for that write and all earlier
-    // ones.
+    // `gathered[i]` is a node in the constraint graph that represents the session's writes 0
+    // through `i`.
     var gathered: [Int] = []
     var own: [ValueTable.ID: Int] = [:]
     var writes: [Int32] = []
@@ -155,7 +155,8 @@ private struct Constraints {
     return edges.count - 1
   }
 
-  /// Requires `old` to be older than `new`. Does nothing if the two values are equal.
+  /// Adds the constraint that `old` was written before `new`. Does nothing if the two values are
+  /// equal.
   mutating func add(_ old: ValueTable.ID, _ new: ValueTable.ID, _ because: [Int32]) {
     if old == new { return }
     let from = node(old)
@@ -166,8 +167,8 @@ private struct Constraints {
     edges[old].append((node(new), [because]))
   }
 
-  /// Adds a node to the "older than" graph, and requires it to be newer than both the node `before`
-  /// and `value`.
+  /// Adds a node to the graph that is newer than both `value` and the node `before`. Returns the
+  /// new node's index.
   mutating func gather(_ before: Int?, _ value: ValueTable.ID, _ because: Int32) -> Int {
     let from = node(value)
     let gathered = edges.count
@@ -177,7 +178,8 @@ private struct Constraints {
     return gathered
   }
 
-  /// The operations whose "older than" requirements form a cycle, or nil if the graph has no cycle.
+  /// Finds a cycle of "older than" constraints and returns the operations that impose them. Returns
+  /// nil if the graph has no cycle.
   func cycle() -> [Int32]? {
     enum Mark { case new, open, done }
     var marks = [Mark](repeating: .new, count: edges.count)

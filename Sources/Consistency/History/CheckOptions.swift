@@ -18,7 +18,8 @@ public struct CheckOptions: Equatable, Sendable {
   /// Whether the initial value of every key is known. If false, each key may have started with any
   /// value.
   public var isInitialKnown = true
-  /// Whether the checker should test if a violation would disappear with a different initial value.
+  /// Whether to check, after finding a violation, if a different initial value would make the
+  /// history valid.
   public var suggestsInitial = false
   public var failedCas = FailedCas.drop
   public var nilRead = NilRead.value

@@ -2,22 +2,24 @@
 public protocol OrderedEvent {
   var process: Int64 { get }
   var isInvocation: Bool { get }
-  /// The event's time in nanoseconds, or the previous event's if it has none.
+  /// The event's time in nanoseconds. An event without a timestamp uses the time of the previous
+  /// event.
   var time: Int64 { get }
   /// The event's position among all events of the run; negative if unknown.
   var index: Int64 { get }
 }
 
-/// How to determine the order in which a file's events happened. The lines may be out of order if
-/// the file was sorted, concatenated or written by several threads. The timestamps may be coarse or
-/// wrong. There may therefore be two plausible orders, and a violation is certain only if it occurs
-/// in both.
+/// A way to order the events in a history file.
+///
+/// Line order can be wrong if the file was sorted, concatenated or written by several threads.
+/// Timestamps can be coarse or wrong. So a file may have two plausible orders, and a violation is
+/// certain only if it occurs in both.
 public enum EventOrder: Equatable, Sendable {
-  /// The order of the file's lines.
+  /// The events happened in the order in which the file lists them.
   case lines
   case index
-  /// The order of the timestamps. If `areTiesOpen` is true, events with the same time may have
-  /// happened in any order.
+  /// The events happened in timestamp order. If `areTiesOpen` is true, events with the same time
+  /// may have happened in any order.
   case times(areTiesOpen: Bool)
 
   /// The orders in which the events may have happened, most likely first.
@@ -45,8 +47,8 @@ public enum EventOrder: Equatable, Sendable {
     }
     if isSorted { return keepsOrder || !hasTies ? [.lines] : [.lines, times] }
     for (position, event) in events.enumerated() { last[event.process] = position }
-    // Detect a file that was made by concatenating logs. In such a file, no process has events both
-    // before and after a point where time jumps backward.
+    // Detect a file made by concatenating logs. In such a file, time jumps backward where two logs
+    // meet, and no process has events on both sides of the jump.
     var latest = 0
     var isJoined = true
     for position in events.indices {
@@ -82,8 +84,8 @@ public enum EventOrder: Equatable, Sendable {
     return ContiguousArray(order.map { events[$0] })
   }
 
-  /// Reorders events that have the same timestamp, so that invocations come before other processes'
-  /// completions.
+  /// Among events with the same timestamp, moves invocations ahead of other processes' completions.
+  /// The operations then count as concurrent.
   private static func openTies<Event: OrderedEvent>(_ events: inout ContiguousArray<Event>) {
     var start = 0
     while start < events.count {
@@ -103,8 +105,7 @@ public enum EventOrder: Equatable, Sendable {
     }
   }
 
-  /// Repairs operations whose completion is listed before their invocation, by treating the earlier
-  /// line as the operation's start and the later line as its end.
+  /// Swaps an operation's invocation and completion if the completion is listed first.
   public static func untangled<Event: OrderedEvent>(
     _ events: ContiguousArray<Event>
   ) -> ContiguousArray<Event> {

@@ -18,11 +18,11 @@ public struct HistoryBuilder: Sendable {
     var from: ValueTable.ID
     var line: Int32
     var column: Int32
-    /// The event's position in the run; negative if unknown.
+    /// The event's index among all events of the run, or a negative number if the index is unknown.
     var position: Int32
-    /// The event's time, or the previous record's if it has none.
+    /// The event's time. If the event has no time, this is the time of the previous record.
     var time: Int64
-    /// The version, or `noVersion`. An optional would take more memory.
+    /// The event's version number, or `noVersion`. A sentinel uses less memory than an optional.
     var version: Int64
     var clock: VersionClock?
 
@@ -92,8 +92,8 @@ public struct HistoryBuilder: Sendable {
     try add(HistoryReader.LocatedRecord(record: record, line: events.count + 1, column: 1))
   }
 
-  /// Whether the record's value may have been cut short by the end of the file. That is so if the
-  /// value is missing, or is a proper prefix of another value in the history.
+  /// Whether the record's value may be truncated because the file ends there. True if the value is
+  /// missing, or if a longer value in the history starts with it.
   func hasLonger(_ record: OperationRecord) -> Bool {
     guard let text = record.value?.text.utf8 else { return true }
     return values.values.contains {

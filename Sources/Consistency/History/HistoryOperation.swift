@@ -18,8 +18,8 @@ struct HistoryOperation: Sendable {
   var session: Int32
   var function: OperationRecord.Function
   var outcome: Outcome
-  /// Whether this is a read that found several concurrent values. The checker ignores such a read.
-  /// The result for its key is then either a violation or `unknown`.
+  /// Whether this is a read that returned several concurrent values. The checker skips such a read.
+  /// It can then still find a violation on the key, but otherwise reports `unknown`.
   var hasSiblings = false
   /// True if the version that was read or written cannot be ordered relative to the key's other
   /// versions.

@@ -18,8 +18,8 @@ public struct OperationPath: Equatable, Sendable {
     /// The server's response and its time in nanoseconds; nil if there was none.
     public var answer: Answer?
     public var answeredAt: Int64?
-    /// The version that the server found. It is given as a log index, or as a timestamp in
-    /// nanoseconds from the node that coordinated the write.
+    /// The version that the server found. It is either a log index or a timestamp in nanoseconds,
+    /// taken from the clock of the write's coordinator.
     public var stamp: Int64?
     /// Whether read repair sent this server a newer version than the one it had.
     public var isRepaired: Bool
@@ -38,8 +38,7 @@ public struct OperationPath: Equatable, Sendable {
     }
   }
 
-  /// A member of the replica group that was known to have the write in its log when the write was
-  /// acknowledged.
+  /// A replica that was known to have the write in its log at the time the write was acknowledged.
   public struct ReplicaAcknowledgment: Equatable, Sendable {
     public var node: String
     /// When the primary learned that this member had the write, in nanoseconds.
@@ -60,7 +59,7 @@ public struct OperationPath: Equatable, Sendable {
   /// for.
   public var needed = 0
   public var asked: [Asked] = []
-  /// The number of additional servers that are omitted from `asked`.
+  /// The number of servers that were contacted but are not listed in `asked`.
   public var unlisted = 0
   /// When the coordinator responded, in nanoseconds; nil if it did not.
   public var repliedAt: Int64?

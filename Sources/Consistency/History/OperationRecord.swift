@@ -11,13 +11,14 @@ public struct OperationRecord: Equatable, Sendable {
   public var function: Function
   /// The operation's key. It is empty if the history has a single unnamed register.
   public var key: String
-  /// The value written or read, or the new value of a compare-and-set. It is nil in three cases: on
-  /// a read's invocation, if the read found nothing, and if a completion does not repeat the value.
+  /// The value written or read, or the new value of a compare-and-set. It is nil for a read's
+  /// invocation, for a read that found nothing, and for a completion that does not repeat the
+  /// value.
   public var value: HistoryValue?
   /// The value that a compare-and-set expects to find, or nil for any other operation.
   public var from: HistoryValue?
-  /// Whether the line has a value. Without this flag, a compare-and-set from nil to nil would look
-  /// like a completion that omits its values.
+  /// Whether the history line includes a value. This distinguishes a compare-and-set from nil to
+  /// nil from a completion that omits its values.
   public var hasValue: Bool
   /// The event's time in nanoseconds. It is nil if the line has no time, as in some of Jepsen's
   /// histories.
@@ -25,18 +26,18 @@ public struct OperationRecord: Equatable, Sendable {
   /// The version number that a successful operation read or wrote. The database numbers each key's
   /// versions in increasing order.
   public var version: Int64?
-  /// Whether this is a successful read that found several concurrent values, of which `value` is
-  /// one. A register never returns several values, so the checker ignores the read. The result for
-  /// the key is then either a violation or `unknown`.
+  /// Whether this read succeeded with several concurrent values (siblings). `value` is one of them.
+  /// The checker skips such a read, because a register holds only one value. The key's result is
+  /// then `unknown`, unless another operation shows a violation.
   public var hasSiblings = false
-  /// Whether this successful operation read or wrote a version that has no known position among the
-  /// key's versions. This happens, for example, when a retried write creates two concurrent
-  /// versions. The session guarantees are then reported as `unknown`, unless a violation is found.
+  /// Whether this successful operation read or wrote a version that can't be ordered relative to
+  /// the key's other versions. For example, a retried write may create two concurrent versions. The
+  /// session guarantees are then reported as `unknown`, unless a violation is found.
   public var isUnordered = false
 
-  /// For a successful operation on a database with vector clocks, the clock of the version that was
-  /// written, or the merged clock of all versions that were read. The check of the session
-  /// guarantees uses this clock in place of `version`.
+  /// The vector clock of a successful operation, if the database uses vector clocks. For a write,
+  /// it is the clock of the new version. For a read, it is the merged clock of all versions
+  /// returned. Session guarantees are checked against this clock instead of `version`.
   public var clock: VersionClock?
   /// The number of requests that the client sent, including retries. It is written to the history
   /// file with the completion, but is ignored when a file is read.
@@ -54,8 +55,8 @@ public struct OperationRecord: Equatable, Sendable {
     public var time: Int64
     public var by: String
     public var to: String?
-    /// The kind of step. It is `again` for a client's retry, `asked` for a request to the server
-    /// `to`, or the outcome of the attempt at that server.
+    /// The kind of step: `again` for a client's retry, or `asked` for a request to the server `to`.
+    /// Any other value is the outcome of an attempt at that server.
     public var what: String
 
     public init(time: Int64, by: String, to: String?, what: String) {

@@ -7,7 +7,8 @@ public struct VersionClock: Equatable, Sendable {
   public struct Entry: Equatable, Sendable {
     public var node: String
     public var number: Int64
-    /// Whether the entry stands for a single write rather than for all writes up to its number.
+    /// If true, the entry covers only the write with this `number`. If false, it covers all of the
+    /// node's writes up to `number`.
     public var isSingle: Bool
 
     public init(node: String, number: Int64, isSingle: Bool) {
@@ -54,7 +55,7 @@ public struct VersionClock: Equatable, Sendable {
     }
   }
 
-  /// The highest number n such that the clock includes the node's writes 1 to n.
+  /// Returns the highest n for which the clock includes all of the node's writes from 1 to n.
   private func upTo(_ node: String) -> Int64 {
     entries.reduce(0) { $1.node == node && !$1.isSingle ? max($0, $1.number) : $0 }
   }

@@ -104,7 +104,8 @@ struct ConfigurationSet: Sendable {
     return Int(truncatingIfNeeded: hash >> 1)
   }
 
-  /// A copy of these search configurations whose bit sets have room for more concurrent operations.
+  /// Returns a copy of this set with wider bit sets, so that each configuration can track more
+  /// concurrent operations.
   func widened(to newWidth: Int) -> ConfigurationSet {
     var wider = ConfigurationSet(width: newWidth)
     var scratch = ContiguousArray<UInt64>(repeating: 0, count: 1 + 2 * newWidth)

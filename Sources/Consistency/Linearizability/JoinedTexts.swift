@@ -1,8 +1,8 @@
 /// The possible states of a register that supports appending text.
 ///
-/// A text gets its own state only if it is a prefix of some text that an operation observed. All
-/// other texts share the single state `lost`, because no read can match any of them before the next
-/// write.
+/// A string gets its own state only if it is a prefix of a string that some operation observed. All
+/// other strings share the state `lost`, because no read can match them until the register is
+/// overwritten.
 struct JoinedTexts: Sendable {
   static let lost: ValueTable.ID = -1
 
@@ -10,8 +10,8 @@ struct JoinedTexts: Sendable {
   /// The strings that operations observed in the register, sorted.
   private var found: [[UInt8]] = []
   private var numbers: [[UInt8]: ValueTable.ID] = [[]: ValueTable.none]
-  /// The prefixes of observed strings that don't themselves occur as values in the history. Their
-  /// IDs come after the IDs of the history's values.
+  /// Intermediate strings built up by appends. Each is a prefix of a string that was observed, but
+  /// is not itself a value in the history. Their IDs follow those of the history's values.
   private var more: [[UInt8]] = []
   /// A cache of the results of appends. The key combines the register's state with the ID of the
   /// appended text, and the value is the register's next state.

@@ -3,8 +3,8 @@
 struct LinearizabilityCheck: Sendable {
   enum Answer: Equatable, Sendable {
     case yes
-    /// The history is not linearizable. No order of operations can explain it up to the completion
-    /// of the operation at this index.
+    /// The history is not linearizable. It stops being linearizable when the operation at this
+    /// index completes.
     case no(at: Int)
     /// The search reached its limit on the number of states before it found an answer.
     case unknown
@@ -18,15 +18,17 @@ struct LinearizabilityCheck: Sendable {
   /// A callback that the search polls to learn whether to continue. Once it returns false, the
   /// search's results are meaningless.
   let mayContinue: @Sendable () -> Bool
-  /// Marks the values that some operation could have observed. A value is marked if its entry
-  /// equals `checks`, the number of the current check, so the array never needs clearing.
+  /// Marks the values that some operation could have observed. To mark a value, set its entry to
+  /// the current check's number (`checks`). Marks from earlier checks then no longer match, so the
+  /// array never needs clearing.
   private var observed: ContiguousArray<Int32>
   private var checks: Int32 = 0
   /// The number of states that the last check tried, or 0 if the fast `ZoneCheck` gave the answer
   /// without a search.
   private(set) var tried = 0
 
-  /// `values` is the table that the operations' value IDs refer to.
+  /// Creates a linearizability check. Operations refer to their values by ID, and `values` maps
+  /// each ID to its value.
   init(
     initial: ValueTable.ID, values: ValueTable, options: CheckOptions,
     while mayContinue: @escaping @Sendable () -> Bool = { true }
@@ -103,7 +105,7 @@ struct LinearizabilityCheck: Sendable {
       let index = Int(event & 0x7fff_ffff)
       if slots[index] < 0 {
         let part = parts[index]!
-        // Skip an operation if it is not certain to have happened and no other operation could have
+        // Skip an operation that may never have taken effect, unless another operation could have
         // observed its value.
         if !part.isRequired, observed[Int(part.value)] != checks { continue }
         slots[index] = Int32(search.invoke(part))
@@ -116,21 +118,21 @@ struct LinearizabilityCheck: Sendable {
     return .yes
   }
 
-  /// Whether some order of operations explains this operation's completion. Returns nil if
-  /// `mayContinue` stopped the search.
+  /// Whether the history can be linearized up to the completion of the operation in `slot`. Returns
+  /// nil if `mayContinue` stopped the search.
   private func complete(_ slot: Int, _ search: inout RegisterSearch) -> Bool? {
     search.begin(completing: slot)
     while mayContinue() {
-      // Choose how many states to try between polls for cancellation, so that polling costs almost
-      // nothing. The cost of trying one state grows with the square of the width of the search's
-      // bit sets.
+      // `credit` is how many states to try before polling for cancellation again. It is chosen so
+      // that polling adds almost no cost. Each state takes time proportional to `width` squared.
       var credit = max(1, 1024 / (search.width * search.width))
       if let isExplained = search.proceed(&credit) { return isExplained }
     }
     return nil
   }
 
-  /// The states of a register that supports appends, or nil if no operation appends.
+  /// Returns a table of the strings that appends can build up in the register, or nil if the
+  /// history has no appends.
   private func texts(_ parts: [SearchOperation?]) -> JoinedTexts? {
     guard parts.contains(where: { $0?.kind == .append }) else { return nil }
     return JoinedTexts(

@@ -1,10 +1,10 @@
 /// An operation on a register, reduced to what the linearizability search needs.
 struct SearchOperation: Equatable, Sendable {
   enum Kind: UInt8, Sendable {
-    /// The operation must find `value`.
+    /// A read, which requires the register to hold `value`.
     case read
-    /// The operation must find anything other than `value`. This is a failed compare-and-set that
-    /// counts as an observation.
+    /// The operation must find any value except `value`. This models a failed compare-and-set,
+    /// which shows that the register did not hold the expected value.
     case avoid
     /// The operation sets the register to `value`.
     case write
@@ -42,8 +42,8 @@ struct RegisterSearch: Sendable {
   private(set) var tried = 0
   /// The maximum number of states to try.
   let limit: Int
-  /// The index in `slots` of the operation whose completion the search is trying to explain, or nil
-  /// between searches. One search may take several calls of `proceed`.
+  /// The index in `slots` of the operation that the current search is trying to linearize, or nil
+  /// between searches. One search may take several calls to `proceed`.
   private(set) var goal: Int?
   /// The index in `seen` of the next search configuration to expand.
   private var turn = 0
@@ -55,7 +55,8 @@ struct RegisterSearch: Sendable {
   private var seen: ConfigurationSet
   private var scratch: ContiguousArray<UInt64>
   private var final: ContiguousArray<UInt64>
-  /// The states of a register that supports appends, or nil if no operation appends.
+  /// Maps each text that appends can build to a state of the register. Nil if the history has no
+  /// appends.
   private var texts: JoinedTexts?
 
   var width = 1
@@ -63,8 +64,9 @@ struct RegisterSearch: Sendable {
   /// after the operation completes.
   private var slots: ContiguousArray<SearchOperation> = []
   private var free: ContiguousArray<Int32> = []
-  /// For each operation that might never take effect, the index of an identical operation that was
-  /// invoked earlier, or -1 if there is none. The search must linearize the earlier one first.
+  /// Links each optional operation (one that might never take effect) to an identical operation
+  /// that was invoked earlier. Each entry is the earlier operation's index, or -1 if there is none.
+  /// The search must linearize the earlier operation first.
   private var twins: ContiguousArray<Int32> = []
   // Bit sets of the operations in progress, with one set for each kind of operation.
   var observations: ContiguousArray<UInt64> = [0]
@@ -97,8 +99,8 @@ struct RegisterSearch: Sendable {
       return slot
     }
     if operation.kind == .cas { swaps[word] |= bit }
-    // Treat an append like a write here, because the effect of either is invisible if another write
-    // follows immediately.
+    // Treat an append like a write here. In both cases, a write that follows immediately hides the
+    // effect.
     if operation.kind == .write || operation.kind == .append { writes[word] |= bit }
     if !operation.isRequired {
       optional[word] |= bit
@@ -111,9 +113,11 @@ struct RegisterSearch: Sendable {
     return slot
   }
 
-  /// Starts searching for an order that explains the completion of the operation at index `slot`,
-  /// which must be an operation that certainly happened. Then call `proceed` until it returns an
-  /// answer. If the answer is false, the whole search is over.
+  /// Starts checking whether the operation at index `slot` can be linearized. The operation must be
+  /// known to have taken effect.
+  ///
+  /// Afterward, call `proceed` until it returns an answer. If the answer is false, the whole search
+  /// is over.
   mutating func begin(completing slot: Int) {
     goal = slot
     turn = 0
@@ -127,8 +131,8 @@ struct RegisterSearch: Sendable {
     }
   }
 
-  /// Tries up to `credit` states, and subtracts the number tried from `credit`. Returns whether
-  /// some order explains the completion, or nil if the credit ran out first.
+  /// Continues the search for up to `credit` states, and subtracts the number tried from `credit`.
+  /// Returns whether the operation can be linearized, or nil if the credit ran out first.
   mutating func proceed(_ credit: inout Int) -> Bool? {
     let slot = goal!
     let operation = slots[slot]
@@ -143,9 +147,9 @@ struct RegisterSearch: Sendable {
       }
       expand(turn, towards: slot, operation)
       turn += 1
-      // Give up now if trying all queued configurations would exceed the limit on states. Otherwise
-      // they could fill the memory first. The same limit applies to the configurations in `next`,
-      // for the same reason.
+      // Give up now if the queued configurations would take the search past its state limit.
+      // Waiting until they have all been tried could exhaust memory. For the same reason, give up
+      // if `next` exceeds the limit.
       if tried + seen.count - turn > limit || next.count > limit {
         isExhausted = true
         goal = nil
@@ -176,8 +180,8 @@ struct RegisterSearch: Sendable {
     next.insert(final)
   }
 
-  /// Expands the configuration at index `number` in `seen` by trying each open operation as the
-  /// next to take effect.
+  /// Generates the successors of one search state, `seen[number]`. Each successor linearizes one
+  /// more of the writes or compare-and-sets in progress.
   private mutating func expand(_ number: Int, towards goal: Int, _ wanted: SearchOperation) {
     for word in 0..<width {
       var candidates = (writes[word] | swaps[word]) & ~seen.done(number, word)
@@ -217,8 +221,8 @@ struct RegisterSearch: Sendable {
     }
   }
 
-  /// Linearizes the reads and other observing operations in progress that are consistent with
-  /// `state`. Returns false if there are none.
+  /// Linearizes each operation in progress that only observes the register, such as a read, if its
+  /// result matches `state`. Returns false if none matches.
   private mutating func observe(_ state: ValueTable.ID) -> Bool {
     var isSeen = false
     for word in 0..<width {
@@ -285,11 +289,11 @@ extension RegisterSearch {
   }
 }
 
-// Drops redundant search configurations. A configuration is redundant if another one can explain
-// every future event that it can.
+// Prunes dominated search configurations. Configuration A dominates B if every continuation of the
+// history that is linearizable from B is also linearizable from A.
 extension RegisterSearch {
-  /// The maximum number of search configurations to compare pairwise in order to drop redundant
-  /// ones. With more, the comparisons cost more than they save.
+  /// Redundant search configurations are dropped only if there are at most this many. Finding them
+  /// takes pairwise comparisons, which cost more than they save in a larger set.
   static var compared: Int { 1024 }
 
   mutating func dropDominated() {
@@ -307,17 +311,18 @@ extension RegisterSearch {
     if keep.contains(false) { next = next.filtered(keep) }
   }
 
-  /// Whether the search configuration `winner` can explain every future sequence of events that
-  /// `loser` can, which makes `loser` redundant.
+  /// Whether the search configuration `winner` makes `loser` redundant. It does if every
+  /// continuation of the history that can be linearized from `loser` can also be linearized from
+  /// `winner`.
   private func dominates(_ winner: Int, _ loser: Int) -> Bool {
     for word in 0..<width {
       let won = next.done(winner, word)
       let lost = next.done(loser, word)
       let silent = next.silent(winner, word)
       let must = (writes[word] | swaps[word]) & ~optional[word]
-      // The configuration `winner` must be at least as good as `loser` in three respects: the reads
-      // that it has explained, the optional operations that it has not used yet, and the writes
-      // that may have taken effect unobserved (silent writes).
+      // Check that `winner` dominates `loser`. It must have linearized every read that `loser` has,
+      // and used no optional operation that `loser` has not. It must also have all of `loser`'s
+      // silent writes (writes that may have taken effect unobserved).
       if lost & ~won & observations[word] != 0 { return false }
       if won & ~lost & optional[word] != 0 { return false }
       if next.silent(loser, word) & ~silent != 0 { return false }

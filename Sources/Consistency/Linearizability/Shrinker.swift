@@ -13,8 +13,8 @@ struct Shrinker {
   private let options: CheckOptions
 
   /// Limits the work of each linearizability check during shrinking. A check may try this many
-  /// states, plus twice the number that the check of the whole history needed. Slower checks are
-  /// not worth the time.
+  /// states, plus twice as many as were needed to check the whole history. Slower checks are not
+  /// worth the time.
   private static let statesPerPart = 100_000
   /// The remaining work budget for shrinking the violation. It starts at
   /// `CheckOptions.shrinkSteps`.
@@ -30,9 +30,9 @@ struct Shrinker {
     self.check.limit = min(options.limit, Self.statesPerPart + 2 * check.tried)
   }
 
-  /// Finds the smallest violating part, or returns nil if a limit was reached first. `operations`
-  /// must be in order of invocation. `failure` is the index of the operation whose completion
-  /// cannot be explained.
+  /// Finds the smallest subset of `operations` that is still not linearizable. Returns nil if the
+  /// search reaches a limit first. `operations` must be in order of invocation. `failure` is the
+  /// index of the operation that cannot be linearized.
   mutating func smallest(_ operations: [HistoryOperation], failure: Int) -> [HistoryOperation]? {
     let end = operations[failure].complete
     guard var part = recent(begun(operations, before: end)) else { return nil }
@@ -61,10 +61,9 @@ struct Shrinker {
     return part
   }
 
-  /// Returns the operations that began before the given event. Later operations are left out,
-  /// because they cannot undo a violation. Operations that are still running at that event have no
-  /// result yet. Among those, reads are dropped, and compare-and-sets are treated as having an
-  /// unknown outcome.
+  /// Returns the history as it looked at event `end`. Operations that began later are left out,
+  /// because they cannot undo a violation. Operations still running at `end` have no result yet, so
+  /// such reads are dropped and such compare-and-sets get an unknown outcome.
   private func begun(_ operations: [HistoryOperation], before end: Int32) -> [HistoryOperation] {
     operations.compactMap { operation in
       guard operation.invoke < end, LinearizabilityCheck.search(operation, options) != nil else {
@@ -84,8 +83,8 @@ struct Shrinker {
     }
   }
 
-  /// A suffix of the history that still contains a violation, together with the writes that its
-  /// operations could have observed.
+  /// Returns a short suffix of the history that still violates linearizability, or nil if none is
+  /// found. The result also keeps the earlier writes whose values the suffix could have read.
   private mutating func recent(_ operations: [HistoryOperation]) -> [HistoryOperation]? {
     var count = 8
     while check.mayContinue(), steps > 0 {
@@ -103,8 +102,8 @@ struct Shrinker {
     return check.isViolated(operations)
   }
 
-  /// Returns the operations without those in `range`. An operation in `range` is kept if a
-  /// remaining operation could have read the value that it wrote.
+  /// Removes the operations in `range` and returns the rest. A write in `range` is kept if a
+  /// remaining operation could have read its value.
   mutating func without(_ range: Range<Int>, _ operations: [HistoryOperation]) -> [HistoryOperation]
   {
     let candidates = LastWriters(operations, initial: check.initial)
@@ -128,12 +127,14 @@ struct Shrinker {
   }
 }
 
-/// Finds the operations that may have written the value that an observation, such as a read, found.
+/// For each operation that observes a value, such as a read, finds the writes that could have
+/// produced that value.
 private struct LastWriters {
-  /// The positions of the completions of all successful writes, in ascending order.
+  /// When each successful write completed, as an event index in the history. The list is in
+  /// ascending order.
   private var completions: [Int32] = []
-  /// For each entry of `completions`, the latest invocation among the writes that had completed by
-  /// then.
+  /// `latest[i]` is the latest invocation position of any write that completed at or before
+  /// `completions[i]`.
   private var latest: [Int32] = []
   private var setters: [ValueTable.ID: [Int]] = [:]
   private var allSetters: [Int] = []
@@ -161,8 +162,8 @@ private struct LastWriters {
     }
   }
 
-  /// The number of operations that the methods `of` and `sources` would examine for the operation
-  /// at `index`.
+  /// Returns how many operations the methods `of` and `sources` would examine for the operation at
+  /// `index`. This measures the cost of calling them.
   func count(_ index: Int, in operations: [HistoryOperation]) -> Int {
     let observer = operations[index]
     if hasAppends || observer.function == .cas && observer.outcome == .fail {
@@ -171,16 +172,16 @@ private struct LastWriters {
     return found(observer).flatMap { setters[$0]?.count } ?? 0
   }
 
-  /// The operations that could have been the last to set the register before this observation took
-  /// effect.
+  /// Returns the writes whose value the operation at `index` may have observed. Each of them could
+  /// have been the last to set the register before that operation took effect.
   func of(_ index: Int, in operations: [HistoryOperation]) -> [Int] {
     let observer = operations[index]
     let possible: [Int]
     if hasAppends, observer.function != .write {
       possible = allSetters
     } else if observer.function == .cas, observer.outcome == .fail {
-      // A failed compare-and-set may have found any value except the one that it expected, so any
-      // write of another value could be its source.
+      // A failed compare-and-set may have seen any value except the expected one. So it may have
+      // observed any write of a different value.
       possible = allSetters.filter { operations[$0].value != observer.from }
     } else if let value = found(observer) {
       possible = setters[value] ?? []
@@ -194,7 +195,8 @@ private struct LastWriters {
     }
   }
 
-  /// The operations that wrote the observed value and began before the observing operation ended.
+  /// Returns the writes that the operation at `index` could have read from. Each of them wrote the
+  /// value that was read, and began before the read ended.
   func sources(of index: Int, in operations: [HistoryOperation]) -> [Int] {
     let observer = operations[index]
     guard !hasAppends, let value = found(observer), value != initial else { return [] }
@@ -213,8 +215,8 @@ private struct LastWriters {
     }
   }
 
-  /// Among the writes that definitely happened and completed before this event, returns the latest
-  /// invocation.
+  /// Returns the latest invocation position of any successful write that completed before `event`,
+  /// or -1 if there is none.
   private func latestBefore(_ event: Int32) -> Int32 {
     var low = 0
     var high = completions.count

@@ -1,9 +1,11 @@
 /// The time span of a block of operations. A block consists of a write and the reads that returned
 /// its value. These operations must be adjacent in every valid order.
 struct Zone: Sendable {
-  /// The position in the history of the earliest completion among the write and its reads.
+  /// The history position at which the zone's first operation completed. A zone consists of one
+  /// write and the reads of its value.
   var firstEnd: Int
-  /// The position in the history of the latest invocation among the write and its reads.
+  /// When the last of the zone's operations (the write and its reads) was invoked, as a position in
+  /// the history.
   var lastStart: Int
 
   mutating func add(_ other: Zone) {
@@ -11,8 +13,9 @@ struct Zone: Sendable {
     lastStart = max(lastStart, other.lastStart)
   }
 
-  /// Whether two blocks of operations contradict each other. They do if each has an operation that
-  /// ended before an operation of the other began, so that each block would have to come first.
+  /// Whether two blocks of operations contradict each other, because each would have to come before
+  /// the other. A block must come first if one of its operations ended before an operation in the
+  /// other block began.
   @inline(__always)
   func contradicts(_ other: Zone) -> Bool {
     firstEnd < other.lastStart && other.firstEnd < lastStart
@@ -20,11 +23,11 @@ struct Zone: Sendable {
 }
 
 extension [Zone] {
-  /// Whether any two of these blocks of operations would each have to come before the other. Takes
-  /// O(n log n) time.
+  /// Whether two zones contradict each other, meaning that each would have to be ordered before the
+  /// other. Takes O(n log n) time.
   var hasContradiction: Bool {
     let zones = sorted { $0.firstEnd < $1.firstEnd }
-    // Element `i` is the latest start among the time spans (zones) at indices 0 through `i`.
+    // `latest[i]` is the largest `lastStart` in `zones[0...i]`.
     var latest: [Int] = []
     for zone in zones {
       // Use binary search to find the zones that could contradict this one. Their `firstEnd` must

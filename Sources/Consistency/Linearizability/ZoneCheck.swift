@@ -30,8 +30,7 @@ struct ZoneCheck {
     }
   }
 
-  /// Whether some order of the operations explains the results of all operations that had ended by
-  /// this event.
+  /// Whether the operations that ended by `event` are linearizable.
   func explains(until event: Int32 = HistoryOperation.never) -> Bool {
     var reads: [ValueTable.ID: Zone] = [:]
     var swaps: [ValueTable.ID: Int] = [:]
@@ -97,13 +96,13 @@ struct ZoneCheck {
       }
       blocks.append(block)
     }
-    // Any remaining compare-and-sets form a cycle, in which each one found a value that another one
-    // set.
+    // Any compare-and-set operations that are left over form a cycle: each expects a value that
+    // another one wrote.
     return swapsLeft == 0 ? blocks : nil
   }
 
-  /// The index of the first operation whose completion cannot be explained. Call this only if the
-  /// history has a violation.
+  /// Returns the index of the first operation whose completion makes the history non-linearizable.
+  /// Call this only if the history has a violation.
   func failure() -> Int {
     let ended = parts.indices.filter { parts[$0]?.isRequired == true }
       .sorted { operations[$0].complete < operations[$1].complete }

@@ -6,12 +6,13 @@ import Containers
 /// Each write takes memory, which is freed once a violation is found or one of the `LiveLimits` is
 /// reached.
 struct LiveCausality: Sendable {
-  /// An operation that may become part of a violation. Keep it small: there is one for every write.
+  /// An operation that the checker remembers in case it becomes part of a violation. Keep this
+  /// struct small, because one is stored for every write.
   struct Observation: Sendable {
     var process: Int64
     var invoke: Int64
-    /// The completion time. It is valid only once the operation has completed, which is when `end`
-    /// is no longer negative.
+    /// When the operation completed. Meaningless while the operation is in progress (`end` is
+    /// negative).
     var complete: Int64 = 0
     var version = Int64.min
     var begin: Int32
@@ -30,8 +31,8 @@ struct LiveCausality: Sendable {
 
   private var order: CausalOrder
   private var observations = GrowingLog<Observation>()
-  /// For each value, the number of its write in `order` and the index of that write in
-  /// `observations`. Either is -1 if there is none.
+  /// Maps each value to the write that produced it. An entry holds the write's number in `order`
+  /// and its index in `observations`, with -1 for either one that is missing.
   private var writes = GrowingLog<Value>()
   /// For each process ID, the number of the process's session in `order`, or -1 if it has none.
   private var sessions = GrowingLog<Int32>()
@@ -135,8 +136,8 @@ struct LiveCausality: Sendable {
     settle(reader)
   }
 
-  /// Records the completion of an operation that is part of the violation and was still in progress
-  /// when the violation was found.
+  /// Fills in the outcome of an operation in the violation's evidence. This is needed if the
+  /// operation was still in progress when the violation was found.
   private mutating func note(
     _ operation: LiveChecker.OpenOperation, _ outcome: LiveChecker.Outcome, _ version: Int64?,
     end: Int, at time: Int64
@@ -148,8 +149,8 @@ struct LiveCausality: Sendable {
     shown[index].hasFailed = outcome == .fail
   }
 
-  /// If the causality check has finished, keeps the operations that prove its violation, if any,
-  /// and frees all others.
+  /// Frees the recorded operations once the causality check has finished. If the check found a
+  /// violation, the operations that prove it are kept.
   private mutating func settle(_ reader: Observation? = nil) {
     guard order.isFinished else { return }
     if case .broken(_, let names) = order.finding {

@@ -1,4 +1,4 @@
-// This extension keeps recent operations so that violations can be explained.
+// The methods below keep recent operations, which are needed to explain a violation.
 extension LiveChecker {
   mutating func keep(
     _ operation: OpenOperation, _ key: UInt32, _ outcome: LiveWindow.Outcome,
@@ -31,9 +31,9 @@ extension LiveChecker {
           tag: operation.tag))
     }
     kept.sort { $0.begin < $1.begin }
-    // Only recent operations are kept, and a read may outlive the write whose value it returned.
-    // Drop such a read if it began before the oldest kept write ended. It may have overlapped the
-    // discarded write, so it proves nothing.
+    // Only recent operations are kept, so a kept read may have returned the value of a discarded
+    // write. Drop such a read if it began before the oldest kept write ended. It may have
+    // overlapped the discarded write, so it proves nothing.
     let writes = kept.filter(\.isWrite)
     if recents[Int(key)].hasForgotten,
       let oldest = writes.filter({ $0.outcome == .ok }).map(\.end).min()
@@ -43,9 +43,9 @@ extension LiveChecker {
         $0.begin < oldest && $0.value <= largestWritten && !values.contains($0.value)
       }
     }
-    // If the write of a value is no longer retained, assume that it came before all the retained
-    // operations. Don't assume this if the value is larger than any value written so far, because
-    // such a value was never written.
+    // A retained read may have returned a value whose write was discarded. Assume that such a write
+    // came before all the retained operations. The exception is a value larger than any written so
+    // far, which was never written at all.
     let isWhole = !recents[Int(key)].hasForgotten
     let isInvented = isWhole || kept.contains { !$0.isWrite && $0.value > largestWritten }
     for withForgotten in isInvented ? [true, false] : [true] {
@@ -77,8 +77,8 @@ extension LiveChecker {
     for read in kept where withForgotten && known.insert(read.value).inserted {
       operations.append(forgottenWrite(read.value, key, index: operations.count))
     }
-    // Make the placeholders for discarded writes overlap in time, so that they can be ordered in
-    // any way.
+    // These operations are placeholders for writes that the checker no longer stores. Make them
+    // overlap in time, so that they can be linearized in any order.
     let before = operations.count
     for index in operations.indices { operations[index].complete = Int32(before + index) }
     var tags = [UInt64](repeating: 0, count: before)
@@ -112,8 +112,9 @@ extension LiveChecker {
     return (part, shown.map { tags[Int($0.line)] })
   }
 
-  /// Converts a retained operation for display in a violation. Its `line` is the line of the
-  /// invocation in the exported history, which has one line per event.
+  /// Converts a stored operation to a `HistoryOperation`, so that a violation report can show it.
+  /// `line` is set to the line where the operation is invoked in the exported history, which has
+  /// one event per line.
   private static func operation(
     _ kept: RecentOperations.Kept, _ key: UInt32, shift: Int
   ) -> HistoryOperation {

@@ -16,8 +16,7 @@ public struct LiveChecker: Sendable {
 
   /// How the session guarantees are checked for a completed operation.
   public enum Sessions: Sendable {
-    /// The guarantees are checked using the position of the operation's version in the total order
-    /// of the key's versions.
+    /// The key's versions are totally ordered, so the guarantees are checked by comparing versions.
     case byVersion
     /// The caller has already compared vector clocks, and found that these guarantees are violated.
     case broken([SessionGuarantee])
@@ -32,13 +31,13 @@ public struct LiveChecker: Sendable {
     public var at: Int64
     /// The smallest subset of the key's retained operations that is not linearizable.
     public var operations: [Consistency.Violation.Operation]
-    /// The caller's tag for each operation in the violation. The tag is 0 if the operation is a
-    /// discarded write and only its value is still known.
+    /// The caller's tag for each operation in the violation. The tag is 0 for a write that the
+    /// checker no longer stores and knows only by its value.
     public var tags: [UInt64]
     /// The total number of operations on the key.
     public var outOf: Int
-    /// False if the operations that prove the violation were discarded. `operations` then holds the
-    /// key's most recent operations.
+    /// Whether `operations` is a minimal proof of the violation. If false, the operations needed
+    /// for the proof were discarded, and `operations` holds the key's most recent ones instead.
     public var isSmallest: Bool
   }
 
@@ -59,7 +58,7 @@ public struct LiveChecker: Sendable {
   public internal(set) var keysChecked = 0
   public internal(set) var keysViolated = 0
   public internal(set) var keysUnknown = 0
-  /// The number of keys for which a read found several concurrent values.
+  /// The number of keys for which a read returned several concurrent values (siblings).
   public internal(set) var keysWithSiblings = 0
   /// When the first violation occurred, in nanoseconds.
   public internal(set) var violatedSince: Int64?
@@ -121,8 +120,8 @@ public struct LiveChecker: Sendable {
     return slot
   }
 
-  /// Ends an operation. `value` and `version` are what a successful read found or a successful
-  /// write wrote. A value of 0 means that the read found nothing.
+  /// Ends an operation. If it succeeded, `value` and `version` are what it read or wrote. A value
+  /// of 0 means that a read found nothing.
   public mutating func complete(
     _ slot: Int32, key: UInt32, _ outcome: Outcome, value: UInt64, version: Int64?,
     sessions sessionCheck: Sessions = .byVersion, at time: Int64
@@ -171,8 +170,8 @@ public struct LiveChecker: Sendable {
     hasUntrackedValues && sessions.answer(guarantee) == .yes ? .unknown : sessions.answer(guarantee)
   }
 
-  /// The number of operations that violated the guarantee. Each operation is compared with the
-  /// newest version that its process had seen.
+  /// Returns how many operations violated this session guarantee. Each operation is checked against
+  /// the newest version that its client had seen.
   public func breaches(_ guarantee: SessionGuarantee) -> Int {
     sessions.breaches[LiveSessions.slot(guarantee)]
   }
@@ -201,7 +200,7 @@ public struct LiveChecker: Sendable {
   /// The keys that are not linearizable, in the order of their first operations.
   public var violatedKeys: [UInt32] { keys { $0.standing == .violated } }
 
-  /// Keys without a definite answer, in the order of their first operations.
+  /// The keys whose linearizability is unknown, in the order of their first operations.
   public var unknownKeys: [UInt32] { keys { $0.standing == .unknown || $0.isLeftOpen } }
 
   private func keys(where isWanted: (LiveRegister) -> Bool) -> [UInt32] {
@@ -212,8 +211,8 @@ public struct LiveChecker: Sendable {
   /// How many operations of the key have begun.
   func operationCount(ofKey key: UInt32) -> Int { Int(registers[Int(key)].operations) }
 
-  /// The key's answer and the time in nanoseconds at which it became `violated` or `unknown`. Nil
-  /// if the key has no problem so far.
+  /// Returns the key's verdict (`no` or `unknown`) and the time in nanoseconds at which the checker
+  /// reached it. Returns nil if the key has no problem so far.
   public func problem(ofKey key: UInt32) -> (answer: Answer, since: Int64)? {
     guard Int(key) < registers.count else { return nil }
     switch registers[Int(key)].standing {
@@ -225,9 +224,10 @@ public struct LiveChecker: Sendable {
   }
 }
 
-// This extension updates the checker's state for each key.
+// The methods below update the checker's state for each key.
 extension LiveChecker {
-  /// The ID of a written value: -1 for a read, and nil if the value is too large for an ID.
+  /// Returns the ID of a written value. Returns -1 for a read, which has no written value, and nil
+  /// if the value is too large to be an ID.
   static func id(_ value: UInt64?) -> ValueTable.ID? {
     guard let value else { return -1 }
     return ValueTable.ID(exactly: value)
@@ -271,7 +271,8 @@ extension LiveChecker {
     return true
   }
 
-  /// Called when a second operation on the key begins while the first is still in progress.
+  /// Creates a `LiveWindow` for the key. Called when a second operation on the key begins while the
+  /// first is still in progress.
   mutating func openWindow(_ key: UInt32) {
     let register = registers[Int(key)]
     let index: Int

@@ -3,16 +3,16 @@
 public struct LiveLimits: Equatable, Sendable {
   /// The maximum number of events per key that may wait for the outcome of an earlier operation.
   public var waiting = 200_000
-  /// The maximum number of writes, over all keys, that have an unknown outcome and have not been
-  /// read yet.
+  /// The maximum number of tracked writes whose outcome is unknown and whose value no read has
+  /// returned yet. The limit is shared by all keys.
   public var unseenWrites = 16_384
   /// The maximum number of tracked sessions. There is one session per pair of process and key.
   public var sessions = 1 << 20
   /// How many recent operations are kept for each key in order to explain a violation. The limit
   /// applies separately to reads, successful writes and writes with an unknown outcome.
   public var recent = 6
-  /// Like `recent`, the number of operations kept to explain a violation, but for a key whose
-  /// operations overlap in time.
+  /// How many operations are kept to explain a violation on a key with concurrent operations. Other
+  /// keys use the limit `recent`.
   public var recentOverlapping = 200
   /// The memory limit of the causality check, in 4-byte words. It is lower than the limit for
   /// checking a file (`CheckOptions.causalWords`), because the dashboard may run for hours.

@@ -11,14 +11,14 @@ struct LiveRegister: Sendable {
     case unknown
   }
 
-  /// The value that the register holds between operations. It is invalid while the key has a
-  /// `LiveWindow` for overlapping operations.
+  /// The register's current value. Ignore it while operations on the key overlap, because the key's
+  /// `LiveWindow` then tracks the possible values.
   var value: ValueTable.ID = ValueTable.none
   /// The index of the key's `LiveWindow`, or -1 if it has none. A key needs a window while
   /// operations overlap or several values are possible.
   var window: Int32 = -1
-  /// If the key has exactly one operation in progress and no `LiveWindow`, the index of that
-  /// operation in `LiveChecker.open`. Otherwise -1.
+  /// The index in `LiveChecker.open` of the key's only operation in progress. It is -1 if there
+  /// isn't exactly one, or if the key has a `LiveWindow`.
   var soleOperation: Int32 = -1
   var standing = Standing.explained
   /// The key's position, counted from 1, when keys are sorted by their first operation. It is 0 if
@@ -27,7 +27,8 @@ struct LiveRegister: Sendable {
   var operations: Int32 = 0
   /// Whether a read of this key found several concurrent values.
   var hasSiblings = false
-  /// Whether the key can't be confirmed as linearizable even though no violation has been found.
+  /// Whether the key's verdict is unknown. No violation was found, but a read returned siblings, so
+  /// linearizability can't be confirmed.
   var isLeftOpen: Bool { hasSiblings && standing == .explained }
   /// The time in nanoseconds at which the key's check result (`standing`) last changed.
   var since: Int64 = 0

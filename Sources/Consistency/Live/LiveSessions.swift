@@ -6,14 +6,14 @@ struct LiveSessions: Sendable {
     var process: Int64
     var written: Int64
     var read: Int64
-    /// The values of the newest versions that the session has written and read. Values are tracked
-    /// because a retried write has several versions, and a read that returns the same value under
-    /// any of them is not stale.
+    /// The newest value that the session has written, and the newest that it has read. A retried
+    /// write stores one value under several versions, and reading any of them is not stale.
+    /// Comparing versions alone would miss this.
     var writtenValue: ValueTable.ID = -1
     var readValue: ValueTable.ID = -1
   }
 
-  /// The sessions of each key.
+  /// For each key, the client sessions that have used it.
   private var sessions: ContiguousArray<ContiguousArray<Session>> = []
   private var count = 0
   private let limit: Int
@@ -40,8 +40,8 @@ struct LiveSessions: Sendable {
       && retired[Int(process >> 6)] >> UInt64(process & 63) & 1 == 1
   }
 
-  /// Notes that an operation could not be checked. Every session guarantee that has no known
-  /// violation is then reported as `unknown`.
+  /// Records that an operation could not be checked. From then on, a session guarantee is reported
+  /// as `unknown` unless it is known to be violated.
   mutating func leaveOpen() { isIncomplete = true }
 
   mutating func broke(_ guarantee: SessionGuarantee) { breaches[Self.slot(guarantee)] += 1 }

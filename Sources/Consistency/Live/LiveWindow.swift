@@ -1,5 +1,6 @@
-/// Checks the overlapping operations on one key, event by event, as soon as their outcomes are
-/// known. Written values are unique, so the method of `ZoneCheck` applies.
+/// Checks one key's overlapping operations for linearizability as soon as their outcomes are known,
+/// one event at a time. It can use the same algorithm as `ZoneCheck`, because no value is written
+/// twice.
 struct LiveWindow: Sendable {
   enum Outcome: UInt8, Sendable { case pending, ok, fail, open }
 
@@ -7,7 +8,8 @@ struct LiveWindow: Sendable {
     var isWrite: Bool
     var outcome: Outcome
     var value: ValueTable.ID
-    /// The event at which the operation began; -1 until that event is processed.
+    /// The sequence number of the operation's invocation event, or -1 until that event is
+    /// processed.
     var start = -1
     var isUsed = true
   }
@@ -26,16 +28,15 @@ struct LiveWindow: Sendable {
   private var next = 0
   /// The number of events processed since the register last had a single possible value.
   private var clock = 0
-  /// For each value that a read may still return, the time span covered by the operations on that
-  /// value. The span's `firstEnd` is `never` until the value's write, or a read of the value, has
-  /// ended.
+  /// One zone for each value that a read may still return. A zone is the time span of the
+  /// operations on that value. Its `firstEnd` is `never` until one of those operations has ended.
   private var zones: ContiguousArray<(value: ValueTable.ID, zone: Zone)> = []
-  /// The size of `zones` above which `dropOutdated` removes the entries for values that can no
-  /// longer be read.
+  /// A cleanup threshold. Once `zones` has more entries than this, `dropOutdated` removes those
+  /// whose values can no longer be read.
   private var zonesAllowed = 16
   private let limits: LiveLimits
-  /// The most recent operations that ended while this key had overlapping operations. They are kept
-  /// to explain a violation.
+  /// The operations that ended most recently while this window was open. They are kept so that a
+  /// violation can be explained.
   var recent = RecentOperations()
 
   init(value: ValueTable.ID, limits: LiveLimits) {
@@ -122,8 +123,8 @@ struct LiveWindow: Sendable {
     case .open:
       free(slot)
       guard entry.isWrite else { return }
-      // A write with an unknown outcome can be ordered right before the first read of its value.
-      // Ignore the write until that read begins.
+      // A write with an unknown outcome can be linearized just before the first read of its value.
+      // So ignore the write until such a read begins.
       if isBeingRead(entry.value) { expect(entry.value) } else { unseen.insert(entry.value, key) }
     case .ok:
       entries[slot].start = clock
@@ -150,8 +151,9 @@ struct LiveWindow: Sendable {
     let entry = entries[slot]
     free(slot)
     guard let found = zones.firstIndex(where: { $0.value == entry.value }) else {
-      // A write adds no constraint if its value was already read and overwritten before the write
-      // ended.
+      // The value is no longer tracked, because it has been overwritten. That is a violation for a
+      // read. It is fine for a write, whose value may be read and overwritten before the write
+      // ends.
       return entry.isWrite
     }
     zones[found].zone.add(Zone(firstEnd: clock, lastStart: entry.start))
@@ -172,9 +174,8 @@ struct LiveWindow: Sendable {
     let oldest = entries.reduce(Self.never) {
       $1.isUsed && $1.start >= 0 ? min($0, $1.start) : $0
     }
-    // A value is outdated if its time span (zone) ends before another value's span starts. Find the
-    // two latest start times, because the span that starts last must be compared with the second
-    // latest.
+    // A value is outdated if its zone's `firstEnd` precedes another zone's `lastStart`. Find the
+    // two latest `lastStart` values, so that no zone is compared with itself.
     var (latest, second, holder) = (-1, -1, -1)
     for (slot, item) in zones.enumerated() where item.zone.firstEnd < oldest {
       if item.zone.lastStart > latest {
@@ -192,7 +193,8 @@ struct LiveWindow: Sendable {
     zones.removeLast(zones.count - kept)
   }
 
-  /// The register's value, if nothing is in progress and only one value is possible.
+  /// Returns the register's value if no operation is in progress and only one value is possible.
+  /// Otherwise returns nil.
   mutating func restingValue() -> ValueTable.ID? {
     guard events.isEmpty, freeEntries.count == entries.count else { return nil }
     dropOutdated()

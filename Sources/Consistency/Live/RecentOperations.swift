@@ -2,14 +2,16 @@
 /// outcome are kept in separate lists. Otherwise a flood of reads could evict the write that
 /// explains a stale read.
 struct RecentOperations: Sendable {
-  /// A completed operation. Keep it small: one is stored for every operation, scattered in memory.
+  /// A completed operation. Keep this type small, because every operation stores one, and those
+  /// stores are scattered across memory.
   struct Kept: Sendable {
     var process: Int64
     var invoke: Int64
     var complete: Int64
     var tag: UInt64
     private var versionOrNone: Int64
-    /// The indices of the operation's invocation and completion among all events of the run.
+    /// `begin` and `end` are the positions of the operation's invocation and completion in the
+    /// run's sequence of events.
     var begin: Int32
     var end: Int32
     var value: ValueTable.ID

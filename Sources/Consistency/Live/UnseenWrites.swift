@@ -1,6 +1,6 @@
-/// The writes that have an unknown outcome and whose value no read has returned yet. When the size
-/// limit is reached, the oldest are evicted. After an eviction, a read of an unrecognized value no
-/// longer proves a violation.
+/// The writes whose outcome is unknown and whose value hasn't been read yet. At the size limit, the
+/// oldest are evicted. Once that has happened, reading an unrecognized value no longer proves a
+/// violation.
 struct UnseenWrites: Sendable {
   private var held: Set<UInt64> = []
   /// The writes in insertion order. A write that has been read stays in this queue until it reaches

@@ -13,8 +13,8 @@ public struct DelayModel: Equatable, Sendable {
     case pareto(lowest: Double, alpha: Double)
   }
 
-  /// The component distributions of the mixture, each with the cumulative weight up to and
-  /// including it. The last cumulative weight is 1.
+  /// The distributions that make up the mixture. `upTo` is the cumulative weight, so it is 1 for
+  /// the last distribution.
   let parts: [(upTo: Double, shape: Shape)]
 
   public init(_ shape: Shape) { parts = [(1, shape)] }

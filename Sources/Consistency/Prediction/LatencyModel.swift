@@ -37,11 +37,11 @@ public struct LatencyModel: Equatable, Sendable {
 public enum PublishedFit: String, CaseIterable, Sendable {
   case linkedInSSD = "lnkd-ssd"
   case linkedInDisk = "lnkd-disk"
-  /// The delays fitted to Yammer's production data, with the tail parameter (3.5) from the
-  /// simulator that produced the results of Bailis et al.
+  /// The delays fitted to Yammer's production data by Bailis et al. The Pareto tail parameter is
+  /// 3.5, which is the value that their simulator used for the published results.
   case yammer = "ymmr"
-  /// The delays fitted to Yammer's production data, with the tail parameter (3.35) as printed in
-  /// the paper by Bailis et al.
+  /// The delay model fitted to Yammer's production data. It uses the tail parameter exactly as
+  /// printed in the paper by Bailis et al. (3.35).
   case yammerAsPrinted = "ymmr-paper"
   case wideArea = "wan"
 

@@ -16,8 +16,8 @@ public enum MMcQueue {
     return blocked / (1 - utilization * (1 - blocked))
   }
 
-  /// The queue length that is exceeded with a probability of one in a million. If a longer queue is
-  /// observed, the arrivals were almost certainly burstier than Poisson.
+  /// Returns the queue length that is exceeded with a probability of only one in a million. If a
+  /// longer queue is observed, the arrivals were almost certainly burstier than Poisson.
   public static func longest(load: Double, servers: Int) -> Int {
     // Return early when the load is close to 100%, because the loop below would run for minutes.
     guard load < 0.999 * Double(servers) else { return .max }

@@ -1,18 +1,19 @@
 import Platform
 
-/// The latency of a quorum that needs q of N replicas. It is the q-th fastest of N independent
-/// round trips, each made of two one-way delays.
+/// The latency distribution of a request that waits for q of N replicas. The latency is the q-th
+/// fastest of N independent round trips, each made of two one-way delays.
 ///
-/// The latency is computed rather than simulated. With heavy-tailed delays, two digits of the
-/// 99.9th percentile would take many millions of trials. The distribution of a round trip is an
-/// integral over the second delay, sampled more densely toward its tail. The quorum's distribution
-/// then follows from the binomial distribution.
+/// The distribution is computed rather than simulated, because with heavy-tailed delays it would
+/// take many millions of trials to get p99.9 to two digits. The round-trip distribution is found by
+/// integrating over the second delay, with more sample points in its tail. The binomial
+/// distribution then gives the quorum's latency.
 public struct QuorumLatency: Sendable {
   private let n: Int
   private let quorum: Int
-  /// Each of a round trip's two one-way delays is a mixture of distributions. This array has one
-  /// entry for each way to pair a distribution from the first mixture with one from the second. In
-  /// each pair, one distribution is kept exact and the other is approximated by weighted points.
+  /// A round trip consists of two one-way delays, and each is a mixture of distributions. This
+  /// array holds every pairing of a distribution from the first mixture with one from the second.
+  /// In each pair, one distribution is exact (`shape`) and the other is approximated by weighted
+  /// `points`.
   private let pairs: [(shape: DelayModel.Shape, points: [(value: Double, weight: Double)])]
   /// The extra time in milliseconds for a round trip to another data center, or 0 if there is only
   /// one data center.
@@ -119,8 +120,9 @@ extension DelayModel.Shape {
     return false
   }
 
-  /// Approximates the distribution by points whose weights add up to `weight`. There are 24 points
-  /// for each halving of the remaining tail, down to 2^-33.
+  /// Approximates the distribution with weighted points, whose weights add up to `weight`. The
+  /// points get denser toward the tail. There are 24 for tail probabilities from 1 to 1/2, another
+  /// 24 from 1/2 to 1/4, and so on down to 2^-33.
   fileprivate func points(weight: Double) -> [(value: Double, weight: Double)] {
     if case .constant(let value) = self { return [(value, weight)] }
     var points: [(value: Double, weight: Double)] = []
@@ -154,7 +156,7 @@ extension DelayModel.Shape {
     }
   }
 
-  /// The value that is exceeded with probability `tail`. `tail` must be above 0.
+  /// Returns the delay that a sample exceeds with probability `tail`, which must be above 0.
   fileprivate func value(tail: Double) -> Double {
     switch self {
     case .constant(let value): return value

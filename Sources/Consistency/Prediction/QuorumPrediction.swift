@@ -9,8 +9,7 @@
 /// Each trial yields the smallest `t` at which its read is consistent, so the same trials give the
 /// probability for every `t`. Latencies are computed without trials, by `QuorumLatency`.
 public struct QuorumPrediction: Sendable {
-  /// The number of replicas (N), and the numbers of responses that a read (R) and a write (W) wait
-  /// for.
+  /// `n` is the number of replicas. A read waits for `r` responses, and a write waits for `w`.
   public let n: Int
   public let r: Int
   public let w: Int
@@ -24,7 +23,7 @@ public struct QuorumPrediction: Sendable {
   private var draws: Draws
   private var consistentFrom: ContiguousArray<Double> = []
 
-  /// Requires 1 <= r, w <= n <= `maximumReplicas`.
+  /// `n` must be at most `maximumReplicas`, and both `r` and `w` must be between 1 and `n`.
   public init(n: Int, r: Int, w: Int, model: LatencyModel, seed: UInt64) {
     precondition(n >= 1 && n <= Self.maximumReplicas && r >= 1 && r <= n && w >= 1 && w <= n)
     self.n = n
@@ -104,8 +103,8 @@ extension QuorumPrediction {
     Double(consistentFrom.reduce(into: 0) { $0 += $1 <= t ? 1 : 0 }) / Double(max(1, trials))
   }
 
-  /// The shortest time after the commit, in milliseconds, after which reads are consistent with at
-  /// least this probability.
+  /// Returns how long after a write commits, in milliseconds, a read must wait to be consistent
+  /// with at least the given probability.
   public mutating func time(for probability: Double) -> Double {
     Self.quantile(&consistentFrom, probability)
   }

@@ -4,7 +4,7 @@ public struct HistoryChecker: Sendable {
   private let history: History
   /// The value of each key before its first write.
   private var initial: [ValueTable.ID]
-  /// The alternative initial values under which the violations found would disappear.
+  /// Other initial values that would make the reported violations disappear.
   private var explaining: [ValueTable.ID] = []
   private let values: ValueTable
   private var check: LinearizabilityCheck

@@ -4,7 +4,7 @@ public enum InitialValue: Equatable, Sendable {
   /// Each key may have started with a different, arbitrary value.
   case any
 
-  /// The value as an argument of `check --initial`.
+  /// The initial value, written as it would be passed to `check --initial`.
   public var text: String {
     switch self {
     case .all(let value): OverlapChart.visible(value.text, limit: 24)
@@ -15,13 +15,13 @@ public enum InitialValue: Equatable, Sendable {
 
 /// Tries the values that a key may have held before the history began.
 struct InitialSearch {
-  /// The initial value that explains all the operations or, failing that, the largest number of
-  /// them.
+  /// The initial value that makes the most operations linearizable, and the check's result for that
+  /// value.
   private(set) var best: (value: ValueTable.ID, answer: LinearizabilityCheck.Answer)
   private(set) var tried = 0
 
-  /// Searches for the initial value that explains the longest part of the history. `answer` is the
-  /// result that `check` gave with the configured initial value.
+  /// Searches for the initial value under which the history stays linearizable the longest.
+  /// `answer` is the result of running `check` with the configured initial value.
   init(
     _ operations: [HistoryOperation], _ answer: LinearizabilityCheck.Answer,
     _ check: LinearizabilityCheck
@@ -40,8 +40,8 @@ struct InitialSearch {
     }
   }
 
-  /// The candidate initial values. These are the values found by operations that began before any
-  /// write had ended.
+  /// Returns the possible initial values: those observed by operations that began before any write
+  /// had ended.
   private static func candidates(_ operations: [HistoryOperation]) -> [ValueTable.ID] {
     let firstEnd = operations.reduce(HistoryOperation.never) {
       $1.isSetter ? min($0, $1.complete) : $0

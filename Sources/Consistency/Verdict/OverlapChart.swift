@@ -16,8 +16,8 @@ public enum OverlapChart {
     var columns: [Int: Int] = [:]
     let heads = shown.map(head)
     let left = heads.map { $0.unicodeScalars.count }.max() ?? 0
-    // Leave space for two blanks before the bars, and for the `...` after an operation whose end is
-    // unknown.
+    // Reserve five columns: two for the gap before the bars, and three for the `...` after an
+    // operation whose end is unknown.
     let step = max(2, min(6, min(60, availableWidth - left - 5) / max(1, positions.count)))
     for (order, position) in positions.enumerated() { columns[position] = order * step }
     let width = positions.count * step + 3

@@ -9,7 +9,7 @@ public struct Verdict: Equatable, Sendable {
   /// The keys that could not be decided. Either the search reached its limit, or the key's only
   /// problem is a read that found several values.
   public var keysUnknown: [String] = []
-  /// The number of keys for which a read found several concurrent values.
+  /// The number of keys for which a read returned several concurrent values (siblings).
   public var keysWithSiblings = 0
   /// The number of keys that are not linearizable. `violations` describes at most
   /// `CheckOptions.shownViolations` of them.
@@ -20,16 +20,16 @@ public struct Verdict: Equatable, Sendable {
   public var monotonicReads: Answer = .yes
   public var monotonicWrites: Answer = .yes
   public var writesFollowReads: Answer = .yes
-  /// Whether the history is causally consistent. If the history is not linearizable, this can be
-  /// checked only if no value is written to the same key twice.
+  /// Whether the history is causally consistent. For a history that is not linearizable, the answer
+  /// is known only if no value was written twice to the same key.
   public var causal: Answer = .yes
   /// The reason why causal consistency could not be decided, or nil if it was decided.
   public var causalUnknownReason: CausalUnknownReason?
-  /// The first violation of each guarantee.
+  /// The first violation of each session guarantee that was violated.
   public var sessionViolations: [SessionViolation] = []
   public var causalViolation: CausalViolation?
-  /// An initial value for the keys under which every linearizability violation would disappear, or
-  /// nil if there is no such value.
+  /// An initial value that would explain every linearizability violation if the keys had started
+  /// with it. Nil if there is no such value.
   public var initialThatExplains: InitialValue?
   public var operations = 0
   /// The total number of states that the linearizability searches tried.

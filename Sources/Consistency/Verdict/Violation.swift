@@ -4,10 +4,10 @@ public struct Violation: Equatable, Sendable {
   public struct Operation: Equatable, Sendable {
     public var process: Int64
     public var function: OperationRecord.Function
-    /// The outcome: `ok`, `fail` for a failed compare-and-set that counts as an observation, or
-    /// `info` for an operation that never ended.
+    /// The operation's outcome. It is `ok` for a success, and `info` for an operation that never
+    /// ended. It is `fail` only for a failed compare-and-set that counts as an observation.
     public var kind: OperationRecord.Kind
-    /// The value read or written, or the new value of a cas.
+    /// The value that was read or written. For a compare-and-set, this is the new value.
     public var value: HistoryValue?
     /// The value that a compare-and-set expected to find.
     public var from: HistoryValue?
@@ -31,7 +31,7 @@ public struct Violation: Equatable, Sendable {
   /// Whether these operations are a minimal violation. It is false if a limit stopped the shrinking
   /// early.
   public var isSmallest: Bool
-  /// Notes about values that were read although no successful write could have set them.
+  /// Notes about reads that returned a value that no successful write could have set.
   public var notes: [String] = []
 }
 
@@ -45,7 +45,8 @@ public struct SessionViolation: Equatable, Sendable {
 /// Operations that together violate causal consistency.
 public struct CausalViolation: Equatable, Sendable {
   public var pattern: String
-  /// The operations with their keys, because the pattern may involve several keys.
+  /// The operations involved in the violation. Each is paired with its key, because a violation may
+  /// span several keys.
   public var operations: [(key: String, operation: Violation.Operation)]
 
   public static func == (left: CausalViolation, right: CausalViolation) -> Bool {

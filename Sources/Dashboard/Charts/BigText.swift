@@ -1,6 +1,6 @@
 import CellUI
 
-/// Letters and digits three rows high, for headings and key metrics.
+/// Draws letters and digits that are three rows high, for headings and key metrics.
 enum BigText {
   static let height = 3
 

@@ -30,7 +30,7 @@ enum ChartAnnotations {
     return Phrase("without \(name): \(errors) errors", Style(count > 0 ? .fresh : .failed))
   }
 
-  /// Labels each interval between two actions with its share of failed requests or of stale reads,
+  /// Labels each interval between two actions with its failure rate or its stale read rate,
   /// whichever is higher.
   private static func drawPast(
     _ scene: Scene, _ chart: OutcomeChart, _ canvas: inout Canvas

@@ -8,11 +8,12 @@ struct GossipSnapshot {
   /// box per location.
   static let minNodes = 50
 
-  /// `fault` is the node failure that gossip is spreading the news of, and `subject` is the node
-  /// that failed. Both are nil if no node is dead.
+  /// `subject` is the failed node whose death is being gossiped, and `fault` is its failure. Both
+  /// are nil if no node is dead.
   let fault: FaultTimeline?
   let subject: HostView?
-  /// For each location, the index of each node and whether it knows of the failure.
+  /// The nodes, grouped by location. Each entry has the node's index and says whether the node has
+  /// heard about the failure.
   let nodes: [[(index: Int, heard: Awareness)]]
 
   init(_ simulation: Simulation, _ nodes: [HostView]) {

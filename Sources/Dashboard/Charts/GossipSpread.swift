@@ -10,11 +10,12 @@ public struct GossipSpread {
   /// The ID numbers of the faults that were active when the counts were last updated. The first
   /// entry is the node failure that is being tracked.
   private var faults: [Int] = []
-  /// When to start the fork of the simulation that predicts the spread of gossip, or nil if no fork
-  /// is pending.
+  /// When to fork the simulation in order to predict how the gossip will spread. Nil if no fork is
+  /// planned.
   private var due: Instant?
   private var fork: Fork?
-  /// When the forked simulation was last sampled, or when it started if it has no sample yet.
+  /// The time of the fork's latest sample. Before the first sample, it is the time at which the
+  /// fork started.
   private var sampledAt = Instant.zero
 
   private static let step = SimDuration.milliseconds(250)
@@ -22,8 +23,8 @@ public struct GossipSpread {
 
   init() {}
 
-  /// Resets the counts if another node has failed. Discards the predicted counts if the active
-  /// faults have changed.
+  /// Resets the counts of informed nodes when a new node fails. Discards the predicted counts when
+  /// the set of active faults changes.
   private mutating func refresh(_ simulation: Simulation) {
     guard let death = GossipSnapshot.fault(simulation) else {
       if !faults.isEmpty { self = GossipSpread() }
@@ -79,16 +80,16 @@ public struct GossipSpread {
     return true
   }
 
-  /// The time by which the fraction `share` of `all` nodes knows of the failure, or nil if the
-  /// record doesn't cover that time.
+  /// Returns the time when the given share of nodes had heard about the failure. `all` is the total
+  /// number of nodes. Returns nil if that time is outside the recorded period.
   func time(of share: Double, of all: Int) -> Instant? {
     func isReached(_ heard: [Int]) -> Bool { Double(heard.reduce(0, +)) >= share * Double(all) }
     guard let first = counts.first, !isReached(first.heard) else { return nil }
     return counts.first { isReached($0.heard) }?.at
   }
 
-  /// The number of nodes in each location that know of the failure at `instant`, or nil if the
-  /// record ends earlier.
+  /// Returns how many nodes in each location knew of the failure at `instant`, or nil if `instant`
+  /// is after the last sample.
   func heard(at instant: Instant) -> [Double]? {
     guard let after = counts.firstIndex(where: { $0.at >= instant }) else { return nil }
     let (next, last) = (counts[after], counts[max(0, after - 1)])

@@ -2,11 +2,11 @@ import CellUI
 
 /// Lays out a large cluster as a grid with one square per node.
 struct NodeGrid {
-  /// The width of one node's square in terminal columns. The value 0 means that two nodes share one
-  /// cell, one above the other.
+  /// The width of one node's square, in terminal columns. 0 means half-size squares, with two nodes
+  /// stacked in each character cell.
   private let cell: Int
   private let columns: Int
-  /// The frame of each location's grid.
+  /// The rectangle that each location's grid of nodes occupies.
   let frames: [Rect]
   /// Whether the grid has room for a square for every node.
   let isComplete: Bool

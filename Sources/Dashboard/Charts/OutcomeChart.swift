@@ -31,8 +31,8 @@ struct OutcomeChart {
     return seconds < Self.span - 0.5 ? "start" : "30s ago"
   }
 
-  /// Returns a key for caching the drawn chart. The key includes the totals of request outcomes, so
-  /// that two branches of a run get different keys even at the same simulated time.
+  /// Returns a cache key for the drawn chart. The key includes the request outcome totals, so that
+  /// two forks get different keys even at the same simulated time.
   func cacheKey(_ record: OutcomeRecord) -> [Int] {
     let all = record.total
     let latest = record.outcomes(in: Int(Double(end) * perColumn)..<record.current + 1)
@@ -40,8 +40,8 @@ struct OutcomeChart {
     return [end, sums.fresh, sums.stale, sums.failed]
   }
 
-  /// The column that shows an instant, or nil if it has scrolled out of the chart. A very recent
-  /// instant maps to the right edge, even before its column is complete.
+  /// Returns the column that shows an instant, or nil if the instant has scrolled out of the chart.
+  /// An instant whose column is not complete yet maps to the rightmost column.
   func column(of instant: Instant) -> Int? {
     let column = number(instant) - (end - width)
     return column < 0 ? nil : min(width - 1, column)

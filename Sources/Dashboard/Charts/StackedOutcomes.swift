@@ -14,8 +14,8 @@ struct StackedOutcomes {
   /// For each chart column, the heights of its fresh, stale and failed parts, measured in terminal
   /// rows.
   private let columns: [SIMD3<Double>]
-  /// For each chart column, the height at which the green gradient is brightest, measured in
-  /// terminal rows.
+  /// For each chart column, the height in terminal rows at which the green area's gradient reaches
+  /// full brightness.
   private let surface: [Double]
   private let height: Double
 
@@ -41,8 +41,8 @@ struct StackedOutcomes {
       }
       let change = sum / all - level
       follows = abs(change) > (follows ? 0.02 : 0.09) * height
-      // Smooth the gradient's height from one column to the next. The first column has no
-      // predecessor, so it is not smoothed.
+      // Move `level` only part of the way toward the new value, so that the gradient changes
+      // smoothly between columns. In the first column, jump straight to the value.
       if follows { level += column == 0 ? change : 0.6 * change }
       return level
     }
@@ -102,8 +102,8 @@ struct StackedOutcomes {
         backgroundShade: upper.map { shade($0, low + 0.8, x) } ?? 0))
   }
 
-  /// The color shade for an outcome at the given height of a column. The height is measured in
-  /// rows.
+  /// Returns the shade of an outcome's color at height `at` in a chart column. The height is in
+  /// terminal rows.
   private func shade(_ kind: Int, _ at: Double, _ column: Int) -> UInt8 {
     let depth: Double
     switch kind {

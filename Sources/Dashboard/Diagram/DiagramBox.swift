@@ -27,7 +27,7 @@ struct DiagramBox {
   let id: BoxID
   /// Alternative titles, from longest to shortest.
   var titles: [String]
-  /// Whether the box stands for something that could be added.
+  /// Whether the box is a placeholder for a component that the user could add.
   var isDotted = false
   var machines: [Machine] = []
   /// The lines below the machines, most important first.
@@ -36,12 +36,12 @@ struct DiagramBox {
   var alert: Line = []
   /// The requests per second that reach the box.
   var rate: Double?
-  /// The color that marks the box as the bottleneck, or nil if it is not.
+  /// The color that marks this box as the bottleneck, or nil if the box is not the bottleneck.
   var bottleneck: Role?
   var isSelected = false
   var selectedMachine: NodeID?
 
-  /// The height at which every machine and note has its own row.
+  /// The height that the box needs to give every machine and note its own row.
   var fullHeight: Int { 2 + max(1, machines.count + notes.count) }
 
   /// The height that the box uses if it may take up to `limit` rows.
@@ -56,7 +56,8 @@ struct DiagramBox {
   /// one row per machine.
   private static let barHeight = 4
 
-  /// The width needed to show a dotted box's longest title and notes, or to show a readable bar.
+  /// The width that the box needs to show its longest title, its longest notes and a readable
+  /// utilization bar.
   var fullWidth: Int {
     let text = notes.compactMap(\.first?.columns).max() ?? 0
     let title = titles[0].columns + (bottleneck == nil ? 2 : 14)
@@ -64,7 +65,8 @@ struct DiagramBox {
     return max(text, title, row) + 4
   }
 
-  /// The width below which a title, a dotted box's note or a machine's load is cut off.
+  /// The narrowest width that still fits the shortest title and a machine's load. For a box with a
+  /// dotted border, the note must fit too.
   var minWidth: Int {
     let row = machines.first?.utilization == nil ? 0 : min(nameWidth + 5, 11)
     let note = isDotted ? notes.first?.last?.columns ?? 0 : 0
@@ -83,7 +85,8 @@ struct DiagramBox {
       .selected(isSelected)
   }
 
-  /// The machine in a row of the box, or nil if the machines don't have a row each.
+  /// Returns the machine shown in the given row of the box, or nil if the box doesn't show one
+  /// machine per row.
   func machine(atRow row: Int, height: Int) -> NodeID? {
     machines.count <= height - 2 && machines.indices.contains(row - 1) ? machines[row - 1].id : nil
   }
@@ -166,8 +169,8 @@ struct DiagramBox {
     canvas.phrase(x, 0, shown)
   }
 
-  /// Draws a row for each machine if they fit. Otherwise each machine gets a vertical bar, and only
-  /// the most interesting one gets a row. Returns the number of rows used.
+  /// Draws one row per machine if there is room. Otherwise draws a vertical bar per machine, and a
+  /// row only for the selected, faulty or busiest one. Returns the number of rows used.
   private func drawMachines(_ canvas: inout Canvas) -> Int {
     let isCramped =
       canvas.height == 1 && machines.first?.utilization != nil && canvas.width < nameWidth + 5

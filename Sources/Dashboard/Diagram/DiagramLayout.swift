@@ -10,15 +10,17 @@ struct DiagramLayout {
     let frame: Rect
   }
 
-  /// An arrow that points to a box of the middle band.
+  /// An arrow that points to a box in the diagram's middle row, through which requests flow.
   struct Arrow {
     let frame: Rect
     let target: DiagramBox
-    /// False for the first arrow if it would only repeat the users' request rate.
+    /// Whether the arrow has a label. The first arrow has none if the label would only repeat the
+    /// users' request rate.
     var isLabeled = true
   }
 
-  /// A vertical line that ties a box to a box or an arrow of the middle band.
+  /// A vertical line that links a box in the top or bottom row of the diagram to a box or arrow in
+  /// the middle row.
   struct Connector {
     let frame: Rect
     let box: DiagramBox
@@ -56,7 +58,8 @@ struct DiagramLayout {
 
   // MARK: Bands
 
-  /// Divides the height among the three bands and the space between them.
+  /// Divides the available height among the diagram's three horizontal bands of boxes and the gaps
+  /// between them.
   private static func rows(for bands: [[DiagramBox]], in area: Rect) -> [Rect] {
     let full = bands.map { $0.map(\.fullHeight).max() ?? 1 }
     var heights = [1, 3, 1]
@@ -84,7 +87,8 @@ struct DiagramLayout {
 
   /// Places the boxes that every request passes through, with an arrow between adjacent boxes.
   private mutating func placeMiddle(_ boxes: [DiagramBox], in row: Rect) {
-    // The ranges are the widths of a box, the arrow after it, the next box, and so on.
+    // `ranges` holds the allowed widths from left to right: a box, the arrow after it, the next
+    // box, and so on.
     let users = boxes[0].notes.count > 1 ? 13...18 : 11...14
     let ranges =
       boxes.count == 2
@@ -117,8 +121,8 @@ struct DiagramLayout {
     }
   }
 
-  /// Returns a box's anchor: the part of the middle band that the box should be placed above or
-  /// below.
+  /// Returns the area of the diagram's middle row that a box lines up with. The box is placed above
+  /// or below that area.
   private func anchor(of id: BoxID) -> Rect {
     func interior(_ id: BoxID) -> Rect? {
       items.first { $0.box.id == id }?.frame.inset(x: 1, y: 0)
@@ -135,19 +139,20 @@ struct DiagramLayout {
     }
   }
 
-  /// Places the boxes of the top or bottom band as close to their anchors as they can be without
-  /// overlapping, and connects them.
+  /// Places the diagram's top or bottom row of boxes, and connects each box to its anchor. Each box
+  /// goes as close to its anchor as it can without overlapping another.
   private mutating func hang(_ boxes: [DiagramBox], in row: Rect, isAbove: Bool) {
     let anchors = boxes.map { anchor(of: $0.id) }
     var widths = boxes.map { min($0.fullWidth, max(19, row.width / 5 + 2)) }
     var starts = Self.starts(widths, anchors, in: row)
-    /// The columns in which a straight line could join a box to its anchor.
+    /// Returns the screen columns that a box shares with its anchor. A vertical line in any of them
+    /// connects the two.
     func overlap(_ index: Int) -> Range<Int> {
       let interior = starts[index] + 1..<starts[index] + max(1, widths[index] - 1)
       return interior.clamped(to: anchors[index].x..<anchors[index].maxX)
     }
-    // Narrow the boxes until they fit in the row. Then keep narrowing them, as far as their
-    // contents allow, until each box lines up with its anchor.
+    // Narrow the boxes until they fit in the row. Then keep narrowing them until each box overlaps
+    // the columns of its anchor, or until all are at their minimum width.
     while let slack = zip(widths, boxes).map({ $0 - $1.minWidth }).enumerated().max(by: {
       $0.element < $1.element
     }) {
@@ -171,8 +176,8 @@ struct DiagramLayout {
     }
   }
 
-  /// Centers each box on its anchor, and then pushes the boxes apart. If they are too wide for the
-  /// row, the first box starts beyond the row's left edge.
+  /// Returns the x position of each box. Each box is centered on its anchor and then shifted so
+  /// that no boxes overlap. If the boxes don't fit, they overflow the row's left edge.
   private static func starts(_ widths: [Int], _ anchors: [Rect], in row: Rect) -> [Int] {
     var starts: [Int] = []
     for (index, anchor) in anchors.enumerated() {

@@ -4,7 +4,7 @@ import ClusterSim
 public enum BoxID: Hashable, Sendable {
   case users, dataCenter, dns
   case tier(SystemTier)
-  /// These two boxes are always dotted. They stand for one more replica and one more shard.
+  /// Placeholder boxes for adding a replica or a shard. They always have dotted borders.
   case replica, shard
   /// Servers that are not on the request path, such as the server for live updates.
   case otherServers
@@ -30,7 +30,7 @@ public enum BoxID: Hashable, Sendable {
 /// The selected box of the system diagram, and the selected machine in it.
 public struct DiagramSelection: Equatable, Sendable {
   public var box: BoxID
-  /// Nil means the box's first machine.
+  /// The selected machine. If nil, the box's first machine is selected.
   public var machine: NodeID?
 
   public init(box: BoxID = .tier(.web), machine: NodeID? = nil) {
@@ -39,7 +39,7 @@ public struct DiagramSelection: Equatable, Sendable {
   }
 }
 
-/// Lists the boxes that the system diagram has for a cluster, and the hosts in each box.
+/// The structure of a cluster's system diagram: its boxes, and the hosts in each box.
 struct DiagramOutline {
   /// The boxes in the order in which the left and right arrow keys visit them.
   let boxes: [BoxID]
@@ -68,7 +68,8 @@ struct DiagramOutline {
       case .users, .dataCenter, .tier(.web), .tier(.cache), .tier(.database): true
       // Multi-primary groups can't hand over keys to a new shard.
       case .shard: simulation.settings.storage.engine != .multiPrimary
-      // A leaderless database grows by nodes, and its number of replicas is a setting.
+      // A leaderless database has no replica machines to add. It grows by adding nodes, and its
+      // replication factor is a setting.
       case .replica: simulation.settings.storage.engine != .leaderless
       case .dns, .otherServers, .tier(.proxy), .tier(.balancer): hosts[box] != nil
       // These tiers get no requests without web servers, so they are offered only once the system
@@ -81,8 +82,8 @@ struct DiagramOutline {
 
   func hosts(in box: BoxID) -> [NodeID] { hosts[box] ?? [] }
 
-  /// Replaces the parts of a selection that no longer exist. The result has no machine only if its
-  /// box is empty.
+  /// Returns a valid version of `selection`, replacing a box or machine that no longer exists. The
+  /// machine is nil only if the box is empty.
   func resolve(_ selection: DiagramSelection) -> DiagramSelection {
     let box = boxes.contains(selection.box) ? selection.box : .tier(.web)
     let hosts = hosts(in: box)

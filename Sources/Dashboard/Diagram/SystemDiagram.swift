@@ -16,8 +16,8 @@ struct SystemDiagram {
     self.glyphs = glyphs
   }
 
-  /// The boxes of the diagram. Placeholders for possible additions are omitted while the user is
-  /// busy with something else.
+  /// The boxes of the diagram. Dotted placeholders for tiers that could be added are mostly hidden
+  /// unless the diagram has the focus or the list of improvements is open.
   var boxes: [DiagramBox] {
     let isBuilding = scene.state.focus == .path || scene.state.showsImprovements
     let selection = scene.state.focus == .path ? outline.resolve(scene.state.diagram) : nil
@@ -50,7 +50,7 @@ struct SystemDiagram {
     DiagramBox(id: id, titles: titles, isDotted: true, notes: [purpose.map(Phrase.soft)])
   }
 
-  /// The bottleneck is red only while requests fail.
+  /// The bottleneck's color, which is red only while requests are failing.
   private var bottleneckRole: Role { scene.diagnosis.isFailing ? .failed : .strong }
 
   // MARK: Users and data centers
@@ -191,15 +191,16 @@ struct SystemDiagram {
     return [Phrase("\(count) health checks \(result)"), Phrase("\(count) \(result)")]
   }
 
-  /// Says what occupies the web servers' workers while requests fail from overload.
+  /// A note that says why the web servers have no free workers, such as "blocked on DB". It is
+  /// shown only while overload makes requests fail.
   private var blockedWorkers: DiagramBox.Line {
     let tiers = [SystemTier.web, .sessions, .services, .cache, .database].map(Bottleneck.tier)
     guard let bottleneck, tiers.contains(bottleneck) || bottleneck == .distance,
       scene.diagnosis.isFailing
     else { return [] }
     guard bottleneck != .tier(.web) else {
-      // The bars average three seconds, so they lag behind a sudden overload. The note waits for
-      // them, because it would otherwise contradict them.
+      // Show the note only once the utilization bars show saturation, so that the two agree. The
+      // bars lag behind a sudden overload because they average over three seconds.
       let isSaturated = simulation.webServers.contains {
         simulation.sustainedUtilization(of: $0) >= Bottleneck.saturation
       }
@@ -237,7 +238,8 @@ struct SystemDiagram {
     return ["▼ \(rate) rejected", "\(rate) rejected", "▼ \(rate)"].map { .bold($0, .failed) }
   }
 
-  /// Reports a queue or a replica that is more than a second behind.
+  /// Returns a warning line for the tier's box if its queue or a replica is more than a second
+  /// behind.
   private func backlog(_ tier: SystemTier) -> DiagramBox.Line? {
     if tier == .queue, let queue, queue.age > 1000 {
       let waiting = NumberFormat.count(queue.waiting)
@@ -314,7 +316,8 @@ struct SystemDiagram {
     return machine
   }
 
-  /// Adds the load balancer's view of a web server, which can differ from its actual state.
+  /// Annotates a web server with its health as the load balancer sees it, which can differ from the
+  /// server's actual state.
   private func addHealthChecks(_ server: WebServerView, to machine: inout DiagramBox.Machine) {
     if machine.condition != nil {
       machine.detail = server.isUsed ? "in use" : server.isEjected ? "ejected" : ""

@@ -77,8 +77,8 @@ enum SystemPanel: Panel {
     canvas.text(frame.x + (frame.width - label.columns + 1) / 2, frame.y - 1, label, .text)
   }
 
-  /// Returns alternative wordings of the note in the title row. The note says what `A` would add
-  /// and gives a legend.
+  /// Returns the note for the panel's title row, in several lengths. The note says what pressing
+  /// `A` would add, and includes the diagram's legend.
   private static func notes(_ scene: Scene) -> [Phrase] {
     guard scene.state.focus == id else { return [.soft("bars: how busy")] }
     let legends = ["bars: how busy; dotted: not there yet", "dotted: not there yet"].map(

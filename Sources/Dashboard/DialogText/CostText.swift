@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Describes how much latency a location's requests added by waiting for a quorum. This is the
-/// trade-off between latency and consistency in PACELC.
+/// Describes how much longer a location's requests took because they waited for a quorum. This is
+/// the trade-off between latency and consistency in PACELC.
 enum CostText {
   static func lines(_ cost: ConsistencyCost, _ writer: inout LineWriter) {
     for (name, latencies) in [("read quorum cost", cost.reads), ("write quorum cost", cost.writes)]

@@ -18,7 +18,7 @@ enum DetailText {
     case .clients(let index): "Clients in \(scene.simulation.locationNames[index])"
     case .prediction(let name): PredictionText.title(name, scene)
     case .why(let number): WhyText.title(number, scene.simulation)
-    // A consistency violation needs no title here, because `ViolationDialog` shows it.
+    // Return an empty title, because `ViolationDialog` draws its own.
     case .violation: ""
     }
   }

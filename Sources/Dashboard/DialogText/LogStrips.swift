@@ -27,7 +27,8 @@ struct LogStrips {
     entries = start...end
   }
 
-  /// Explains the two colors of the bars.
+  /// Returns the legend for the bars. `safe` is the word for the green entries, such as
+  /// "committed".
   func legend(_ safe: String) -> String {
     "Log entries \(entries.lowerBound) to \(entries.upperBound): green is \(safe), "
       + "yellow is not yet \(safe)."

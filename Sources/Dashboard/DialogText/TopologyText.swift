@@ -2,7 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The details of the topology: the state of the links between locations, in each direction.
+/// Builds the text of the topology dialog, which shows the state of the links between locations in
+/// each direction.
 enum TopologyText {
   static func lines(_ scene: Scene, _ writer: inout LineWriter) {
     let simulation = scene.simulation

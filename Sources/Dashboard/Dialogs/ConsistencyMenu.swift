@@ -49,7 +49,7 @@ enum ConsistencyMenu {
       "What can clients rely on?", width: 110, overlay, rows: rows, enterLabel: "show the timeline"
     ) { index, reducer in
       reducer.state.overlays.append(overlay)
-      // Selecting a row that is not a violation opens the first violation.
+      // If the selected row is not a violation, open the first violation.
       let violation = max(0, index - guarantees)
       if checker.violations.indices.contains(violation) {
         reducer.state.overlays.append(.details(.violation(violation)))
@@ -91,7 +91,7 @@ enum ConsistencyMenu {
 }
 
 extension Overlay.Kind {
-  /// The consistency guarantees and their violations.
+  /// The dialog that lists the consistency guarantees and their violations.
   static let consistency = Self("consistency") { overlay, scene, _ in
     ConsistencyMenu.dialog(overlay, scene)
   }

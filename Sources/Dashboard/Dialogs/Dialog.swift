@@ -122,7 +122,7 @@ extension Canvas {
 }
 
 extension Style {
-  /// This style with the background color that dialogs use.
+  /// A copy of this style with the dialog background color.
   fileprivate var onPop: Style { Style(role, attributes, on: .pop, shade: shade) }
 }
 
@@ -138,7 +138,7 @@ extension LineWriter.Strip {
   }
 }
 
-/// Read-only text that scrolls.
+/// A dialog that shows scrollable, read-only text.
 struct TextDialog: Dialog {
   var title: String
   var note: Phrase = ""

@@ -8,8 +8,8 @@ public struct FaultCosts: Equatable, Sendable {
   /// The impact that each fault would have on clients in the next 20s, for each of the fault's
   /// possible targets.
   public internal(set) var risks: [Risk] = []
-  /// The command names of the faults, in the order of the menu's rows. The order is fixed when the
-  /// user first presses an arrow key; until then this is nil.
+  /// The order of the menu's rows, as a list of fault command names. It is nil until the user first
+  /// presses an arrow key, which freezes the order.
   var order: [String]?
   /// The target host that the user chose with Tab. If this is nil, each fault targets the node
   /// where it would do the most harm.
@@ -20,8 +20,8 @@ public struct FaultCosts: Equatable, Sendable {
 
   public init() {}
 
-  /// Returns the measured impact of a fault on `host`. If `host` is nil or has not been measured,
-  /// the target where the fault hurts most is used instead. Returns nil if the fault has not been
+  /// Returns the measured impact of a fault on `host`. If `host` is nil or was not measured,
+  /// returns the fault's worst impact on another host. Returns nil if the fault has not been
   /// measured at all.
   func risk(_ verb: String, on host: String?) -> Risk? {
     let known = risks.filter { $0.record.verb == verb && $0.cost != nil }
@@ -48,14 +48,15 @@ enum FaultMenu {
     } + TierCatalog.faults(simulation)
   }
 
-  /// The host that the user chose, in the menu or before opening it. If there is none, each fault
-  /// targets the host where it would do the most harm.
+  /// The target host that the user chose, either in the menu or before opening it. If nil, each
+  /// fault targets the host where it would do the most harm.
   private static func chosenHost(_ state: AppState, _ simulation: Simulation) -> String? {
     let isSelected = state.selectedNode != nil || state.focus == .cache || state.focus == .path
     return state.faultCosts.host ?? (isSelected ? AppReducer.target(state, simulation)?.name : nil)
   }
 
-  /// The key that applies a fault outside the menu, unless the focused panel uses it differently.
+  /// Returns the keyboard shortcut that applies the fault without opening the menu. Returns an
+  /// empty string if there is none, or if the focused panel uses that key for something else.
   private static func shortcut(_ fault: FaultDefinition, focus: PanelID) -> String {
     guard let key = fault.key?.unicodeScalars.first,
       Keymap.record(for: .character(key), focus: focus)?.intent == .fault(fault.verb)
@@ -124,7 +125,7 @@ enum FaultMenu {
         key: shortcut(entry, focus: state.focus), name: isRestart ? "restart" : entry.name,
         keywords: isRestart ? "from its disk" : entry.summary)
     }
-    // The fault magnitude that the user set with the arrow keys applies only to the selected row.
+    // The arrow keys adjust a fault's magnitude, but only for the selected row.
     let chosen = ListDialog("", width: 0, overlay, rows: rows, enterLabel: "") { _, _ in }
       .chosenIndex
     var outlook: FaultForecast?

@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Compares two branches of one run side by side. It shows the actions taken in each branch and the
+/// Compares two forks of one run side by side. It shows the actions taken in each fork and the
 /// outcomes for clients.
 struct ForksDialog: Dialog {
   private let this: ForkSummary?
@@ -12,8 +12,8 @@ struct ForksDialog: Dialog {
   private let now: Instant
   /// The simulated request outcomes that fill the chart for the time before the run began.
   private let past: OutcomeRecord?
-  /// The keyboard key that switches to the other fork, with its label. It is nil if there is no
-  /// such key.
+  /// The keyboard shortcut that switches to the other fork or applies its settings, and the label
+  /// of that shortcut. Nil if neither is possible.
   private let switchKey: (key: String, does: String)?
 
   init(_ scene: Scene) {

@@ -3,12 +3,13 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The results of "What would help most?", as far as they have been measured.
+/// The results measured so far for "What would help most?".
 public struct ImprovementResults: Equatable, Sendable {
   var ranking: [Improvement] = []
   var demand = 0.0
   var progress = 0.0
-  /// Whether the forks of the study would not fit in memory.
+  /// Whether the cluster is too large to study, because the forks needed to try each change would
+  /// not fit in memory.
   var isTooLarge = false
 }
 
@@ -41,8 +42,9 @@ extension AppState {
   }
 }
 
-/// Lists the possible changes to the system with their measured capacity, price and catch. It is
-/// docked at the bottom of the screen, so that the system diagram stays visible above it.
+/// Lists the possible changes to the system, each with its measured capacity, price and drawback.
+/// The list is docked at the bottom of the screen, so that the system diagram stays visible above
+/// it.
 struct ImprovementList: Dialog {
   private let results: ImprovementResults
   private let overlay: Overlay
@@ -78,8 +80,8 @@ struct ImprovementList: Dialog {
     Rect(size).splitBottom(min(size.height, Self.rows(onScreenOfHeight: size.height) + 1)).1
   }
 
-  /// Returns the area that lists the changes. The title and the headings are above this area. The
-  /// demand, the selected change's catches and the key bar are below it.
+  /// Returns the area for the list of changes. It excludes the title and headings above the list,
+  /// and the required load, the selected change's drawbacks and the keyboard hints below it.
   func inside(_ area: Rect) -> Rect {
     area.inset(top: 2, bottom: Self.hasBars(area.width) ? 3 : 2)
   }
@@ -167,7 +169,7 @@ struct ImprovementList: Dialog {
     canvas.text(columns.catches, 1, "the catch", .soft)
   }
 
-  /// The request rate that a full bar stands for.
+  /// The request rate that fills a bar completely.
   private var scale: Double {
     max(1, results.demand, Double(results.ranking.map(\.capacity).max() ?? 0))
   }
@@ -220,7 +222,7 @@ struct ImprovementList: Dialog {
       .strong("▲") + Phrase(" needed now: \(NumberFormat.rate(results.demand))"))
   }
 
-  /// The selected change as a command, with all of its catches.
+  /// The details of the selected change: the command that applies it, followed by its drawbacks.
   private var details: Phrase {
     guard let selected else { return "" }
     let lead: Phrase =
@@ -286,7 +288,7 @@ extension Catch {
 }
 
 extension Overlay.Kind {
-  /// The list "What would help most?".
+  /// The "What would help most?" dialog, which lists suggested improvements.
   public static let improve = Self("improve") { overlay, scene, _ in
     ImprovementList(overlay, scene)
   }

@@ -1,7 +1,7 @@
 import CellUI
 import Formatting
 
-/// A row of a list. The filter searches all of its texts.
+/// One row in a list dialog. The dialog's filter searches all of the row's text fields.
 struct ListRow {
   /// The heading that the row is listed under.
   var group = ""

@@ -37,8 +37,8 @@ struct NodeDialog: Dialog {
     canvas.inside(canvas.bounds.inset(top: upper)) { drawRing(&$0) }
   }
 
-  /// Draws the hash ring unrolled as a horizontal strip. The more of a cell's keys have a replica
-  /// on this node, the more densely the cell is shaded.
+  /// Draws the hash ring unrolled as a horizontal strip. Each cell covers a range of keys, and its
+  /// shading shows the share of those keys stored on this node.
   private func drawRing(_ canvas: inout Canvas) {
     let width = canvas.width - 2
     guard width > 0 else { return }
@@ -114,7 +114,8 @@ struct NodeDialog: Dialog {
     }
   }
 
-  /// What `other` believes about this node, and how long it has gone without a heartbeat.
+  /// Describes what `other` believes about this node, and how long ago `other` last received a
+  /// heartbeat from it.
   private func belief(by other: HostView) -> Phrase {
     guard other.state != .killed else { return .soft("observer is down") }
     guard let view = scene.simulation.belief(of: other.id, about: host.id) else {

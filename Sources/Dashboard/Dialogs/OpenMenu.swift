@@ -28,7 +28,7 @@ public struct ClusterEntry: Equatable, Sendable {
 }
 
 extension Settings.Engine {
-  /// The name shown in the list of engines.
+  /// The engine's name as shown in the list of engines.
   public var title: String { record?.title ?? "Leaderless" }
 }
 
@@ -46,7 +46,8 @@ enum OpenMenu {
     ("retry-storm", "Retry storm"),
   ]
 
-  /// The menu headings for the built-in clusters that are not featured, in display order.
+  /// The headings under which the menu lists the remaining built-in clusters, after the featured
+  /// ones. They are in display order.
   static let designs = (Settings.Engine.allCases.map(\.title) + ["With web servers in front"])
     .map { "Other clusters: " + $0 }
 

@@ -103,7 +103,8 @@ struct QueriesDialog: Dialog {
   }
 }
 
-/// The query costs for one schema. Each variant is measured once, on first use.
+/// The measured query costs for one variant of the schema. Each variant is measured once, on first
+/// use.
 private struct Measured: Sendable {
   var names: [String] = []
   var queries: [Workbench.Cost] = []

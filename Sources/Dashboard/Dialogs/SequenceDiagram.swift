@@ -58,7 +58,8 @@ struct SequenceDiagram {
     }
   }
 
-  /// Adds the hops through the tiers in front of the database. Returns the last host's column.
+  /// Adds the request's hops through the tiers in front of the database. Returns the diagram column
+  /// of the last host reached.
   private mutating func addPath(
     _ steps: [TraceStep], _ trace: OperationTrace, _ simulation: Simulation, from first: Int
   ) -> Int {
@@ -79,7 +80,7 @@ struct SequenceDiagram {
     return last
   }
 
-  /// The host's column, created if needed.
+  /// Returns the host's column in the diagram, adding one if needed.
   private mutating func column(
     of id: NodeID, _ simulation: Simulation, isUnreachable: Bool = false
   ) -> Int {
@@ -101,8 +102,8 @@ struct SequenceDiagram {
         && ($0.endedAt ?? simulation.now).nanoseconds >= trace.invoked
     }
     if partition != nil { wall = "partition" }
-    // The diagram draws a partition as a wall. Put the nodes that responded on the coordinator's
-    // side of that wall.
+    // Put the nodes that responded on the coordinator's side of the wall that represents the
+    // partition.
     let others = trace.targets.filter { $0.node != coordinator }
     let near = others.filter { $0.reply != .none }
     let far = others.filter { $0.reply == .none }

@@ -34,7 +34,7 @@ struct ViolationDialog: Dialog {
       + (last.map { 3 + SequenceDiagram($0, simulation).rows } ?? 0)
   }
 
-  /// The last request's trace, if it is still retained.
+  /// The trace of the last request in the violation, or nil if that trace is no longer kept.
   private var last: OperationTrace? {
     violation?.tags.last.flatMap { $0 > 0 ? simulation.traces.trace($0) : nil }
   }

@@ -10,8 +10,8 @@ struct WhyDialog: Dialog {
   private let simulation: Simulation
   private let diagnosis: Diagnosis
   private let findings: [Diagnosis.Finding]
-  /// The latest fault, which marks the start of the period that this dialog covers. Nil if there
-  /// was no fault or if it began too long ago.
+  /// The latest fault. The dialog covers the period since that fault began. Nil if there was no
+  /// fault or if it began too long ago.
   private let fault: FaultTimeline?
   private let hidesCause: Bool
 
@@ -57,7 +57,7 @@ struct WhyDialog: Dialog {
   }
 
   private static let firstRow = 3
-  /// The screen column after which the table's per-location counts begin.
+  /// The width of the table's label area, in screen columns. The per-location counts follow it.
   private static let firstColumn = 34
 
   private func picture(_ trace: OperationTrace) -> SequenceDiagram {

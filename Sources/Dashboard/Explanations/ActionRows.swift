@@ -14,11 +14,11 @@ struct ActionRows {
     var label: Phrase
     /// A word or two that replaces the label in narrow panels.
     var short: String
-    /// What the action cost clients, such as failed requests or stale reads. The text has the color
-    /// of that request outcome.
+    /// What the action cost clients, such as failed requests or stale reads. The text is colored by
+    /// the kind of harm.
     var cost: Phrase?
-    /// The total harm to clients with the action and without it. These totals are shown only if
-    /// clients would have suffered significant harm even without the action.
+    /// Compares the total harm to clients with and without the action. It is shown only if the harm
+    /// would have been significant even without the action.
     var comparison: Phrase?
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
@@ -148,8 +148,8 @@ struct ActionRows {
     return row
   }
 
-  /// Names a machine whose change is still in progress. If there is none, gives the system's new
-  /// price.
+  /// Describes a change that is still in progress, such as a machine that is starting. If there is
+  /// none, returns the system's new monthly price.
   private static func progress(_ simulation: Simulation) -> Phrase {
     let changing = simulation.machines.filter { $0.phase != .serving && $0.phase != .down }
     if let machine = changing.first { return Phrase("\(machine.name) is \(machine.phase)") }
@@ -172,7 +172,8 @@ struct ActionRows {
     keys > 0 ? .bold("\(counted(keys, "acknowledged write")) overwritten", .failed) : nil
   }
 
-  /// The last value that a setting was given.
+  /// Returns the value that the most recent `set` action gave the setting at `path`, or nil if no
+  /// action changed that setting.
   private static func previous(_ path: String, _ pastActions: some Collection<PastAction>)
     -> String?
   {
@@ -232,8 +233,8 @@ struct ActionRows {
 
   // MARK: Labels
 
-  /// The keyboard key that the user pressed to trigger the action. If none was pressed, returns the
-  /// key that has the same effect.
+  /// Returns the key that the user pressed to trigger the action. If the action was triggered
+  /// another way, returns its keyboard shortcut.
   private static func pressed(_ pastAction: PastAction, _ scene: Scene) -> String {
     guard !pastAction.isPlanned else { return plannedMark }
     return scene.state.pressed.last { $0.at == pastAction.at && $0.action == pastAction.action }?
@@ -241,13 +242,14 @@ struct ActionRows {
       ?? key(pastAction.action)
   }
 
-  /// The key label to show for the action that started this fault.
+  /// Returns the label of the keyboard shortcut for the action that started this fault.
   static func mark(of fault: FaultTimeline, _ scene: Scene) -> Phrase {
     let cause = scene.simulation.pastActions.last { $0.at == fault.at && $0.action == fault.action }
     return mark(cause.map { pressed($0, scene) } ?? key(fault.action))
   }
 
-  /// The key for an action, or `x` (the fault menu) if the action has no key of its own.
+  /// Returns the keyboard shortcut for an action, or `x` (the fault menu) if the action has no
+  /// shortcut of its own.
   static func key(_ action: Action) -> String {
     switch action {
     case .restart: return "K"
@@ -325,7 +327,8 @@ struct ActionRows {
     return sides[0] + .bold(" ╱ ", .failed) + sides[1]
   }
 
-  /// Whether splitting the nodes in half separates exactly the two locations.
+  /// Whether `shape` is the `halves` partition and its two halves are exactly the cluster's two
+  /// locations.
   private static func isBetweenLocations(_ shape: PartitionShape, _ simulation: Simulation) -> Bool
   {
     guard shape == .halves, simulation.locationNames.count == 2 else { return false }

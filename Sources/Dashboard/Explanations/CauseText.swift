@@ -15,17 +15,16 @@ struct CauseText {
     self.scene = scene
   }
 
-  /// Alternative wordings of the detail that follows a cause's title, ordered from longest to
-  /// shortest.
+  /// Alternative phrasings of the details shown after a cause's title, from longest to shortest.
   var details: [String] {
-    // If settings changed after the requests ended, the current settings can't explain those
-    // requests.
+    // Use the current settings in the explanation only if they haven't changed since the requests
+    // ended.
     let isCurrent = simulation.pastActions.last.map {
       !$0.action.isSetting || $0.at < scene.diagnosis.end
     }
     let clauses = (isCurrent ?? true ? specifics : nil) ?? [finding.kind.summary]
-    // Requests that don't need the faulty hosts also fail if they share a queue with requests that
-    // do need them.
+    // Mention the queues if many failures happened there. A request can fail without needing a
+    // faulty host, just by sharing a queue with requests that do.
     guard finding.queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
     return ["; waiting requests fill the queues", "; queues fill up"].map { clauses[0] + $0 }
       + clauses
@@ -96,7 +95,7 @@ struct CauseText {
     ["\(state), but these requests were sent before that", "sent before the repair"]
   }
 
-  /// How many replicas a request of the leaderless engine needs.
+  /// Describes how many replicas must respond to a request with the leaderless engine.
   static func quorumRule(_ scene: Scene) -> String {
     let storage = scene.settings.storage
     let replicas = counted(scene.replicationFactor, "replica")
@@ -372,7 +371,8 @@ struct CauseText {
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked]
     }
     guard isActive else { return [rule, short] }
-    // More load only makes the mechanism more visible, so it explains nothing by itself.
+    // If the fault is extra load, never name it as the only cause. Load only makes the stale reads
+    // more frequent, while `rule` is what allows them.
     return ["\(state), and \(rule)", "\(state), and \(short)", isLoad ? short : state, short]
   }
 }

@@ -8,16 +8,16 @@ import Scenarios
 struct ChoiceBars {
   let now: Diagnosis
   let currentLabel: String
-  /// The diagnosis of the fork that favors availability instead of consistency, or vice versa. It
-  /// is nil until that fork has been measured.
+  /// The diagnosis of the fork that makes the opposite CAP trade-off. Nil until that fork has been
+  /// measured.
   let alternative: Diagnosis?
   let alternativeLabel: String
-  /// Whether the alternative settings can be measured, which requires a cluster small enough to
-  /// fork.
+  /// Whether the outcomes of the alternative settings can be measured. They can't be if the cluster
+  /// is too large to fork.
   let isMeasured: Bool
-  /// The keyboard key that switches between favoring consistency and favoring availability. It is
-  /// nil if the cluster has no such setting. In that case, the bars compare the run with a fork in
-  /// which the latest fault never happened.
+  /// The keyboard shortcut that switches between favoring consistency and favoring availability.
+  /// Nil if the cluster has no such setting. The bars then compare the run with a fork in which the
+  /// latest fault never happened.
   let key: Character?
   /// The label of the second bar. It is nil if the bar would omit a fault that is already over,
   /// or only the repetition of a fault.
@@ -60,8 +60,8 @@ struct ChoiceBars {
     }
     let window = now.window
     alternative = fork.flatMap { record, faults in
-      // The fork may lag slightly behind the main run. Before the fault, the two runs are
-      // identical.
+      // The fork may lag slightly behind the main run, so shift the window back by that lag. Skip a
+      // window that ends before the fault, because the two runs are identical until then.
       let late = max(0, window.upperBound - record.current)
       let slices = (window.lowerBound - late)..<(window.upperBound - late)
       guard slices.upperBound > Diagnosis.slice(at: fault.at) + 1 else { return nil }
@@ -70,7 +70,7 @@ struct ChoiceBars {
     }
   }
 
-  /// Returns a short name for the action, for the label "Without <action>" on the baseline's bar.
+  /// Returns a short name for the action. The baseline's bar is labeled "Without <name>".
   private static func name(of action: Action, _ simulation: Simulation) -> String {
     switch action {
     case .partition:
@@ -92,7 +92,8 @@ struct ChoiceBars {
   /// Whether there is a second run to compare with.
   var hasFork: Bool { isMeasured && alternativeName != nil }
 
-  /// Whether the alternative settings serve noticeably more requests, or fresher reads.
+  /// Whether the alternative settings are clearly better than the current ones: noticeably fewer
+  /// requests fail, or reads are no longer stale.
   var isAlternativeBetter: Bool {
     alternative.map {
       $0.failedShare < 0.8 * now.failedShare - 0.01 || now.isStale && !$0.isStale
@@ -104,8 +105,8 @@ struct ChoiceBars {
     let isWide = canvas.width >= 110
     var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]
     if let alternativeName { rows.append((alternativeName, alternativeLabel, alternative)) }
-    // Until the nodes have reacted to the fault, every configuration sacrifices availability (CP in
-    // CAP terms), so the bars show no trade-off yet.
+    // Right after a fault, every configuration rejects requests and looks like CP. Don't label the
+    // bars with a CAP trade-off until the nodes have reacted.
     let isUndecided = isEarly && key != nil && now.tradeoff == .cp && alternative?.tradeoff == .cp
     let notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
     let labels = min(rows.last!.0.columns, canvas.width / 3) + 3
@@ -114,8 +115,8 @@ struct ChoiceBars {
     let noteWidth = now.isPartitioned ? (isWide ? 40 : 17) : 0
     let width = canvas.width - start - noteWidth - 1
     guard width > 10 else { return }
-    // State that the bars show shares of all requests. The headline is different: it gives stale
-    // reads as a share of all reads.
+    // Label the bars as shares of all requests. Without the label they could be confused with the
+    // headline, which gives stale reads as a share of reads only.
     if hasCaption, now.isStale {
       canvas.rightAlignedText(start + width, y - 1, "% of all requests", .soft)
     }

@@ -15,9 +15,9 @@ struct CostWording {
     /// What served the stale reads, such as `cache`.
     var source: String?
 
-    /// Whether to show the totals of both runs. They are needed if clients would have suffered
-    /// significant harm even without the action. The difference between the runs could then be
-    /// mistaken for the total harm.
+    /// Whether to show the totals of both runs as well as their difference. If clients suffer
+    /// significant harm even without the action, the difference alone could be mistaken for the
+    /// total harm.
     var needsTotals: Bool { with < without || without > max(ActionCost.noiseThreshold, with / 5) }
 
     var phrase: Phrase {
@@ -77,8 +77,8 @@ struct CostWording {
     }
   }
 
-  /// The component that served nearly all the stale reads during the period in which the action's
-  /// cost was measured. Nil if no single component did, or if the records of that period are gone.
+  /// Returns the component that served at least 90% of the stale reads while the action's cost was
+  /// being measured. Returns nil if there is no such component, or if the records have expired.
   private static func staleSource(_ cost: ActionCost, _ simulation: Simulation) -> String? {
     func slice(_ time: Instant) -> Int { Int(time.nanoseconds / OutcomeRecord.slice.nanoseconds) }
     let slices = slice(cost.at)..<slice(cost.comparedUntil) + 1
@@ -108,16 +108,17 @@ struct CostWording {
     guard cost.isCompared else { return .soft(ActionRows.tooLarge) }
     if isMeasuring { return .soft("measuring") }
     let parts = (unproven.map { [$0.briefTotals] } ?? []) + differences.map(\.phrase)
-    // It is too early to tell, because the first requests affected by a fault have not timed out
-    // yet.
+    // Report nothing in the first three seconds, because the requests affected by a fault may not
+    // have timed out yet.
     if parts.isEmpty, age < .seconds(3) { return nil }
     let list = parts.dropFirst().reduce(parts.first) { $0! + Phrase(", ") + $1 }
     let until = cost.frozenAt.map { " until \(NumberFormat.clock(wholeSeconds: $0))" } ?? ""
     return (list ?? .soft("no measurable cost" + (isUnclear ? " yet" : ""))) + .soft(until)
   }
 
-  /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. Totals
-  /// are given for only one metric: the first one whose difference alone would be misleading.
+  /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. They
+  /// are shown for the first metric whose difference would be misleading by itself, and for no
+  /// other.
   var comparison: Phrase? {
     isMeasuring || unproven != nil ? nil : differences.first(where: \.needsTotals)?.totals
   }

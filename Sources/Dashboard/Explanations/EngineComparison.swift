@@ -21,7 +21,7 @@ public struct EngineComparison {
   private static let partitionTime = Instant.zero + .seconds(5)
   private static let healTime = partitionTime + .seconds(20)
   private static let end = healTime + .seconds(10)
-  /// The event limit for one engine.
+  /// The maximum number of simulation events to run for each engine.
   private static let maxEvents = 1_000_000
 
   public init(_ configuration: ClusterConfiguration) {

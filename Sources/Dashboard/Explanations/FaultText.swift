@@ -42,8 +42,8 @@ enum FaultText {
     return wordings
   }
 
-  /// Returns one clause for each kind of fault. The order of the clauses doesn't depend on the
-  /// faults' importance, so that the text stays the same from one second to the next.
+  /// Returns one clause for each kind of fault. The clauses are not sorted by importance, which
+  /// would make the text change from one second to the next.
   private static func clauses(_ faults: ArraySlice<FaultTimeline>, _ simulation: Simulation)
     -> [String]
   {
@@ -57,7 +57,8 @@ enum FaultText {
         }
         if !isRepeated { past.append(pastState(action, simulation)) }
       case .kill(let host), .wipe(let host): down.append(host)
-      // A dead host is no longer slow or in gray failure.
+      // If a host with a fault has since been killed, report it as down rather than as slow or in
+      // gray failure.
       case .fault(_, let host, _)
       where action.record?.group == .nodes
         && simulation.hostID(named: host).map(simulation.host)?.state == .killed:
@@ -105,7 +106,7 @@ enum FaultText {
     }
   }
 
-  /// Describes a fault that has ended, for a sentence that also names active faults.
+  /// Describes an ended fault in the past tense, such as "the network was partitioned".
   private static func pastState(_ action: Action, _ simulation: Simulation) -> String {
     switch action {
     case .partition: "the network was partitioned"

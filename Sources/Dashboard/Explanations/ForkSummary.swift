@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// The point at which a run split into two branches.
+/// The point at which a run split into two forks.
 public struct BranchPoint: Equatable, Sendable {
   public let at: Instant
   /// The client outcomes up to this point.
@@ -12,7 +12,7 @@ public struct BranchPoint: Equatable, Sendable {
   }
 }
 
-/// What has happened in one branch of a run since it split from the other branch.
+/// Summarizes what has happened in one fork of a run since it diverged from the other fork.
 public struct ForkSummary: Equatable, Sendable {
   struct Change: Equatable, Sendable {
     let at: Instant
@@ -23,7 +23,7 @@ public struct ForkSummary: Equatable, Sendable {
   let branchPoint: BranchPoint
   let now: Instant
   let changes: [Change]
-  /// The outcomes of client requests since the run split into two branches.
+  /// The outcomes of client requests since the run split into two forks.
   let outcomes: Outcomes
   let record: OutcomeRecord
   /// The maximum of the vertical axis in this fork's chart, in requests per second.

@@ -26,7 +26,8 @@ struct Headline {
 
   // MARK: What happened
 
-  /// Wordings of the cause, from longest to shortest. Empty if there is nothing to blame.
+  /// Alternative phrases that name the cause of the problem, from longest to shortest. Empty if
+  /// there is no cause to name.
   private var subjects: [String] {
     if scene.hidesCause { return diagnosis.affectsClients ? ["Something is wrong"] : [] }
     if diagnosis.affectsClients {
@@ -50,8 +51,7 @@ struct Headline {
     case .healing, .healed: return ["Healed"]
     default:
       if diagnosis.outcomes.total == 0 { return ["Starting"] }
-      // If clients are unaffected, the headline names the bottleneck only while the system diagram
-      // has the focus.
+      // Name the bottleneck only if requests are slow or the system diagram has the focus.
       if scene.state.focus == .path || isSlow, lostWork == nil, scene.marksBottleneck,
         let bottleneck = scene.bottleneck
       {
@@ -70,7 +70,7 @@ struct Headline {
     }
     let active = faults.count(where: \.isActive)
     return FaultText.states(of: faults, simulation).map { state in
-      // Host names keep their case.
+      // Capitalize the first word, unless it is a host name.
       let name = String(state.prefix { !" ',".contains($0) })
       return simulation.hostID(named: name) == nil ? state.capitalizedFirst : state
     } + (active > 1 ? ["\(active) faults"] : [])
@@ -78,14 +78,14 @@ struct Headline {
 
   // MARK: What clients get
 
-  /// Wordings of the effect on clients, from longest to shortest.
+  /// Alternative phrases that describe the impact on clients, from longest to shortest.
   private var impacts: [Phrase] {
     let (failed, stale) = (percent(diagnosis.failedShare), percent(diagnosis.staleShare))
     let failing = Phrase.bold("\(failed) of requests are failing.", .failed)
     let fail = Phrase.bold("\(failed) of requests fail.", .failed)
     let staleReads = Phrase.bold("\(stale) of reads are stale.", .stale)
-    // The headline's numbers cover the last few complete seconds, so they may include requests from
-    // before a fault was repaired.
+    // Use the past tense if every fault to blame has already been repaired. The numbers cover the
+    // last few complete seconds, so they may still include failures from before the repair.
     let blamed = scene.hidesCause ? [] : diagnosis.blamedFaults
     if diagnosis.isFailing, !blamed.isEmpty,
       blamed.allSatisfy({ $0.endedAt.map { $0 >= diagnosis.end } ?? false })
@@ -128,8 +128,8 @@ struct Headline {
       ? "No requests are failing." : "\(percent(diagnosis.failedShare)) of requests fail."
   }
 
-  /// Whether to report responses as slow. While a fault is active, they count as slow only if they
-  /// were faster before the fault.
+  /// Whether to report responses as slow. While a fault is active, this also requires clearly more
+  /// slow responses than before the fault.
   private var isSlow: Bool {
     guard diagnosis.slowShare >= 0.01 else { return false }
     guard let fault = simulation.activeFaultTimelines.first else { return true }
@@ -155,8 +155,8 @@ struct Headline {
     ]
   }
 
-  /// Describes acknowledged work that was lost anywhere in the cluster. It is nil if all of the
-  /// losses predate the faults in the headline.
+  /// Describes the acknowledged work that was lost anywhere in the cluster. Nil if nothing has been
+  /// lost since the faults in the headline began.
   private var lostWork: Phrase? {
     guard scene.hasLostWork else { return nil }
     let all = simulation.lostWork.map { "\(NumberFormat.count($0.count)) \($0.text)" }
@@ -183,14 +183,16 @@ extension Scene {
     }
   }
 
-  /// Whether acknowledged work has been lost since `episodeStart`, or at all in a healthy cluster.
+  /// Whether any acknowledged work has been lost since `episodeStart`. In a healthy cluster, the
+  /// whole run counts.
   var hasLostWork: Bool {
     let before = episodeStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
     return simulation.loss.writes > before?.lostWork ?? 0
   }
 
-  /// When the newest active fault began, or the first of those that the cluster is
-  /// recovering from. Nil if the cluster is healthy.
+  /// When the current incident began, or nil if the cluster is healthy. While faults are active,
+  /// this is the start of the newest one. During recovery, it is the start of the earliest fault
+  /// that the cluster is recovering from.
   var episodeStart: Instant? {
     guard situation.isRepaired, let last = simulation.lastEndedFault else {
       return disruptions.last?.at
@@ -198,8 +200,8 @@ extension Scene {
     return simulation.faults.first { $0.endedAt ?? now >= last.at }?.at
   }
 
-  /// The number of keys that had a write overwritten when the latest fault ended. Each such write
-  /// was the last one on its side of a partition.
+  /// The number of keys that lost a write when the latest fault ended. A key counts if its last
+  /// write on one side of the partition was overwritten.
   var overwrittenWrites: Int {
     simulation.lastEndedFault?.endedAt.map { simulation.overwrittenWrites(healedAt: $0) } ?? 0
   }

@@ -10,7 +10,7 @@ struct Leaders {
     var claims = 0
   }
 
-  /// The leadership counts of each node. Empty for the leaderless engine.
+  /// For each node, how many replica groups it leads. Empty for the leaderless engine.
   private(set) var leads: [NodeID: Lead] = [:]
   /// The engine's term for a leader: "leader" or "primary".
   let word: String
@@ -55,8 +55,8 @@ struct Leaders {
     }
   }
 
-  /// Keeps marking a deposed leader as a leader for a short time. The period with two leaders is
-  /// often too brief to see otherwise.
+  /// Keeps showing a deposed leader as a leader for a short time. Otherwise the period with two
+  /// leaders would often be too brief to see.
   private mutating func noteOverlaps(_ simulation: Simulation) {
     let leaderships = simulation.leaderships
     for leadership in leaderships {

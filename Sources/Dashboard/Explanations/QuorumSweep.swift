@@ -1,8 +1,8 @@
 import ClusterSim
 
-/// Measures how clients would fare now with each combination of the quorum sizes R and W. Each
-/// combination runs in its own fork, where it is set before the latest fault. The measurement runs
-/// once per fault, and only while the results are on screen.
+/// Measures what clients would see with each combination of the quorum sizes R and W. Each
+/// combination runs in its own fork, with R and W set before the latest fault. The sweep runs once
+/// per fault, and only while its results are on screen.
 public struct QuorumSweep {
   struct Setting: Hashable {
     var r: Int
@@ -11,8 +11,8 @@ public struct QuorumSweep {
 
   private struct Inputs: Equatable {
     var faults: [Int]
-    /// The cluster's settings, with the quorum sizes R and W replaced by fixed values. Their real
-    /// values don't matter here, because every combination is tried.
+    /// The cluster's settings, with R and W set to constants. The sweep tries every combination of
+    /// R and W, so their real values don't affect its results.
     var settings: Settings
     var up: Int
   }
@@ -31,14 +31,14 @@ public struct QuorumSweep {
   /// Each fork runs at least this long, so that requests to a dead node can time out and the
   /// failure can be detected.
   private static let minDuration = SimDuration.seconds(10)
-  /// Replaying more history than this would keep the user waiting too long.
+  /// The most history to replay. A longer replay would keep the user waiting too long.
   private static let maxDuration = SimDuration.seconds(30)
   private static let measured = SimDuration.seconds(2)
   /// The largest replication factor for which all combinations of R and W fit on the screen.
   static let maxReplicas = 3
-  /// The number of copies of the cluster that must fit in memory to compare the combinations of R
-  /// and W. The first copy is an earlier state of the run. The second is the state just before the
-  /// fault, which is reached by replaying the first. The third is the running simulation.
+  /// How many copies of the cluster must fit in memory to compare values of R and W. They are an
+  /// earlier state of the run, that state replayed to just before the fault, and the running
+  /// simulation.
   static let forksNeeded = 3
 
   public init() {}

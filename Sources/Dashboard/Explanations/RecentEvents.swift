@@ -2,8 +2,8 @@ import ClusterSim
 
 /// The latest changes in membership: who was suspected, marked down or seen again.
 enum RecentEvents {
-  /// At most `limit` events, oldest first. Events within a second that differ only in one node are
-  /// merged.
+  /// Returns up to `limit` recent events, oldest first. Events less than a second apart are merged
+  /// if their text differs only in a node's name.
   static func latest(_ simulation: Simulation, limit: Int) -> [(at: Instant, text: String)] {
     let log = simulation.log
     var found: [(at: Instant, words: [Substring], merged: Int?)] = []
@@ -30,8 +30,8 @@ enum RecentEvents {
     }
   }
 
-  /// Rewrites a line of the event log for display. The log names actions in command syntax. This
-  /// method replaces those names with the labels from the dashboard's list of actions.
+  /// Rewrites a line of the event log for display. The log names actions in command syntax, so
+  /// those names are replaced with the labels that the dashboard's action list uses.
   private static func reworded(_ text: String, _ simulation: Simulation) -> String {
     let text = simulation.faults.suffix(8).reduce(text) {
       $0.replacing($1.action.text, with: ActionRows.label($1.action, simulation).text)

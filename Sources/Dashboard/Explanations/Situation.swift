@@ -73,8 +73,8 @@ struct Situation {
     return nil
   }
 
-  /// When a fault was last repaired. Nil if another action has happened since then, not counting
-  /// changes of settings.
+  /// Returns the time of the latest action if that action repaired a fault, and nil otherwise.
+  /// Setting changes don't count as actions here.
   static func lastRepair(_ simulation: Simulation) -> Instant? {
     simulation.pastActions.last { !$0.action.isSetting }.flatMap {
       $0.action.endsFault ? $0.at : nil

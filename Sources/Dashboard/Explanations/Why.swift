@@ -13,13 +13,15 @@ struct Why {
 
   init(_ scene: Scene) { self.scene = scene }
 
-  /// At most `rows` lines, as detailed as the space allows. Empty if there is nothing to explain.
+  /// Returns an explanation of the current failures and stale reads, in at most `rows` lines. The
+  /// result is empty if there is nothing to explain.
   func lines(width: Int, rows: Int) -> [Phrase] {
     guard !scene.hidesCause, rows > 0 else { return [] }
     let groups = [diagnosis.mainFailures, diagnosis.mainStaleReads].filter { !$0.isEmpty }
     let all = Array(groups.joined())
     guard !all.isEmpty else {
-      // The headline mentions even a few failures, so explain them if a fault is the reason.
+      // The headline reports failed requests even when they are rare. Explain those failures if an
+      // active fault caused them.
       if lostWrites == nil, !scene.isMeasuring, let rare = diagnosis.failures.first,
         rare.faults.contains(where: \.isActive)
       {
@@ -41,7 +43,8 @@ struct Why {
         + .soft(" (\(NumberFormat.percent(finding.share))\(unit))")
     }
     let first = findings[0]
-    // When listing each cause's share, omit the unit if it is the same as for the previous cause.
+    // List the other causes with their shares. Repeat the unit only when it differs from the
+    // previous cause's unit.
     let others = zip(findings, findings.dropFirst()).reduce(Phrase()) {
       $0 + " " + heading($1.1, unit: $1.0.kind.isStale != $1.1.kind.isStale) + "."
     }

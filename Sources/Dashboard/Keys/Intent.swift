@@ -1,6 +1,7 @@
 import ClusterSim
 
-/// What the user asks for with a key, a row of the help or a command at the prompt.
+/// A request from the user. It comes from a key press, a row chosen on the help screen, or a
+/// command typed at the prompt.
 public enum Intent: Equatable, Sendable {
   // These intents control the program itself rather than the simulated cluster.
   case quit, redraw, suspend, nextTheme, mouse, copyScreen, saveRecording
@@ -13,7 +14,7 @@ public enum Intent: Equatable, Sendable {
 
   // Pause, single-step, or return to the latest time.
   case pause, step, live
-  /// `switchFork` switches to the run's other branch, and `compareForks` compares the two branches.
+  /// `switchFork` switches to the run's other fork, and `compareForks` compares the two forks.
   case switchFork, compareForks
   /// Seek by whole seconds. A negative value goes back.
   case seek(Int)
@@ -26,7 +27,7 @@ public enum Intent: Equatable, Sendable {
   case details, zoom, back
   case observer
 
-  // Apply a fault or change to the cluster. The value is its verb in `FaultCatalog`.
+  // Apply a fault or change to the cluster. The string is the action's verb in `FaultCatalog`.
   case fault(String)
   case undo, healAll, recover
   /// Toggle R and W between one replica and a majority.
@@ -42,7 +43,7 @@ public enum Intent: Equatable, Sendable {
   case lessons, lessonContinue, lessonHint, lessonRetry, lessonSkip, lessonLeave
 }
 
-/// A move of the selection.
+/// A direction in which to move the selection.
 public enum Move: Equatable, Sendable {
   case up, down, left, right, first, last, pageUp, pageDown
 }

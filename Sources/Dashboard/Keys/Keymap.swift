@@ -12,7 +12,8 @@ public enum Keymap {
     byKey[.panel(focus)]?[key] ?? byKey[.everywhere]?[key]
   }
 
-  /// The binding for a key during a lesson, which takes precedence over all others.
+  /// Returns the key's lesson-specific binding, if any. During a lesson, it overrides the key's
+  /// other bindings.
   public static func lessonRecord(for key: Key) -> KeyBinding? { byKey[.lesson]?[key] }
 
   /// The first binding with this intent.
@@ -177,9 +178,8 @@ public enum Keymap {
   private static let lessons: [KeyBinding] = [
     KeyBinding(
       [character("t"), .function(9)], .lessons, word: "lessons", "Show the lessons."),
-    // The help dialog opens with its first row selected. The binding that submits a lesson's
-    // prediction must therefore not come first, or pressing Enter could submit the prediction by
-    // accident.
+    // Don't list the binding that submits a prediction first. The help dialog opens with its first
+    // row selected, so pressing Enter there could submit the prediction by accident.
     KeyBinding(
       [character("i")], .lessonHint, word: "hint", in: .lesson,
       "Show or hide the hint."),

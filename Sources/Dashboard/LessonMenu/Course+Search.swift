@@ -10,8 +10,8 @@ extension Course {
     public let statements: [Statement]
     public let questions: [InterviewQuestion]
     public let relatedTerms: [Term]
-    /// Whether the query is the name of a topic or a glossary term. It is false if the query only
-    /// appears in their text.
+    /// Whether the query is the name of a topic or glossary term, rather than just appearing in a
+    /// description.
     public let isName: Bool
 
     /// The search results grouped under their headings, in display order.
@@ -61,14 +61,14 @@ extension Course {
     let exact = matches.filter { search.isExactName($0.fields) }
     let definitions =
       exact.isEmpty ? Array(matches.filter { search.isName($0.fields) }.prefix(3)) : exact
-    // Use the score of the best glossary match as a reference. Other results are listed only if
-    // they don't score far below it.
+    // Other results are listed only if their score is not far below that of the best glossary
+    // match.
     let reference = matches.first.map { search.score($0.fields) } ?? 0
     let topic = search.best(topics) { [$0.names] }.first { search.isName([$0.names]) }
 
-    // List unsolved incident exercises last, because an incident's title gives away its answer.
-    // Don't do this if the query already names the incident's topic, because the incident's
-    // position then reveals nothing.
+    // List unsolved incident exercises last, because a high rank in the results would give away the
+    // incident's cause. If the query is exactly the name of the incident's topic, the rank gives
+    // nothing away, so list the incident normally.
     let byText = search.best(lessons, reference: reference) { $0.fields }
     let listed = sections.first { $0.topic.name == topic?.name }?.lessons ?? []
     let defining = definitions.compactMap { lesson($0.lesson) }

@@ -75,9 +75,9 @@ public struct Course {
 
   func lesson(_ id: String?) -> LessonEntry? { lessons.first { $0.id == id } }
 
-  /// Returns the menu index of the lesson to play next. The first choice is the first unfinished
-  /// lesson on the learning path `path`. The second is a lesson in progress, and the third is the
-  /// first unfinished lesson overall.
+  /// Returns the menu index of the lesson to play next. This is the first unfinished lesson on the
+  /// given learning path. Otherwise it is a lesson in progress or, if there is none, the first
+  /// unfinished lesson in the menu.
   func nextRow(on path: String? = nil) -> Int {
     func first(in sections: [Section], where isWanted: (LessonEntry) -> Bool) -> Int? {
       sections.compactMap { section in
@@ -96,15 +96,15 @@ public struct Course {
     return lessons?.first { !$0.isDone } ?? lessons?.first
   }
 
-  /// What follows a finished lesson.
+  /// What to show the learner after a lesson is finished.
   public enum Next: Equatable {
     case lesson(LessonEntry, why: String)
     /// The finished lesson was the last one on this learning path, so the path's results come next.
     case results(ReviewTopic)
   }
 
-  /// What comes after the lesson on the learning path `path`. If the lesson is not on that path,
-  /// returns what comes after it in its own topic.
+  /// Returns what follows the lesson on the learning path `path`. If the lesson is not on that
+  /// path, returns what follows it in its own topic.
   public func next(after id: String, on path: String? = nil) -> Next? {
     let listing = sections.filter { $0.lessons.contains { $0.id == id } }
     guard

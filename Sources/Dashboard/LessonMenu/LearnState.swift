@@ -14,7 +14,7 @@ public struct LearnState: Equatable, Sendable {
   public var results: [String: [Int: StatementRun.Result]] = [:]
   /// For each lesson ID, the request outcomes in the lesson's cluster before the learner acts.
   var lessonPreviews: [String: LessonPreview] = [:]
-  /// The system design claims that the user steps through by pressing Enter, in order.
+  /// The system design claims to show, in order. The user presses Enter to move to the next one.
   public var playlist: [Statement] = []
   /// The ID of the lesson to start after the user has viewed every claim in `playlist`.
   public var nextLesson: String?
@@ -28,8 +28,9 @@ public struct LearnState: Equatable, Sendable {
   public init() {}
 }
 
-/// The formatted measurements for one claim about system design. A claim is tested by comparing
-/// clusters. `first` and `last` are the measurements of the first and the last cluster.
+/// The formatted results of the experiment that tests a system design claim. The experiment
+/// compares several clusters, and `first` and `last` are the values measured in the first and last
+/// of them.
 public struct StatementValues: Equatable, Sendable {
   public var first: String
   public var last: String
@@ -45,9 +46,9 @@ extension LearnState {
     results[statement.sentence]?[side]
   }
 
-  /// Returns the measurements for a claim about system design. They come from the first and the
-  /// last of the clusters that are compared to test the claim. Returns nil if the clusters have not
-  /// been measured.
+  /// Returns the measured values for a statement, which is a claim about system design. The values
+  /// come from the first and last of the clusters that test the claim. Returns nil if those have
+  /// not been measured yet.
   func values(_ statement: Statement) -> StatementValues? {
     guard let trial = statement.trial else { return nil }
     if let first = result(statement, 0), let last = result(statement, trial.sides.count - 1) {

@@ -4,7 +4,7 @@ import Formatting
 import Scenarios
 
 extension Overlay.Kind {
-  /// The summary of a finished lesson.
+  /// The page that summarizes a finished lesson.
   public static let lessonEnd = Self("lesson-end") { _, scene, lessons in
     LessonEnd(scene, lessons())
   }
@@ -30,8 +30,7 @@ struct LessonEnd: PageDialog {
     }
   }
 
-  /// A keyboard key for the learner to try after the lesson, with a description of what to watch
-  /// for.
+  /// A key that the learner can press after the lesson, and a description of what to watch for.
   private var tryNow: (key: String, text: String)? {
     guard let text = entry?.card?.tryNow, let blank = text.firstIndex(of: " ") else { return nil }
     return (String(text[..<blank]), String(text[text.index(after: blank)...]))
@@ -147,7 +146,8 @@ struct LessonEnd: PageDialog {
       page.text(x, y, "The term to remember", .soft)
       y += 1
     }
-    // Only the text before the comma is enlarged: "Tail latency" for "Tail latency, p99".
+    // Draw only the text before the comma in large letters. For example, "Tail latency, p99"
+    // becomes "Tail latency".
     let name = String(term.prefix { $0 != "," })
     guard let columns = BigText.columns(name), x + columns < page.width else {
       page.text(x, y, term, .strong)

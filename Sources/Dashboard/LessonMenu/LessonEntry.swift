@@ -74,8 +74,8 @@ extension LessonEntry {
     ]
   }
 
-  /// Returns the lessons in topic order, without the learner's progress. If no topic lists a
-  /// lesson, the lesson is filed under the first of its review headings.
+  /// Returns the lessons in topic order, without the learner's progress. A lesson that no topic
+  /// lists goes under the first review heading that the lesson names.
   public static func all(_ scenarios: [(id: String, scenario: Scenario)]) -> [LessonEntry] {
     let listed = Catalog.review.flatMap(\.lessons).map(\.id)
     var rest = scenarios

@@ -56,9 +56,9 @@ struct StatementPage: PageDialog {
     let all = lessons.filter { $0.topic == topic?.name }
     return all.first { !$0.isDone } ?? all.first
   }
-  /// The label for the keyboard shortcut that shows an example request. The example is a stale read
-  /// or a failed request, whichever is more common in the right-hand cluster. Nil if every request
-  /// succeeded with fresh data.
+  /// The label of the shortcut that opens an example request: "a stale read" or "a failed request".
+  /// The label names whichever outcome is more common in the cluster charted on the right. Nil if
+  /// neither occurred.
   private var exampleLabel: String? {
     guard let outcomes = state.result(statement, side)?.outcomes else { return nil }
     let (stale, failed) = outcomes.reduce((0, 0)) { ($0.0 + $1.stale, $0.1 + $1.failed) }
@@ -285,8 +285,8 @@ extension StatementPage {
     }
   }
 
-  /// Draws a selector that lists each cluster in the comparison with its measured value. The
-  /// cluster shown in the right-hand chart is highlighted. Returns the next free screen row.
+  /// Draws a selector that lists the compared clusters and their measured values. It highlights the
+  /// cluster that the right-hand chart shows. Returns the next free screen row.
   func drawSideSelector(
     _ trial: Statement.Trial, _ page: inout Canvas, _ x: Int, _ y: Int, _ isLarge: Bool
   ) -> Int {
@@ -321,7 +321,8 @@ extension StatementPage {
     return y + (isLarge ? 4 : 2)
   }
 
-  /// The index of the compared cluster that is charted on the right.
+  /// The index of the cluster that the right-hand chart shows, among the clusters that the claim
+  /// compares.
   var side: Int {
     let count = statement.trial?.sides.count ?? 1
     return count < 2 ? 0 : min(count - 1, max(1, overlay.row))

@@ -11,8 +11,8 @@ struct LessonPreview: Equatable, Sendable {
   static let slices = 30
 }
 
-/// Runs the simulations whose results the learning menu and its pages show, a few milliseconds at a
-/// time.
+/// Runs simulations a few milliseconds at a time, to produce the results shown in the learning menu
+/// and its pages.
 public struct StatementTrials {
   private enum Work {
     case side(sentence: String, side: Int, StatementRun)

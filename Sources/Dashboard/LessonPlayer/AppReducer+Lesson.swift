@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import Scenarios
 
-// This extension handles a lesson's keyboard keys, which work from every panel.
+// Handles the keyboard shortcuts of a lesson. They work in every panel.
 extension AppReducer {
   /// Returns true if the lesson handled the key.
   mutating func handleInLesson(_ key: Key) -> Bool {

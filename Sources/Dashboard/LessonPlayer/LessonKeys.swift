@@ -1,9 +1,9 @@
 import ClusterSim
 import Scenarios
 
-/// The keyboard shortcuts that the footer offers during a lesson step that asks for a prediction.
-/// Only the step's own actions are offered, because other actions would lead to a result that the
-/// lesson does not explain.
+/// The keyboard shortcuts that the footer shows during a lesson step that asks for a prediction.
+/// Only the step's own actions are shown, because the lesson doesn't explain the results of other
+/// actions.
 enum LessonKeys {
   /// The keyboard shortcuts that the footer shows while the learner scales a system to handle more
   /// traffic.

@@ -40,8 +40,8 @@ extension LessonLines {
   }
 
   private func instructions(_ step: Lesson.Step) -> [Line] {
-    // Suggested improvements are measured under a steady load, so they can't address a traffic
-    // burst. If this step has bursts, offer a hint instead.
+    // If this step has traffic bursts, offer a hint instead of "what would help most?". That
+    // feature measures under a steady load, so its advice doesn't apply to bursts.
     let help = step.growth?.period == nil ? ("I", "what would help most?") : ("i", "show a hint")
     let rows = [
       [("← →", "select a box")], [("A", "add a machine"), ("D", "remove one")],

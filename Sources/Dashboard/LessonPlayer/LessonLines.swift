@@ -213,9 +213,9 @@ struct LessonLines {
     }
   }
 
-  /// Lists the keyboard shortcuts for the lesson step's actions. The first step always lists them.
-  /// A later step lists them only if it asks for a prediction. In the other steps, the learner has
-  /// to find the shortcuts.
+  /// Lists the keyboard shortcuts for the current step's actions. They are shown only in the first
+  /// step and in steps that ask for a prediction. In other steps, the learner has to find the
+  /// shortcuts.
   private func shortcuts(_ step: Lesson.Step) -> [Line] {
     guard step.predict != nil || lesson.stepIndex == 0, !step.isUnguided else { return [] }
     var shortcuts: [(String, String)] = []

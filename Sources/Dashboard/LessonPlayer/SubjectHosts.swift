@@ -8,8 +8,8 @@ import Scenarios
 enum SubjectHosts: Panel {
   static let id = PanelID.cache
 
-  /// Returns this panel if the lesson is about servers other than the database and has no web tier.
-  /// With a web tier, the system diagram shows those servers.
+  /// Returns this panel if the lesson is about servers other than the database. Returns nil if
+  /// there is a web tier, because the system diagram then shows those servers.
   static func of(_ scene: Scene) -> (any Panel.Type)? {
     isShown(scene.lesson, scene.simulation) ? self : nil
   }
@@ -47,9 +47,9 @@ enum SubjectHosts: Panel {
       canvas.put(14, y + 1, truth.glyph, truth.style)
       canvas.text(16, y + 1, truth.word, truth.style, width: 9)
     }
-    // Omit the tier's last metric, the time per request, because it matters only for a tier that
-    // client requests pass through. A narrow panel shows the metrics below the servers instead of
-    // beside them.
+    // A narrow panel shows the metrics below the servers instead of beside them. The last metric,
+    // time per request, is dropped because it matters only for tiers that client requests pass
+    // through.
     let (x, top) = canvas.width >= 70 ? (35, 1) : (10, hosts.count + 1)
     let metrics = PathText.metrics(tier.name, scene.simulation).dropLast().map { metric in
       (metric.value, String(metric.meaning.prefix { $0 != "," && $0 != ";" }))

@@ -8,7 +8,8 @@ import Scenarios
 enum SubjectPanel: Panel {
   static let id = PanelID.clients
 
-  /// Returns this panel if the current lesson is about something other than the database.
+  /// Returns this panel's type if the current lesson is about a component other than the database,
+  /// such as a queue. Otherwise returns nil.
   static func of(_ scene: Scene) -> (any Panel.Type)? {
     scene.lesson?.trace.subject == nil ? nil : self
   }

@@ -22,7 +22,7 @@ public struct UserClusterForm: Equatable, Sendable {
     }
   }
 
-  /// What is known about the user's cluster before any fault is injected.
+  /// A preview of the user's cluster, which the form computes before any fault is injected.
   struct Preview: Equatable {
     /// The number of keys on each node.
     var keys: [Int] = []
@@ -32,7 +32,8 @@ public struct UserClusterForm: Equatable, Sendable {
 
   public private(set) var cluster = UserCluster()
   private(set) var field = Field.product
-  /// The name of the selected location while the user edits it.
+  /// The text field in which the user is renaming the selected location, or nil if no name is being
+  /// edited.
   var nameInput: InputLine?
   /// Whether the next digit extends the current number instead of replacing it.
   private var isTyping = false
@@ -168,7 +169,8 @@ public struct UserClusterForm: Equatable, Sendable {
     }
   }
 
-  /// Handles a digit, which either replaces the current number or extends it.
+  /// Handles a typed digit. The first digit replaces the field's number, and later digits are
+  /// appended to it.
   mutating func type(_ digit: Int) {
     func joined(_ current: Int) -> Int { isTyping ? min(999, current * 10 + digit) : digit }
     switch field {

@@ -55,9 +55,9 @@ enum ClientsPanel: Panel {
     return panel.inset(left: panel.width >= 100 ? 24 : 21, top: top, right: 1)
   }
 
-  /// The chart's time range in seconds. Normally, the chart shows simulated traffic for the time
-  /// before the run began. Simulating that traffic would take too long for a large cluster, so the
-  /// range grows with the run instead.
+  /// Returns the chart's time range in seconds. Normally the range is fixed, and the time before
+  /// the run began is filled with simulated traffic. That would take too long for a large cluster,
+  /// so there the range grows with the run.
   private static func seconds(_ scene: Scene) -> Double {
     NodeGridView.isShown(scene)
       ? min(OutcomeChart.span, max(5, scene.now.seconds.rounded(.up))) : OutcomeChart.span
@@ -156,8 +156,8 @@ enum ClientsPanel: Panel {
     }
   }
 
-  /// The outcomes to chart for the time before the run began. A lesson has none, so its chart
-  /// starts empty.
+  /// Returns the outcomes that fill the part of the chart before the start of the run. Returns nil
+  /// in a lesson, so that the chart starts empty.
   private static func past(_ scene: Scene) -> OutcomeRecord? {
     scene.lesson == nil ? scene.counterfactuals.past.outcomes : nil
   }
@@ -186,8 +186,8 @@ enum ClientsPanel: Panel {
       end = x - 1
     }
     if end == canvas.width, end >= 60 { canvas.rightAlignedText(end, y, to, .soft) }
-    // Label the start of the chart, where no requests are served because the first leader has not
-    // been elected yet.
+    // Label the gap at the start of the chart. No requests are served there, because Raft has not
+    // yet elected its first leader.
     let words = "first election"
     if scene.settings.storage.engine == .raft, let x = column(.zero), x > 12,
       x + words.columns + 6 < end

@@ -61,10 +61,11 @@ enum CostPanel: Panel {
   /// The column at which the text after the "Why" label begins.
   private static func whyColumn(_ canvas: Canvas) -> Int { canvas.width >= 100 ? 8 : 6 }
 
-  /// Draws the latest actions, the causes of failures, two bars that compare the current and
-  /// alternative settings, and suggested keyboard shortcuts. If the panel is too short, the older
-  /// actions are dropped first, then the shortcuts, then the bars. A status message replaces the
-  /// shortcuts in the last row.
+  /// Draws the latest actions, the causes of failures, two bars and the key hints. The bars compare
+  /// the current settings with an alternative.
+  ///
+  /// If the panel is too short, older actions are dropped first, then the hints, then the bars. A
+  /// status message replaces the hints in the last row.
   private static func drawExplanation(
     _ rows: [ActionRows.Row], _ choice: ChoiceBars?, _ scene: Scene, _ canvas: inout Canvas,
     hasMessage: Bool
@@ -90,8 +91,8 @@ enum CostPanel: Panel {
     draw(keys, &canvas, min(height, y + (bars == nil ? 0 : 3)))
   }
 
-  /// Draws how the replicas converge after a fault. A line below the chart explains any remaining
-  /// failures or stale reads.
+  /// Draws a chart of the replicas converging after a fault. A line below the chart explains any
+  /// remaining failures or stale reads.
   private static func drawRecovery(
     _ rows: [ActionRows.Row], _ scene: Scene, _ canvas: inout Canvas, hasMessage: Bool
   ) {

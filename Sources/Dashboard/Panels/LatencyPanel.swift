@@ -59,8 +59,7 @@ enum LatencyPanel: Panel {
           .reduce(0, +)
         guard count > 0 else { continue }
         let share = (Double(count) / all * 1.6).squareRoot()
-        // Use only five shades of color, because finer shading would show random variation between
-        // columns.
+        // Use only five shades, because more would make random variation between columns visible.
         let shade = UInt8(3 * max(0, min(4, (4.3 * (1 - share)).rounded())))
         for y in row(group)..<row(group) + rowHeight {
           canvas.put(labelWidth + x, y, "█", Style(.text, shade: shade))

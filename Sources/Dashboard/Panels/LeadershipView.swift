@@ -17,8 +17,8 @@ enum LeadershipView {
     let leaderships = scene.simulation.leaderships.filter {
       ($0.until ?? scene.now).nanoseconds > max(0, start)
     }
-    // If there isn't room to list every node or group, keep the ones whose leadership is most
-    // recent. Groups are then sorted by number.
+    // If not all rows fit, keep the nodes or groups with the most recent leaderships. Rows for
+    // groups are then sorted by group number.
     var rows: [Int] = []
     for leadership in leaderships {
       let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group
@@ -61,8 +61,8 @@ enum LeadershipView {
     scene.simulation.host(node).location
   }
 
-  /// The longest time from a fault until a new leader took over. A group is considered only if it
-  /// had a leader before the fault.
+  /// Returns the longest failover time, measured from a fault until a new leader took over. Groups
+  /// that had no leader before the fault are ignored.
   private static func longestGap(_ leaderships: [Leadership], _ scene: Scene) -> SimDuration? {
     var longest = SimDuration.zero
     for leadership in leaderships {

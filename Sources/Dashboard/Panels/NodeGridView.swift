@@ -177,8 +177,8 @@ enum NodeGridView {
       ? NumberFormat.fixed(at.seconds, 1) + "s" : String(NumberFormat.clock(at).dropLast(2))
   }
 
-  /// Draws one chart column, which stacks each location's share of the nodes that know of the
-  /// failure. Predicted columns are dimmed.
+  /// Draws one column of the stacked chart of nodes that know of the failure, with one segment per
+  /// location. Predicted columns are dimmed.
   private static func drawColumn(
     _ shares: [Double], _ x: Int, isAhead: Bool, _ canvas: inout Canvas
   ) {
@@ -188,8 +188,8 @@ enum NodeGridView {
     let shade: UInt8 = isAhead ? 13 : 0
     for row in 0..<canvas.height {
       let low = height - 1 - Double(row)
-      // Use a lower drawing threshold in the chart's bottom row, so that the first few nodes to
-      // learn of the failure are visible.
+      // Draw even a tiny value in the chart's bottom row, so that the first few nodes to detect the
+      // failure are visible.
       let minFill = row == canvas.height - 1 ? 0.002 : 0.06
       guard let lowest = tops.firstIndex(where: { $0 > low + minFill }) else { continue }
       var (location, filled) = (lowest, min(1, tops[lowest] - low))

@@ -40,7 +40,7 @@ enum NodesPanel: Panel {
     state.selectedNode = scene.nodes[order[moved(row, move, count: order.count)]].id
   }
 
-  /// How the nodes are shown, from the most detailed form to the least.
+  /// The ways to display the nodes, from most to least detailed.
   private enum Form {
     /// Each node gets its own line. When the panel is zoomed to full screen, it also shows the
     /// reachability matrix and the load below the nodes.
@@ -182,7 +182,7 @@ enum NodesPanel: Panel {
     }
   }
 
-  /// A location's name, and the availability that its clients get.
+  /// Returns a location's heading, which shows its name and the availability that its clients see.
   private static func heading(_ scene: Scene, _ location: Int, width: Int) -> Phrase {
     let name = Phrase.bold(
       scene.short(scene.simulation.shortLocationNames[location], 12), .location(location))
@@ -214,7 +214,7 @@ enum NodesPanel: Panel {
     }
     guard outbound.blocked + inbound.blocked == 0 else {
       for y in 0..<canvas.height { centered(y, Phrase("┊", Style(.failed))) }
-      // A one-way partition shows the direction in which messages still pass.
+      // For a one-way partition, draw an arrow in the direction that messages can still travel.
       centered(
         middle, .bold(outbound.blocked == 0 ? "→" : inbound.blocked == 0 ? "←" : "✂", .failed))
       if max(outbound.blocked, inbound.blocked) < outbound.pairs {

@@ -29,8 +29,8 @@ enum QuorumPanel: Panel {
     scene.simulation.group(ofKey: scene.state.followedKey)
   }
 
-  /// The setting changes that a click requests. A click on a square changes one setting. A click on
-  /// a cell of the R x W grid changes both R and W.
+  /// Returns the setting changes for a click at `point`. Clicking a square in the N, R or W control
+  /// changes that one setting. Clicking a cell of the R x W grid changes both R and W.
   static func changes(
     at point: Point, _ size: Size, _ scene: Scene
   ) -> [(field: QuorumField, value: Int)] {
@@ -137,7 +137,7 @@ enum QuorumPanel: Panel {
 
   // MARK: What the sizes imply
 
-  /// The quorum rule and its guarantee, in one line.
+  /// Returns one line that states the quorum rule and what the rule guarantees.
   static func summary(_ scene: Scene) -> Phrase {
     let storage = scene.settings.storage
     let rule =
@@ -156,7 +156,8 @@ enum QuorumPanel: Panel {
     return (reads, writes)
   }
 
-  /// Says whether database reads see the last write, using the longest wording that fits.
+  /// Returns a phrase that says whether reads see the last write. Uses the longest wording that
+  /// fits in `width`.
   static func guarantee(_ scene: Scene, width: Int) -> Phrase {
     let storage = scene.settings.storage
     func line(_ role: Role, _ texts: String...) -> Phrase {
@@ -191,8 +192,8 @@ enum QuorumPanel: Panel {
       : line(.soft, "R+W > N: reads overlap the last write", "R+W > N: they overlap")
   }
 
-  /// Shows the smallest possible overlap between a write quorum and a read quorum. It occurs when
-  /// the two take their replicas from opposite ends of the replica list.
+  /// Shows the smallest possible overlap between a write quorum and a read quorum. In this worst
+  /// case, the write uses the first W replicas and the read uses the last R.
   private static func overlap(_ scene: Scene) -> [Phrase] {
     let n = scene.settings.storage.n
     guard let (reads, writes) = quorumSizes(scene.settings.storage), max(reads, writes) <= n, n <= 7
@@ -245,8 +246,8 @@ enum QuorumPanel: Panel {
         }
       let who = Phrase.bold(name.leftAligned(widest), .location(location))
       let count = Phrase("\(reached)/\(scene.replicas.count) ") + verdict
-      // Use the same wording for all locations. Choose a wording that leaves room for the longest
-      // quorum status.
+      // Choose the wording from the available width, not from this location's status, so that all
+      // locations match. The width reserves room for the longest status.
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
       let spare = width - widest - 17
       if spare >= label.columns + 8 { return prefix + who + .soft(" reaches ") + count }

@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The full-screen quorum panel: the controls, the measured outcome of each combination of R and W
-/// and, with enough room, the replicas of the hottest keys.
+/// The full-screen quorum panel. It shows the controls and the measured outcome of each combination
+/// of R and W. If there is room, it also lists the replicas of the hottest keys.
 struct QuorumZoom {
   private let scene: Scene
   let controlsArea: Rect
@@ -106,9 +106,8 @@ struct QuorumZoom {
     )
   }
 
-  /// A warning that the best-looking combination of R and W serves reads but fails most writes. The
-  /// best-looking combination is the one with the most fresh responses. The phrase is empty if no
-  /// warning is needed.
+  /// A warning for when the R and W with the most fresh responses only look best because reads
+  /// succeed, while most writes fail. In every other case the phrase is empty.
   private var readOnlyWarning: Phrase {
     guard
       let best = scene.quorumSweep.max(by: {

@@ -8,8 +8,8 @@ enum RecoveryView {
   static func draw(_ scene: Scene, _ rows: [ActionRows.Row], _ canvas: inout Canvas) {
     guard let heal = rows.first else { return }
     heal.draw(&canvas, 1)
-    // Reserve the panel's last row for suggested keyboard shortcuts. Leave another row free below
-    // the chart for the fault's cost to clients.
+    // Reserve the panel's last row for key hints. Also leave a row below the chart to show how the
+    // fault affected clients.
     let last = canvas.height - 1
     let height = last >= 7 ? 2 : 1
     let x = canvas.phrase(1, 1 + height, .soft("divergent keys")) + 2

@@ -11,8 +11,8 @@ struct PromptChoice: Equatable {
 
 // This extension handles the input line at the bottom of the screen.
 extension AppReducer {
-  /// The prompt's own commands that take an argument. Any other command is either an action on the
-  /// cluster or the equivalent of a keyboard shortcut.
+  /// The commands that the prompt handles itself and that take an argument. All other commands are
+  /// cluster actions or stand for keyboard shortcuts.
   private static let words: [(word: String, meaning: String)] = [
     ("speed", "simulation speed, 0.1 to 100 times real time"),
     ("follow", "show a key's replicas on the ring"),
@@ -111,8 +111,7 @@ extension AppReducer {
       let choices = Self.choices(line.input.text, simulation, context.lessons)
       if choices.indices.contains(choice) { line.input = InputLine(choices[choice].line + " ") }
       line.choice = nil
-      // Keep the input line open if the text is still not a whole command after the completion is
-      // applied.
+      // Keep the prompt open if the command is still incomplete after autocompletion.
       if !isCompleteCommand(line.input.text.trimmed) {
         state.line = line
         return

@@ -33,7 +33,8 @@ extension AppReducer {
       return
     }
     inject(.remove(host: simulation.host(machine).name))
-    // Select a machine that stays, so that pressing the key again removes another one.
+    // Move the selection to a machine that is not leaving, so that pressing the key again removes
+    // that one.
     let staying = outline.machines.last {
       $0.id != machine && $0.phase != .draining && .tier($0.tier) == selection.box
         && !$0.isBroker

@@ -174,7 +174,7 @@ public struct AppReducer {
 
 }
 
-// These methods control the speed and position of virtual time.
+// These methods control how fast simulated time runs, and move it forward or back.
 extension AppReducer {
   /// The speeds that + and - step through. They double from 0.125 to 64, with the minimum (0.1) and
   /// the maximum (100) at either end.

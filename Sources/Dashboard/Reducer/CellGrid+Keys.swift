@@ -1,7 +1,7 @@
 import CellUI
 
-// This extension finds the keyboard shortcut drawn at a point. Shortcuts are clickable wherever
-// they appear: in the footer, titles, sentences and dialogs.
+// Finds the keyboard shortcut that the user clicked. Shortcuts are clickable wherever they appear:
+// in the footer, titles, sentences and dialogs.
 extension CellGrid {
   /// Returns the keyboard shortcut whose name or label is drawn at `point`, or nil if there is
   /// none.
@@ -18,7 +18,7 @@ extension CellGrid {
       x -= 1
     }
     guard self[x, point.y].code != 32 else { return nil }
-    // If several keyboard shortcuts share one label, use the shortcut under the mouse pointer.
+    // A label may list several keyboard shortcuts. Pick the one under the mouse pointer.
     var (first, last) = (x, x)
     while first > 0, isKey(first - 1, point.y), self[first - 1, point.y].code != 32 { first -= 1 }
     while last + 1 < width, isKey(last + 1, point.y), self[last + 1, point.y].code != 32 {

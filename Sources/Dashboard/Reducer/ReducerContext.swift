@@ -1,7 +1,7 @@
 import CellUI
 import Scenarios
 
-/// What the reducer must know besides the state and the simulation.
+/// The reducer's inputs other than the app state and the simulation.
 public struct ReducerContext {
   /// The size of the screen, which is needed to find what the user clicked.
   public var size: Size

@@ -13,7 +13,8 @@ struct Dial {
     min(Double(size.height - 2) * 2, Double(size.width - 2 * columns) / Self.stretch)
   }
 
-  /// The position of a point in fractional columns and rows.
+  /// Converts polar coordinates to a fractional column and row. `turns` is the angle as a fraction
+  /// of a full circle.
   func location(_ turns: Double, _ radius: Double) -> (x: Double, y: Double) {
     let angle = turns * 2 * .pi
     return (
@@ -48,7 +49,7 @@ struct Dial {
     var weight = 1
   }
 
-  /// The bit of each dot in a braille character, row by row.
+  /// The bit that represents each dot of a braille character. The dots are listed row by row.
   private static let bits: [UInt32] = [1, 8, 2, 16, 4, 32, 64, 128]
 
   /// Draws the braille dots that lie between two radii, and returns the cells that were drawn.
@@ -100,8 +101,8 @@ struct Dial {
     guard long > 0 else { return 0 }
     let ratio = short / long
     let square = ratio * ratio
-    // This arctangent approximation (Abramowitz and Stegun, 4.4.49) is accurate to 1e-5, which is
-    // far finer than a dot.
+    // This arctangent approximation (Abramowitz and Stegun, 4.4.49) is accurate to 1e-5, so its
+    // error is far smaller than one braille dot.
     let angle =
       ratio
       * (0.999866 + square

@@ -7,8 +7,8 @@ import ClusterSim
 /// an evenly spaced sample.
 struct KeyGrid {
   private let marks: RingMarks
-  /// The number of characters needed to tell the owners' names apart, or 0 if more than two are
-  /// needed.
+  /// How many trailing characters of a node's name each tile shows. It is the fewest that tell the
+  /// nodes apart, or 0 if two are not enough.
   private let letters: Int
   private let columns: Int
   private let count: Int

@@ -15,8 +15,8 @@ struct RingCaption {
     (self.lines, self.sentences) = (lines, sentences)
   }
 
-  /// Whether the ring diagram currently shows which keys the clients on each side of a network
-  /// partition can use.
+  /// Whether the ring diagram is in its partition view, which shows the keys available to each side
+  /// of a network partition.
   static func showsSides(_ scene: Scene) -> Bool {
     guard scene.situation.isPartitioned else { return false }
     return scene.state.previewTokens == nil

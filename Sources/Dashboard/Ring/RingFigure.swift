@@ -14,11 +14,11 @@ struct RingFigure {
   /// The outer and inner radii of the ring's arcs, in braille dots.
   private let outer: Double
   private let inner: Double
-  /// Whether the ring's arcs are too short to tell apart. If so, highlights are drawn on a rim
-  /// outside the ring.
+  /// Whether the ring's arcs are too short to tell apart. If so, highlights are drawn just outside
+  /// the ring.
   private let isDense: Bool
-  /// The locations that each get a concentric ring inside the main circle during a partition,
-  /// outermost first.
+  /// The indexes of the locations that are drawn as concentric rings inside the main circle,
+  /// outermost first. These rings appear only during a partition.
   let bands: [Int]
 
   /// Returns nil if the circle doesn't fit.
@@ -98,9 +98,9 @@ struct RingFigure {
     let start = keyPosition ?? 0
     let walked = walk.last.map { Self.distance(from: start, to: $0.position) } ?? -1
     let arcMarks = model.arcs.map(marks.mark)
-    // The ring's outer rim is drawn as ticks, and each tick normally shows the arc at its midpoint.
-    // If only a few arcs are highlighted, they might all fall between midpoints and be invisible.
-    // So each highlighted arc also takes over the tick in which it ends.
+    // The ring's outer rim is drawn as tick marks. Each tick normally takes the style of the arc
+    // under its midpoint, so a short arc can be missed. If only a few arcs are highlighted, keep
+    // them visible by giving each one the tick in which it ends.
     let tickCount = (outer * 3).rounded()
     var ticks = (0..<Int(tickCount)).map {
       arcMarks[model.index(at: (Double($0) + 0.5) / tickCount)]
@@ -173,7 +173,8 @@ struct RingFigure {
       case .stale: .staleArea
       case .unavailable: .failedArea
       }
-    // On a terminal without color, this character is replaced by the fill pattern for its color.
+    // A terminal without color draws a fill pattern in place of `█`. The pattern stands in for the
+    // color.
     return Dial.Ink(style: Style(role, shade: 15), ascii: "█")
   }
 

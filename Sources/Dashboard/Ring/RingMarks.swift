@@ -10,7 +10,8 @@ struct RingMarks {
   /// The nodes that are killed or frozen.
   let down: NodeSet
   let selected: NodeID?
-  /// Whether shards have leaders. They don't if every replica accepts writes.
+  /// Whether each shard has a leader. False for multi-primary replication, in which every replica
+  /// accepts writes.
   let hasLeaders: Bool
   /// The shard that is being moved to another group.
   let shardMove: ShardMoveView?

@@ -7,21 +7,23 @@ struct RingModel {
   struct Arc {
     let end: Double
     let share: Double
-    /// The first replica or, with shards, the leader. Nil for a shard without a single leader.
+    /// The node that holds the first replica of this arc's keys. For a shard, it is the leader, or
+    /// nil unless there is exactly one leader.
     let owner: NodeID?
     /// The arc's owner before the rebalance, or nil if its owner doesn't change.
     var previousOwner: NodeID?
-    /// The index of the key range in `target` that contains this arc.
+    /// The index of the key range that contains this arc after the rebalance. It is an index into
+    /// the ranges of `target`.
     let range: Int
   }
 
-  /// The assignment of keys to nodes that currently serves requests.
+  /// The key-to-node assignment that requests currently use.
   let current: KeySpace
   /// The assignment of keys to nodes once the rebalance has finished. It equals `current` if no
   /// data is being transferred.
   let target: KeySpace
-  /// The arcs of the ring diagram. They are the key ranges that will apply after the rebalance
-  /// (`target`). Each range is split wherever a range boundary lay before the rebalance.
+  /// The arcs of the ring diagram. They are the key ranges after the rebalance (`target`), further
+  /// split at each range boundary from before the rebalance.
   let arcs: [Arc]
   /// Each node's share of the key space after the rebalance.
   private(set) var shares: [NodeID: Double] = [:]
@@ -111,9 +113,9 @@ struct RingModel {
     let rank: Int?
   }
 
-  /// The tokens that are visited on a clockwise walk from a key's position, until all of the key's
-  /// replicas are found. The walk skips nodes that were already chosen, and nodes in a failure
-  /// domain that has enough replicas.
+  /// Walks the ring clockwise from a key's position until all its replicas are found, and returns
+  /// the tokens visited. A token yields no replica if its node was already chosen or its failure
+  /// domain has enough replicas.
   func walk(from position: Double) -> [Stop] {
     guard current.form == .ring else { return [] }
     let first = current.index(at: position)
@@ -129,8 +131,8 @@ struct RingModel {
     return stops
   }
 
-  /// Two shares of the key space: the share with at least one replica on these nodes, and the share
-  /// with all replicas on these nodes.
+  /// Returns the share of the key space that has at least one replica on `nodes` (`some`), and the
+  /// share that has every replica on `nodes` (`all`).
   func shares(replicatedOn nodes: NodeSet) -> (some: Double, all: Double) {
     current.ranges.reduce(into: (0, 0)) { sum, range in
       let count = range.replicas.count(where: nodes.contains)

@@ -118,8 +118,7 @@ enum RingPanel: Panel {
   private static func drawMiddle(
     _ caption: RingCaption, _ key: [Phrase], width: Int, _ canvas: inout Canvas
   ) {
-    // The caption is a rectangle of text inside the circle, so its first and last rows have the
-    // least room.
+    // Limit the caption's height, because the circle narrows toward its top and bottom.
     let rows = max(4, width / 3)
     var lines = Array(caption.lines.prefix(rows))
     if let progress = caption.progress {

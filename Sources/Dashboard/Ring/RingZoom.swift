@@ -2,9 +2,9 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The details beside a large hash ring: each node's share of the keys, any data transfer in
-/// progress, a close-up of how one key finds its replicas, and the load balance with other token
-/// counts.
+/// The details shown beside the enlarged hash ring. They cover each node's share of the keys, any
+/// data transfer in progress, and how one key finds its replicas. They also show how evenly other
+/// token counts would spread the load.
 struct RingZoom {
   private enum Section: CaseIterable { case ownership, streaming, closeUp, tokens }
 
@@ -112,7 +112,8 @@ struct RingZoom {
     }
   }
 
-  /// Describes the share of keys that a node gave up and took over in the rebalance.
+  /// Describes the share of keys that a node gave up in the rebalance, and the share that it took
+  /// over.
   private func handover(_ node: NodeID) -> Phrase {
     let (given, taken) = (marks.model.given[node], marks.model.taken[node])
     let (gave, took) = (NumberFormat.percent(given), NumberFormat.percent(taken))

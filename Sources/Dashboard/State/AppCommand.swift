@@ -15,10 +15,10 @@ public enum AppCommand: Equatable, Sendable {
   case seekLive
   /// Rewind to just before this action.
   case revert(UndoRecord)
-  /// Switch to the run's other branch. That branch was left behind when the user rewound the run
-  /// and then took an action.
+  /// Switch to the run's other fork. That fork was saved when the user rewound the run and then
+  /// took an action.
   case switchFork
-  /// Store summaries of the run's two branches in `AppState.forks`, and then show the comparison.
+  /// Store summaries of the run's two forks in `AppState.forks`, and then show the comparison.
   case compareForks
   /// Simulate the cluster for the given duration twice, with and without the action. Then show the
   /// two runs side by side.
@@ -47,7 +47,8 @@ public enum AppCommand: Equatable, Sendable {
   case openWith([String])
   /// Open a new cluster with this configuration.
   case openCluster(ClusterConfiguration, name: String)
-  /// Open a new cluster, run it for this long, and show the latest failed or stale request.
+  /// Open a new cluster, run it for the duration `after`, and show the latest failed or stale
+  /// request.
   case openIncident(ClusterConfiguration, name: String, after: SimDuration)
   /// Show the five questions about the user's own cluster.
   case showMyClusterForm
@@ -56,8 +57,8 @@ public enum AppCommand: Equatable, Sendable {
   /// Save the user's cluster as a scenario file, and report the file path through
   /// `AppState.message`.
   case saveMyCluster
-  /// Open the user's own cluster at a point ten seconds before the given fault. If the fault is
-  /// nil, open the cluster at the start of the run.
+  /// Open the user's own cluster ten seconds before the given fault occurs. If the fault is nil,
+  /// open it at the start of the run.
   case openOwn(Action?)
   /// Return to the previous cluster, in the state in which it was left.
   case returnToCluster
@@ -77,7 +78,8 @@ public enum LessonCommand: Equatable, Sendable {
   /// Start the lesson and run its scenario from the beginning.
   case start(id: String)
   case predict(PredictionAnswer)
-  /// Run the cluster of a design exercise with these values for its components.
+  /// Build and run a cluster from the learner's choices in a design exercise, with one value per
+  /// design decision.
   case build([String])
   /// Continue to the next step or, after the last step, to the next lesson.
   case next

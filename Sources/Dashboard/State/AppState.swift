@@ -14,15 +14,15 @@ public struct AppState: Equatable, Sendable {
   public var observer: NodeID?
   /// The database key whose replicas the dashboard shows.
   public var followedKey = "user:1"
-  /// The index of the selected location. It determines which cache server is selected and which
-  /// clients the details dialog describes.
+  /// The index of the selected location. The dashboard selects a cache server from this location,
+  /// and the details dialog describes its clients.
   public var location = 0
   /// The index of the cache server that is selected in the cache panel.
   public var cacheServer = 0
   public var diagram = DiagramSelection()
   public var quorumField = QuorumField.r
-  /// A number of tokens per node to preview in the zoomed ring, instead of the cluster's actual
-  /// number.
+  /// The number of tokens per node that the zoomed ring previews, or nil to show the cluster's
+  /// actual number.
   var previewTokens: Int?
   /// The filter text for the gossip panel. A node is listed only if its name contains this text.
   public var nodeFilter = ""
@@ -44,8 +44,8 @@ public struct AppState: Equatable, Sendable {
   /// Whether the run has another timeline (fork) that the user can switch to. The main loop sets
   /// this.
   public var hasOtherFork = false
-  /// Whether a fork is being simulated that favors availability instead of consistency, or vice
-  /// versa. The main loop sets this.
+  /// Whether a fork with the opposite CAP trade-off is running. For example, if this run favors
+  /// consistency, the fork favors availability. The main loop sets this.
   public var hasAlternativeFork = false
   /// Summaries of the run's two timelines (forks). The main loop sets them on `.compareForks`.
   public var forks: [ForkSummary] = []
@@ -64,7 +64,8 @@ public struct AppState: Equatable, Sendable {
   public var history: [String] = []
   public static let historyLimit = 100
 
-  /// The user's own scenarios; set by the main loop on `.listClusters`.
+  /// The user's own scenarios. The main loop loads them when it handles the `.listClusters`
+  /// command.
   public var ownClusters: [ClusterEntry] = []
   /// The measured client outcomes for each storage engine. The main loop sets them while the list
   /// of engines is open.
@@ -80,14 +81,14 @@ public struct AppState: Equatable, Sendable {
   /// sets this.
   public var previousCluster: String?
 
-  /// The keyboard keys that triggered the latest actions, up to `undoLimit` of them. An action has
-  /// no entry if it was typed at the prompt, scheduled, or chosen in a dialog.
+  /// The keyboard shortcuts that triggered the latest actions, at most `undoLimit`. Actions that
+  /// were scheduled, typed at the prompt or chosen in a dialog have no entry.
   var pressed: [PressedKey] = []
 
   /// The state of the learning menu and its pages, including the results of their experiments.
   public var learn = LearnState()
 
-  /// The actions that `u` can undo, latest last, at most `undoLimit`.
+  /// The actions that the `u` key can undo, oldest first. At most `undoLimit` are kept.
   public var undo: [UndoRecord] = []
   public static let undoLimit = 64
 

@@ -31,7 +31,7 @@ public struct Overlay: Equatable, Sendable {
     let name: String
     /// What a details dialog is about.
     private(set) var detail: Detail?
-    /// The index or denormalization that was added to the tables in the queries dialog.
+    /// The index or denormalization that the user chose to try in the queries dialog.
     private(set) var additions: QueryAdditions?
     /// The claim about system design that the dialog demonstrates, if any.
     var statement: Statement?
@@ -88,7 +88,7 @@ public enum Detail: Equatable, Sendable {
   case violation(Int)
   /// The details of one formula's prediction, identified by its name.
   case prediction(String)
-  /// An operation, identified by its trace number.
+  /// The explanation of one operation's outcome. The value is the operation's trace number.
   case why(UInt64)
 }
 

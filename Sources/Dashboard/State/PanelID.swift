@@ -1,4 +1,5 @@
-/// The name of a panel. Add a constant here only if `Layout` places the panel.
+/// Identifies a dashboard panel. Add a constant here only for a panel that `Layout` positions on
+/// the screen.
 public struct PanelID: Hashable, Sendable {
   let name: String
 

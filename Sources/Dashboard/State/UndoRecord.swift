@@ -74,7 +74,7 @@ public struct UndoRecord: Equatable, Sendable {
     }
   }
 
-  /// The fault that the action started, if it is still active.
+  /// Returns the fault that this record's action started, or nil if no such fault is active.
   private func fault(in simulation: Simulation) -> FaultTimeline? {
     simulation.faults.last { $0.isActive && $0.action == action && $0.at >= at }
   }

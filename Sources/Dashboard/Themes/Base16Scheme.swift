@@ -4,9 +4,9 @@ import FileFormats
 import Formatting
 import Scenarios
 
-/// A base16 or base24 scheme. The colors `base00` to `base0F` are under `palette`, or at the top
-/// level in older files. Our own `clustertop` section assigns colors to roles. All other fields are
-/// for other programs.
+/// A base16 or base24 color scheme file. The colors `base00` to `base0F` are under `palette`, or at
+/// the top level in older files. An extra `clustertop` section assigns colors to roles. All other
+/// fields are meant for other programs.
 struct Base16Scheme {
   private struct Value {
     var text: String
@@ -22,8 +22,8 @@ struct Base16Scheme {
   init(_ bytes: [UInt8]) throws {
     let root: YAMLNode
     do { root = try YAMLParser.parse(bytes, file: "theme", isForeign: true) } catch {
-      // The file may be a terminal theme, such as one for kitty or Alacritty. Those are not YAML,
-      // so give a more helpful error.
+      // The file isn't valid YAML, and may be a theme for a terminal such as kitty or Alacritty. In
+      // that case, report the expected format instead of a YAML syntax error.
       if error.message.hasPrefix("broken"),
         !String(decoding: bytes, as: UTF8.self).contains("base0")
       {
@@ -99,7 +99,8 @@ struct Base16Scheme {
 
   private static func role(_ name: String) -> Role? { Role(name: name) ?? aliases[name] }
 
-  /// Parses `base00` to `base17` as 0 to 23, ignoring case.
+  /// Parses a color name from `base00` to `base17` into its index, 0 to 23. The digits are
+  /// hexadecimal, and case is ignored.
   private static func slot(_ name: String) -> Int? {
     guard name.utf8.count == 6, name.lowercased().hasPrefix("base"),
       let slot = UInt32(name.dropFirst(4), radix: 16), slot < 24

@@ -33,8 +33,7 @@ extension Theme {
     return text
   }
 
-  /// For each base16 palette entry, from base00 to base0F, one part of the UI that takes its color
-  /// from that entry.
+  /// Maps each base16 palette entry, base00 to base0F, to one UI role that uses its color.
   private static let slotRoles: [Role] = [
     .page, .bar, .chip, .rule, .soft, .text, .text, .strong,
     .failed, .stale, .stale, .fresh, .location1, .location1, .location2, .location3,

@@ -6,7 +6,7 @@ import Scenarios
 public struct ThemeError: Error, Equatable, CustomStringConvertible {
   public var line: Int
   public var column: Int
-  /// What was found, and what is expected.
+  /// The error text, which says what the parser found and what it expected.
   public var message: String
 
   init(_ position: TextPosition, _ message: String) {

@@ -10,8 +10,8 @@ public enum DataModels {
   }
 
   public struct Answer: Equatable, Sendable {
-    /// The query's result, which is the sorted IDs of the posts or users found. For an average, it
-    /// is a single value in hundredths.
+    /// The query's result: the sorted IDs of the matching posts or users. If the query computes an
+    /// average, the only element is that average times 100.
     public let found: [Int]
     public let cost: Cost
   }
@@ -23,12 +23,12 @@ public enum DataModels {
     /// The number of sequential network round trips.
     public var roundTrips = 0
     public var bytes = 0
-    /// Whether every byte read is sent to the client, because the database cannot filter the
-    /// records.
+    /// Whether the database sends everything that it reads to the client. This happens when the
+    /// database can't filter the records itself.
     public var sendsAll = false
 
-    /// The estimated latency: 100µs per lookup, 10µs per 4 kB and 0.5ms per round trip, plus the
-    /// transfer time at 1 Gbit/s if everything is sent.
+    /// The estimated latency: 100µs per lookup, 10µs per 4 kB read and 0.5ms per round trip. If
+    /// `sendsAll` is set, it adds the time to transfer all the bytes at 1 Gbit/s.
     public var milliseconds: Double {
       Double(reads) * 0.1 + Double(bytes / 4096) * 0.01 + Double(roundTrips) * 0.5
         + (sendsAll ? Double(bytes) * 8e-6 : 0)
@@ -68,7 +68,8 @@ extension DataModels {
     for _ in 0..<steps {
       followed += frontier * friends
       var new = 0
-      // Each user is visited only once, so their friends can be generated on the fly.
+      // Generate each user's friends on the fly. They needn't be stored, because each user is
+      // visited only once.
       for _ in 0..<frontier * friends {
         let friend = random.next(users)
         if !isFound[friend] { new += 1 }
@@ -92,7 +93,7 @@ public protocol DataModel: Sendable {
   func posts(with tag: Int, _ cost: inout DataModels.Cost) -> [Int]
   /// The user's friends of friends, excluding duplicates and the user.
   func friendsOfFriends(of user: Int, _ cost: inout DataModels.Cost) -> [Int]
-  /// The mean number of likes per post, in hundredths.
+  /// Returns the mean number of likes per post, multiplied by 100.
   func averageLikes(_ cost: inout DataModels.Cost) -> Int
 }
 
@@ -126,7 +127,7 @@ public struct SocialDataset: Sendable {
   }
 }
 
-/// A record that knows its size in bytes.
+/// A record that reports its size in bytes.
 protocol Sized: Sendable { var bytes: Int { get } }
 
 extension Int: Sized { var bytes: Int { 8 } }

@@ -54,8 +54,8 @@ extension Bench {
     return Outcome(operations: operations!, stateHash: hash.hex)
   }
 
-  /// Checks that the dashboard, the report and `check` agree on the same history. The benchmark's
-  /// size is the number of seeds.
+  /// Checks that the dashboard, the report and `check` reach the same verdict on a history. The
+  /// benchmark's size is the number of seeds to try.
   static let verdict = Bench(
     name: "verdict", sizes: [100], range: 1...1_000_000, operations: nil
   ) { size, _, seed throws(Failure) in
@@ -130,9 +130,9 @@ extension Bench {
       for seed in seed..<seed + UInt64(size) {
         var swarm = ShardSwarm(seed: seed, engine: engine)
         swarm.movesShards = operations == nil
-        // Consecutive seeds alternate between keeping and discarding concurrent versions
-        // (siblings). Give each pair of seeds the same extra fault, so that the fault is tested in
-        // both modes.
+        // Even and odd seeds differ in whether they keep concurrent versions (siblings). Give two
+        // consecutive seeds the same extra fault, so that each fault is tested with and without
+        // siblings.
         let harms = ShardSwarm.ExtraFault.allCases
         if isHarmed { swarm.harm = harms[Int(seed / 2) % harms.count] }
         let run = swarm.play()

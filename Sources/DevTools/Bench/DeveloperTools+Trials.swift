@@ -2,7 +2,8 @@ import CLI
 import ClusterSim
 
 extension DeveloperTools {
-  /// `clustertop swarm`, and the benchmarks that check the simulation.
+  /// The tools that test the simulation: `clustertop swarm` and the benchmarks that check
+  /// correctness.
   package static let trials = DeveloperTools(
     swarm: { seed in
       var swarm = Swarm(seed: seed)

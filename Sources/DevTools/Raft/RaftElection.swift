@@ -9,14 +9,15 @@ public struct RaftElection {
     public var alive = 4
     public var shortest = SimDuration.milliseconds(150)
     public var longest = SimDuration.milliseconds(300)
-    /// The one-way latency, drawn for each message.
+    /// The distribution from which each message's one-way latency is sampled.
     public var latency = Distribution.constant(.milliseconds(5))
     /// The time to write the term and vote to disk. A candidate does this before requesting votes,
     /// and a voter does it before replying.
     public var disk = Distribution.constant(.zero)
-    /// Whether the election follows a leader's crash. If true, the leader sends a last round of
-    /// heartbeats, which arrive after the usual latency, and dies at a random moment before the
-    /// next round. If false, there has been no leader yet, and all election timers start at once.
+    /// Whether the election follows a leader's crash. If true, the leader sends one last round of
+    /// heartbeats and dies at a random moment before the next round. Those heartbeats arrive after
+    /// the usual latency. If false, there has never been a leader, and all election timers start at
+    /// once.
     public var afterCrash = false
     /// Whether each server has a longer log than the previous one, so that some servers can't be
     /// elected.
@@ -25,8 +26,8 @@ public struct RaftElection {
     public init() {}
   }
   public struct Outcome: Sendable {
-    /// The time from the crash or the start until a majority has voted; nil if that took longer
-    /// than the limit.
+    /// The time until a candidate won a majority of the votes, measured from the leader's crash or
+    /// from startup. Nil if the election exceeded the time limit.
     public var milliseconds: Double?
     /// The number of Raft terms that began during the election.
     public var terms = 0

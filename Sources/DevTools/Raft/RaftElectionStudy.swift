@@ -35,10 +35,10 @@ public struct RaftElectionStudy {
 
   public func checks() -> [Check] { splits() + means() + wideArea() + afterCrash() }
 
-  /// Returns the probability of a split vote, written `Pr(D_{c,s} <= l)`. The vote is split if,
-  /// among the `s` running servers, the c-th election timeout fires within one message latency of
-  /// the first. No candidate then gets a majority. The latency is given as a fraction of the range
-  /// of election timeouts.
+  /// Returns the probability of a split vote, `Pr(D_{c,s} <= l)`, when `s` of the `n` servers are
+  /// running. The vote splits if c = s - n / 2 + 1 servers time out within one message latency of
+  /// each other, starting with the first timeout. No candidate can then get a majority. The latency
+  /// `l` is a fraction of the election timeout range.
   public static func splitShare(servers n: Int, alive s: Int, latency l: Double) -> Double {
     let c = s - n / 2 + 1
     var sum = 0.0
@@ -58,8 +58,8 @@ public struct RaftElectionStudy {
     return first / (1 - splitShare(servers: n, alive: s, latency: l)) + l
   }
 
-  /// Returns the conditions for an election with timeouts of 1s to 2s and a constant latency, in
-  /// which all timers start at once.
+  /// Returns the conditions for a simple election: timeouts of 1s to 2s, constant latency, and all
+  /// timers starting at once.
   private static func plain(_ servers: Int, _ alive: Int, _ latency: Double)
     -> RaftElection.Conditions
   {
@@ -164,7 +164,7 @@ public struct RaftElectionStudy {
   private struct Sample {
     let values: [Double]
     let mean: Double
-    /// Standard error of the mean.
+    /// The standard error of the mean.
     let error: Double
 
     init(_ values: [Double]) {

@@ -1,12 +1,11 @@
 @testable import ClusterSim
 
-/// Checks Raft's safety properties from the outside after every step (Ongaro's dissertation, figure
-/// 3.2). They are Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State
-/// Machine Safety. It also checks that a read sees everything that was committed when the read was
-/// requested.
+/// Checks Raft's safety properties after every step: Election Safety, Leader Append-Only, Log
+/// Matching, Leader Completeness and State Machine Safety (Ongaro's dissertation, figure 3.2). It
+/// also checks that a read sees everything that was committed before the read was requested.
 ///
-/// The checker keeps a hash chain for each log. One comparison therefore covers a whole prefix of a
-/// log, and the cost of checking a step depends only on the entries that the step changed.
+/// The checker keeps a hash chain for each log, so one comparison covers a whole log prefix. The
+/// cost of checking a step therefore depends only on the entries that the step changed.
 struct RaftInvariants {
   struct Before {
     var role: RaftNode.Role

@@ -45,7 +45,8 @@ public struct RaftTrial {
   private var readsAnswered = 0
   private let bug: RaftBug?
   private let changesVoters: Bool
-  /// The number of committed changes to the set of voters, as seen by the leaders that made them.
+  /// The number of voter changes that the leaders saw commit. Each change is counted by the leader
+  /// that proposed it.
   private(set) var changes = 0
 
   /// Runs trials until `steps` steps have been taken or a safety property is violated.
@@ -88,8 +89,8 @@ public struct RaftTrial {
     options.snapshotAfter = stream.chance(1, 2) ? 8 : 1024
     options.batch = 1 + stream.below(8)
     for server in 0..<servers {
-      // A server beyond the initial voters runs from the start, but can't vote until it is added to
-      // the group.
+      // Servers that aren't initial voters also run from the start. They can't vote until they are
+      // added to the group.
       let all = server < voters ? UInt32(1) << UInt32(voters) - 1 : 0
       var node = RaftNode(
         me: UInt8(server), disk: RaftDisk(baseVoters: all), options: options, now: 0,
@@ -135,7 +136,8 @@ public struct RaftTrial {
     if stream.chance(1, message.kind == .vote ? 6 : 300) { restart(to) }
   }
 
-  /// Fires a server's timer, possibly late. The clock may first advance to the timer's deadline.
+  /// Runs the timers of a random server, possibly late. One time in three, it first advances the
+  /// clock toward that server's deadline.
   private mutating func timer() {
     let server = stream.below(nodes.count)
     guard !isDown(server) else { return }

@@ -51,7 +51,8 @@ final class Console {
   private func readOutput() {
     var bytes: [UInt8] = []
     guard (try? terminal.controller.append(to: &bytes)) == true else { return }
-    // An escape sequence may be split between two reads.
+    // Include the end of the previous read, because an escape sequence may be split between two
+    // reads.
     noteModes(tail.suffix(16) + bytes)
     tail = Array((tail + bytes).suffix(1 << 20))
   }
@@ -69,8 +70,8 @@ final class Console {
     }
   }
 
-  /// Whether the program responds to a redraw request by redrawing the whole screen within two
-  /// seconds of CPU time.
+  /// Asks the program to redraw, and returns whether it redraws the whole screen within two seconds
+  /// of CPU time.
   func responds() -> Bool {
     listen(milliseconds: 0)
     tail = []
@@ -110,7 +111,8 @@ final class Console {
     let isClean =
       switch termination {
       case .exit(let code): [0, 130, 131].contains(code) || (wasRunning && code == 128 + signal)
-      // Pressing ^C or ^\ twice in a row kills the program immediately.
+      // Death by SIGINT or SIGQUIT is not a crash, because pressing ^C or ^\ twice in a row kills
+      // the program immediately.
       case .signal(let number): [SIGINT, SIGQUIT].contains(number)
       }
     guard isClean else { return "crashed: " + (crash ?? "\(termination)") }
@@ -119,7 +121,7 @@ final class Console {
     return modes[25] == false ? "left the cursor hidden" : nil
   }
 
-  /// Swift's error message after a crash.
+  /// The Swift runtime's "Fatal error" line in the program's output, or nil if there is none.
   private var crash: String? {
     String(decoding: tail, as: UTF8.self).split(whereSeparator: \.isNewline)
       .first { $0.contains("atal error") }.map(String.init)

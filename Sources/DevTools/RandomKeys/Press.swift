@@ -12,7 +12,8 @@ enum Press: Equatable {
 }
 
 extension Press: CustomStringConvertible {
-  /// The input in the syntax of `clustertop picture --keys`, if that syntax can express it.
+  /// The input as it would be written for `clustertop picture --keys`. Input that this option can't
+  /// express is described in another notation.
   var description: String {
     switch self {
     case .key(.paste(let text)): "Paste\(text.debugDescription)"
@@ -24,8 +25,8 @@ extension Press: CustomStringConvertible {
   }
 }
 
-/// Uses one seed to generate random input and to choose the scenario that receives it. The input
-/// does not depend on how the program reacts, so any part of the input can be replayed on its own.
+/// A monkey tester. From one seed, it picks a scenario and generates random input for it. The input
+/// does not depend on how the program reacts, so any part of it can be replayed on its own.
 struct Monkey {
   let scenario: String
   /// Setting overrides in the syntax of `--set`.

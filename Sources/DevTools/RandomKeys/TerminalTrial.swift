@@ -14,7 +14,8 @@ enum TerminalTrial {
     guard console.responds() else { return "does not open" }
     for (count, index) in (pressIndices ?? Array(monkey.presses.indices)).enumerated() {
       if !console.isRunning {
-        // The random input has ended the program, by clicking Quit or pressing ^C or ^\.
+        // The random input clicked Quit or pressed ^C or ^\, which ended the program. Check that it
+        // exited cleanly, then start it again.
         if let problem = console.end(by: SIGTERM) { return problem }
         guard let another = Console(program, arguments, size: Size(width: 80, height: 24)),
           another.responds()
@@ -44,7 +45,7 @@ enum TerminalTrial {
     }.map { String($0) }.first(where: FileSystem.isExecutable)
   }()
 
-  /// What xterm sends for a key.
+  /// Returns the bytes that xterm sends when the key is pressed.
   private static func bytes(_ key: Key) -> [UInt8] {
     let names: [Key: String] = [
       .up: "OA", .down: "OB", .right: "OC", .left: "OD", .home: "OH", .end: "OF", .insert: "[2~",

@@ -37,7 +37,7 @@ public struct Condition: Equatable, Sendable {
   }
 
   public enum Threshold: Equatable, Sendable {
-    /// A value in the metric's unit.
+    /// A numeric threshold, in the same unit as the metric.
     case number(Double)
     case setting(SettingValue)
 

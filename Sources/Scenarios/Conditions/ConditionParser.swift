@@ -21,7 +21,8 @@ extension Condition {
 }
 
 extension Metric {
-  /// Parses a single metric, such as `availability(west, phase)`. Throws as `Condition.parse` does.
+  /// Parses a single metric, such as `availability(west, phase)`. Throws the same errors as
+  /// `Condition.parse`.
   public static func parse(
     _ text: String, names: ActionNames? = nil
   ) throws(LineError) -> Metric {
@@ -39,7 +40,7 @@ extension Metric {
   }
 }
 
-/// Parses groups of clauses joined by `and`, with `or` between the groups.
+/// Parses a condition such as `a and b or c and d`, where `and` binds more tightly than `or`.
 struct ConditionParser {
   var tokens: ConditionTokens
   let names: ActionNames?
@@ -177,7 +178,7 @@ extension MetricUnit {
     }
   }
 
-  /// Parses a value of this unit in the syntax of conditions.
+  /// Parses a value with this unit as it is written in a condition, such as `90%` or `200ms`.
   func parse(_ text: String) -> Double? {
     switch self {
     case .count: return Int(text).flatMap { $0 >= 0 ? Double($0) : nil }

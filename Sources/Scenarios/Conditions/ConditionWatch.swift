@@ -23,8 +23,8 @@ public struct ConditionWatch: Equatable, Sendable {
     return isMet(at: simulation.now)
   }
 
-  /// Returns the fraction of the condition's hold duration that has elapsed, from 0 to 1. Nil if
-  /// the condition has no hold duration.
+  /// Returns the progress, from 0 to 1, toward the duration for which the condition must hold.
+  /// Returns nil if the condition has no such duration.
   public func holdProgress(at now: Instant) -> Double? {
     guard condition.holdDuration > .zero else { return nil }
     guard let heldSince else { return 0 }

@@ -1,8 +1,8 @@
 import ClusterSim
 import Formatting
 
-/// A metric or a setting, as a condition names it. A metric includes what it is measured for, such
-/// as a location or a host.
+/// The metric or setting that a condition refers to. A metric also has a subject, such as the
+/// location or host that it measures.
 public enum Metric: Equatable, Sendable {
   case measured(name: String, of: Subject)
   case setting(path: String)
@@ -50,8 +50,8 @@ public enum Metric: Equatable, Sendable {
       return Self.change(simulation, since: window == .step ? start : nil, measure)
     case (.since(let measure), .part(_, let window)):
       return measure(simulation, window == .step ? start : nil)
-    // These combinations can't occur, because the parser gives a metric only the kind of argument
-    // that it accepts, such as a location or a pair of hosts.
+    // These cases can't occur. The parser has already checked that each metric has the right kind
+    // of argument, such as a location or a pair of hosts.
     case (.clients, _), (.location, _), (.pair, _), (.servers, _), (.cluster, _), (.since, _):
       return nil
     }

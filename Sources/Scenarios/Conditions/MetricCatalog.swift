@@ -10,11 +10,11 @@ public enum MetricWindow: String, CaseIterable, Sendable {
   case phase
   /// The mean of the half-second samples of the last three seconds.
   case recent
-  /// The time since the current lesson step began. Outside lessons, it is the whole run. A location
-  /// may also be named `step`, because such files existed before this time window did.
+  /// The time since the current lesson step began, or the whole run outside a lesson. The name
+  /// `step` is not reserved, because older scenario files may use it for a location.
   case step
 
-  /// Whether `name` is reserved for a time window, so that no location may use it.
+  /// Whether `name` is the name of a time window. Locations may not use such names.
   static func reserves(_ name: String) -> Bool {
     MetricWindow(rawValue: name).map { $0 != .step } ?? false
   }
@@ -39,12 +39,12 @@ public struct ConditionMetric: Sendable {
     /// The metric is measured for one server or for all servers of one kind.
     case servers(@Sendable (Simulation, NodeID?) -> Double?)
     case cluster(@Sendable (Simulation) -> Double?)
-    /// A metric of the whole cluster. It is measured from an earlier state of the simulation if one
-    /// is given, and otherwise from the start of the run.
+    /// A cluster-wide metric that is measured over a period. The period starts at the earlier
+    /// simulation state if one is given, and otherwise at the start of the run.
     case since(@Sendable (Simulation, Simulation?) -> Double?)
   }
-  /// How a metric is measured over the last three seconds: as the mean of its samples, or from the
-  /// request outcomes in that time.
+  /// How to compute a metric over the last three seconds. `series` averages the metric's samples,
+  /// and `outcomes` derives it from the request outcomes.
   enum Recent: Sendable {
     case series(KeyPath<RecentSeries, TimeSeries> & Sendable)
     case outcomes(@Sendable (Outcomes) -> Double?)
@@ -60,7 +60,7 @@ public struct ConditionMetric: Sendable {
     }
   }
 
-  /// The time windows that may be given as an argument.
+  /// The time windows that a condition may pass as this metric's argument.
   var windows: [MetricWindow] {
     switch source {
     case .clients(_, let recent): [.run, .phase, .step] + (recent == nil ? [] : [.recent])
@@ -116,7 +116,7 @@ extension ConditionMetric {
     "unanswered": "no_response", "unsynced_copies": "unsynced_writes",
   ]
 
-  /// The metric's name in the manual. Reports use `name` instead.
+  /// The name that the manual uses for the metric. Reports use the `name` property instead.
   public var standardName: String {
     name.split(separator: ".").map { Self.standardWords[$0] ?? $0 }.joined(separator: ".")
   }
@@ -131,7 +131,7 @@ public enum MetricCatalog {
   public static let all: [ConditionMetric] =
     clients + others + verdicts + cluster + queries + families + greedy + servers + tiers
 
-  /// Finds a metric by the name that reports publish, or by the standard name that the manual uses.
+  /// Finds a metric by either of its names: the one in reports, or the standard one in the manual.
   public static func find(_ name: String) -> ConditionMetric? {
     all.first { $0.name == name } ?? all.first { $0.standardName == name }
   }

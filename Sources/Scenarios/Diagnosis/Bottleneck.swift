@@ -27,7 +27,7 @@ public enum Bottleneck: Hashable, Sendable {
 }
 
 extension SystemTier {
-  /// The tier's name within a sentence, such as "web tier".
+  /// The tier's name as it is written in a sentence, such as "web tier".
   public var title: String {
     switch self {
     case .cdn: "CDN"
@@ -52,8 +52,8 @@ extension Simulation {
 }
 
 extension Diagnosis {
-  /// Returns nil if there is capacity to spare, or if requests fail for a reason other than load,
-  /// such as a partition.
+  /// Returns the bottleneck that limits the system. Returns nil if there is capacity to spare, or
+  /// if requests fail for a reason other than load, such as a partition.
   public func bottleneck(in simulation: Simulation) -> Bottleneck? {
     let main = mainFailures.first
     switch main?.kind {
@@ -74,8 +74,8 @@ extension Diagnosis {
     return isSlowedByDistance(simulation) ? .distance : nil
   }
 
-  /// Whether at least a quarter of some location's requests are slow and spend much of their time
-  /// traveling between data centers.
+  /// Whether distance slows down some location. At least a quarter of that location's requests must
+  /// be slow, with much of their time spent traveling between data centers.
   private func isSlowedByDistance(_ simulation: Simulation) -> Bool {
     let outcomes = byLocation
     let slow = outcomes.indices.filter { outcomes[$0].slow * 4 >= max(1, outcomes[$0].total) }
@@ -87,7 +87,8 @@ extension Diagnosis {
       let roundTrips = outcomes.indices.map {
         $0 == location ? 0 : 2 * (simulation.links(from: location, to: $0).latency ?? 0)
       }
-      // A trace that begins at a CDN edge doesn't name the web server behind it.
+      // A trace that begins at a CDN edge doesn't record which web server handled the request. If
+      // this location has no web server, assume that a remote one did.
       let web = simulation.machines.filter { $0.tier == .web && $0.phase == .serving }
       let remoteWebServer = web.contains { $0.location == location } ? nil : web.first?.id
       let own = recent.filter { Int($0.location) == location }.suffix(200)

@@ -49,7 +49,7 @@ extension Cause.Kind {
 }
 
 extension Diagnosis.Finding {
-  /// The cause's name as a heading, in the terms of this cluster's engine.
+  /// Returns a heading for the cause, using the terminology of this cluster's storage engine.
   public func title(_ simulation: Simulation) -> String {
     let storage = simulation.settings.storage
     let isPartition = faults.first?.action.isPartition == true

@@ -1,8 +1,8 @@
 import ClusterSim
 
-/// The request outcomes during a period, and the causes of the failed and stale ones. The causes
-/// were counted during the run. Every explanation of failures or stale reads, on screen or in a
-/// report, is based on a diagnosis.
+/// The request outcomes during a period, and the causes of the failures and stale reads among them.
+/// The simulation records those causes as it runs. Every explanation on screen or in a report is
+/// based on a diagnosis.
 public struct Diagnosis: Sendable {
   /// A group of failures or of stale reads that all have the same kind of cause. Overloads of
   /// different tiers are separate findings.
@@ -16,24 +16,24 @@ public struct Diagnosis: Sendable {
     /// The faults responsible for these requests, most harmful first. The list is empty if all
     /// faults together explain less than half of the requests.
     public let faults: [FaultTimeline]
-    /// The number of these requests that failed in a queue filled by other requests with this
-    /// cause.
+    /// How many of these requests failed indirectly, because this cause had filled a queue with
+    /// other requests.
     public let queued: Int
     fileprivate let causes: Set<Cause>
   }
 
   /// What the database gives up during a partition.
   public enum Tradeoff: Sendable {
-    /// The database rejects requests, and its reads are fresh.
+    /// The database gives up availability: it rejects some requests, but its reads are fresh.
     case cp
-    /// The database serves nearly every request that can reach a replica, and some of its reads are
-    /// stale.
+    /// The database favors availability (AP). It serves nearly every request that can reach a
+    /// replica, but some reads are stale.
     case ap
     /// The database both rejects requests and serves stale reads.
     case neither
   }
 
-  /// The share of failed requests at which the dashboard starts to color failures and mention them
+  /// When this share of requests fails, the dashboard starts to color the failures and mention them
   /// in the headline.
   public static let failingThreshold = 0.01
   /// The share of stale reads at which the dashboard starts to color them and mention them in the
@@ -56,9 +56,8 @@ public struct Diagnosis: Sendable {
   /// Diagnoses the last two seconds.
   public init(_ simulation: Simulation) {
     self.init(simulation, slices: Self.window(simulation))
-    // The share of stale reads may lie between the thresholds for "fresh" and "stale". In that
-    // case, use the verdict of the most recent time window in which the share was outside that
-    // range.
+    // If the share of stale reads is between the "fresh" and "stale" thresholds, keep the previous
+    // verdict. To find it, step back in time until the share is outside that range.
     var (slices, share) = (window, staleShare)
     while (Self.freshThreshold..<Self.staleThreshold).contains(share), slices.lowerBound > 0 {
       let end = slices.upperBound - Self.slicesPerSecond
@@ -109,7 +108,7 @@ public struct Diagnosis: Sendable {
   public var byLocation: [Outcomes] {
     record.totals.indices.map { record.outcomes(in: window, of: $0) }
   }
-  /// Finished operations per second.
+  /// The number of operations that finished per second.
   public var rate: Double {
     Double(outcomes.total) / Double(max(1, window.count)) / OutcomeRecord.slice.seconds
   }
@@ -135,12 +134,13 @@ public struct Diagnosis: Sendable {
   public var mainFailures: [Finding] { isFailing ? Self.leading(failures) : [] }
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
 
-  /// The faults that caused the problems that clients notice. The list is empty if faults account
-  /// for less than half of those problems. Contributing faults come last.
+  /// The faults to blame for the failures and stale reads that clients see. Faults that only
+  /// contributed come last. The list is empty if faults explain less than half of those problems.
   public var blamedFaults: [FaultTimeline] {
     let failed = isFailing ? counts.filter { !$0.cause.kind.isStale } : []
     let stale = isStale ? counts.filter(\.cause.kind.isStale) : []
-    // Many stale reads that no fault caused must not hide the fault behind the failures.
+    // If no fault is blamed, try again without the stale reads. Many unrelated stale reads could
+    // otherwise hide the fault that caused the failures.
     let noticed = Self.blame(failed + stale, faults).isEmpty ? failed : failed + stale
     var blamed = Self.blame(noticed, faults)
     guard !blamed.isEmpty else { return [] }
@@ -163,9 +163,9 @@ public struct Diagnosis: Sendable {
 
   public var isPartitioned: Bool { faults.contains { $0.isActive && $0.action.isPartition } }
 
-  /// What the database gives up during the partition. Nil if there is no partition, or if something
-  /// else limits the database. Stale reads from caches don't count, because the database didn't
-  /// serve them.
+  /// Whether the database gives up consistency or availability during the partition. Nil if there
+  /// is no partition, or if something else limits the database. Stale reads from caches don't
+  /// count, because the database didn't serve them.
   public var tradeoff: Tradeoff? {
     let partitions = faults.filter { $0.isActive && $0.action.isPartition }.map(\.number)
     let byPartition = counts.filter { $0.cause.fault.map(partitions.contains) ?? false }
@@ -195,16 +195,16 @@ public struct Diagnosis: Sendable {
   private static let slicesPerSecond = Int(1 / OutcomeRecord.slice.seconds)
 
   /// Returns the time window to diagnose. Normally this is the last two whole seconds, so that the
-  /// numbers change once a second. If the cluster was changed during those seconds, the window
-  /// starts after the last change. The window thus covers a single state of the cluster, and
-  /// doesn't move when the user acts while paused.
+  /// numbers change once a second. If the cluster changed during those seconds, the window starts
+  /// after the last change, so that it covers only one state of the cluster. An action taken while
+  /// paused doesn't move the window.
   public static func window(_ simulation: Simulation) -> Range<Int> {
     let current = simulation.metrics.outcomes.current
     guard current >= slicesPerSecond else { return 0..<max(1, current) }
     let end = current / slicesPerSecond * slicesPerSecond
     var start = max(0, end - 2 * slicesPerSecond)
-    // A traffic burst ends without a user action, so the end of the last fault also counts as a
-    // change to the cluster.
+    // Count the end of the last fault as a change too, because some faults, such as a traffic
+    // burst, end without a user action.
     let changes =
       simulation.pastActions.suffix(16).map(\.at) + [simulation.lastEndedFault?.endedAt ?? .zero]
     if let since = changes.map({ slice(at: $0) + 1 }).filter({ $0 <= end }).max() {
@@ -248,8 +248,8 @@ public struct Diagnosis: Sendable {
     }
   }
 
-  /// The faults that contributed significantly to these counts. The list is empty if together they
-  /// account for less than half of the total.
+  /// Returns the faults that caused a significant share of the requests in `counts`. Returns an
+  /// empty list if those faults together explain less than half of the requests.
   private static func blame(_ counts: [CauseCount], _ faults: [FaultTimeline]) -> [FaultTimeline] {
     let ranked = counts.ranked(by: \.fault)
     let large = ranked.filter { $0.count * 5 >= ranked[0].count }
@@ -261,8 +261,8 @@ public struct Diagnosis: Sendable {
 extension [CauseCount] {
   fileprivate var total: Int { reduce(0) { $0 + $1.count } }
 
-  /// Sums the counts by one property of their cause, largest sum first. Causes that lack the
-  /// property are skipped.
+  /// Groups the counts by one property of their cause, and returns the sums, largest first. Causes
+  /// that lack the property are skipped.
   fileprivate func ranked<Key: Hashable>(by property: (Cause) -> Key?) -> [(key: Key, count: Int)] {
     var sums: [(key: Key, count: Int)] = []
     var indexes: [Key: Int] = [:]

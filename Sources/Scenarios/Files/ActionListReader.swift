@@ -55,9 +55,9 @@ struct ActionListReader {
 
   private static let settingFields = FieldTable("`set`", SettingFields.paths)
 
-  /// Returns two lists of actions. The scheduled actions are sorted by time, with ties in file
-  /// order. The actions recorded from a session are in file order, which must be the order in which
-  /// they happened.
+  /// Reads the planned and the recorded actions. Planned actions are sorted by time, with ties in
+  /// file order. Actions recorded from a session stay in file order, so the file must list them in
+  /// the order in which they happened.
   func actions(
     _ node: YAMLNode, _ start: ActionNames
   ) throws(ScenarioError) -> (planned: [TimedAction], recorded: [Recording.Entry]) {
@@ -147,8 +147,8 @@ struct ActionListReader {
     return try values.map { value throws(ScenarioError) in try action(part, value, names) }
   }
 
-  /// Builds the action for the field `part`. `value` is the field's value or, if that is a list,
-  /// one of its items.
+  /// Builds an action from the YAML field `part`. `value` is the field's value, or one item of it
+  /// if the field holds a list.
   private func action(
     _ part: YAMLNode.Entry, _ value: YAMLNode, _ names: ActionNames?
   ) throws(ScenarioError) -> Action {
@@ -170,7 +170,7 @@ struct ActionListReader {
         value.position,
         "write the hosts as a list: `\(part.key): [\(words.joined(separator: ", "))]`")
     }
-    // The field's name is the verb, and the field's value is the rest of the action.
+    // Rebuild the action's text from the YAML field. For example, `kill: n1` becomes `kill n1`.
     let verb = record == nil ? "" : part.key + " "
     return try parse(verb + text, names) { column in
       column > verb.count ? reader.inside(value, column - verb.count) : part.keyPosition

@@ -23,8 +23,8 @@ public enum Catalog {
   /// The current name of a built-in scenario or lesson that may have been renamed.
   public static func currentName(_ name: String) -> String { renamed[name] ?? name }
 
-  /// Returns the name of the built-in scenario or lesson that `name` opens today. `name` may belong
-  /// to one that has since been renamed or merged into another.
+  /// Returns the current name of a built-in scenario or lesson. `name` may be an old name, from
+  /// before the scenario or lesson was renamed or merged into another.
   public static func canonicalName(_ name: String) -> String { merged[name] ?? currentName(name) }
 
   /// A built-in scenario or lesson; nil if there is none with that name.

@@ -211,8 +211,8 @@ struct ClusterReader {
     return zone
   }
 
-  /// Validates a location that a node refers to. If the file lists no locations, the location is
-  /// added instead.
+  /// Checks that a node's location exists. If `mayAdd` is true, because the file lists no
+  /// locations, an unknown location is added instead of rejected.
   private func check(
     _ location: String, at position: TextPosition, _ cluster: inout ClusterConfiguration,
     mayAdd: Bool

@@ -2,15 +2,16 @@ import CEmbedded
 
 /// A text file that is compiled into the program. `CEmbedded/embedded.c` lists all such files.
 public struct EmbeddedFile: Sendable {
-  /// The file's name, without its folder and extension. It is read from a line inside the file,
-  /// such as `name: …`.
+  /// The file's name, without its folder and extension. The name is taken from a line in the file's
+  /// contents, such as `name: …`.
   public let name: String
   public let bytes: [UInt8]
 
   public static let scenarios = split(embedded_scenarios())
   public static let lessons = split(embedded_lessons())
   public static let reviewTopics = split(embedded_review_topics())
-  /// A base16 theme file has its title under `name`, so its file name is read from `slug`.
+  /// The base16 themes. Each file's name comes from its `slug` field, because base16 uses `name`
+  /// for the display title.
   public static let themes = split(embedded_themes(), namePrefix: "slug: \"")
   public static let manualPages = split(embedded_manual_pages(), namePrefix: "<!-- explain ")
   public static let products = split(embedded_products())[0]

@@ -62,7 +62,7 @@ public struct Preferences: Equatable, Sendable {
     return preferences
   }
 
-  /// A sample file that explains every field and sets it to its default.
+  /// Returns a sample preferences file in which every field is explained and set to its default.
   public static func commented(theme: String, colors: [String], glyphs: [String]) -> String {
     """
     # clustertop reads this file from \(defaultPath ?? "$XDG_CONFIG_HOME/clustertop/config.yaml").

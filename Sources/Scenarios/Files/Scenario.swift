@@ -68,9 +68,8 @@ public struct Scenario: Equatable, Sendable {
     return scenario
   }
 
-  /// Updates the cache server names in the scheduled actions after the number of cache servers has
-  /// changed. A location's only cache server is named `c-east`, but the first of several is
-  /// `c-east-1`.
+  /// Renames the cache servers in scheduled actions after the number of cache servers changes. A
+  /// single cache server is named `c-east`, but the first of several is named `c-east-1`.
   private mutating func renameCaches(from previousCount: Int) {
     let serverCount = configuration.settings.cache.servers
     for location in configuration.locations.map(\.name) {

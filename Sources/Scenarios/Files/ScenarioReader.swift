@@ -45,8 +45,8 @@ struct ScenarioReader {
   /// The top-level YAML sections that hold settings, in the order of `SettingCatalog`.
   static let settingSections = SettingFields.sections.map(\.name)
 
-  /// The YAML fields that override the file's cluster, either for one lesson step or for one claim
-  /// in the system design review.
+  /// The YAML fields of a `setup` block. Such a block overrides the file's cluster for one lesson
+  /// step, or for one claim in the system design review.
   static let setupFields = FieldTable("`setup`", clusterFields, advice: advice)
 
   private static let clusterFields =
@@ -88,7 +88,8 @@ struct ScenarioReader {
     if let node = fields.node("actions") {
       (cluster.actions, recorded) = try actions.actions(node, start)
     }
-    // Conditions may also name nodes that a planned action adds.
+    // Include the nodes that the scenario's actions add later, because conditions may refer to
+    // them.
     let names = ActionListReader.names(start, after: cluster.actions + recorded.map(\.done))
     var lesson: Lesson?
     if let node = fields.node("lesson") {
@@ -115,8 +116,8 @@ struct ScenarioReader {
       recording: try recording(fields, recorded), notes: traces.notes)
   }
 
-  /// Reads the cluster and its settings, but no actions. Each element of `changes` is first merged
-  /// into the file's sections, field by field.
+  /// Reads the cluster and its settings, but not its actions. Each element of `changes` overrides
+  /// individual fields of the file.
   private func cluster(
     _ root: FieldReader.Fields, with changes: [YAMLNode] = []
   ) throws(ScenarioError) -> ClusterConfiguration {
@@ -153,8 +154,9 @@ struct ScenarioReader {
     return cluster
   }
 
-  /// Returns the `cluster` section, plus every value of the other sections keyed by its full dotted
-  /// path. A setting gets the same path no matter how it is written in the file.
+  /// Flattens the file's sections into entries keyed by full dotted path, such as `cache.ttl`. A
+  /// setting gets the same path however it is written in the file. The `cluster` section is
+  /// returned unflattened.
   private func flattened(_ fields: FieldReader.Fields) throws(ScenarioError) -> [YAMLNode.Entry] {
     var entries: [YAMLNode.Entry] = []
     var written: [String: YAMLNode.Entry] = [:]
@@ -236,7 +238,8 @@ struct ScenarioReader {
     var written: [String: YAMLNode.Entry] = [:]
     for entry in entries where SettingCatalog.find(entry.key) != nil {
       let text = try text(of: entry.value, entry.key)
-      // `r: quorum` and `read_level` refer to the same setting.
+      // Different keys can name the same setting, as `r: quorum` and `read_level` do. Compare the
+      // resolved paths to detect duplicates.
       let path = SettingCatalog.find(entry.key, for: text)!.path
       if let first = written.updateValue(entry, forKey: path) {
         throw reader.repeated(entry, first)

@@ -7,8 +7,8 @@ import FileFormats
 public struct ScenarioSchema {
   private typealias Keywords = [(String, JSONValue)]
 
-  /// The schema's named definitions. Each `FieldTable` has one, even if it is used in several
-  /// places.
+  /// The entries of the JSON Schema's `definitions` section. Each `FieldTable` is defined there
+  /// once, however often it is used.
   private var definitions: [(name: String, schema: JSONValue)] = []
 
   public static var json: JSONValue {
@@ -96,9 +96,8 @@ public struct ScenarioSchema {
   private static let duration = pattern(
     "([0-9]+([.][0-9]+)? *(\(SimDuration.units.flatMap(\.names).joined(separator: "|"))) *)+")
 
-  /// Returns the schema for a field whose value is one of `words`. The schema must allow for the
-  /// editor's YAML parser, which reads a word such as `1.3` as a number and may read `off` as
-  /// false.
+  /// Returns the schema for a field whose value is one of `words`. An editor's YAML parser may read
+  /// `1.3` as a number or `off` as false, so the schema accepts those values too.
   private static func choice(_ words: [String]) -> Keywords {
     let parsed = words.compactMap { word -> JSONValue? in
       if case .flag(let flag)? = try? SettingKind.flag.parse(word) { return .bool(flag) }

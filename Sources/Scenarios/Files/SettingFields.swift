@@ -1,12 +1,13 @@
 import ClusterSim
 
-/// The fields of the sections that hold settings, derived from `SettingCatalog`.
+/// Defines the YAML fields of a scenario file's settings sections. They are generated from
+/// `SettingCatalog`.
 enum SettingFields {
-  /// One field for each top-level section. A section's name is the first component of its settings'
-  /// paths.
+  /// The top-level YAML sections, such as `cache` and `storage`. The setting `cache.ttl` belongs to
+  /// the section `cache`.
   static let sections = groups(below: "")
 
-  /// One field for each setting, named by the setting's full path, such as `cache.ttl`.
+  /// The YAML fields that name a setting by its full dotted path, such as `cache.ttl`.
   static let paths = settings(below: "")
 
   /// Returns advice on how to write a setting that is misnamed or in the wrong section.

@@ -3,14 +3,15 @@ import FileFormats
 import Formatting
 import Platform
 
-/// Reads the trace of a workload, one key per line or in a column of a table:
-/// `workload: {trace: FILE, trace_column: key, trace_end: repeat}`.
+/// Reads a workload's trace file, which has one key per line or a table with a column of keys. A
+/// scenario names the file like this: `workload: {trace: FILE, trace_column: key, trace_end:
+/// repeat}`.
 struct TraceReader {
   let reader: FieldReader
   let cache: Cache
 
-  /// Holds the traces that a scenario file uses, so that each trace is read only once, even if the
-  /// file defines several clusters.
+  /// Caches the traces that a scenario file uses. Each trace is read only once, even if the file
+  /// defines several clusters.
   final class Cache {
     fileprivate var traces: [Source: KeyTrace] = [:]
     fileprivate(set) var notes: [String] = []

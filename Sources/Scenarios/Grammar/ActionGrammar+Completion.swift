@@ -5,7 +5,7 @@ public struct Completion: Equatable, Sendable {
   /// The word that replaces the partial one.
   public let text: String
   public let meaning: String
-  /// The whole line with the word inserted.
+  /// The whole input line after this completion is applied.
   public let line: String
 }
 

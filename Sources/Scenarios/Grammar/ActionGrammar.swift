@@ -53,8 +53,8 @@ extension ActionGrammar {
     var words: ActionWords
     let names: ActionNames?
     let verb: String
-    /// The text after the verb in a suggested correction: ":" in a YAML file, and empty at the
-    /// prompt.
+    /// What follows the verb when an error message suggests a correction: a colon in a YAML file,
+    /// and nothing at the prompt.
     let colon: String
 
     mutating func action(_ record: FaultDefinition) throws(LineError) -> Action {
@@ -144,9 +144,9 @@ extension ActionGrammar {
       return word.text
     }
 
-    /// Returns the error message for a name that exists but refers to the wrong kind of thing, such
-    /// as a location instead of a host. The message doesn't suggest a similar name, because a user
-    /// who typed the location `west` did not mean the cache `c-west`.
+    /// Returns an error message for a name of the wrong kind, such as a location where a host is
+    /// expected. The message suggests no similar name, because a user who typed the location `west`
+    /// did not mean the cache `c-west`.
     private func wrongKind(_ name: String, _ what: String, _ known: [String]) -> String? {
       guard let names else { return nil }
       if verb == "outage", names.hosts.contains(name) {
@@ -204,13 +204,14 @@ extension ActionGrammar {
       return PartitionShape.forms(node: name, location: name).first { $0.word == form.word }!.shape
     }
 
-    /// Reads a network partition that is given as one of its sides: a list of nodes, or a location.
-    /// Named shapes such as `isolate` are not handled here.
+    /// Parses a network partition that is written as the nodes on one side, or as a location. Named
+    /// partitions such as `isolate` are parsed elsewhere.
     private mutating func side(from first: ActionWords.Word) throws(LineError) -> PartitionShape {
       var side = [first]
       while let word = words.optional() { side.append(word) }
       if let names, !names.nodes.contains(first.text), names.locations.contains(first.text) {
-        // If there are only two locations, naming both can only mean a partition between them.
+        // Accept one location, or both locations of a cluster that has only two. Naming both can
+        // only mean a partition between them.
         guard
           side.count == 1
             || side.count == 2 && side.map(\.text).sorted() == names.locations.sorted()
@@ -383,7 +384,7 @@ extension ActionGrammar {
       return .add(kind, count: count, location: location)
     }
 
-    /// Parses one of an enum's raw values.
+    /// Parses a word that must be the raw value of one of the cases of `Choice`.
     private mutating func choice<Choice: CaseIterable & RawRepresentable<String>>(
       _ noun: String
     ) throws(LineError) -> Choice {

@@ -23,8 +23,8 @@ public struct ActionNames: Equatable, Sendable {
 }
 
 extension ActionNames {
-  /// Makes every host name that an `add` action could create a valid target. The actual names are
-  /// not known until the action runs.
+  /// Lets later actions refer to the hosts that an `add` action will create. Their exact names are
+  /// unknown until it runs, so any name that it could create is accepted.
   mutating func expect(_ kind: MachineKind, in location: String?) {
     switch kind {
     case .web: plannedPrefixes.formUnion([kind.hostPrefix, "lb"])
@@ -41,14 +41,15 @@ extension ActionNames {
     }
   }
 
-  /// Whether a planned `add` action may create a host with this name.
+  /// Whether a scheduled `add` action may later create a host with this name.
   func isPlanned(_ name: String) -> Bool {
     plannedPrefixes.contains {
       name.hasPrefix($0) && name.dropFirst($0.count).allSatisfy(\.isNumber)
     }
   }
 
-  /// The names in a running cluster, excluding decommissioned nodes.
+  /// Collects the host, location and zone names of a running cluster. Decommissioned nodes are left
+  /// out.
   public init(of simulation: Simulation) {
     let nodes = simulation.storageViews.filter { $0.state != .left }.map(\.name)
     let others = simulation.otherServers.map { simulation.host($0).name }

@@ -8,10 +8,10 @@ struct ActionWords {
   }
 
   private let words: [Word]
-  /// One past the last column.
+  /// The column just after the end of the text.
   let end: Int
   private var position = 0
-  /// The full form of the action, shown in errors about missing or extra words.
+  /// The action's full syntax, shown in errors about missing or extra words.
   var form = FaultCatalog.all.map(\.verb).joined(separator: ", ")
 
   init(_ text: String) {

@@ -31,17 +31,20 @@ struct AmountSearch {
       case .cache, .edge: return Self(adding: kind, to: count, atMost: 8)
       case .consumer: return Self(adding: kind, to: max(0, count - 1), atMost: 64)
       case .replica: return Self(adding: kind, to: max(1, count / groups), atMost: 8)
-      // Without leaders, a new shard is the same as a new replica: one more node in the ring.
+      // With the leaderless engine, skip adding a shard. It is the same as adding a replica,
+      // because both add one node to the ring.
       case .shard where simulation.settings.storage.engine == .leaderless: return nil
       case .shard: return Self(adding: kind, to: groups, atMost: 8)
-      // A session store would only add work, unless sticky sessions tie users to their web servers.
+      // Suggest a session store only if sessions are sticky. Otherwise the store would just add
+      // work.
       case .sessionStore
       where SettingCatalog.find("path.web.sessions")?.get(simulation.settings) != .word("sticky"):
         return nil
       case .sessionStore, .dataCenter: return Self(adding: kind, to: 0, atMost: 1)
       }
     }
-    // The other tiers do so little work that their size matters only if they are the bottleneck.
+    // Always try resizing the web, services and database tiers. Any other tier does so little work
+    // that resizing helps only if that tier is the bottleneck.
     let resizes = SystemTier.allCases.filter {
       [.web, .services, .database].contains($0) || bottleneck == .tier($0)
     }.compactMap { tier in
@@ -50,7 +53,7 @@ struct AmountSearch {
     return additions + resizes
   }
 
-  /// A search with only one amount to try.
+  /// Creates a trivial search whose only candidate is `action`.
   init(only action: Action) {
     (amounts, tier, present) = ([Amount(action: action, size: 1)], nil, 0)
   }
@@ -116,9 +119,12 @@ struct AmountSearch {
     return amounts[untried.first { amounts[$0].size >= size } ?? untried.last!].action
   }
 
-  /// Returns the result for the cheapest amount that reaches the target. If there is none, returns
-  /// the cheapest that meets the demand, then the cheapest whose capacity alone reaches the target,
-  /// and finally the cheapest that comes close to the highest capacity.
+  /// Returns the best of the amounts that were tried. That is the cheapest one that both meets the
+  /// demand and has a capacity of at least `target`.
+  ///
+  /// If there is none, the fallbacks are, in order: the cheapest that meets the demand, the
+  /// cheapest with a capacity of at least `target`, and the cheapest that comes close to the
+  /// highest capacity.
   func best(target: Double) -> Improvement? {
     let results = tried.sorted { $0.index < $1.index }.map(\.result)
     return results.first { $0.reaches(target) } ?? results.first(where: \.meetsDemand)
@@ -126,7 +132,8 @@ struct AmountSearch {
       ?? results.first { result in !results.contains { $0.carriesMore(than: result) } }
   }
 
-  /// The size at which the straight line through two measurements reaches the target capacity.
+  /// Estimates the size needed to reach the target capacity, using a straight line through two
+  /// measurements.
   private static func size(
     for target: Double, _ small: (Double, Improvement), _ large: (Double, Improvement)
   ) -> Double {

@@ -4,8 +4,8 @@ import ClusterSim
 struct Capacity {
   /// Requests per second.
   var rate: Double
-  /// What keeps the system from meeting its goal just above `rate`. It is nil if the system
-  /// sustained the highest tested rate. In that case, `rate` is extrapolated from the busiest
+  /// The factor that stops the system from meeting its goal above `rate`. Nil if the system
+  /// sustained the highest rate tested, in which case `rate` is extrapolated from the busiest
   /// machine's utilization.
   var limit: CapacityLimit?
 }
@@ -24,16 +24,16 @@ struct CapacitySearch {
   /// The starting state for every test: the system with no backlog.
   @OnHeap private var system: Simulation
   private let goal: LoadGoal
-  /// The rates that are worth testing. A system that misses its goal at the lowest rate has a
+  /// The range of request rates to test. A system that misses its goal at the lowest rate has a
   /// capacity of zero.
   private let range: ClosedRange<Double>
   private var carried: LoadTest.Result?
   private var missed: LoadTest.Result?
-  /// The minimum ratio between two tested rates. The ratio grows until the tested rates bracket the
-  /// capacity.
+  /// The minimum factor by which the request rate changes from one test to the next. The factor
+  /// grows until the search has found one rate below the capacity and one above it.
   private var step = Self.resolution
-  /// Whether the throughput has been measured under overload. That throughput is close to the
-  /// system's capacity.
+  /// Whether a load test has overloaded the system and measured its throughput. Throughput under
+  /// overload is a good estimate of capacity.
   private var hasSeenThroughput: Bool
   /// The number of requests needed to warm up the system's caches, or 0 if they are already warm.
   private var coldRequests: Int
@@ -50,8 +50,8 @@ struct CapacitySearch {
     range = max(1, min(first.rate / 20, 50))...min(Self.maxRate, max(10_000, 3 * first.rate))
     coldRequests = isCold ? 4 * system.settings.cache.capacity : 0
     hasSeenThroughput = !first.holds && !first.window.hasCollapsed
-    // A heavy overload can outlast its cause, so it does not prove that the capacity is below the
-    // tested rate.
+    // Don't use a heavily overloaded first run as an upper bound on the capacity. The overload may
+    // be left over from an earlier problem.
     if first.holds { carried = first } else if !first.isClearMiss { missed = first }
     beginTest(at: nextRate(after: first, expected: expected))
   }
@@ -62,7 +62,8 @@ struct CapacitySearch {
     guard let result = test!.advance(events: events) else { return nil }
     if result.holds {
       carried = result
-      // Caches are warmer at the end of a test than they were before it.
+      // If the test left enough headroom, start later tests from its final state, because its
+      // caches are now warm.
       if result.verdict.strain < 0.8 { (system, coldRequests) = (test!.fork.simulation, 0) }
     } else {
       missed = result
@@ -99,7 +100,8 @@ struct CapacitySearch {
       let headroom = hasSeenThroughput ? 1 : 0.88 / max(0.001, utilization)
       return max(1, last.rate) * max(step, headroom)
     }
-    // If no machine is busy and nearly every request succeeds, a little less load won't help.
+    // The goal was missed although no machine is busy and nearly every request succeeds. Slightly
+    // less load won't help, so cut the rate sharply.
     if utilization < 0.5, last.window.carriedShare > 0.98 { return last.rate / 4 }
     return last.rate * min(1 / step, max(0.3, 0.96 * last.window.carriedShare))
   }
@@ -110,11 +112,12 @@ struct CapacitySearch {
       let utilization = max(0.001, carried.window.busiest?.utilization ?? 1)
       return Capacity(rate: min(Self.maxRate, carried.rate * max(1, 0.95 / utilization)))
     }
-    // Interpolate to the rate at which the strain is 1.
+    // Interpolate between the passing and the failing rate, to find where the measured value
+    // exactly reaches its limit (`strain` is 1).
     let (below, above) = (1 - carried.verdict.strain, min(3, missed.verdict.strain - 1))
     var limit = missed.limit
-    // Open circuit breakers leave the machines idle, so take the bottleneck from the test at the
-    // highest rate that passed.
+    // The failed test may show no bottleneck, because open circuit breakers leave machines idle.
+    // Use the busiest tier from the highest-rate test that passed.
     if case .goal? = limit, let busiest = carried.window.busiest, busiest.utilization > 0.5 {
       limit = .bottleneck(.tier(busiest.tier))
     }

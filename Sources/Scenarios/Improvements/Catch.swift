@@ -12,18 +12,21 @@ public enum Catch: Equatable, Sendable {
   case staleReads(share: Double)
   /// Writes are acknowledged at once, but reach the database only after this long.
   case writeLag(SimDuration)
-  /// This share of requests keeps failing if the named new machine dies.
+  /// The new machine `host` becomes a point of failure. If it dies, `failedShare` of the requests
+  /// keep failing.
   case dependence(host: String, failedShare: Double)
-  /// A latency, in milliseconds, that is clearly higher than before.
+  /// The change makes this latency metric clearly worse. `before` and `after` are in milliseconds.
   case slower(metric: String, before: Double, after: Double)
-  /// This limit keeps the system from meeting its goal at the required request rate.
+  /// The system misses its goal at the required request rate. The associated value is the limit
+  /// that it hits.
   case limited(CapacityLimit)
   /// The system has enough capacity, but doesn't recover from overload while the traffic continues.
   case staysOverloaded
-  /// The system sustains the required request rate. This is the limit that it would reach next.
+  /// The system can handle the required request rate. The value is the first limit that it would
+  /// reach if the load grew further.
   case nextLimit(CapacityLimit)
-  /// No limit was reached. The values are the busiest tier and its utilization at the required
-  /// request rate.
+  /// The system reached no limit at the required request rate. The associated values are its
+  /// busiest tier and that tier's utilization.
   case utilization(SystemTier, Double)
 
   public var text: String {
@@ -63,7 +66,8 @@ public enum Catch: Equatable, Sendable {
     var catches = outcome.missedObjectives
       .filter { action == nil || !baseline.missedObjectives.contains($0) }
       .map { Catch.missedObjective($0.text) }
-    // A system that loses writes even without the change loses more of them in a longer trial.
+    // Blame the change for lost writes only if the baseline lost none. Otherwise the extra losses
+    // may just come from a longer trial.
     if baseline.lostWrites <= 0, outcome.lostWrites > 0 {
       catches.append(.lostWrites(outcome.lostWrites))
     }
@@ -83,7 +87,8 @@ public enum Catch: Equatable, Sendable {
     if outcome.staysOverloaded {
       catches.insert(.staysOverloaded, at: 0)
     } else if !outcome.atDemand.holds, let limit = outcome.capacity.limit {
-      // If the change doesn't help, the reason why matters more than the change's side effects.
+      // If the change doesn't help, list the remaining limit first, because it matters more than
+      // the side effects.
       catches.insert(.limited(limit), at: helps ? catches.count : 0)
     } else if let limit = outcome.capacity.limit {
       catches.append(.nextLimit(limit))
@@ -93,13 +98,14 @@ public enum Catch: Equatable, Sendable {
     return catches
   }
 
-  /// Reports the requests that fail while the change is being made, in excess of the share that
-  /// fails without the change.
+  /// Reports how many extra requests failed while the change was being made. `normalShare` is the
+  /// share of requests that fail without the change.
   private static func disruption(
     _ action: Action, _ outcome: ChangeTrial.Outcome, normalShare: Double
   ) -> Catch? {
     var (downSeconds, extraFailures) = (0, 0.0)
-    // In an overloaded system, the share of failures varies a lot from second to second.
+    // Use a wider tolerance if the system was already failing, because its failure rate then varies
+    // a lot from second to second.
     let tolerance = normalShare >= Diagnosis.failingThreshold ? 0.2 : 0.01
     for (finished, failed) in outcome.transition {
       let excess = Double(failed) / Double(max(1, finished)) - normalShare

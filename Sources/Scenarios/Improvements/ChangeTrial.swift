@@ -10,18 +10,21 @@ struct ChangeTrial {
     var atDemand: LoadTest.Result
     var capacity = Capacity(rate: 0)
     let monthlyPrice: Int
-    /// How long machines took to start or to receive their data; nil if they never finished.
+    /// How long the machines took to start or to receive their data, or nil if they never finished.
     let startTime: SimDuration?
     /// How long it took until clients were served within the goal; nil if they never were.
     let timeToGoal: SimDuration?
-    /// The numbers of finished and failed requests in each second of the change.
+    /// For each second while the change was being made, how many requests finished and how many
+    /// failed.
     let transition: [(finished: Int, failed: Int)]
     let lostWrites: Int
     /// How long the oldest write in the queue has waited; nil unless writes go through a queue.
     let writeLag: SimDuration?
-    /// The objectives that were missed, excluding those that limit capacity.
+    /// The objectives that were missed. Those on availability and latency are not listed, because
+    /// they determine the capacity instead.
     let missedObjectives: [Condition]
-    /// A machine that the change added, and the share of requests that keep failing if it dies.
+    /// The system's dependence on a machine that the change added. `failedShare` is the share of
+    /// requests that keep failing if `host` dies.
     var dependence: (host: String, failedShare: Double)?
 
     /// Whether the system has enough capacity for the demand, but can't recover from overload while
@@ -36,8 +39,8 @@ struct ChangeTrial {
     /// Traffic is stopped so that an overloaded system can work off its backlog.
     case draining(since: Instant, backlog: Int)
     case searching(CapacitySearch)
-    /// A longer test at the required request rate confirms the result for a system with little
-    /// headroom.
+    /// The system has little headroom, so a longer load test at the required request rate is
+    /// confirming the result.
     case confirming(LoadTest)
     case killing(host: String, LoadTest)
     case finished
@@ -54,10 +57,11 @@ struct ChangeTrial {
   private let baseline: Outcome?
   private var fork: Fork
   private var stage = Stage.changing
-  /// One reading for each second since the change.
+  /// The load readings since the change, one per second.
   private var readings: [LoadReading]
   private var startTime: SimDuration?
-  /// The system's state when the measurement at the required request rate began.
+  /// A snapshot of the simulation, taken when the trial began to measure at the required request
+  /// rate.
   @OnHeap private var measuredFrom: Simulation
   private var lastStrain = Double.infinity
   private var outcome: Outcome?
@@ -77,8 +81,8 @@ struct ChangeTrial {
 
   /// Simulates about `events` more events. Returns the outcome once everything is measured.
   mutating func advance(events: Int) -> Outcome? {
-    // Moving the stage out of its property keeps its fork uniquely referenced, so running the fork
-    // triggers no copy-on-write.
+    // Move the stage into a local variable, so that its fork stays uniquely referenced. Otherwise
+    // running the fork would trigger a copy-on-write.
     var current = Stage.finished
     swap(&current, &stage)
     switch consume current {
@@ -112,8 +116,8 @@ struct ChangeTrial {
   private var isAddition: Bool { if case .add? = action { true } else { false } }
   private var elapsed: SimDuration { now - readings[0].at }
 
-  /// Advances the fork toward the next whole second, counted from the change. Returns true once the
-  /// fork reaches it.
+  /// Runs the fork for up to `events` events, toward the end of the current second of the trial.
+  /// Returns true once that second is complete.
   private mutating func runSecond(_ events: Int) -> Bool {
     guard fork.run(until: now + .seconds(1), events: events) else { return false }
     readings.append(LoadReading(fork.simulation))
@@ -125,7 +129,8 @@ struct ChangeTrial {
   private mutating func afterSecondOfChange() -> Stage {
     if !fork.simulation.isChanging, startTime == nil { startTime = elapsed }
     let isSteady = startTime != nil && fork.simulation.rampTarget == nil
-    // New database nodes may never get their data from a database that has collapsed.
+    // Give up early if the database has collapsed, because new nodes may never get their data from
+    // it.
     let isStuck =
       elapsed >= Self.maxWait / 4 && isAddition && second(readings.count - 2).hasCollapsed
     return isSteady || isStuck || elapsed >= Self.maxWait
@@ -149,7 +154,8 @@ struct ChangeTrial {
     }
   }
 
-  /// A database node that was restarted may have to load a snapshot before it is of any use.
+  /// Whether the warm-up is over. It normally ends at `end`, but is extended if a resized database
+  /// node is still loading a snapshot after its restart.
   private func isWarm(after end: Instant) -> Bool {
     guard case .resize(SystemTier.database.rawValue, _)? = action, readings.last!.isLoadingSnapshot,
       baseline?.capacity.limit == .bottleneck(.tier(.database)) || baseline?.atDemand.holds == true
@@ -174,7 +180,7 @@ struct ChangeTrial {
     let simulation = fork.simulation
     let result = LoadTest.Result(
       simulation, since: LoadReading(measuredFrom), rate: demand, goal: goal)
-    // A system that is still recovering from its overload gets more time.
+    // If the system is still recovering from the overload, measure again instead of failing it.
     let lastSecond = LoadWindow(from: readings[readings.count - 2], to: readings.last!)
     let isRecovering =
       goal.verdict(on: lastSecond).holds && result.verdict.strain < lastStrain * 0.7
@@ -207,8 +213,8 @@ struct ChangeTrial {
     LoadWindow(from: readings[index], to: readings[index + 1])
   }
 
-  /// The time until the first second that meets the goal, provided that the rest of the trial,
-  /// taken as a whole, also meets it.
+  /// How long the system took to meet the goal. The goal counts as met at the first second that
+  /// satisfies it, provided that the rest of the trial also does on average.
   private var timeToGoal: SimDuration {
     let measured = readings.firstIndex { $0.at == measuredFrom.now }!
     let first = (0..<measured).first {
@@ -237,7 +243,8 @@ struct ChangeTrial {
         isCold: isCold))
   }
 
-  /// A slightly low estimate of the new capacity, based on the baseline's capacity.
+  /// An estimate of the capacity after the change, scaled from the baseline's capacity. It errs
+  /// slightly on the low side.
   private var expectedCapacity: Double? {
     guard let baseline, baseline.capacity.rate > 0,
       baseline.atDemand.holds == outcome!.atDemand.holds

@@ -7,26 +7,27 @@ public struct Improvement: Equatable, Sendable {
   public let action: Action?
   /// The highest number of requests per second at which the system meets its goal.
   public let capacity: Int
-  /// What keeps the capacity from being higher. It is nil if the capacity is beyond the highest
-  /// rate that was tested, and was extrapolated from the busiest machine's utilization.
+  /// The factor that limits the capacity. Nil if the capacity exceeds the highest rate tested, in
+  /// which case it was extrapolated from the busiest machine's utilization.
   public let limit: CapacityLimit?
   /// The successful requests per second at the required request rate. This can exceed the system's
   /// capacity, at the cost of higher latency or a growing backlog.
   public let throughput: Int
   /// The extra cost in dollars per month.
   public let price: Int
-  /// Whether the system met its goal at the required request rate, and still met every objective
+  /// Whether the system met its goal at the required request rate, without missing any objective
   /// that it met before the change.
   public let meetsDemand: Bool
   /// Whether the change is measurably better than no change.
   public private(set) var helps = false
-  /// How long the change takes to work; nil if it doesn't help, or never takes effect.
+  /// The time until the change takes effect. Nil if the change doesn't help or never takes effect.
   public private(set) var readyAfter: SimDuration?
   /// The measured drawbacks, most serious first.
   public private(set) var catches: [Catch] = []
   public let isOverBudget: Bool
   let missedObjectives: Int
-  /// How far the system is from its goal at the required request rate.
+  /// How close the system is to its limits at the required request rate. This is the highest ratio
+  /// of a measured value to its limit, so above 1 the goal is missed.
   let strain: Double
 
   init(
@@ -72,9 +73,9 @@ public struct Improvement: Equatable, Sendable {
   }
 }
 
-// The wording that the dashboard and `clustertop improve` share.
+// Text descriptions used by both the dashboard and `clustertop improve`.
 extension Improvement {
-  /// The change in words: `Add 2 replicas`.
+  /// A short description of the change, such as `Add 2 replicas`.
   public var title: String {
     switch action {
     case nil: "No change"
@@ -97,6 +98,6 @@ extension Improvement {
     return helps ? readyAfter.map { "\(Int($0.seconds))s" } ?? "never" : "no help"
   }
 
-  /// Every catch in one line.
+  /// All of the change's drawbacks, joined into one line.
   public var catchText: String { catches.map(\.text).joined(separator: "; ") }
 }

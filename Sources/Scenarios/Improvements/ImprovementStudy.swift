@@ -1,15 +1,15 @@
 import ClusterSim
 
-/// Answers "What would help most?" by trying each possible change in a fork of the run. The
-/// scenario's planned actions don't happen in the forks. The work advances in slices.
+/// Answers "What would help most?" by trying each possible change in a fork of the run. The forks
+/// skip the scenario's planned actions. Each call to `advance` does a small part of the work.
 public struct ImprovementStudy {
   /// The most copies of the run that a study keeps at once.
   public static let maxForks = 4
   /// Machine counts and sizes are chosen to sustain this multiple of the demand, so that the system
   /// doesn't meet its goal only by luck.
   private static let headroom = 1.05
-  /// If the system already meets the demand, machine counts and sizes are chosen to reach this
-  /// multiple of its current capacity.
+  /// The capacity to aim for if the system already meets the demand, as a multiple of its current
+  /// capacity. Machine counts and sizes are chosen to reach it.
   private static let growth = 1.25
 
   /// The request rate that the system should carry.
@@ -17,10 +17,10 @@ public struct ImprovementStudy {
   public let goal: LoadGoal
   /// What limits the system at the required request rate, or nil if nothing does.
   public private(set) var bottleneck: Bottleneck?
-  /// The system as it is. It is measured first.
+  /// The measurements of the unchanged system, which is tested first.
   public private(set) var baseline: Improvement?
-  /// The changes measured so far. The cheapest change that meets the demand comes first. Changes
-  /// that don't meet the demand come last, ordered by capacity.
+  /// The changes measured so far. Those that meet the demand come first, starting with the
+  /// cheapest. The others follow, ordered by capacity.
   public private(set) var changes: [Improvement] = []
 
   @OnHeap private var system: Simulation
@@ -42,8 +42,8 @@ public struct ImprovementStudy {
   ) {
     var fork = Fork(simulation, isObserved: true)
     var rate = simulation.rampTarget ?? simulation.settings.workload.rate
-    // A burst would end in the middle of a measurement, so the study uses the burst's rate as the
-    // steady request rate.
+    // Replace each active burst with steady traffic at the burst's rate. Otherwise the burst could
+    // end in the middle of a measurement.
     for fault in simulation.faults where fault.isActive {
       guard case .burst(let factor, _) = fault.action else { continue }
       try? fork.apply(.heal(fault: fault.number))
@@ -67,8 +67,9 @@ public struct ImprovementStudy {
     baseline == nil ? 0 : 1 - Double(pending.count) / Double(searchCount + 1)
   }
 
-  /// The changes and the baseline in one ranking. If the system already meets the demand, the
-  /// baseline is the cheapest option.
+  /// All changes and the baseline (no change), ranked best first. The baseline ranks first if it
+  /// already meets the demand and the objectives, because it is the cheapest. Otherwise it ranks
+  /// last.
   public var ranking: [Improvement] {
     guard let baseline else { return [] }
     return baseline.meetsDemand && baseline.missedObjectives == 0
@@ -88,7 +89,8 @@ public struct ImprovementStudy {
     }
     (baseline, baselineOutcome) = (result, outcome)
     bottleneck = bottleneck ?? (result.meetsDemand ? nil : result.limit?.bottleneck)
-    // The most promising rows appear first.
+    // Try the changes that relieve the bottleneck first, so that the most promising results appear
+    // early.
     pending =
       pending.filter { $0.relieves(bottleneck) } + pending.filter { !$0.relieves(bottleneck) }
     return true
@@ -98,7 +100,8 @@ public struct ImprovementStudy {
     guard let search = pending.first, let baseline else { return false }
     let target =
       baseline.meetsDemand ? Double(baseline.capacity) * Self.growth : demand * Self.headroom
-    // The cluster rejects a change that doesn't apply to it, such as a shard without a primary.
+    // Creating the trial fails if the change doesn't apply to this cluster, such as adding a shard
+    // to a cluster that has no primaries.
     trial = search.next(target: target, baseline: baseline).flatMap {
       try? ChangeTrial(system, $0, demand: demand, goal: goal, baseline: baselineOutcome)
     }

@@ -4,8 +4,7 @@ import Formatting
 /// Defines what it means for a system to carry a load: enough requests succeed, they are fast
 /// enough, and no backlog keeps growing.
 public struct LoadGoal: Sendable {
-  /// The result for the part of the goal on which the system did worst, whether or not it missed
-  /// that part.
+  /// The system's worst result among the parts of the goal. Even the worst result may be a pass.
   struct Verdict {
     enum Part {
       case clause(Condition.Clause, measured: Double)
@@ -26,14 +25,14 @@ public struct LoadGoal: Sendable {
     metric: .measured(name: "p99", of: .part(nil, .run)), comparison: .lessOrEqual,
     threshold: .number(400))
 
-  /// The lower limits on availability and the upper limits on latency.
+  /// The limits that the system must meet: minimum availability and maximum latency.
   private let clauses: [Condition.Clause]
   private let locations: [String]
   /// The objectives that don't limit capacity, such as those about stale reads or lost writes.
   let otherObjectives: [Condition]
 
-  /// Uses the objectives about availability and latency. If there are none, 99% of requests must
-  /// succeed with a p99 of at most 400ms.
+  /// Builds the goal from the objectives that set limits on availability and latency. If there are
+  /// none, the goal is that 99% of requests succeed, with a p99 of at most 400ms.
   init(_ objectives: [Condition], locations: [String]) {
     self.locations = locations
     var (clauses, others) = ([Condition.Clause](), [Condition]())
@@ -74,7 +73,7 @@ public struct LoadGoal: Sendable {
       .max { $0.strain < $1.strain }!
   }
 
-  /// Whether clients were served well enough, regardless of any backlog.
+  /// Whether the availability and latency limits were met during the window. Backlogs are ignored.
   func satisfiesClients(in window: LoadWindow) -> Bool {
     clauses.allSatisfy { verdict(of: $0, on: window)?.holds ?? true }
   }
@@ -117,7 +116,8 @@ extension Condition.Clause {
       ? NumberFormat.trimmed(value * 100, 3) + "%" : NumberFormat.duration(milliseconds: value)
   }
 
-  /// The same clause over another time window, if its metric supports that window.
+  /// Returns a copy of this clause that is measured over `window`. Returns the clause unchanged if
+  /// its metric doesn't support time windows.
   fileprivate func measured(over window: MetricWindow) -> Self {
     guard case .measured(let name, .part(let part, _)) = metric,
       MetricCatalog.find(name)?.supportsInterval == true

@@ -1,7 +1,8 @@
 import ClusterSim
 import Formatting
 
-/// Runs a fork at one request rate, and reports whether the system carries that load.
+/// Runs a fork of the simulation at a fixed request rate, and reports whether the system can
+/// sustain that rate.
 struct LoadTest {
   struct Result {
     let rate: Double
@@ -19,7 +20,8 @@ struct LoadTest {
     }
 
     var holds: Bool { verdict.holds }
-    /// Whether the goal is missed by more than chance can explain, even in a short test.
+    /// Whether the test missed the goal by so much that chance can't explain it, even in a short
+    /// test.
     var isClearMiss: Bool { verdict.strain > 3.5 }
   }
 
@@ -28,7 +30,8 @@ struct LoadTest {
     .seconds(min(10, max(1, 1200 / max(1, rate))))
   }
 
-  /// How long a measurement lasts. With 6,000 requests, a capacity is accurate to about 3%.
+  /// Returns how long to measure at this rate. The aim is 6,000 requests, which measures capacity
+  /// to within about 3%.
   static func length(at rate: Double) -> SimDuration {
     .seconds(min(60, max(1, 6000 / max(1, rate))))
   }
@@ -71,10 +74,10 @@ struct LoadTest {
 }
 
 extension Fork {
-  /// Sets the request rate, which also ends a ramp.
+  /// Sets the request rate. This also cancels any gradual ramp to another rate.
   mutating func setRate(_ rate: Double) {
     let value = NumberFormat.trimmed(min(rate, CapacitySearch.maxRate), 3)
-    // The setting accepts every rate up to `maxRate`.
+    // This can't throw, because `workload.rate` accepts every value up to `maxRate`.
     try? apply(.set(path: "workload.rate", value: value))
   }
 }
@@ -91,7 +94,8 @@ public enum CapacityLimit: Equatable, Sendable {
     func busiest(above utilization: Double) -> Bottleneck? {
       window.busiest.flatMap { $0.utilization > utilization ? .tier($0.tier) : nil }
     }
-    // Workers that wait for another tier can limit a system in which no machine is saturated.
+    // Even if no machine is saturated, workers that are waiting for another tier can be the
+    // bottleneck.
     let bottleneck = busiest(above: 0.75) ?? simulation.bottleneck ?? busiest(above: 0.5)
     switch verdict.part {
     case .replicaLag: self = .replicaLag
@@ -113,7 +117,7 @@ public enum CapacityLimit: Equatable, Sendable {
     }
   }
 
-  /// The name in reports.
+  /// The identifier that reports use for this limit, such as `replica-lag`.
   public var id: String {
     switch self {
     case .bottleneck(let bottleneck): bottleneck.id

@@ -5,7 +5,7 @@ struct LoadReading {
   /// Work that was accepted but is not done yet: a replica's missing log entries, or queued jobs.
   fileprivate struct Backlog {
     let size: Int
-    /// The number of entries or jobs that have ever been added.
+    /// The total number of log entries or jobs ever added to the backlog.
     let added: Int
     var isLoadingSnapshot = false
   }
@@ -25,7 +25,8 @@ struct LoadReading {
   init(_ simulation: Simulation) {
     at = simulation.now
     clients = simulation.metrics.locations
-    // A queue that runs only background jobs is equally busy at any request rate.
+    // Ignore the queue's machines if they run only background jobs, because their load then doesn't
+    // depend on the request rate.
     let queuesWrites = simulation.writeBacklog != nil
     machines = simulation.machines.filter { $0.tier != .queue || queuesWrites }
     hints = simulation.hintsWaiting
@@ -35,7 +36,8 @@ struct LoadReading {
     guard simulation.settings.storage.engine == .primaryReplica else { return }
     for (group, servers) in simulation.replicaGroups.enumerated() {
       guard let primary = servers.first(where: { $0.role == .primary }) else { continue }
-      // A dead or unreachable replica falls behind at any load, so it says nothing about capacity.
+      // Ignore dead and unreachable replicas. They fall behind at any load, so their lag says
+      // nothing about capacity.
       for server in servers
       where server.isRunning && server.counts && simulation.reachable(primary.host, server.host) {
         replicas[Replica(group: group, host: server.host)] = Backlog(
@@ -51,13 +53,14 @@ struct LoadReading {
   var backlog: Int { replicas.values.reduce(hints + (queue?.size ?? 0)) { $0 + $1.size } }
 }
 
-/// What the clients and the machines did between two moments of a run.
+/// Measurements of client requests and machine load over one time window of a run.
 struct LoadWindow {
   /// How much a queue grew during the window.
   struct Growth {
-    /// The growth, as a share of everything that was added to the queue.
+    /// The queue's growth divided by the number of items added to the queue.
     var share = 0.0
-    /// The growth, as a multiple of the random variation expected in a stable queue.
+    /// The queue's growth divided by the random variation expected in a stable queue. A value above
+    /// 1 means that the growth is more than noise.
     var strain = 0.0
 
     init() {}
@@ -73,7 +76,7 @@ struct LoadWindow {
   let clients: ClientMetrics
   /// The tier and utilization of the busiest machine during the window.
   let busiest: (tier: SystemTier, utilization: Double)?
-  /// The growth in the number of requests that wait for a response.
+  /// How much the number of requests in flight grew during the window.
   let inFlight: Growth
   /// The growth in replication lag, for the replica that fell behind fastest.
   let replicaLag: Growth
@@ -82,7 +85,7 @@ struct LoadWindow {
   init(from start: LoadReading, to end: LoadReading) {
     let length = end.at - start.at
     self.length = length
-    // A new data center can add a location during the window.
+    // `end` has more locations than `start` if a data center was added in between.
     byLocation = end.clients.enumerated().map {
       $0 < start.clients.count ? $1.since(start.clients[$0]) : $1
     }
@@ -123,8 +126,8 @@ struct LoadWindow {
   {
     guard let start, let end else { return Growth() }
     let added = max(0, end.added - start.added)
-    // A replica that is too far behind loads a snapshot. That resets its lag but doesn't fix the
-    // cause.
+    // Loading a snapshot resets a replica's lag, although the replica still can't keep up. In that
+    // case, count at least a quarter of the new entries as backlog growth.
     let growth =
       start.isLoadingSnapshot ? max(added / 4, end.size - start.size) : end.size - start.size
     return Growth(by: growth, added: added, noise: Double(added).squareRoot())

@@ -9,7 +9,7 @@ public struct Design: Equatable, Sendable {
   /// settings, and the learner's chosen value is applied to all of them.
   public struct Part: Equatable, Sendable {
     public enum Target: Equatable, Sendable {
-      /// The decision sets the number of servers in each location.
+      /// The learner chooses the number of servers in each location.
       case servers
       case setting(String)
       /// The inputs of the back-of-the-envelope load estimate: the number of users, the requests
@@ -38,8 +38,8 @@ public struct Design: Equatable, Sendable {
   public let length: SimDuration
   public let trials: [Trial]
 
-  /// For each design decision, the index of the value that is selected at the start. Server counts
-  /// and options with a price start at their first value. All others start at their middle value.
+  /// The index of the initially selected value for each design decision. A decision that sets a
+  /// server count or has a price starts at its first value. Any other starts at its middle value.
   public var initialChoice: [Int] {
     parts.map { $0.price > 0 || $0.targets.contains(.servers) ? 0 : $0.values.count / 2 }
   }
@@ -64,8 +64,9 @@ public struct Design: Equatable, Sendable {
     budget.map { cost(values, locations: locations) <= $0 + 0.001 } ?? true
   }
 
-  /// Returns `values` with every server count and every priced option set to its maximum. Returns
-  /// nil if that changes nothing or exceeds the budget.
+  /// Returns a copy of the learner's choices (`values`) with the server counts, and every other
+  /// choice that costs money, raised to the maximum. Returns nil if that changes nothing or exceeds
+  /// the budget.
   func maxedOut(like values: [String], locations: Int) -> [String]? {
     var maxed = values
     for (index, part) in parts.enumerated() where part.price > 0 || part.targets.contains(.servers)

@@ -83,8 +83,8 @@ extension LessonReader {
       budget: try reader.integer(fields, "budget") ?? 0)
   }
 
-  /// Reads a mapping in which each key is `resize` or a kind of machine, and each value explains
-  /// that change.
+  /// Reads a YAML mapping from changes to their explanations. Each key is either `resize` or a kind
+  /// of machine.
   func explanations(_ node: YAMLNode) throws(ScenarioError) -> [ChangeExplanation] {
     try reader.entries(node, "`explain`", example: "cache").map { entry throws(ScenarioError) in
       let kind = MachineKind(rawValue: entry.key)
@@ -99,8 +99,8 @@ extension LessonReader {
     }
   }
 
-  /// The bottlenecks that a lesson's multiple-choice question may offer as answers, by their IDs in
-  /// YAML.
+  /// Maps the IDs used in lesson YAML to the bottlenecks that a multiple-choice question can offer
+  /// as answers.
   static let bottlenecks: [(id: String, bottleneck: Bottleneck?)] =
     (SystemTier.allCases.map(Bottleneck.tier) + [.distance]).map { ($0.id, $0) } + [("none", nil)]
 

@@ -6,13 +6,13 @@ public struct Lesson: Equatable, Sendable {
   public let title: String
   /// The heading under which the menu lists the lesson.
   public let topic: String
-  /// The headings of the system-design review that the lesson covers.
+  /// The topics in the system design review that this lesson covers, identified by their headings.
   public let review: [String]
   public let steps: [Step]
   /// The dashboard panel that the lesson teaches.
   public var instrument: Instrument?
-  /// Texts that explain why each way of scaling helps, such as adding a cache. They are shown after
-  /// the learner has made such a change.
+  /// An explanation of why each scaling change, such as adding a cache, helps. Each is shown after
+  /// the learner makes that change.
   public var explanations: [ChangeExplanation] = []
   /// The automated test for the whole lesson. It is set only for lessons in the legacy format,
   /// where a single test covers all steps.
@@ -46,11 +46,12 @@ public struct Lesson: Equatable, Sendable {
     /// Whether the learner must find out what is wrong without any help. If so, undo and heal are
     /// disabled.
     public var isUnguided = false
-    /// The on-call exercise that this step consists of, or nil for an ordinary step.
+    /// The on-call exercise that this step runs, or nil for an ordinary step.
     public var shift: Shift?
     /// The dashboard panel to keep on screen during this step. It overrides the lesson's panel.
     public var instrument: Instrument?
-    /// The added load and the budget, if the learner must scale the system in this step.
+    /// If this step asks the learner to scale the system, this holds the extra load and the budget.
+    /// Otherwise it is nil.
     public var growth: GrowthStage?
   }
 
@@ -65,7 +66,7 @@ public struct Lesson: Equatable, Sendable {
   public struct Control: Equatable, Sendable {
     public let path: String
     public let values: [String]
-    /// What the lesson calls the setting.
+    /// The name that the lesson displays for the setting.
     public var name: String?
   }
 
@@ -91,7 +92,8 @@ public struct Lesson: Equatable, Sendable {
     public struct Choice: Equatable, Sendable {
       enum Truth: Equatable, Sendable {
         case condition(Condition)
-        /// The system has this bottleneck, or none if the value is nil.
+        /// The choice is correct if the system has this bottleneck. Nil means that the system must
+        /// have no bottleneck.
         case bottleneck(Bottleneck?)
       }
       public let text: String
@@ -106,7 +108,7 @@ public struct Lesson: Equatable, Sendable {
 
   struct Proof: Equatable, Sendable {
     let length: SimDuration
-    /// The actions, timed from the start of the lesson.
+    /// The actions to apply. Their times are relative to the start of the lesson.
     let actions: [TimedAction]
     let bypasses: [Bypass]
   }
@@ -116,8 +118,8 @@ extension Lesson {
   /// How long a cluster runs before its lesson begins.
   public static let warmUp = SimDuration.seconds(6)
 
-  /// Starts the cluster of a lesson and runs it for a few seconds, so that the learner finds it
-  /// busy.
+  /// Starts a lesson's cluster and warms it up for a few seconds, so that it is already serving
+  /// requests when the learner first sees it.
   public static func begin(
     _ cluster: ClusterConfiguration
   ) throws(ActionError) -> Simulation {
@@ -126,9 +128,9 @@ extension Lesson {
     return simulation
   }
 
-  /// The lesson's estimated duration in minutes. It adds up the reading time at 150 words per
-  /// minute, half a minute per step to predict, act and watch, and the time for which each step's
-  /// goals must hold.
+  /// The lesson's estimated duration in minutes. The estimate has three parts: reading at 150 words
+  /// per minute; 30 seconds per step to predict, act and watch; and the time that each step's goals
+  /// must hold.
   public var minutes: Int {
     let words = steps.reduce(0) {
       $0 + $1.say.wordCount + ($1.predict?.ask.wordCount ?? 0) + $1.conclude.wordCount
@@ -160,15 +162,16 @@ extension Lesson.Prediction.Choice {
 }
 
 extension Lesson.Control {
-  /// The index of the setting's current value; nil if that is not in `values`.
+  /// Returns the index of the setting's current value in `values`, or nil if the value is not
+  /// listed.
   public func index(in settings: Settings) -> Int? {
     guard let setting = SettingCatalog.find(path) else { return nil }
     let now = setting.get(settings)
     return values.firstIndex { (try? setting.kind.parse($0)) == now }
   }
 
-  /// The action that moves the setting `by` positions in its list of values, or nil if that would
-  /// go past either end.
+  /// Returns an action that changes the setting to another value in its list. For example, `by: 1`
+  /// picks the next value. Returns nil if that would go past either end of the list.
   public func adjusted(by: Int, from settings: Settings) -> Action? {
     let next = index(in: settings).map { $0 + by } ?? 0
     return values.indices.contains(next) ? .set(path: path, value: values[next]) : nil

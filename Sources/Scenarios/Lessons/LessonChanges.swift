@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// What has been changed in a cluster since a step began.
+/// The changes made to a cluster since the current lesson step began.
 struct LessonChanges {
   /// The settings whose values differ from those at the start of the step.
   private(set) var settings: [Action] = []
@@ -70,8 +70,8 @@ extension Lesson.Step {
   /// Whether the learner has performed at least one of the actions that the lesson step asks for.
   func isBegun(_ changes: LessonChanges, in simulation: Simulation) -> Bool {
     let asked = act.map(\.action)
-    // The learner may pass through intermediate values while changing a setting. Ignore those, and
-    // count only the value that the lesson step asks for.
+    // Count a changed setting only once it has the value that the lesson step asks for. The learner
+    // may pass through other values on the way there.
     return changes.settings.contains { change in
       asked.contains {
         guard case .set(let path, let value) = $0, case .set(path, _) = change,
@@ -86,18 +86,18 @@ extension Lesson.Step {
       || !changes.ended.isEmpty && asked.contains(where: \.endsFaults)
   }
 
-  /// The servers that the lesson step's goals mention by name. An action that the step asks for on
-  /// such a server doesn't count if the learner applies it to another server.
+  /// The servers that the step's goals mention by name. If the step asks for an action on one of
+  /// them, applying that action to a different server doesn't count.
   private var namedHosts: [String] {
     goals.flatMap { $0.condition.alternatives.joined() }.compactMap { clause in
       if case .measured(_, .part(let part?, _)) = clause.metric { part } else { nil }
     }
   }
 
-  /// Returns the learner's first deviation from the lesson step. This is either a change that the
-  /// step doesn't ask for, or a fault that the learner ended too early. After a deviation, the
-  /// step's conclusion would no longer match what the learner sees. A step without a prediction
-  /// accepts any approach, so for such a step the result is always nil.
+  /// Returns the learner's first deviation from the lesson step: a change that the step doesn't ask
+  /// for, or a fault ended too early. After a deviation, the step's conclusion would not match what
+  /// the learner sees. Always returns nil for a step without a prediction, because such a step
+  /// accepts any approach.
   func detour(_ changes: LessonChanges, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     var asked = act.map(\.action)
@@ -137,8 +137,8 @@ extension Action {
 
   /// Whether both actions do the same thing to the same kind of server.
   fileprivate func isEquivalent(_ other: Action, in simulation: Simulation) -> Bool {
-    // The kind of server that an action targets. `worker1` and `worker2` are the same kind, but
-    // `queue` is not.
+    // Returns the kind of server that an action targets. For example, `worker1` and `worker2` have
+    // the same kind, and `queue` has a different one.
     func kind(_ action: Action) -> String? {
       action.host.flatMap(simulation.hostID).map {
         let host = simulation.host($0)

@@ -1,13 +1,14 @@
 import ClusterSim
 
 /// An automated test that plays a lesson without a learner. Each step's intended actions must reach
-/// the step's goals on every seed, however long the learner waits before acting. Doing nothing must
-/// not reach the goals. Nor may a bypass, which is a wrong approach that the lesson lists. Any
-/// other wrong action may reach the goals only if it gives the same metrics as the intended
-/// actions, because the step's conclusion explains those metrics.
+/// the step's goals on every seed, however long the learner waits before acting.
+///
+/// Doing nothing must not reach the goals, and neither must the wrong approaches that the lesson
+/// lists (its bypasses). Any other wrong action may reach the goals only if it produces the same
+/// metrics as the intended actions, because the step's conclusion explains those metrics.
 public struct LessonProof: Equatable, Sendable {
-  /// A metric that a lesson step's text mentions, with its value at the end of the step for each
-  /// seed.
+  /// A metric that is mentioned in a lesson step's text. It holds one value per seed, measured at
+  /// the end of the step.
   public struct Measure: Equatable, Sendable {
     public let metric: Metric
     public private(set) var values: [Double]
@@ -23,7 +24,7 @@ public struct LessonProof: Equatable, Sendable {
     fileprivate mutating func add(_ value: Double) { values.append(value) }
 
     /// Whether `value` is consistent with the values measured across seeds. A few seeds understate
-    /// the true variation, so `value` may lie outside the measured range by up to that range's
+    /// the true variation, so the measured range is extended on each side by at least its own
     /// width.
     func contains(_ value: Double, tolerance: Double) -> Bool {
       guard let first = values.min(), let last = values.max() else { return true }
@@ -35,7 +36,7 @@ public struct LessonProof: Equatable, Sendable {
 
   /// For each lesson step, the measured values of the metrics that its text mentions.
   public private(set) var measures: [[Measure]]
-  /// The longest time that the intended actions took to reach each step's goals.
+  /// For each step, the longest time that its solution took to reach the goals in any trial.
   public private(set) var lengths: [SimDuration]
   public internal(set) var trials = 0
   /// One line per problem found.
@@ -48,9 +49,9 @@ public struct LessonProof: Equatable, Sendable {
   public static let seeds: [UInt64] = [1, 2, 3, 4, 5]
   /// How long quick and slow learners think before they act.
   static let thinkTimes = [SimDuration.zero, .seconds(40)]
-  /// The number of seeds on which a lesson's wrong approaches (bypasses) are tried. A few are
-  /// enough, because a bypass that works on one seed usually works on all. A growth stage tries its
-  /// bypasses on every seed, because a system near its capacity can pass by chance.
+  /// The number of seeds used to test a lesson's bypasses (wrong approaches that must not pass). A
+  /// few suffice, because a bypass that works on one seed usually works on all. Scaling steps use
+  /// every seed instead, because a system near its capacity can pass by chance.
   static let bypassSeedCount = 2
   /// The interval between updates of the lesson runner. It matches a dashboard that draws ten
   /// frames per second.
@@ -77,8 +78,8 @@ public struct LessonProof: Equatable, Sendable {
       try play(scenario, lesson, proof, seeds: seeds)
       return
     }
-    // The state at the start of each lesson step, for the first seed. The tests of unexpected
-    // learner behavior, after this loop, start from copies of these states.
+    // Save the state at the start of each lesson step, for the first seed only. After this loop,
+    // the tests of unexpected learner behavior start from these states.
     var stepStarts: [StepStart] = []
     for (seedIndex, seed) in seeds.enumerated() {
       var configuration = scenario.configuration
@@ -113,8 +114,8 @@ public struct LessonProof: Equatable, Sendable {
               correctChoices: runner.correctChoices(in: simulation)))
         }
         if seedIndex < Self.bypassSeedCount || step.growth != nil {
-          // On the first seed, skip the test of a learner who does nothing, because `tryThinkTimes`
-          // covers it.
+          // Also test a learner who does nothing, except on the first seed, where `tryThinkTimes`
+          // already covers that case.
           let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "nothing done", actions: [])]
           for bypass in nothing + step.bypasses {
             var (runner, simulation) = before
@@ -241,8 +242,8 @@ public struct LessonProof: Equatable, Sendable {
     return nil
   }
 
-  /// Records the measured metrics, and reports a question that does not have exactly one correct
-  /// answer.
+  /// Records the metrics measured in this step. Reports a problem unless the step's question has
+  /// exactly one correct answer.
   mutating func recordMeasurements(_ runner: LessonRunner, _ simulation: Simulation, _ name: String)
   {
     for index in measures[runner.stepIndex].indices {
@@ -302,9 +303,9 @@ extension LessonProof {
     }
   }
 
-  /// Tests a learner who changes the settings too late: once during the step's faults, and once
-  /// after them. The lesson step may then remain unfinished, but it must not finish with a
-  /// different result.
+  /// Simulates a learner who changes the settings too late. One run changes them during the step's
+  /// faults, and another run after the faults. The step may then stay unfinished, but if it
+  /// finishes, its result must be the usual one.
   mutating func tryLateSettings(_ stepStart: StepStart) {
     guard let act = stepStart.runner.step?.act else { return }
     let settings = act.filter(\.action.isSetting)
@@ -340,12 +341,12 @@ extension LessonProof {
       guard press.actions.allSatisfy({ (try? simulation.inject($0)) != nil }) else { continue }
       runner.update(simulation)
       trials += 1
-      // If the lesson notices that this action was not asked for, it blocks the step until the
-      // action is undone. There is then nothing more to test.
+      // If the lesson detects this unrequested action, the step stays blocked until the action is
+      // undone. That leaves nothing more to test.
       if runner.detour != nil { continue }
       for (what, act) in [(press.name, []), ("\(press.name), then the intended action", step.act)] {
         var (runner, simulation) = (runner, simulation)
-        // A transient fault may delay the goal by up to ten seconds.
+        // Allow extra time after a transient fault, which may delay the goal by up to ten seconds.
         let isTransient = press.actions.contains(where: \.endsByItself)
         let limit = delay + stepStart.elapsed + .seconds(isTransient ? 12 : 5)
         let stepName = "step \(runner.stepIndex + 1)"
@@ -359,8 +360,8 @@ extension LessonProof {
     }
   }
 
-  /// Reports a problem if this test run reached the goal with a different result than the intended
-  /// actions give. The result consists of the metrics and the correct answer.
+  /// Compares this test run with the run that used the step's intended actions. Reports a problem
+  /// if both reached the goal but their metrics or the correct answer differ.
   private mutating func compare(
     _ runner: LessonRunner, _ simulation: Simulation, _ stepStart: StepStart, _ what: String
   ) {
@@ -382,9 +383,9 @@ extension LessonProof {
     }
   }
 
-  /// Warns if a question that is answered on a slider teaches nothing. That is the case if every
-  /// answer is correct, if no answer is correct, if the slider starts on the correct answer, or if
-  /// the correct answer depends on the seed.
+  /// Warns if a slider question teaches nothing. It is useless if every answer is correct, no
+  /// answer is correct, the slider starts on the correct answer, or the correct answer depends on
+  /// the seed.
   mutating func checkPrediction(_ stepStart: StepStart) {
     guard let predict = stepStart.runner.step?.predict,
       case .number(let metric, let tolerance, let maximum) = predict.kind,

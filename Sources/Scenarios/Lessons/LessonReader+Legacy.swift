@@ -67,8 +67,9 @@ extension LessonReader {
     guard !items.isEmpty else {
       throw reader.fail(node.position, "a lesson needs at least one step")
     }
-    // The legacy format doesn't say which actions belong to which step. If there are as many
-    // distinct action times as steps, assume that each step has the actions of one time, in order.
+    // The legacy format doesn't say which actions belong to which step. Group the actions by time.
+    // If there are as many groups as steps, assume that the first group belongs to the first step,
+    // and so on.
     var times: [Instant] = []
     for action in proof.actions where times.last != action.at { times.append(action.at) }
     var steps: [Lesson.Step] = []
@@ -113,7 +114,8 @@ extension LessonReader {
     }
   }
 
-  /// Reads literal text. In the legacy format, `{…}` in a step's `say` or `ask` is not a metric.
+  /// Reads text without expanding placeholders. The legacy format treats `{…}` in a step's `say` or
+  /// `ask` field as literal text, not as a metric.
   private func plain(_ node: YAMLNode, _ what: String) throws(ScenarioError) -> LessonText {
     LessonText(parts: [.text(try reader.text(node, what, limit: 400))])
   }

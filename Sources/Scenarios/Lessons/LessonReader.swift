@@ -6,7 +6,8 @@ struct LessonReader {
   let reader: FieldReader
   /// The host and location names of the cluster that the lesson begins with.
   let names: ActionNames
-  /// Builds the scenario's cluster with some sections changed, for a step that has its own cluster.
+  /// Builds the cluster for a lesson step that defines its own. It is the scenario's cluster with
+  /// the step's YAML sections applied on top.
   let cluster: (YAMLNode) throws(ScenarioError) -> ClusterConfiguration
 
   /// The system design topics that a lesson may list in its `review` field.

@@ -3,7 +3,7 @@ import Formatting
 
 /// A learner's answer to a prediction question.
 public enum PredictionAnswer: Equatable, Sendable {
-  /// Index into the choices.
+  /// The index of the option that the learner chose.
   case choice(Int)
   /// A value in the metric's unit: shares from 0 to 1, times in milliseconds.
   case number(Double)
@@ -14,16 +14,19 @@ public enum PredictionAnswer: Equatable, Sendable {
 public struct PredictionScore: Equatable, Sendable {
   public let question: String
   public let answer: PredictionAnswer
-  /// The prediction and the actual result, formatted for display.
+  /// The learner's prediction (`guessed`) and the actual result (`measured`), formatted for
+  /// display.
   public let guessed: String
   public let measured: String
   /// The measured value, if the prediction was a number.
   public let value: Double?
-  /// Nil if the question was skipped or nothing could be measured.
+  /// Whether the prediction was correct. Nil if the question was skipped or nothing could be
+  /// measured.
   public let isCorrect: Bool?
 }
 
-/// A lesson in progress. It is updated after every frame and checks only the current state.
+/// Runs a lesson. It is updated after every frame, and checks the step's goals against the
+/// simulation's current state only.
 public struct LessonRunner {
   public enum Stage: Equatable, Sendable {
     /// A question is awaiting the learner's answer, and the simulation is paused.
@@ -52,7 +55,8 @@ public struct LessonRunner {
 
   public struct StepResult: Equatable, Sendable {
     public let at: Instant
-    /// The conclusion, with its metrics as measured when the goals were reached.
+    /// The text that concludes the step. Its metrics show their values from the moment when the
+    /// goals were reached.
     public let conclusion: String
     public let score: PredictionScore?
     /// The effect of the learner's changes, if the step is about scaling the system.
@@ -70,12 +74,13 @@ public struct LessonRunner {
   public private(set) var goals: [GoalStatus] = []
   /// The cluster as it was when the step began.
   @OnHeap public private(set) var start: Simulation
-  /// The simulation's state when the learner first acted in this step, however late that was.
-  /// Metrics with the `step` time window are measured from here.
+  /// The simulation's state when the learner first acted in this step. Metrics with the `step` time
+  /// window are measured from this state, so it doesn't matter how long the learner waited before
+  /// acting.
   @OnHeap private var since: Simulation
   public private(set) var detour: Detour?
-  /// The history of the metrics that the dashboard's first panel charts when a lesson step is about
-  /// something other than the database, such as a queue.
+  /// The metric history that the dashboard's first panel charts. It is used when a lesson step is
+  /// about something other than the database, such as a queue.
   public private(set) var trace = LessonTrace()
   public private(set) var timeline: LessonTimeline
   private var heldSince: Instant?
@@ -85,16 +90,17 @@ public struct LessonRunner {
   /// Describes the missed goals and when they were first missed.
   public private(set) var failureSummary = ""
   private var firstMissAt: Instant?
-  /// Copies of the simulation that run the on-call exercise without the learner's actions. The
-  /// learner's result is compared with theirs.
+  /// Forks that run the on-call exercise without the learner's actions. They are the baseline for
+  /// the learner's result.
   @OnHeap private var forks: ShiftForks? = nil
-  /// In a step about scaling, the result of the learner's prediction. It is scored early, when the
-  /// learner is first allowed to act.
+  /// The score of the learner's prediction in a step about scaling. Such a step scores the
+  /// prediction early, as soon as the learner is allowed to act.
   public private(set) var earlyScore: PredictionScore?
-  /// The time up to which the step's load actions have been applied, measured from the start of the
-  /// step.
+  /// The step's scheduled load changes have been applied up to this time, which is measured from
+  /// the start of the step.
   private var loadedThrough: SimDuration?
-  /// In a step about scaling, the simulation's state at the moment when all goals began to hold.
+  /// A copy of the simulation from the moment when all of the step's goals were first met. Only
+  /// steps about scaling use it.
   @OnHeap private var settled: Simulation? = nil
 
   public init(_ lesson: Lesson, in simulation: Simulation) {
@@ -130,8 +136,8 @@ public struct LessonRunner {
     text.text(in: simulation, since: since)
   }
 
-  /// Call this before each of the learner's actions. It lets the step's metrics be measured from
-  /// the moment when the learner first does what the step asks.
+  /// Call this before each of the learner's actions. The step's metrics are then measured from the
+  /// learner's first action that the step asks for.
   public mutating func willAct(in simulation: Simulation) {
     guard stage == .acting, let step, step.design == nil, step.growth == nil,
       !step.isBegun(LessonChanges(from: start, to: simulation), in: simulation)
@@ -147,8 +153,8 @@ public struct LessonRunner {
     return growth.load(after: loadedThrough, through: now - start.now)
   }
 
-  /// Returns the reason why the learner may not take this action now, or nil if it is allowed. Only
-  /// steps about scaling restrict actions.
+  /// Returns why the learner may not take this action now, or nil if it is allowed. Only the
+  /// scaling steps of a lesson restrict actions.
   public func objection(to action: Action, at now: Instant) -> String? {
     guard step?.growth != nil, !action.isOperation else { return nil }
     if action.isSetting { return "Traffic and settings are locked here. Change the machines." }
@@ -156,8 +162,9 @@ public struct LessonRunner {
     return now < actingStart ? "First watch what the new load does to the system." : nil
   }
 
-  /// Whether the step can't finish unless the learner acts. Either the learner has made a change
-  /// that must be undone, or the system is over budget and no machine is still starting or leaving.
+  /// Whether the step is stuck until the learner acts. This happens if the learner made a change
+  /// that must be undone, or if the system is still over budget after all machines have finished
+  /// starting or leaving.
   public func isBlocked(_ simulation: Simulation) -> Bool {
     detour != nil || budget.map { simulation.monthlyPrice > $0 && !simulation.isChanging } == true
   }
@@ -166,7 +173,8 @@ public struct LessonRunner {
     metric.value(in: simulation, since: since)
   }
 
-  /// The indices of the prediction's choices that are true now.
+  /// Returns the indices of the multiple-choice answers that are correct in the simulation's
+  /// current state.
   func correctChoices(in simulation: Simulation) -> [Int] {
     guard case .choices(let choices)? = step?.predict?.kind else { return [] }
     return choices.indices.filter {
@@ -198,7 +206,8 @@ public struct LessonRunner {
     stage = step?.growth == nil ? .acting : .watching
   }
 
-  /// Builds the learner's design and starts it; nil if this step has no design.
+  /// Builds the cluster that the learner designed, and returns a new simulation of it. Returns nil
+  /// if this step is not a design exercise.
   ///
   /// Throws `ActionError` if the cluster cannot be built.
   public mutating func build(_ values: [String]) throws(ActionError) -> Simulation? {
@@ -267,7 +276,8 @@ public struct LessonRunner {
       func holds(_ now: Simulation) -> Bool {
         goal.condition.status(in: now, since: now.now > start.now ? since : start).holdsNow
       }
-      // A goal doesn't count if it was reached only through a wrong action.
+      // A goal doesn't count if the learner reached it only through actions that the step didn't
+      // ask for.
       let holds = holds(simulation) && (isOnTrack || holds(start))
       allHold = allHold && holds
       return GoalStatus(text: text(goal.text, in: simulation), holds: holds)
@@ -330,8 +340,8 @@ public struct LessonRunner {
       best: OnCall.clientImpact(forks.best))
   }
 
-  /// Moves on from the current step's conclusion. If the next step defines its own cluster, returns
-  /// that cluster.
+  /// Leaves the current step's conclusion and starts the next step. If that step defines its own
+  /// cluster, returns the new cluster.
   public mutating func next(in simulation: Simulation) throws(ActionError) -> Simulation? {
     guard stage == .concluding else { return nil }
     if hasFailed {
@@ -425,8 +435,8 @@ extension Lesson.Prediction {
       return .init(
         question: question, answer: answer, guessed: metric.unit.words(guess), measured: truth,
         value: value,
-        // Allow an error of at least half a slider step, because the slider doesn't let the learner
-        // be more precise.
+        // The tolerance is at least half a slider step, because the learner can't answer more
+        // precisely than that.
         isCorrect: value.map {
           abs($0 - guess) <= max(tolerance, maximum / Double(Self.sliderSteps) / 2)
         })

@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// The subject of a lesson step, if that is a system other than the database, such as a queue, a
-/// bank or a feed. The screen shows that system's metrics in place of the request outcomes.
+/// The system that a lesson step is about when it is not the database, such as a queue, a bank or a
+/// feed. The screen shows that system's metrics instead of the request outcomes.
 public struct LessonSubject: Sendable {
   public struct Value: Sendable {
     public let label: String
@@ -12,7 +12,7 @@ public struct LessonSubject: Sendable {
   public let title: String
   /// The values to show, at most three.
   public let values: [Value]
-  /// The index of the value that the chart shows.
+  /// The index in `values` of the value to chart.
   public let main: Int
   /// Whether the charted value is a backlog. If so, the panel describes its trend.
   public let isBacklog: Bool
@@ -31,9 +31,9 @@ public struct LessonSubject: Sendable {
     self.main = main
   }
 
-  /// Returns the system that a lesson step is about, such as a queue or a bank. It prefers a system
-  /// whose charted metric appears in the step. Otherwise, it picks a system from whose tier any
-  /// metric appears.
+  /// Returns the system that a lesson step is about, such as a queue or a bank. The best match is a
+  /// system whose charted metric the step mentions. Failing that, any metric of the system's tier
+  /// counts as a match.
   public static func of(_ step: Lesson.Step) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames
@@ -122,7 +122,7 @@ extension Lesson.Step {
   }
 }
 
-/// The metrics of the system that a lesson is about, such as a queue or a bank, sampled over time.
+/// A time series of metrics for the component that a lesson is about, such as a queue or a bank.
 public struct LessonTrace: Sendable {
   public struct Sample: Sendable {
     public let at: Instant
@@ -153,8 +153,8 @@ public struct LessonTrace: Sendable {
     if samples.count > Self.maxSamples { samples.removeFirst() }
   }
 
-  /// Returns the value of the metric at `index` in the given sample. For a rate, this is the
-  /// increase per second over the previous two seconds.
+  /// Returns the value of metric number `index` in the given sample. If the metric is a rate,
+  /// returns its increase per second over the two seconds before the sample.
   public func value(_ index: Int, at sampleIndex: Int) -> Double? {
     guard let subject, samples.indices.contains(sampleIndex),
       let now = samples[sampleIndex].values[index]

@@ -9,8 +9,8 @@ public struct LessonText: Equatable, Sendable {
   }
   public let parts: [Part]
 
-  /// Returns the text with its metrics' current values filled in. Metrics that cover only the
-  /// current lesson step are measured from `start`.
+  /// Returns the text with the current value of each metric filled in. A metric that is limited to
+  /// the current lesson step is measured from `start`.
   public func text(in simulation: Simulation, since start: Simulation? = nil) -> String {
     parts.map { part in
       switch part {
@@ -22,12 +22,12 @@ public struct LessonText: Equatable, Sendable {
     }.joined()
   }
 
-  /// The text without its metrics, up to the first comma.
+  /// The text up to the first comma, with its embedded metrics removed.
   public var plain: String {
     String(words.prefix { $0 != "," })
   }
 
-  /// The text without its metrics, for searching.
+  /// The literal text without its metric placeholders, for searching.
   public var words: String {
     parts.reduce("") { if case .text(let text) = $1 { $0 + text } else { $0 } }
   }
@@ -36,7 +36,7 @@ public struct LessonText: Equatable, Sendable {
     parts.compactMap { if case .metric(let metric) = $0 { metric } else { nil } }
   }
 
-  /// The number of words. A metric counts as one.
+  /// The number of words in the text. Each placeholder for a metric counts as one word.
   var wordCount: Int {
     parts.reduce(0) { count, part in
       guard case .text(let text) = part else { return count + 1 }
@@ -46,7 +46,8 @@ public struct LessonText: Equatable, Sendable {
 }
 
 extension MetricUnit {
-  /// The value formatted for a sentence. A share is never rounded to 0% or 100%.
+  /// Formats a value for use in a sentence. A share close to 0% or 100% is never rounded to exactly
+  /// that value.
   public func words(_ value: Double?) -> String {
     guard let value, value.isFinite else { return "nothing yet" }
     switch self {

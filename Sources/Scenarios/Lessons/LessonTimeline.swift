@@ -10,7 +10,7 @@ public struct LessonTimeline: Sendable {
   }
   private var samples: [Sample] = []
 
-  /// Creates a timeline from the request outcomes that the simulation has not yet discarded.
+  /// Creates a timeline from the recent request outcomes that the simulation still stores.
   init(_ simulation: Simulation) {
     let record = simulation.metrics.outcomes
     for slice in stride(from: 0, to: record.current, by: 4) {
@@ -41,8 +41,8 @@ public struct LessonTimeline: Sendable {
     guard let span, parts > 0 else { return [] }
     let length = (span.upperBound - span.lowerBound).seconds / Double(parts)
     var index = 0
-    /// The cumulative counts at the start of an interval, interpolated linearly between two
-    /// samples.
+    /// Returns the cumulative outcome counts at the start of interval number `part`, interpolated
+    /// linearly between the two nearest samples.
     func total(_ part: Int) -> SIMD3<Double> {
       let wanted = Double(part) * length
       func seconds(_ index: Int) -> Double { (samples[index].at - span.lowerBound).seconds }

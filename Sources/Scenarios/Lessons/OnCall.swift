@@ -1,8 +1,8 @@
 import ClusterSim
 
-/// A scenario's on-call exercises, each called a shift. In an exercise, something breaks and the
+/// A scenario's on-call exercises, which are called shifts. In each one, something breaks and the
 /// learner is not told what. The exercise's number determines the incident, the affected server and
-/// the time, so that an exercise can be replayed and its results compared.
+/// the time, so that the exercise can be replayed and the results compared.
 public struct OnCall: Equatable, Sendable {
   /// An incident that can occur in an on-call exercise. In its texts, HOST is replaced by the
   /// server that the exercise picks.
@@ -18,7 +18,7 @@ public struct OnCall: Equatable, Sendable {
 
   /// How long an on-call exercise lasts after the incident begins.
   public static let length = SimDuration.seconds(60)
-  /// The delay between the start of the incident and the best known response.
+  /// How long after the incident begins the best known response is applied.
   public static let reactionTime = SimDuration.seconds(15)
 
   /// The total number of failed requests, stale reads and lost acknowledged writes.
@@ -180,8 +180,8 @@ struct OnCallReader {
     return OnCall(say: try reader.text(say, "say", limit: 400), incidents: incidents)
   }
 
-  /// Reads an incident's action as text. To validate it, the placeholder HOST is replaced by the
-  /// first server.
+  /// Reads an incident's action and returns its text. Validates the action by parsing it with the
+  /// first server's name in place of HOST.
   private func action(_ node: YAMLNode) throws(ScenarioError) -> String {
     let text = try reader.line(node, "an action", limit: 100)
     do {

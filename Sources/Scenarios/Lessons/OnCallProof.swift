@@ -1,11 +1,12 @@
 import ClusterSim
 
-/// Tests a scenario's on-call exercises without a learner. The best known response must prevent
-/// much of the harm that clients suffer if nobody acts.
+/// Validates a scenario's on-call exercises by running them without a learner. To pass, the best
+/// known response must harm clients much less than doing nothing.
 public struct OnCallProof: Equatable, Sendable {
   public struct Row: Equatable, Sendable {
     public let what: String
-    /// The impact on clients for each seed, without a response and with the best known one.
+    /// The impact on clients for each seed. `baseline` is the impact if nobody responds to the
+    /// incident, and `best` is the impact with the best known response.
     public fileprivate(set) var baseline: [Int] = []
     public fileprivate(set) var best: [Int] = []
   }

@@ -4,7 +4,8 @@ import Formatting
 /// The benefits and costs of the changes that the learner made to scale the system in one lesson
 /// step.
 public struct StageReport: Equatable, Sendable {
-  /// One measurement, formatted, before and after the changes.
+  /// One row of the report: a measurement's label, and its formatted values before and after the
+  /// changes.
   public struct Row: Equatable, Sendable {
     public let label: String
     public let before: String
@@ -19,8 +20,8 @@ public struct StageReport: Equatable, Sendable {
   public let price: Int
   /// The request rate that the system serves, per second.
   public let rate: Double
-  /// Explanations of why the changes helped, in the reverse of the order in which the lesson lists
-  /// them.
+  /// The lesson's explanations of why the changes helped. The one that the lesson lists last comes
+  /// first.
   public let explanations: [String]
 
   /// - Parameters:
@@ -56,7 +57,8 @@ public struct StageReport: Equatable, Sendable {
     service = rows.filter { $0.before != $0.after }
     (priceBefore, price) = (before.monthlyPrice, after.monthlyPrice)
     rate = after.settings.workload.rate
-    // If the learner added a machine and then removed it, the addition needs no explanation.
+    // Explain an addition only if the tier ended up larger. The learner may have added a machine
+    // and then removed it.
     var changes = after.actionLog.dropFirst(before.actionLog.count).compactMap {
       done -> ChangeExplanation.Change? in
       guard case .add(let kind, _, _) = done.action,

@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Actions that a learner might try even though the lesson step doesn't ask for them. They are the
-/// actions of the keys that the footer shows and that other lessons teach.
+/// Actions that a learner might try even though the lesson step doesn't ask for them. They
+/// correspond to keyboard shortcuts that the footer shows or that other lessons teach.
 enum WrongActions {
   struct Press: Equatable {
     let name: String
@@ -18,8 +18,7 @@ enum WrongActions {
     }
     let settings = simulation.settings
     if simulation.storageNodes.count > 1 {
-      // Partition off the last data center, because that is the first choice that the partition
-      // dialog offers.
+      // Isolate the last data center, because that is the first choice in the partition dialog.
       let locations = simulation.locationNames
       let shape: PartitionShape =
         locations.count > 1 ? .dataCenter(location: locations[locations.count - 1]) : .halves
@@ -49,7 +48,8 @@ enum WrongActions {
     return presses.filter { press in !press.actions.allSatisfy { asked.contains($0) } }
   }
 
-  /// The hosts that the step acts on or names, plus the host that is initially selected.
+  /// Returns the hosts that the lesson step acts on or mentions in its text, plus the host that is
+  /// selected by default.
   private static func hosts(_ step: Lesson.Step, _ simulation: Simulation) -> [String] {
     let servers = simulation.everyServer.map { simulation.host($0).name }
     var words = step.act.flatMap { $0.action.text.split(separator: " ").map(String.init) }

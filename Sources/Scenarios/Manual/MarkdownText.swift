@@ -54,15 +54,16 @@ enum MarkdownText {
     }
   }
 
-  /// Wraps `text` to the right of `head`.
+  /// Wraps `text` with a hanging indent. The first line starts with `head`, and later lines are
+  /// indented by the width of `head`.
   private static func hanging(_ head: String, _ text: String) -> [String] {
     Topic.wrapped(text, width: width - head.columns).enumerated().map { index, line in
       (index == 0 ? head : "".leftAligned(head.columns)) + line
     }
   }
 
-  /// Replaces each link to a page with the link's label, adding the page's name if it differs from
-  /// the label.
+  /// Converts Markdown links to plain text. A link becomes its label, followed by the `explain`
+  /// command for the linked page if the page has a different name.
   private static func inline(_ text: Substring) -> String {
     var result = ""
     var rest = text

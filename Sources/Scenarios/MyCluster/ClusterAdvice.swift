@@ -3,8 +3,7 @@ import ClusterSim
 /// A change that might make the cluster more resilient to one of the tested failures.
 public struct ClusterAdvice: Equatable, Sendable {
   public let title: String
-  /// A description of any cost of the change that the measurements don't show, or an empty string
-  /// if there is none.
+  /// Describes a drawback of the change that the measurements don't show. Empty if there is none.
   public let price: String
   public let cluster: UserCluster
   /// The failure that the change is meant to mitigate, as measured before the change.

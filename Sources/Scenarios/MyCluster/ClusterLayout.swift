@@ -1,13 +1,13 @@
 import ClusterSim
 
-/// Details of the cluster's individual nodes and shards, in addition to the number of nodes per
-/// data center.
+/// Describes the cluster's individual nodes and shards, for when a node count per data center is
+/// not enough.
 struct ClusterLayout: Equatable, Sendable {
   struct Node: Equatable, Sendable {
-    /// What the product calls the node, such as its address.
+    /// The name by which the real product identifies the node, such as its address.
     var label = ""
-    /// The rack or machine that the node runs on. It is set only if the node shares that rack or
-    /// machine with other nodes, or if the rack or machine has its own name.
+    /// The rack or machine that the node runs on. Nil unless that rack or machine has a name of its
+    /// own or is shared with other nodes.
     var zone: String?
     var weight = 1
   }
@@ -22,8 +22,9 @@ extension UserCluster {
   /// The most shards that a simulation can have.
   static let maxShards = 64
 
-  /// The number of racks per data center that the cluster form shows, or nil if the form doesn't
-  /// ask about racks. It asks only if the product places replicas by rack and no nodes were pasted.
+  /// The number of racks per data center to show in the cluster form, or nil to hide that question.
+  /// The form asks about racks only if the product places replicas by rack and the user hasn't
+  /// pasted a node list.
   public var askedRacks: Int? {
     product.reads[0].id == "local_one" && layout.nodes.isEmpty ? racks ?? 1 : nil
   }
@@ -44,9 +45,9 @@ extension UserCluster {
     return nodes
   }
 
-  /// The number of shards. If the user gave no number, there are as many shards as nodes, and each
-  /// node leads one shard. Redis Cluster is the exception, because each of its nodes belongs to
-  /// exactly one shard.
+  /// The number of shards. The default is one shard per node, so that each node leads one. For
+  /// Redis Cluster, the default is the node count divided by the replication factor, because each
+  /// node holds only one shard.
   var shardCount: Int {
     if product.isFullyReplicated { return 1 }
     if !layout.shards.isEmpty { return layout.shards.count }

@@ -8,8 +8,8 @@ public struct ConsistencyChoice: Equatable, Sendable {
   public let id: String
   /// The settings that select this level, as `path=value` pairs separated by spaces.
   private let assignments: String
-  /// A description of what a request waits for, such as "the primary". It is used if the level has
-  /// no fixed number of replicas.
+  /// Describes what a request waits for, such as "the primary". Used when the consistency level
+  /// doesn't require a fixed number of replicas.
   private let words: String
   private let count: @Sendable (Int) -> Int?
 
@@ -78,7 +78,8 @@ public struct ConsistencyChoice: Equatable, Sendable {
     }
   }
 
-  /// Returns the level of a leaderless database at which a request waits for `count` replicas.
+  /// Returns the consistency level at which a request to a leaderless database waits for `count`
+  /// replicas.
   static func number(_ count: Int, _ access: Access) -> ConsistencyChoice {
     .init("\(count)", "storage.\(access == .read ? "r" : "w")=\(count)") { _ in count }
   }

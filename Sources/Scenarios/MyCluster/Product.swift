@@ -12,8 +12,8 @@ public struct Product: Equatable, Sendable {
   /// Where the user can look up the replication factor in this product. Nil if every node stores
   /// all keys.
   private let replicasSource: String?
-  /// What the product calls a voter that stores no data, and how many such voters to assume. Nil if
-  /// the product has no such voters.
+  /// Describes the product's voters, which take part in failovers but store no data. It gives their
+  /// name in the product and their default count. Nil if the product has none.
   public let voters: Voters?
   /// The product's consistency levels. The first level in each list is the default.
   public private(set) var reads: [ConsistencyChoice] = []
@@ -37,7 +37,8 @@ public struct Product: Equatable, Sendable {
   struct Setting: Equatable, Sendable {
     let path: String
     let value: String
-    /// The product's own name for the setting, or the reason for its value.
+    /// A note for the user. It gives the product's own name for the setting, or the reason for the
+    /// value.
     let meaning: String
   }
 

@@ -37,8 +37,8 @@ public struct ResilienceReport: Sendable {
     }
   }
 
-  /// Describes the outcome of a failure, including any stale reads that were the price of staying
-  /// available.
+  /// Describes the outcome of a failure. If the cluster recovered but served many stale reads, the
+  /// text includes their share.
   private static func outcome(_ cost: Risk.Cost) -> String {
     let staleShare = Double(cost.loss.stale) / Double(max(1, cost.clients.reads))
     guard cost.recoveryTime != nil, staleShare >= 0.03 else { return cost.summary(isShort: true) }
@@ -125,8 +125,8 @@ public struct ResilienceReport: Sendable {
       isBad: !lasting.isEmpty || worst.cost.loss.writes > 0)
   }
 
-  /// Describes the failure that loses the most writes. Nil unless it loses more than twice as many
-  /// writes as the worst kill or outage does.
+  /// Describes the failure that loses the most writes. Nil unless that failure loses more than
+  /// twice as many as the worst kill or outage.
   private var dataLoss: Sentence? {
     let usual = results.risks.filter(\.isLoss).map(\.cost.loss.writes).max() ?? 0
     guard let worst = results.risks.max(by: { $0.cost.loss.writes < $1.cost.loss.writes }),
@@ -150,7 +150,7 @@ public struct ResilienceReport: Sendable {
 
   // MARK: Rules
 
-  /// Describes the measured failure and the rules of the cluster that are relevant to that failure.
+  /// Describes a measured failure, and explains how the cluster's rules apply to it.
   public func explanation(_ row: Row) -> String {
     let (product, replicas) = (cluster.product, cluster.replicationFactor)
     var parts = [
@@ -178,14 +178,14 @@ public struct ResilienceReport: Sendable {
 }
 
 extension UserCluster {
-  /// The noun for a zone, either "machine" or "rack". Zones that come from pasted addresses are
-  /// machines.
+  /// The word to use for a zone: "machine" or "rack". It is "machine" when the zones were derived
+  /// from the addresses in pasted output.
   fileprivate var zoneNoun: String {
     racks == nil && product.engine != .leaderless ? "machine" : "rack"
   }
 
-  /// Returns how many of the votes that decide a failover are in this data center, and the total
-  /// number of votes. Returns nil if nobody votes, or if the voters differ from key to key.
+  /// Returns the number of failover votes in this data center, and the total number of votes.
+  /// Returns nil if failovers don't use voting, or if the voters differ from key to key.
   public func votes(in location: String) -> (there: Int, all: Int)? {
     let nodes = nodes.map(\.location)
     let separate = voters.flatMap { repeatElement($0.name, count: $0.nodes) }

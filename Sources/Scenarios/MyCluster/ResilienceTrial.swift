@@ -1,10 +1,10 @@
 import ClusterSim
 
-/// A failure of the user's cluster, and what it cost.
+/// A failure that was injected into the user's cluster, and its measured cost.
 public struct MeasuredRisk: Equatable, Sendable {
-  /// The role of the machine or location that fails. The case `node` is for nodes that have no
-  /// single role, either because the database is leaderless or because every node leads some
-  /// shards.
+  /// What fails: a machine in a certain role, a zone or a data center. `node` stands for a machine
+  /// with no single role, either because the database is leaderless or because every node leads
+  /// some shards.
   enum Subject: Sendable { case leader, follower, node, voter, zone, dataCenter, other }
 
   public let action: Action
@@ -48,14 +48,15 @@ public struct ResilienceResults: Equatable, Sendable {
   public var risks: [MeasuredRisk] = []
   /// The number of failures to test.
   public var count = 0
-  /// Whether failures are tried on only some of the nodes.
+  /// Whether failures are tested on a sample of the nodes, because there are too many to test them
+  /// all.
   public var isSampled: Bool { cluster.nodeCount > RiskStudy.maxNodesTried }
   public var advice: [Advice] = []
   public var isDone = false
 }
 
-/// Tries single failures on a cluster, as `clustertop risks` does, and then tries each suggested
-/// change. Each call to `advance` does a small part of the work.
+/// Tests a cluster against one failure at a time, as `clustertop risks` does. It then tests each
+/// suggested improvement. Each call to `advance` does a small part of the work.
 public struct ResilienceTrial {
   /// The virtual time at which each failure is injected. `clustertop risks` uses the same time.
   public static let faultTime = Instant.zero + .seconds(20)
@@ -70,7 +71,8 @@ public struct ResilienceTrial {
   private var current: ClusterAdvice?
   private var pendingAdvice: ArraySlice<ClusterAdvice> = []
 
-  /// Throws `ScenarioError` if the cluster is invalid.
+  /// Prepares the failure tests for the user's cluster. Throws `ScenarioError` if the cluster is
+  /// invalid.
   public init(_ cluster: UserCluster) throws(ScenarioError) {
     start = try cluster.simulation()
     actions = Self.failures(of: cluster, start)
@@ -85,8 +87,7 @@ public struct ResilienceTrial {
       if case .outage(let name) = action { return simulation.locationNames != [name] }
       return action.verb != cluster.product.skippedFault
     }
-    // The report's conclusions depend on killed nodes and outages, so those failures are measured
-    // first.
+    // Measure node kills and outages first, because the report's conclusions depend on them.
     let isFirst = { (action: Action) in ["kill", "outage"].contains(action.verb) }
     return actions.filter(isFirst) + actions.filter { !isFirst($0) }
   }

@@ -53,7 +53,8 @@ extension UserCluster {
     return count
   }
 
-  /// Applies a number of voters, or one per data center such as `frankfurt=1,paris=1,oslo=1`.
+  /// Sets the number of voters from `text`. It is either a total or a count per data center, such
+  /// as `frankfurt=1,paris=1,oslo=1`.
   public mutating func apply(voters text: String) throws(AnswerError) {
     guard product.voters != nil else {
       let products = Product.all.filter { $0.voters != nil }.map(\.id).joined(separator: ", ")
@@ -77,7 +78,8 @@ extension UserCluster {
     racks = count > 1 ? count : nil
   }
 
-  /// Applies a number of shards, or each shard's nodes with its leader first: `n1+n4,n2+n5`.
+  /// Applies the user's answer about shards. The answer is either a shard count, or a list of each
+  /// shard's nodes with the leader first, such as `n1+n4,n2+n5`.
   public mutating func apply(shards text: String) throws(AnswerError) {
     guard !product.isFullyReplicated, product.engine != .leaderless else {
       throw AnswerError("\(product.name) has no configurable shards; omit this option")
@@ -111,7 +113,7 @@ extension UserCluster {
     answeredQuestions.append(.replicas)
   }
 
-  /// Applies Kafka's `min.insync.replicas`.
+  /// Sets the equivalent of Kafka's `min.insync.replicas` to the number that the user entered.
   public mutating func apply(minInSync text: String) throws(AnswerError) {
     let count = try Self.number(text, of: "replicas", in: 1...Self.maxReplicas)
     try override("replication.min_in_sync", "\(count)")
@@ -135,8 +137,8 @@ extension UserCluster {
     overrides.append(.init(path: path, value: value, meaning: setting.meaning))
   }
 
-  /// Applies a replication factor such as `3`, or one per data center such as
-  /// `frankfurt=3,paris=2`.
+  /// Sets the replication factor from `text`. It is either one number, such as `3`, or one per data
+  /// center, such as `frankfurt=3,paris=2`.
   public mutating func apply(replicas text: String) throws(AnswerError) {
     let example = "such as 3, or frankfurt=3,paris=2"
     if let count = Int(text), count > 0 {
@@ -180,8 +182,8 @@ extension UserCluster {
     "replica": ["any"], "any": ["any", "nearest"], "primary": ["primary", "leader"],
   ]
 
-  /// Parses a consistency level. It also accepts a level that the simulator supports but the real
-  /// product lacks. `notes` then warns about that level.
+  /// Parses a consistency level. Any level that the simulator supports is accepted. If the real
+  /// product lacks that level, `notes` includes a warning.
   private func choice(
     _ text: String, _ access: ConsistencyChoice.Access, among choices: [ConsistencyChoice]
   ) throws(AnswerError) -> ConsistencyChoice {

@@ -2,7 +2,7 @@ import ClusterSim
 import FileFormats
 import Formatting
 
-// Writes the scenario file, in which a comment says where each value comes from.
+// Generates a scenario file for the cluster. Comments in the file say where each value comes from.
 extension UserCluster {
   private typealias Line = Product.Setting
 
@@ -19,9 +19,10 @@ extension UserCluster {
     }
   }
 
-  /// The text of a scenario file.
+  /// The cluster written as a YAML scenario file.
   public var file: String {
-    // An unnamed location is called `here`.
+    // If the user didn't name the location, it has the placeholder name `here`. Leave that name out
+    // of the text.
     let sizes = locations.map {
       $0.name == "here" ? counted($0.nodes, "node") : "\($0.nodes) in \($0.name)"
     }
@@ -162,7 +163,8 @@ extension UserCluster {
     ]
   }
 
-  /// The user gives round-trip times, but the settings are one-way latencies.
+  /// The file's network settings. The user enters round-trip times, so they are converted to
+  /// one-way latencies.
   private var networkLines: [Line] {
     guard locations.count + voterOnlyLocations.count > 1 else { return [] }
     var value = (ping / 2).description

@@ -77,7 +77,8 @@ public struct UserCluster: Equatable, Sendable {
   public var replicas: Replicas {
     get {
       if let chosenReplicas { return chosenReplicas }
-      // Redis Cluster needs three masters before it makes sense to add replicas.
+      // Redis Cluster needs at least three masters, so give each master a replica only if there are
+      // six or more nodes.
       if product.decider == .masters { return .total(nodeCount >= 6 ? 2 : 1) }
       let used = locations.filter { $0.nodes > 0 }
       let each = min(3, Self.maxReplicas / max(1, used.count))
@@ -103,8 +104,8 @@ public struct UserCluster: Equatable, Sendable {
 
   public var write: ConsistencyChoice {
     get {
-      // MongoDB's default write concern is normally a majority. It is w:1 if the replica set has
-      // arbiters and one dead node could block majority writes.
+      // MongoDB's default write concern is majority, with one exception. It is w:1 if the replica
+      // set has arbiters and one dead node could block majority writes.
       let reliesOnArbiters =
         product.decider == .members && voterCount > 0
         && nodeCount <= (nodeCount + voterCount) / 2 + 1
@@ -113,8 +114,8 @@ public struct UserCluster: Equatable, Sendable {
     set { chosenWrite = newValue }
   }
 
-  /// Returns the product's default consistency level. ONE replaces LOCAL_ONE if a data center might
-  /// have no replica of some key.
+  /// Returns the product's default consistency level. If that is LOCAL_ONE but a data center might
+  /// hold no replica of some key, returns ONE instead.
   private func usual(among choices: [ConsistencyChoice]) -> ConsistencyChoice {
     guard choices[0].id == "local_one", locations.count > 1, case .total = replicas else {
       return choices[0]
@@ -143,7 +144,7 @@ public struct UserCluster: Equatable, Sendable {
     voters.map(\.name).filter { name in !locations.contains { $0.name == name } }
   }
 
-  /// What the user should know about how the answers were interpreted.
+  /// Notes that tell the user how their answers were interpreted.
   public var notes: [String] {
     var notes = pasteNotes
     for (choice, offered, access) in [

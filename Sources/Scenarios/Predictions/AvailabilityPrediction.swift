@@ -84,8 +84,8 @@ enum AvailabilityPrediction {
     return [.init("no request is rejected before it reaches the database", overloaded == 0)]
   }
 
-  /// The availability of a consistency level that needs a majority of the replicas in the client's
-  /// own location, or in every location.
+  /// Predicts the availability of a location-aware consistency level. Such a level needs a majority
+  /// of the replicas either in the client's own location or in every location.
   private static func byLocation(
     _ simulation: Simulation, _ level: Settings.Level, _ members: [HostView]
   ) -> Double? {
@@ -100,8 +100,8 @@ enum AvailabilityPrediction {
     }
   }
 
-  /// How many replicas a request needs. Nil if there is no single such number, or if the binomial
-  /// model does not apply.
+  /// Returns how many replicas a request needs. Returns nil if that number varies, or if the
+  /// binomial model does not apply.
   private static func needed(_ settings: Settings, _ level: Settings.Level, _ count: Int) -> Int? {
     guard let engine = settings.storage.engine.record else {
       return level.requiredReplies(n: settings.storage.n, count: count)
@@ -109,9 +109,9 @@ enum AvailabilityPrediction {
     return engine.needed(of: settings.storage.n)
   }
 
-  /// Whether a key's replicas fail independently. If replicas are deliberately spread across
-  /// locations, they are not a random sample of the nodes, so the assumption holds only while all
-  /// nodes are up.
+  /// Whether a key's replicas can be assumed to fail independently. Replicas that are deliberately
+  /// spread across locations are not a random sample of the nodes. In that case the assumption
+  /// holds only while all nodes are up.
   private static func failuresAreIndependent(
     _ simulation: Simulation, _ members: [HostView], _ up: Int
   ) -> Bool {

@@ -31,8 +31,9 @@ enum DetectionPrediction {
         + "or pings, and network delays vary.")
   }
 
-  /// Returns the assumptions about the suspicion timeout. In a large cluster, a timeout that is too
-  /// short causes false suspicions, and the time of the first suspicion is then meaningless.
+  /// Returns the prediction's assumption that the suspicion timeout is long enough for the
+  /// cluster's size. A shorter timeout causes false suspicions, which make the time of the first
+  /// suspicion meaningless.
   private static func timeoutAssumptions(
     _ simulation: Simulation, _ nodes: Int
   ) -> [Prediction.Assumption] {
@@ -67,9 +68,9 @@ enum DetectionPrediction {
     let settings = simulation.settings.membership
     let interval = settings.gossipInterval.seconds
     let peersPerRound = Double(min(settings.fanout, nodes - 1))
-    // On average, a node's last heartbeat is half a gossip interval old when the node stops.
-    // Several peers received that heartbeat directly. The first of those peers checks for a timeout
-    // after an average of interval / (peersPerRound + 1).
+    // When a node stops, its last heartbeat is on average half a gossip interval old. Several peers
+    // received that heartbeat directly. On average, the first of them checks for a timeout after
+    // interval / (peersPerRound + 1).
     let between =
       interval / (peersPerRound + 1) - interval / 2
       + GossipPrediction.oneWay(simulation.storageNodes, simulation)

@@ -41,8 +41,8 @@ enum GossipPrediction {
       caveat:
         "The formula is a mean-field approximation. In a small cluster, randomness, round timing "
         + "and network delays matter more. The measurement is a snapshot, so it fluctuates.",
-      // For the error estimate, count one independent sample per node, because each node's latest
-      // heartbeat is still spreading.
+      // The error estimate treats each node's latest heartbeat as one independent sample, because
+      // each of those heartbeats is still spreading.
       error: 2 * (predicted / Double(running.count)).squareRoot())
   }
 
@@ -99,11 +99,14 @@ enum GossipPrediction {
     return (1..<nodes).reduce(0) { $0 + (n - 1) / (2 * Double($1) * (n - Double($1))) }
   }
 
-  /// Returns the mean number of gossip rounds until a node learns of another node's heartbeat. With
-  /// n nodes and a fan-out of f, the heartbeat first goes to f nodes at once. The share s of
-  /// informed nodes then starts at (1 + f)/n and grows by ds/dt = f s (1 - s). The mean wait is the
-  /// integral of 1 - s, which is ln(n / (1 + f)) / f. In addition, the heartbeat travels about 1 +
-  /// ln(n / (1 + f)) / ln(1 + f) hops, and each takes `hopDelay` rounds.
+  /// Returns the mean number of gossip rounds until a node learns of another node's heartbeat.
+  ///
+  /// With n nodes and a fan-out of f, the heartbeat first goes to f nodes at once. So the share s
+  /// of informed nodes starts at `(1 + f) / n`, and then grows by `ds/dt = f s (1 - s)`. The mean
+  /// wait is the integral of `1 - s`, which is `ln(n / (1 + f)) / f`.
+  ///
+  /// Network delay adds to that wait. The heartbeat travels about `1 + ln(n / (1 + f)) / ln(1 + f)`
+  /// hops, and each takes `hopDelay` rounds.
   static func mean(nodes: Int, fanout: Int, hopDelay: Double) -> Double {
     let n = Double(nodes)
     let growth = log(n / min(n, Double(1 + fanout)))
@@ -111,7 +114,7 @@ enum GossipPrediction {
     return n / (n - 1) * growth / Double(fanout) + hops * hopDelay
   }
 
-  /// The mean one-way delay between two of the nodes, in seconds.
+  /// The mean one-way delay between pairs of the given nodes, in seconds.
   static func oneWay(_ nodes: [NodeID], _ simulation: Simulation) -> Double {
     let locations = simulation.locationNames.indices
     var counts = [Int](repeating: 0, count: locations.count)

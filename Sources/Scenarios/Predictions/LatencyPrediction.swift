@@ -90,8 +90,8 @@ enum LatencyPrediction {
     simulation.storageNodes.allSatisfy { (simulation.queueStats(of: $0)?.utilization ?? 0) < 0.8 }
   }
 
-  /// Whether the prediction's steady-state assumption holds. An unusually long queue violates the
-  /// assumption only if the wait in that queue is a significant part of the request latency.
+  /// Whether the system is in the steady state that the prediction assumes. An unusually long queue
+  /// breaks that assumption only if it adds significantly to request latency.
   private static func isSteady(_ simulation: Simulation, _ times: LatencyTotals) -> Bool {
     simulation.storageNodes.allSatisfy { node in
       guard let queue = simulation.queueStats(of: node) else { return true }

@@ -3,11 +3,11 @@ import Consistency
 import FileFormats
 import Formatting
 
-/// A metric's measured value next to the value that a published formula or model predicts for the
-/// current settings.
+/// Compares a metric's measured value with the value that a published formula or model predicts for
+/// the current settings.
 public struct Prediction: Sendable {
   public enum Unit: String, Sendable {
-    /// A share from 0 to 1.
+    /// A fraction from 0 to 1, such as a share of requests.
     case share
     case milliseconds = "ms"
     case seconds = "s"
@@ -35,13 +35,15 @@ public struct Prediction: Sendable {
   /// The prediction's short label on the dashboard.
   public let title: String
   public let unit: Unit
-  /// Nil if nothing was measured yet.
+  /// The measured value, or nil if nothing has been measured yet.
   public let measured: Double?
-  /// Nil if the model does not cover the current settings, or too little is known.
+  /// The value that the formula predicts. Nil if the formula doesn't apply to the current settings
+  /// or there is too little data.
   public let predicted: Double?
   public let formula: String
   public let source: String
-  /// The formula's inputs, and the counts behind the measurement.
+  /// Lines of text that list the formula's inputs and the counts used to compute the measured
+  /// value.
   public let inputs: [String]
   public let assumptions: [Assumption]
   /// Why the measurement may differ even if all assumptions hold.
@@ -73,8 +75,8 @@ extension Prediction.Unit {
 
 public enum PredictionCatalog {
   public static func all(_ simulation: Simulation) -> [Prediction] {
-    // With the primary-replica engine, skip this prediction of stale reads, because
-    // `ReplicaPrediction` makes its own.
+    // Skip this staleness prediction with the primary-replica engine, because `ReplicaPrediction`
+    // predicts stale reads for that engine.
     (simulation.replicationMetrics == nil ? [StalenessPrediction.of(simulation)] : [])
       + AvailabilityPrediction.of(simulation) + LatencyPrediction.of(simulation)
       + ReplicaPrediction.of(simulation)
@@ -86,7 +88,8 @@ public enum PredictionCatalog {
       ].compactMap { $0 } + CachePrediction.of(simulation) + QueryPrediction.of(simulation)
   }
 
-  /// The object `predictions` of `run --format json`, with one field per prediction.
+  /// Builds the `predictions` object that `run --format json` prints. It has one field per
+  /// prediction.
   public static func json(_ simulation: Simulation) -> JSONValue {
     .object(
       all(simulation).map { prediction in
@@ -109,16 +112,17 @@ public enum PredictionCatalog {
     .init("no fault is active", simulation.activeFaultTimelines.isEmpty)
   }
 
-  /// Whether the queue's peak length is consistent with random arrivals at a steady rate. After a
-  /// burst or during a backlog, requests wait longer than a steady-state formula predicts.
+  /// Whether the load looks steady, judging by the queue's peak length. A peak that random arrivals
+  /// can't explain indicates a burst or a backlog. Requests then wait longer than a steady-state
+  /// formula predicts.
   static func isSteady(_ queue: QueueView) -> Bool {
     queue.maxLength
       <= MMcQueue.longest(load: queue.rate * queue.service / 1000, servers: queue.servers)
   }
 
-  /// Returns the assumption that the load is steady. An unusually long queue violates it. A queue
-  /// with a small capacity can't grow that long, so the assumption also fails if the queue was ever
-  /// full and a fault has occurred.
+  /// Checks the prediction's assumption that the load is steady. The assumption fails if the queue
+  /// grew unusually long. A small queue fills up before it gets that long, so the assumption also
+  /// fails if the queue was ever full in a run that had a fault.
   static func steadyLoad(_ queue: QueueView, capacity: Int, _ simulation: Simulation)
     -> Prediction.Assumption
   {

@@ -49,8 +49,8 @@ enum QueryPrediction {
     ]
   }
 
-  /// Returns the assumptions of the query predictions. Subqueries count as correlated if the
-  /// measurement differs from the prediction by more than 10%.
+  /// Returns the assumptions behind the query predictions. The assumption that subqueries are
+  /// independent counts as violated if the measured and predicted values differ by more than 10%.
   private static func assumptions(
     _ simulation: Simulation, _ measured: Double?, _ predicted: Double?
   ) -> [Prediction.Assumption] {

@@ -50,8 +50,8 @@ enum QueuePrediction {
         + "exponential. A request's replica operations don't arrive independently of each other.")
   }
 
-  /// Whether two mean service times are similar. If they are very different, service times follow a
-  /// mixture distribution, which causes longer waits than an exponential distribution does.
+  /// Whether two mean service times are within a factor of two. If they differ by more, service
+  /// times are a mixture rather than exponential, and waits are longer than predicted.
   private static func areSimilar(_ one: Double, _ other: Double) -> Bool {
     max(one, other) <= 2 * min(one, other)
   }

@@ -17,12 +17,12 @@ public struct Recording: Equatable, Sendable {
     public var moment: Moment { Moment(done.at, after: after) }
   }
 
-  /// The largest event count that a file may contain.
+  /// The maximum number of events that a recording file may declare.
   static let maxEvents = 1_000_000_000_000
 
   /// The recorded actions, in the order they happened.
   public var entries: [Entry]
-  /// The total number of events; nil if the file does not say.
+  /// The total number of events in the recorded run, or nil if the file doesn't record it.
   public var events: Int?
   /// The state hash at the end, 16 hexadecimal digits; nil if the file does not say.
   public var stateHash: String?
@@ -55,14 +55,14 @@ extension Scenario {
 }
 
 extension Recording {
-  /// A point in the run between two simulation events. Moments are ordered by time, and the event
-  /// count only breaks ties. This is because a different build may need more or fewer events to
-  /// reach the same time.
+  /// A point in the run between two simulation events. Moments are ordered by time, and the number
+  /// of events processed only breaks ties. Time comes first because another build may need a
+  /// different number of events to reach the same time.
   public struct Moment {
     public let time: Instant
     private let events: Int
-    /// The tolerance of this moment's `time`. Within this period before `time`, the event count
-    /// rather than the clock decides when the moment is reached.
+    /// How much earlier than `time` the moment may be reached. Within that margin, the number of
+    /// events processed decides whether the moment has been reached, and the clock is ignored.
     private let precision: SimDuration
 
     public init(
@@ -73,8 +73,8 @@ extension Recording {
       self.precision = precision
     }
 
-    /// Returns the moment at which a recording ends. Its precision is 1ms, because a zero-length
-    /// session is saved as 1ms long.
+    /// Returns the moment at which a recording ends. The moment is precise only to 1ms, because a
+    /// session of zero length is saved as 1ms long.
     public static func end(_ time: Instant, after events: Int) -> Moment {
       Moment(time, after: events, precision: .milliseconds(1))
     }
@@ -84,11 +84,11 @@ extension Recording {
         || (simulation.now > time - precision && simulation.eventsProcessed > events)
     }
 
-    /// The latest time at which every event is certain to precede this moment, regardless of the
-    /// event count.
+    /// The time up to which a replay can run without counting events. Every event until then is
+    /// known to come before this point in the recording.
     public var settled: Instant { time - precision }
 
-    /// The number of events still to process before this moment.
+    /// Returns how many more events `simulation` must process to reach this point in the recording.
     public func eventsRemaining(in simulation: Simulation) -> Int {
       max(0, events - simulation.eventsProcessed)
     }

@@ -2,7 +2,7 @@ import Consistency
 
 /// Formats history files for `clustertop check`, one event per line.
 public enum HistoryLines {
-  /// EDN if the name ends in `.edn`, else JSON Lines.
+  /// Returns the file's format: EDN if the name ends in `.edn`, and JSON Lines otherwise.
   public static func format(ofFile name: String) -> HistoryReader.Format {
     name.hasSuffix(".edn") ? .edn : .jsonLines
   }
@@ -10,7 +10,7 @@ public enum HistoryLines {
   /// One line of JSON for a record, without a line feed.
   public static func line(_ record: OperationRecord) -> String { HistoryWriter.json(record) }
 
-  /// The lines of all records, each ending with a line feed.
+  /// Formats the records as text, one line each. Every line ends with a line feed.
   public static func text(
     _ records: some Sequence<OperationRecord>, _ format: HistoryReader.Format = .jsonLines
   ) -> String {

@@ -47,8 +47,8 @@ extension JSONValue {
 }
 
 extension MetricText {
-  /// Adds one OpenMetrics family per metric. The family has one sample for each owner, which is the
-  /// thing measured, such as a server. An owner that has no value for the metric is skipped.
+  /// Adds one OpenMetrics family per metric. Each family has one sample per owner (the thing being
+  /// measured, such as a server). Owners that have no value for the metric are skipped.
   mutating func add<Owner>(
     _ definitions: [MetricDefinition<Owner>], prefix: String = "",
     _ owners: [(labels: [(String, String)], owner: Owner)]

@@ -3,7 +3,7 @@ import ClusterSim
 /// The state of a run in the text format of OpenMetrics 1.0 (github.com/OpenObservability), which
 /// Prometheus and similar tools read.
 public enum OpenMetrics {
-  /// The whole exposition, ending with `# EOF` and a line feed.
+  /// Returns all metrics in the OpenMetrics text format, ending with `# EOF` and a line feed.
   public static func text(_ simulation: Simulation) -> String {
     var text = MetricText()
     let configuration = simulation.configuration

@@ -62,8 +62,8 @@ public struct ReportMetrics: Sendable {
     return "\(index + 1)"
   }
 
-  /// The metrics of the whole run, without those of individual locations, nodes, web servers and
-  /// load balancers.
+  /// The cluster-wide metrics. Metrics for individual locations, nodes, web servers and load
+  /// balancers are excluded.
   public var clusterWide: [Entry] {
     let parts = ["locations.", "nodes.", "path.web.", "path.balancers."]
     return all.filter { metric in !parts.contains { metric.path.hasPrefix($0) } }

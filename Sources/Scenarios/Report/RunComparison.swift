@@ -38,7 +38,8 @@ public struct RunComparison {
     rows = Self.rows(ReportMetrics(of: left.report), ReportMetrics(of: right.report))
   }
 
-  /// One row for each metric of either run, with null for a run that lacks the metric.
+  /// Returns one row for each metric that appears in either run. If a run lacks the metric, its
+  /// value is null.
   private static func rows(_ left: ReportMetrics, _ right: ReportMetrics) -> [Row] {
     let other = Dictionary(right.all.map { ($0.path, $0) }, uniquingKeysWith: { first, _ in first })
     var rows = left.all.map { metric in

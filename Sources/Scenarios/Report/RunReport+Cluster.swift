@@ -11,7 +11,8 @@ extension RunReport {
       ])
   }
 
-  /// The optimal hit ratio and the predicted hit ratios for a cache server's most recent requests.
+  /// Returns JSON fields with the measured, optimal and predicted hit ratios for a cache server's
+  /// recent requests.
   private static func outlook(
     ofCache index: Int, _ simulation: Simulation
   ) -> [(String, JSONValue)] {
@@ -26,7 +27,8 @@ extension RunReport {
     ]
   }
 
-  /// An array of all servers of a kind. `more` returns extra fields for the server at an index.
+  /// Returns a JSON array that describes every server of this kind. `more` supplies extra fields,
+  /// given a server's index.
   static func servers(
     _ kind: ServerKind, _ simulation: Simulation, more: (Int) -> [(String, JSONValue)] = { _ in [] }
   ) -> JSONValue {

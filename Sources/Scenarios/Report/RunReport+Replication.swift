@@ -82,9 +82,8 @@ extension RunReport {
     ])
   }
 
-  /// Returns the timing of a server that joined a running group. `copied_s` is the time until the
-  /// server had received the snapshot. `counts_s` is the time until it had caught up and counted as
-  /// a member.
+  /// Reports how long a server took to join a running group. `copied_s` is the time until it had
+  /// received the snapshot. `counts_s` is the time until it had caught up and become a full member.
   private static func arrival(_ arrival: ReplicaArrival, _ simulation: Simulation) -> JSONValue {
     func after(_ moment: Instant?) -> JSONValue {
       .number(moment.map { ($0 - arrival.began).seconds })
@@ -114,7 +113,7 @@ extension RunReport {
 }
 
 extension RunReport {
-  /// The report's field for the `raft` engine. Empty with other engines.
+  /// Returns the `raft` section of the JSON report. The result is empty for other engines.
   static func raft(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard let metrics = simulation.raftMetrics else { return [] }
     return [

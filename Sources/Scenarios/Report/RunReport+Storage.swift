@@ -43,7 +43,7 @@ extension RunReport {
     ])
   }
 
-  /// The metrics of version vectors; null with last-write-wins.
+  /// Builds the JSON report on version vectors. Returns `null` if the cluster uses last-write-wins.
   static func siblings(_ simulation: Simulation) -> JSONValue {
     guard simulation.settings.storage.versions == .vector else { return .null }
     let metrics = simulation.siblingMetrics
@@ -76,8 +76,8 @@ extension RunReport {
 // Measures the "else" half of PACELC (Abadi, 2012): the latency that the consistency settings add
 // when there is no partition.
 extension RunReport {
-  /// The latency that consistency added in each location before the first fault. It is null if the
-  /// metrics for that period have been discarded.
+  /// The PACELC trade-off: how much latency each location paid for consistency before the first
+  /// fault. Null if the metrics for that period have been discarded.
   static func pacelc(_ simulation: Simulation) -> JSONValue {
     guard let before = simulation.metrics.phases.first, before.label == "before" else {
       return .null
@@ -92,8 +92,9 @@ extension RunReport {
       })
   }
 
-  /// Two latencies for the requests that the database served: the time to completion, and the time
-  /// to the first replica's response. `waited_mean` is the mean difference between the two.
+  /// Returns the read and write latencies of the database as JSON. Each is reported both to
+  /// completion and to the first replica's response. `waited_mean` is the mean difference between
+  /// the two.
   static func cost(_ cost: ConsistencyCost) -> JSONValue {
     .object([("read", latencies(cost.reads)), ("write", latencies(cost.writes))])
   }

@@ -15,8 +15,8 @@ extension RunReport {
         })
   }
 
-  /// The web tier's request counts, in the same form as those of the other tiers. The web tier's
-  /// other metrics are in the report's `path` field.
+  /// Returns the web tier's request counts, with the same JSON fields as the other tiers. The web
+  /// tier's other metrics are in the report's `path` field.
   private static func web(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard simulation.hasWebTier else { return [] }
     let servers = simulation.webServers.indices.map { simulation.webServer($0) }
@@ -53,7 +53,8 @@ extension RunReport {
 }
 
 extension RunReport {
-  /// The report's field for the load balancers and web servers; `null` if there is no web tier.
+  /// Builds the JSON report on the load balancers and web servers. Returns `null` if there is no
+  /// web tier.
   static func path(_ simulation: Simulation) -> JSONValue {
     guard simulation.hasWebTier else { return .null }
     let tier = simulation.webTierView

@@ -60,8 +60,8 @@ public enum RunReport {
   }
 
   /// Returns the report's `history` field, which is present only if the run exports its history.
-  /// The field counts the hints and repairs that the exported history omits. Together with those in
-  /// the history, they add up to the totals in the `repair` field.
+  /// The field counts the hints and repairs that are missing from the exported history. Adding the
+  /// exported ones gives the totals in the `repair` field.
   private static func history(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard let untold = simulation.unrecordedRepairs else { return [] }
     return [
@@ -102,8 +102,8 @@ public enum RunReport {
       })
   }
 
-  /// The client metrics as fields. `lost` and `overwritten` are null for a location or phase,
-  /// because they are counted only in total.
+  /// Returns the client metrics as JSON fields. `lost` and `overwritten` are counted only for the
+  /// whole run, so they are null for a single location or phase.
   private static func clients(
     _ clientMetrics: ClientMetrics, lost: JSONValue = .null, overwritten: JSONValue = .null
   ) -> [(String, JSONValue)] {

@@ -16,7 +16,8 @@ public struct ScenarioRun {
   private var position = 0
   /// Recorded actions that the cluster refused in this run.
   public private(set) var refused: [String] = []
-  /// The event count at which the recording ends, or nil if the run has a fixed duration instead.
+  /// When a recording is replayed, the run stops after this many simulation events. Nil if the run
+  /// has a fixed duration instead.
   private let lastEvent: Int?
   private let lateActionsWarning: String?
 
@@ -38,7 +39,8 @@ public struct ScenarioRun {
 
   public private(set) var isFinished = false
 
-  /// Whether the run reached the recorded state; nil if none is recorded or the run has not ended.
+  /// Whether the run ended in the same state as the recording. Nil if the recording has no state
+  /// hash or the run has not ended.
   public var matchesRecording: Bool? {
     guard isFinished, let hash = scenario.recording?.stateHash else { return nil }
     return refused.isEmpty && simulation.stateHash == hash
@@ -85,18 +87,17 @@ public struct ScenarioRun {
   /// The result of an objective.
   public struct ObjectiveOutcome: Sendable {
     public let condition: Condition
-    /// Whether the objective was met, or nil if that is unknown. An objective must hold at the end
-    /// of the run. An objective with `for DURATION` must instead hold for that duration at some
-    /// point.
+    /// Whether the objective was met, or nil if that is unknown. A plain objective must hold at the
+    /// end of the run. One with `for DURATION` must hold for that long at any point in the run.
     public let isMet: Bool?
     public let status: ConditionStatus
-    /// If the run ended too early to check the objective, a message that says so.
+    /// Explains that the run ended too early to check the objective. Nil if the objective was
+    /// checked.
     public let notCheckedReason: String?
   }
 
-  /// The result of each objective. An objective can count as missed only if the run was long
-  /// enough. The run must cover both the scenario's whole duration and the objective's `for`
-  /// duration.
+  /// The result of each objective. An objective counts as missed only if the run lasted for the
+  /// scenario's whole duration and for at least the objective's `for` duration.
   public var objectives: [ObjectiveOutcome] {
     watches.indices.map { index in
       let condition = watches[index].condition
@@ -114,7 +115,7 @@ public struct ScenarioRun {
     }
   }
 
-  /// The actions that were planned, or recorded, for a time after the run's end.
+  /// The planned or recorded actions that never ran, because the run ended before they were due.
   public var notReached: [TimedAction] {
     let planned = scenario.configuration.actions.filter { $0.at > simulation.now }
     let recorded = (scenario.recording?.entries ?? []).dropFirst(position).map(\.done)
@@ -154,8 +155,9 @@ public struct AnswerableShares: Sendable, Equatable {
     var writes = 0.0
     var count = 0
   }
-  /// The sums of the sampled shares, indexed by the phase of the run and then by location. A new
-  /// phase starts when a setting changes, or when a period with active faults begins or ends.
+  /// Running sums of the sampled availability, indexed by phase of the run and then by location. A
+  /// new phase starts when a setting changes, when a fault hits a fault-free cluster, or when the
+  /// last fault ends.
   private var sums: [[Sum]] = []
   /// The share of keys that each location could serve at the last sample. It is recomputed only
   /// when the relevant cluster state changes.
@@ -190,7 +192,8 @@ public struct AnswerableShares: Sendable, Equatable {
     }
   }
 
-  /// The mean shares for a phase and location; nil if the phase was too short for a sample.
+  /// Returns the mean share of keys that a location could read, and the mean share that it could
+  /// write, during a phase of the run. Returns nil if the phase was too short to be sampled.
   public func share(phase: Int, location: Int) -> (reads: Double, writes: Double)? {
     guard sums.indices.contains(phase), sums[phase].indices.contains(location) else { return nil }
     let sum = sums[phase][location]

@@ -31,7 +31,7 @@ public struct VariantTable {
 
   struct Row: Equatable {
     let label: String
-    /// The formatted values, by variant.
+    /// The row's formatted values, one for each variant.
     let cells: [String]
   }
 
@@ -66,7 +66,7 @@ public struct VariantTable {
     RowDefinition(label: "monotonic reads", path: ["verdict", "monotonic_reads"]),
   ]
 
-  /// The rows about the detection of the first fault.
+  /// The table rows that report how the first fault was detected.
   private static let detection = [
     RowDefinition(label: "detected after", path: ["agreement_s"], unit: .seconds),
     RowDefinition(label: "false suspicions", path: ["false_suspicions"]),
@@ -107,8 +107,8 @@ public struct VariantTable {
       })
   }
 
-  /// The rows for each location's availability before, during and after the faults, if there were
-  /// any. No other rows show the effect of a partition.
+  /// Returns rows that show each location's availability before, during and after any faults. These
+  /// are the only rows that show the effect of a partition.
   private func phases() -> [Row] {
     let locations = Self.items(runs[0].report["locations"])
     var rows: [Row] = []

@@ -58,8 +58,8 @@ public enum VerdictJSON {
     ])
   }
 
-  /// `type` is the operation's outcome. `begin` and `end` are positions among all events of the
-  /// history.
+  /// Returns an operation's JSON fields. The `type` field is its outcome, and `begin` and `end` are
+  /// event indexes in the whole history.
   private static func operation(_ operation: Violation.Operation) -> [(String, JSONValue)] {
     [
       ("process", .integer(Int(operation.process))),

@@ -7,7 +7,8 @@ struct ReviewReader {
   let reader: FieldReader
   /// What the file is about, in a sentence.
   let about: String
-  /// Builds the file's cluster with some sections changed.
+  /// Builds the cluster that the file describes, after overriding its sections with the given YAML
+  /// nodes.
   let cluster: ([YAMLNode]) throws(ScenarioError) -> ClusterConfiguration
 
   static let topicFields = FieldTable(
@@ -311,8 +312,8 @@ struct ReviewReader {
 }
 
 extension Metric {
-  /// This metric, measured from the end of an experiment's warm-up instead of from the start of the
-  /// run. A metric that can't cover a period is returned unchanged.
+  /// A version of this metric that excludes the experiment's warm-up. If the metric can't be
+  /// measured over a time interval, it is returned unchanged.
   fileprivate var sinceStart: Metric {
     guard case .measured(let name, .part(let part, .run)) = self,
       MetricCatalog.find(name)?.supportsInterval == true

@@ -3,11 +3,12 @@
 /// Texts are normalized once, when their `Field` is made, because the menu searches all of them on
 /// every key press.
 public struct ReviewSearch: Sendable {
-  /// The query and each of its words, normalized, with a space at both ends.
+  /// `phrase` is the whole normalized query, and `words` holds its individual words. Each is padded
+  /// with a space at both ends.
   private let phrase: [UInt8]
   private let words: [[UInt8]]
-  /// Whether a text also matches if it has the query's words in another order, apart from each
-  /// other, or only as prefixes.
+  /// Whether loose matches are allowed. In a loose match, the query's words may appear anywhere in
+  /// the text, in any order, and as prefixes of longer words.
   private var isLoose = true
 
   private static let space = UInt8(ascii: " ")
@@ -17,9 +18,9 @@ public struct ReviewSearch: Sendable {
     words = phrase.split(separator: Self.space).map { [Self.space] + $0 + [Self.space] }
   }
 
-  /// Creates a search for the typed text. If that text occurs as a whole phrase in one of `names`,
-  /// the search matches only the whole phrase. This way, "SLO" doesn't find "slow", and "write
-  /// skew" doesn't find "clock skew eats writes".
+  /// Creates a search for the typed text. If any of `names` contains the text as a whole phrase,
+  /// looser matches are turned off. For example, "SLO" then doesn't find "slow", and "write skew"
+  /// doesn't find "clock skew eats writes".
   public init(_ typed: String, among names: some Sequence<Field>) {
     self.init(typed)
     isLoose = !names.contains { $0.isNames && $0.texts.contains { match($0) >= .phrase } }
@@ -49,14 +50,14 @@ public struct ReviewSearch: Sendable {
     return bytes
   }
 
-  /// A text to search, with the weight by which a match in it is multiplied.
+  /// Text to search in, and a weight that multiplies the score of any match in that text.
   public struct Field: Equatable, Sendable {
     fileprivate let texts: [[UInt8]]
     fileprivate let weight: Int
     fileprivate let isNames: Bool
 
-    /// Creates a search field from several names, each of which can match alone. "Tail latency,
-    /// p99" counts as two names.
+    /// Creates a searchable field from a list of names, any one of which can match. Names are also
+    /// split at commas, so "Tail latency, p99" counts as two.
     public static func names(_ names: [String], _ weight: Int) -> Field {
       let parts = names.flatMap { name -> [String] in
         let parts = name.split(separator: ",").map(String.init)
@@ -70,16 +71,17 @@ public struct ReviewSearch: Sendable {
     }
   }
 
-  /// How a text matches the query. The raw value is multiplied by the weight of the text's field.
+  /// How well a text matches the query. The text's score is the raw value times the weight of its
+  /// field.
   private enum Match: Int, Comparable {
     case none = 0
-    /// Every word of the query begins a word of the text.
+    /// Every word of the query is a prefix of some word in the text.
     case prefixes = 1
-    /// Every word of the query is a word of the text.
+    /// Each word of the query appears in the text as a whole word.
     case words = 2
-    /// The text begins with the query, whose last word is incomplete.
+    /// The text starts with the query, but the query ends in the middle of a word.
     case incompleteStart = 3
-    /// The text contains the query as whole words.
+    /// The query appears in the text as a phrase of whole words.
     case phrase = 4
     case start = 6
     case exact = 8
@@ -113,14 +115,15 @@ public struct ReviewSearch: Sendable {
     }
   }
 
-  /// The score of the best match in any field; 0 if no single text has all words of the query.
+  /// Returns the score of the text that matches the query best, across all fields. Returns 0 if no
+  /// text contains every word of the query.
   public func score(_ fields: [Field]) -> Int {
     fields.reduce(0) { best, field in
       field.texts.reduce(best) { max($0, match($1).rawValue * field.weight) }
     }
   }
 
-  /// Whether one of the names equals the query or begins with it.
+  /// Whether any text in a name field equals the query or begins with it.
   public func isName(_ fields: [Field]) -> Bool {
     fields.contains { field in
       field.isNames
@@ -128,14 +131,14 @@ public struct ReviewSearch: Sendable {
     }
   }
 
-  /// Whether one of the names equals the query.
+  /// Whether any name in `fields` matches the search query exactly.
   public func isExactName(_ fields: [Field]) -> Bool {
     fields.contains { $0.isNames && $0.texts.contains(phrase) }
   }
 
-  /// Returns the matching items, best first, with ties in their original order. An item is left out
-  /// if it scores less than an eighth of the best score, or less than an eighth of `reference`.
-  /// Such an item merely mentions the query's words.
+  /// Returns the matching items, best first, with ties in their original order. Weak matches that
+  /// merely mention the query's words are omitted. A match is weak if it scores less than an eighth
+  /// of the best score or of `reference`.
   public func best<Item>(_ items: [Item], reference: Int = 0, _ fields: (Item) -> [Field]) -> [Item]
   {
     let scores = items.map { score(fields($0)) }

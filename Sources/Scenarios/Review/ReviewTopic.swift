@@ -6,15 +6,15 @@ public struct ReviewTopic: Equatable, Sendable {
   public let about: String
   /// Other search terms for the topic, such as headings of the review.
   public let keywords: [String]
-  /// The topic's name and keywords. If a search matches one of them, it also returns the topic's
-  /// contents.
+  /// The topic's name and keywords. A search that matches one of them also finds everything in the
+  /// topic.
   public let names: ReviewSearch.Field
-  /// The ID to pass to `clustertop lesson` to start this topic as a learning path. Nil if the topic
-  /// is not a learning path.
+  /// If the topic is a learning path (a sequence of lessons), the ID that starts it in `clustertop
+  /// lesson`. Nil otherwise.
   public internal(set) var path: String?
   public internal(set) var lessons: [LessonCard] = []
-  /// A sequence of lessons that belong to other topics. If it is not empty, the menu lists it in
-  /// place of `lessons`.
+  /// The lessons of a tour, which are borrowed from other topics. If there are any, the menu lists
+  /// them instead of `lessons`.
   public internal(set) var tour: [Stop] = []
   /// The paragraphs shown at the end of the learning path, below the learner's results.
   public internal(set) var summary: [String] = []
@@ -42,8 +42,8 @@ public struct ReviewTopic: Equatable, Sendable {
 /// The text that is shown about a lesson in the menu and on the lesson's last page.
 public struct LessonCard: Equatable, Sendable {
   public let id: String
-  /// The technical term that the lesson teaches. If the learner has to diagnose an incident, the
-  /// term would give away the answer, so it stays hidden until the incident is solved.
+  /// The technical term that the lesson teaches. In an incident exercise, the term is hidden until
+  /// the learner solves the incident, because it would give away the answer.
   public let term: String
   /// A short description that the menu shows in place of the lesson's `about` text.
   public let teaser: String?
@@ -80,9 +80,9 @@ public struct Term: Equatable, Sendable {
 
   /// The ID of the related lesson, if `see` names a lesson.
   public var lesson: String? { see.flatMap { Catalog.lessonNames.contains($0) ? $0 : nil } }
-  /// The name of the related scenario, if `see` names a scenario.
+  /// The name of the related scenario, or nil if the `see` field doesn't name a scenario.
   public var scenario: String? { see.flatMap { Catalog.names.contains($0) ? $0 : nil } }
-  /// The command line that opens what `see` names.
+  /// The shell command that opens the related lesson, scenario or command (`see`).
   public var command: String? {
     see.map { lesson == nil ? "clustertop \($0)" : "clustertop lesson \($0)" }
   }

@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// A claim about system design that the simulator can verify. It consists of two clusters that
-/// differ in one way, and the metric that this difference affects.
+/// A claim about system design that the simulator can verify. The experiment runs two clusters that
+/// differ in one way and compares them on one metric.
 public struct Statement: Equatable, Sendable {
   public enum Kind: String, CaseIterable, Sendable { case pro, con, note }
 
@@ -12,7 +12,7 @@ public struct Statement: Equatable, Sendable {
   public let why: String
   /// The experiment that verifies the claim; nil if nothing can be measured.
   public let trial: Trial?
-  /// A description of any assumption in the model that determines how large the measured effect is.
+  /// Describes any modeling assumption that determines the size of the measured effect.
   public let assumed: String?
   /// What the simulation leaves out.
   public let notSimulated: String?
@@ -36,11 +36,11 @@ public struct Statement: Equatable, Sendable {
     /// The metric's label on the screen.
     public let label: String
     public let metric: Metric
-    /// The clusters to compare. The claim is verified on the first and the last, and the others are
-    /// only for exploring.
+    /// The clusters to compare. Only the first and the last are used to verify the claim. The
+    /// others are there for the user to explore.
     public let sides: [Side]
-    /// The index of the cluster whose value should be larger, according to the claim. This is
-    /// either the first or the last cluster. Nil if the values should be equal.
+    /// The index of the cluster that the statement claims has the larger value. It is always the
+    /// first or the last cluster. Nil if the statement claims that the values are equal.
     public let larger: Int?
     /// A second metric that shows the other side of the trade-off.
     public let secondary: SecondaryMetric?
@@ -49,12 +49,12 @@ public struct Statement: Equatable, Sendable {
     public let length: SimDuration
     /// All differences between the first and the last of the compared clusters.
     public let differences: [Difference]
-    /// The names of the differences between the clusters that the claim lists in its `varies`
-    /// field.
+    /// The names in the claim's `varies` field, which declares how the compared clusters differ.
     let declared: [String]
 
-    /// The names of the differences between the clusters that the claim fails to list in its
-    /// `varies` field. If the clusters differ in only one way, that difference need not be listed.
+    /// The differences between the compared clusters that are missing from the claim's `varies`
+    /// field, by name. Empty if the clusters differ in only one way, because a single difference
+    /// need not be declared.
     public var undeclared: [String] {
       differences.count > 1 ? differences.map(\.name).filter { !declared.contains($0) } : []
     }
@@ -71,13 +71,13 @@ public struct Statement: Equatable, Sendable {
     /// edge1`.
     public let changes: [String]
     public let cluster: ClusterConfiguration
-    /// The actions, timed from the start of the measurement.
+    /// The actions to apply. Their times are relative to the start of the measurement.
     public let actions: [TimedAction]
   }
 
   public struct Difference: Equatable, Sendable {
-    /// The name of what differs between the clusters: a setting's path, `cluster` for the nodes, or
-    /// `do` for the actions.
+    /// Names the thing that differs between the clusters. It is a setting's path, `cluster` if the
+    /// nodes differ, or `do` if the actions differ.
     public let name: String
     public let first: String
     public let last: String
@@ -87,16 +87,16 @@ public struct Statement: Equatable, Sendable {
 }
 
 extension Statement.Side {
-  /// This variant of the cluster as a configuration to open on the dashboard, with its actions
-  /// scheduled after the warm-up.
+  /// Returns a configuration that opens this cluster variant on the dashboard. Its actions are
+  /// delayed by the warm-up time.
   public func opened(after warmUp: SimDuration) -> ClusterConfiguration {
     var cluster = cluster
     cluster.actions = actions.map { TimedAction(at: $0.at + warmUp, action: $0.action) }
     return cluster
   }
 
-  /// How the cluster variant `other` differs from this one in its nodes, in its actions, and in the
-  /// settings at `paths`.
+  /// Returns the differences between this cluster variant and `other`. Compares their nodes, their
+  /// actions and the settings at `paths`.
   func differences(from other: Self, paths: [String]) -> [Statement.Difference] {
     var differences: [Statement.Difference] = []
     if cluster.nodes != other.cluster.nodes || cluster.locations != other.cluster.locations {

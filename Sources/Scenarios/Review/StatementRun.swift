@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Measures one cluster in the experiment that verifies a system design claim. The measurement
-/// advances one time slice at a time.
+/// Measures one of the clusters that an experiment compares to verify a system design claim. The
+/// measurement advances one time slice at a time.
 public struct StatementRun {
   public struct Result: Equatable, Sendable {
     public fileprivate(set) var value: Double?
@@ -19,8 +19,8 @@ public struct StatementRun {
   private var actions: ArraySlice<TimedAction>
   private let slices: Int64
   private var fork: Fork
-  /// The simulation's states at the start of the measurement and at the start of the current time
-  /// slice. It is nil during the warm-up.
+  /// Snapshots of the simulation from the start of the measurement and from the start of the
+  /// current time slice. Nil during the warm-up.
   @OnHeap private var start: (measurement: Simulation, slice: Simulation)? = nil
   public private(set) var result = Result()
 
@@ -75,8 +75,8 @@ public struct StatementRun {
 }
 
 extension Statement.Trial {
-  /// Whether two measured values support the claim. Depending on the claim, the values must either
-  /// differ clearly or be the same.
+  /// Whether two measured values support the claim. Some claims require one value to be clearly
+  /// larger, and others require the two to be about equal.
   public func holds(_ first: Double?, _ last: Double?) -> Bool {
     guard let first, let last else { return false }
     let magnitude = max(abs(first), abs(last))
@@ -87,12 +87,11 @@ extension Statement.Trial {
     }
   }
 
-  /// The smallest difference that counts, as a share of the larger value.
+  /// Two values count as different only if they differ by at least this fraction of the larger one.
   static let minRelativeDifference = 0.1
 }
 
-/// Tests a review statement, which is a claim about system design, by measuring it on several
-/// seeds.
+/// Tests a claim about system design (a `Statement`) by running its experiment with several seeds.
 public struct StatementProof: Equatable, Sendable {
   /// For each seed, the values measured for the first and the last compared cluster. A value is nil
   /// if there was nothing to measure.
@@ -100,6 +99,7 @@ public struct StatementProof: Equatable, Sendable {
   public private(set) var holds = true
   private let unit: MetricUnit
 
+  /// Runs the claim's experiment once for each seed. Returns nil if the claim has no experiment.
   /// Throws `ActionError` if a cluster cannot be built.
   public init?(_ statement: Statement, seeds: [UInt64] = LessonProof.seeds) throws(ActionError) {
     guard let trial = statement.trial else { return nil }

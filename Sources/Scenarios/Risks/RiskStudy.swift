@@ -41,7 +41,7 @@ public struct Risk: Equatable, Sendable {
     /// The names of the locations, in the same order as the per-location recovery times in
     /// `settlement`.
     public let locations: [String]
-    /// The client outcomes over time, up to the end of the observation period.
+    /// The outcomes of client requests over time, up to the end of the observation period.
     public let record: OutcomeRecord
     /// The objectives that don't hold at the end of the observation period after the failure.
     public let missedObjectives: [Condition]
@@ -67,7 +67,8 @@ public struct Risk: Equatable, Sendable {
       return "down in \(locations[down[0]]); others \(others == .zero ? "fine" : pause(others))"
     }
 
-    /// The recovery and the lost writes: `back after 25s, 5 acknowledged writes lost`.
+    /// Describes the recovery and any lost writes, such as `back after 25s, 5 acknowledged writes
+    /// lost`.
     public func summary(isShort: Bool = false) -> String {
       guard loss.writes > 0 else { return recovery }
       let lost = "\(counted(loss.writes, isShort ? "write" : "acknowledged write")) lost"
@@ -76,7 +77,8 @@ public struct Risk: Equatable, Sendable {
       return isShort && recovery.count > 22 ? "\(lost), \(recovery)" : "\(recovery), \(lost)"
     }
 
-    /// The share of requests that fail, read stale data or lose their write because of the failure.
+    /// The failure's harm, as the share of requests that it causes to fail, read stale data or lose
+    /// their write.
     public var harm: Double {
       Double(max(0, loss.failed) + max(0, loss.stale) + max(0, loss.writes))
         / Double(max(1, clients.total))
@@ -84,22 +86,22 @@ public struct Risk: Equatable, Sendable {
   }
 }
 
-/// Answers the question "What would hurt most?". For each single failure, it runs a copy of the
-/// cluster with that failure and compares the result with a failure-free copy. Both copies skip the
-/// scenario's scheduled actions. The work is done in small increments.
+/// Answers the question "What would hurt most?". For each possible failure, it runs a fork with
+/// that failure and compares it with a baseline that has none. Both skip the scenario's scheduled
+/// actions. The work is done in small increments.
 public struct RiskStudy {
   /// The state of the run that measures one failure.
   private struct Trial {
     let index: Int
     var fork: Fork
-    /// The failure's cost at the end of the observation period. Its remaining fields are filled in
-    /// once the simulated cluster has stabilized.
+    /// The failure's cost, first recorded at the end of the observation period. Some of its fields
+    /// are filled in later, once the cluster has stabilized.
     var cost: Risk.Cost?
     var isSettled = false
   }
 
-  /// The failures to measure, in the order of the fault catalog. Every kind of fault is measured on
-  /// its first target before any is measured on its second target.
+  /// The failures to measure, in fault catalog order. Each kind of fault is tried on one target
+  /// first, then each on a second target, and so on.
   public private(set) var risks: [Risk]
   /// The objectives that are missed even without a failure.
   public private(set) var baselineMissedObjectives: [Condition] = []
@@ -114,7 +116,8 @@ public struct RiskStudy {
   /// is worth reporting separately.
   public static let notableFailedShare = 0.001
 
-  /// The number of nodes per location on which a report tries each fault.
+  /// Returns how many nodes in each location the risk report tests with each fault. In a small
+  /// cluster, every node is tested.
   public static func sampleSize(for simulation: Simulation) -> Int {
     simulation.storageNodes.count > maxNodesTried ? 2 : .max
   }
@@ -124,13 +127,13 @@ public struct RiskStudy {
   private var pending: ArraySlice<Int>
   private var trial: Trial?
   private var baseline: Fork
-  /// The client outcomes during the observation period in the run without a failure. It is nil
-  /// until that run has reached the end of the period.
+  /// The outcomes of client requests in the baseline, which is the run without a failure. Nil until
+  /// the baseline reaches the end of the observation period.
   public private(set) var baselineClients: Outcomes?
   private var normalShares: [Double] = []
-  /// The number of lost writes over time in the run without a failure. It is sampled at the end of
-  /// the observation period and then once per second, so that it can be compared with a run that
-  /// stabilizes later.
+  /// The baseline's count of lost writes over time. It is sampled at the end of the observation
+  /// period, and once per second after that. The later samples are for comparison with failure runs
+  /// that take longer to stabilize.
   private var baselineLostWrites: [(at: Instant, count: Int)] = []
 
   /// - Parameters:
@@ -145,7 +148,7 @@ public struct RiskStudy {
     self.init(simulation, groups: groups, for: span, objectives: objectives)
   }
 
-  /// Tries exactly these actions, in this order.
+  /// Creates a study that tests only these actions, in the given order.
   public init(_ simulation: Simulation, actions: [Action], for span: SimDuration = Self.span) {
     let risks = actions.compactMap { action in
       action.record.map { Risk(record: $0, target: action.host ?? "", action: action) }
@@ -213,8 +216,8 @@ public struct RiskStudy {
       risks[trial.index].cost = trial.cost
       return true
     } else {
-      // Advance the baseline to the next whole second, because runs with a failure are declared
-      // stable only at whole seconds after their start.
+      // Advance the baseline to the next whole second. Failure runs are checked for stability only
+      // at whole seconds after their start, so no other times need to be compared.
       let seconds = (baselineLostWrites.last!.at - baseline.start.now).seconds.rounded(.down) + 1
       _ = advanceBaseline(to: baseline.start.now + .seconds(seconds), events)
     }

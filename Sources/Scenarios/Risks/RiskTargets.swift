@@ -4,7 +4,7 @@ import ClusterSim
 struct RiskTargets {
   private let simulation: Simulation
   private let names: ActionNames
-  /// The names of the running storage nodes, and the names of all running servers, including
+  /// `nodes` names the running storage nodes. `hosts` names all running servers, including the
   /// storage nodes.
   private var nodes: [String] = []
   private var hosts: [String] = []

@@ -27,7 +27,7 @@ enum StudentT {
     return (low + high) / 2
   }
 
-  /// The share of the distribution that lies between `-t` and `t`.
+  /// Returns the probability that a value from the t-distribution lies between `-t` and `t`.
   static func inside(_ t: Double, _ degrees: Int) -> Double {
     let angle = atan(t / Double(degrees).squareRoot())
     let (sine, cosine) = (sin(angle), cos(angle))

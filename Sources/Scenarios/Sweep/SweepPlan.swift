@@ -8,7 +8,8 @@ public struct SweepPlan: Sendable {
     public let path: String
     public let values: [String]
 
-    /// Reads `PATH=V1,V2`. Throws `ScenarioError` naming the option.
+    /// Parses the argument of `--vary`, which has the form `PATH=V1,V2`. Throws `ScenarioError` if
+    /// it is invalid.
     public init(_ text: String) throws(ScenarioError) {
       let option = "--vary \(text)"
       guard let sign = text.firstIndex(of: "=") else {
@@ -48,7 +49,7 @@ public struct SweepPlan: Sendable {
   public let length: SimDuration?
   private let identity: JSONValue
 
-  /// The maximum numbers of combinations and runs in a sweep.
+  /// A sweep may have at most `maxCombinations` combinations of settings and `maxRuns` runs.
   public static let maxCombinations = 10_000
   public static let maxRuns = 100_000_000
 
@@ -128,7 +129,7 @@ public struct SweepPlan: Sendable {
   }
 }
 
-/// One run of a sweep.
+/// The settings and results of one run in a sweep. It is written as one line of JSON.
 public struct SweepLine: Sendable {
   public let index: Int
   public let seed: UInt64

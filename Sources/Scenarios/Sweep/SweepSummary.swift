@@ -1,8 +1,9 @@
 import ClusterSim
 import FileFormats
 
-/// The means of a sweep with their confidence intervals. Lines must be added in the order of the
-/// runs, so that a merged sweep equals an undivided one to the last digit.
+/// The mean and confidence interval of each metric in a sweep. Add the result lines in run order.
+/// That way, a sweep that was split and merged gives exactly the same numbers as one that ran
+/// whole.
 public struct SweepSummary {
   private struct Group {
     let settings: [(path: String, value: String)]
@@ -14,7 +15,7 @@ public struct SweepSummary {
   }
   private var groups: [Group] = []
   private var groupOf: [String: Int] = [:]
-  /// False if a run missed an objective.
+  /// Whether every run in the sweep has met all of its objectives.
   public private(set) var holds = true
 
   public init() {}
@@ -65,8 +66,8 @@ public struct SweepSummary {
     ])
   }
 
-  /// Returns the last line of output for one part (shard) of a split sweep. The line tells `merge`
-  /// which sweep the part belongs to.
+  /// Returns the final output line for one shard of a sweep that is split into shards. `merge` uses
+  /// this line to tell which sweep the shard belongs to.
   public static func shardLine(_ index: Int, of count: Int, _ identity: JSONValue) -> JSONValue {
     .object([
       (

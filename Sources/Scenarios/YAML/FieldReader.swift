@@ -42,7 +42,8 @@ struct FieldReader {
     return fields
   }
 
-  /// The fields of a mapping in a file that has no schema; `what` names the mapping.
+  /// Reads the fields of a YAML mapping that has no schema. `known` lists the valid field names,
+  /// and `what` names the mapping in error messages.
   func fields(_ node: YAMLNode, _ what: String, known: [String]) throws(ScenarioError) -> Fields {
     try fields(node, FieldTable(what, known.map { Field($0, .text, "") }))
   }
@@ -68,8 +69,8 @@ struct FieldReader {
     }
     let (what, word) = ("field of \(table.what)", Sanitized.line(key))
     if let advice = table.advice(word) { return "unknown \(what) '\(word)'; \(advice)" }
-    // Omit dotted field names from the list of known fields, because each such field can also be
-    // written nested inside its group.
+    // Leave dotted names such as `cache.ttl` out of the list of known fields. They are only another
+    // way to write a nested field.
     let names = table.fields.map(\.name).filter { !$0.contains(".") }
     return Nearest.message(
       what, word, among: table.fields.flatMap { [$0.name] + $0.aliases },
@@ -108,7 +109,8 @@ struct FieldReader {
     return seed
   }
 
-  /// The fields of a mapping whose keys the user may choose freely.
+  /// Returns the entries of a YAML mapping that allows arbitrary keys. Throws if `node` is not a
+  /// mapping.
   func entries(
     _ node: YAMLNode, _ what: String, example: String
   ) throws(ScenarioError) -> [YAMLNode.Entry] {
@@ -149,7 +151,8 @@ struct FieldReader {
     return String(text)
   }
 
-  /// Like `text`, but with control characters made visible so that the result is one line.
+  /// Reads a string as `text` does, but replaces control characters with visible ones, so that the
+  /// result is a single line.
   func line(_ node: YAMLNode, _ what: String, limit: Int) throws(ScenarioError) -> String {
     Sanitized.line(try text(node, what, limit: limit))
   }

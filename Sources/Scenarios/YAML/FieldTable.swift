@@ -47,9 +47,9 @@ struct Field: Sendable {
   }
 }
 
-/// The form of a field's value.
+/// The type of a field's value.
 indirect enum FieldType: Sendable {
-  /// Any single value.
+  /// Any YAML scalar.
   case text
   case nothing
   case flag

@@ -6,7 +6,7 @@ package struct YAMLNode: Equatable, Sendable {
   package let content: Content
 
   package enum Content: Equatable, Sendable {
-    /// The text without quotes and escapes.
+    /// A scalar's text, with quotes removed and escapes decoded.
     case scalar(String, Style)
     case sequence([YAMLNode])
     /// A mapping's entries, in file order and without duplicate keys.

@@ -6,8 +6,8 @@ package struct YAMLParser {
   private let parser: UnsafeMutablePointer<yaml_parser_t>
   private let file: String
   private let text: UnsafeBufferPointer<UInt8>
-  /// The position of the end of the text. It is needed because libyaml reports an error at the end
-  /// of the text as being one line further down.
+  /// The position where the text ends. It is used to correct libyaml, which reports an error at the
+  /// end of the text one line too far down.
   private let end: TextPosition
   /// The position of the first no-break space. Text copied from a web page often contains such
   /// spaces, and YAML does not treat them as whitespace.
@@ -17,9 +17,11 @@ package struct YAMLParser {
   private let isForeign: Bool
   private var anchors: [String: YAMLNode] = [:]
 
-  /// Parses the single document in `bytes`. Throws `ScenarioError` with a position for invalid
-  /// UTF-8 or YAML, an exceeded `YAMLLimits` limit, duplicate keys or an empty file. Anchors and
-  /// tags are also errors unless `isForeign` is true.
+  /// Parses the single YAML document in `bytes`.
+  ///
+  /// Throws `ScenarioError` with a position if the input is empty, is not valid UTF-8 or YAML, has
+  /// duplicate keys or exceeds `YAMLLimits`. Anchors and tags are also errors unless `isForeign` is
+  /// true.
   package static func parse(
     _ bytes: [UInt8], file: String, isForeign: Bool = false
   ) throws(ScenarioError) -> YAMLNode {
@@ -222,7 +224,7 @@ extension YAMLParser {
       return Event(kind: .alias(Self.text(event.data.alias.anchor) ?? ""), position: position)
     case YAML_ALIAS_EVENT:
       throw fail(position, "aliases (`*name`) are not supported; write the value out")
-    // The end of the stream, and the empty event that libyaml returns after it.
+    // This covers the end-of-stream event, and the empty event that libyaml returns after it.
     default: return Event(kind: .end, position: position)
     }
   }
@@ -239,8 +241,8 @@ extension YAMLParser {
     name.map { String(cString: $0) }
   }
 
-  /// The name of the value's anchor. Anchors and tags throw an error, except in files that belong
-  /// to other programs.
+  /// Returns the name of the value's anchor, if any. Throws on an anchor or a tag, unless the file
+  /// belongs to another program (`isForeign`).
   private func anchor(
     _ anchor: UnsafeMutablePointer<yaml_char_t>?, tag: UnsafeMutablePointer<yaml_char_t>?,
     at position: TextPosition
@@ -276,8 +278,8 @@ extension YAMLParser {
     return fail(cause(of: what), "invalid YAML: \(what)\(context)\(space ?? advice)")
   }
 
-  /// Returns the position of the mistake that caused a syntax error. libyaml often reports the line
-  /// after it.
+  /// Returns the position of the mistake that caused a syntax error. libyaml itself often points to
+  /// the following line.
   private func cause(of problem: String) -> TextPosition {
     func position(_ mark: yaml_mark_t) -> TextPosition {
       TextPosition(line: Int(mark.line) + 1, column: Int(mark.column) + 1)
@@ -287,7 +289,8 @@ extension YAMLParser {
     if problem.hasPrefix("mapping values") {
       let lines = text.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
       let isBlank = { (byte: UInt8) in byte <= 0x20 }
-      // Either this line has a second colon, or the previous line lacks one.
+      // The error has two possible causes: this line has an extra colon, or the previous line is
+      // missing its colon.
       guard errorPosition.line <= lines.count,
         !lines[errorPosition.line - 1].prefix(errorPosition.column - 1).contains(UInt8(ascii: ":")),
         let line = lines[..<(errorPosition.line - 1)].lastIndex(where: { !$0.allSatisfy(isBlank) }),

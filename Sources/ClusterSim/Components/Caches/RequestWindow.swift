@@ -39,8 +39,8 @@ struct RequestWindow {
       if !seen[Int(key)] { keys.append(key) }
       seen[Int(key)] = true
     }
-    // Add the artificial warm-up requests in reverse order. The key of the last warm-up request
-    // always stays in the cache, so it should be the key that the real requests need first.
+    // Add the warm-up requests in reverse order, so that the key needed first is requested last.
+    // The last key requested is always still in the cache.
     for key in keys.reversed() { append(key) }
     for offset in ring.indices { append(ring[(next + offset) % ring.count] >> 1) }
     return BeladyOptimum(trace).replay(capacity: capacity)

@@ -68,9 +68,9 @@ extension Clients {
     }
   }
 
-  /// Returns a number that orders a version relative to the other versions of its key. Returns nil
-  /// with vector clocks, because they have no total order. Also returns nil for a write that is
-  /// still in the message queue.
+  /// Returns a number by which the versions of one key can be sorted. Returns nil with vector
+  /// clocks, because they have no total order. Also returns nil for a write that is still in the
+  /// message queue.
   func historyVersion(_ found: Versioned, of operation: Operation, _ world: inout World) -> Int64? {
     switch world.settings.storage.versions {
     case .lastWriteWins where operation.kind == .write && found.version == .none: nil
@@ -118,8 +118,8 @@ extension Clients {
       }
     }
     recorder!.append(HistoryLine(record: record, trace: operation.trace))
-    // If the history recorder has overflowed, the whole history will be rejected, so stop keeping
-    // the traces that belong to its operations.
+    // Once the history recorder overflows, the whole history will be rejected, so stop keeping
+    // traces for it.
     if recorder!.dropped > 0 { world.traces.ledger = nil }
   }
 }

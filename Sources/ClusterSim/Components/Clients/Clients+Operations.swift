@@ -37,8 +37,8 @@ extension Clients {
     workload.rate * burst + workload.greedyRate
   }
 
-  /// Marks an arrival event that sends no request and only checks whether the request rate has
-  /// risen above zero.
+  /// A flag for an arrival event that is scheduled while the request rate is zero. Such an event
+  /// sends no request, and only checks whether the rate has risen.
   private static var idleArrival: UInt32 { 1 << 16 }
 
   @inline(__always)
@@ -316,8 +316,8 @@ extension Clients {
       write, key: operation.key, invoked: operation.invoked, at: world.now.nanoseconds)
     {
     case .latest: break
-    // A replicated log orders all writes. A write therefore does not count as lost if a later write
-    // replaced it before the client received the acknowledgment.
+    // A later write replaced this one before the client received the acknowledgment. That is not a
+    // lost write, because a replicated log orders all writes.
     case .discarded where world.hasGroups: break
     case .discarded:
       world.metrics.discarded(location: Int(operation.location), phase: operation.phase)

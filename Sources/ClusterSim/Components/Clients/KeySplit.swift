@@ -12,7 +12,7 @@ struct KeySplit: Equatable, Sendable {
   static let maxSubkeys = 64
 
   let key: UInt32
-  /// All subkeys, starting with the key itself.
+  /// The subkeys that the key was split into. The first one is the original key.
   let subkeys: [UInt32]
   /// The subkeys that clients may read, because they already hold the key's value.
   var filled: [UInt32]

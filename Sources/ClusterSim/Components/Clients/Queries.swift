@@ -12,8 +12,8 @@ struct Query {
   var groups = 0
 }
 
-/// The multi-key queries in flight, and three sets of metrics: for those queries, for each kind of
-/// key (such as users or orders), and for the greedy clients that send extra load.
+/// Tracks the multi-key queries in flight. It also keeps separate metrics for those queries, for
+/// each key family (such as users or orders), and for the greedy clients that send extra load.
 struct Queries {
   var inFlight = PayloadSlab<Query>()
   var stream: RandomStream
@@ -100,8 +100,8 @@ extension Clients {
   }
 
   /// Picks one key from each nonempty replica group. For each group, it draws a random key as a
-  /// client would, and then scans forward to the first key that belongs to the group. The kind of
-  /// key, such as user or order, rotates from one group to the next.
+  /// client would, then scans forward to the first key that the group owns. Successive groups
+  /// rotate through the key families, such as users and orders.
   private mutating func keysOfAllGroups(_ world: inout World) -> ContiguousArray<UInt32> {
     let families = queries.samplers.count
     var found: ContiguousArray<UInt32> = []

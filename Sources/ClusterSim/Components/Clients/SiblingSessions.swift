@@ -1,9 +1,9 @@
 import Consistency
 
-/// Checks session guarantees, such as read-your-writes, when versions are vector clocks. For each
-/// client process and key, the checker merges the clocks of all versions written, and separately of
-/// all versions read. A later operation satisfies the guarantees if its own clock covers both
-/// merged clocks. The checker never affects the simulation.
+/// Checks session guarantees, such as read-your-writes, when versions are vector clocks. The
+/// checker keeps two clocks per client process and key: one merges all versions written, and the
+/// other merges all versions read. A later operation satisfies the guarantees if its clock covers
+/// both. The checker never affects the simulation.
 struct SiblingSessions {
   private struct Session {
     var process: UInt32
@@ -11,7 +11,7 @@ struct SiblingSessions {
     var read = VectorClock()
   }
 
-  /// The sessions of each key.
+  /// For each key, the client sessions that have used it.
   private var sessions: ContiguousArray<ContiguousArray<Session>> = []
   private var count = 0
 

@@ -23,8 +23,9 @@ struct ActiveFault {
   }
   var timeline: FaultTimeline
   private(set) var effect: Effect
-  /// The index of a pair of nodes in which one node had not yet detected that the other is
-  /// unreachable. The next check of whether all nodes have detected the fault starts at this pair.
+  /// Where to resume checking whether all nodes have detected the fault. It is the index of the
+  /// pair of nodes at which the last check stopped, because one had not yet detected that the other
+  /// is unreachable.
   var undecided = 0
   /// How the fault affects requests, if its effect is `degraded`.
   private let degradation: Cause.Kind?

@@ -114,8 +114,8 @@ extension InjectedFaults {
     }
   }
 
-  /// Returns false if the nodes cannot all have detected the fault yet, because some node does not
-  /// consider `subject` dead. This cheap check usually saves a call to the expensive `agreed`.
+  /// A cheap pre-check that usually avoids the expensive call to `agreed`. Returns false if some
+  /// node doesn't yet consider `subject` dead, because the fault then can't be fully detected.
   private func mayAgree(
     _ fault: Int, on subject: NodeID, by observer: NodeID, _ world: inout World
   ) -> Bool {
@@ -123,16 +123,18 @@ extension InjectedFaults {
     return world.census.believingDead(subject) > otherObservers(than: observer, of: subject, &world)
   }
 
-  /// Whether the fault is fully detected. That is the case once each running node has declared dead
-  /// all the nodes that it cannot reach because of the fault. A partition into two halves separates
-  /// O(n²) pairs of nodes, so the search starts at the pair that failed this check last time.
+  /// Whether the fault is fully detected, meaning that every running node has declared dead all the
+  /// nodes that the fault made unreachable.
+  ///
+  /// A partition can separate O(n²) pairs of nodes. To save time, the check resumes at the pair
+  /// where it failed last time.
   private mutating func agreed(_ fault: Int, _ world: inout World) -> Bool {
     let hiding = activeFaults[fault]
     let subjects = hiding.down ?? world.storageNodes
     let (rows, count) = (world.storageNodes.count, subjects.count)
     var pair = hiding.undecided % (rows * count)
-    // The search goes through all pairs of nodes, one observing node at a time. It may start
-    // partway through the first observer's pairs, so visit that observer again at the end.
+    // Check every (observer, subject) pair, one observer per iteration. The search may resume in
+    // the middle of an observer's pairs, so one extra iteration covers the pairs that it skipped.
     for _ in 0...rows {
       let observer = world.storageNodes[pair / count]
       let end = (pair / count + 1) * count

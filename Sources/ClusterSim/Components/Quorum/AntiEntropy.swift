@@ -1,9 +1,9 @@
 /// The state of anti-entropy: the exchanges in progress, and each node's metrics.
 struct AntiEntropy {
-  /// The state of one node.
+  /// One node's anti-entropy schedule, current exchange and metrics.
   struct Node {
-    /// The host's epoch at the time when the node's next anti-entropy round was scheduled. The
-    /// epoch changes when the host restarts.
+    /// The host's epoch when the next anti-entropy round was scheduled. The epoch changes when the
+    /// host restarts.
     var armedEpoch: UInt32?
     /// The anti-entropy exchange that this node has started, or nil if none is in progress.
     var exchange: UInt64?
@@ -14,8 +14,8 @@ struct AntiEntropy {
   }
   private var nodes: ContiguousArray<Node> = []
   var exchanges = PayloadSlab<TreeExchange>()
-  /// The keys that replicas have in common, derived from the replica placement. Nil until first
-  /// needed.
+  /// The keys that each pair of replicas has in common. They are computed from the placement when
+  /// first needed, and are nil until then.
   var shared: SharedKeys?
 
   /// A node's anti-entropy state. The entry is created on the first write access.

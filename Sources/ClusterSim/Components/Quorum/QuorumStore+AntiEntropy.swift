@@ -38,8 +38,8 @@ extension QuorumStore {
   }
 
   /// Handles a node's anti-entropy timer. If `marked` is 0, the node starts a new round. Otherwise
-  /// `marked - 1` is the handle of an exchange in progress, which continues with its next Merkle
-  /// tree leaves.
+  /// it continues the exchange whose handle is `marked - 1`, moving on to the next Merkle tree
+  /// leaves.
   mutating func antiEntropyDue(_ node: NodeID, epoch: UInt32, marked: UInt64, _ world: inout World)
   {
     guard epoch == world.hosts[node.index].epoch, world.hosts[node.index].state == .up else {
@@ -68,7 +68,7 @@ extension QuorumStore {
     beginExchange(node, &world)
   }
 
-  /// Abandons the exchange that a node has started.
+  /// Abandons the anti-entropy exchange that the node started, if one is in progress.
   mutating func abandonExchange(of node: NodeID) {
     guard let handle = antiEntropy[node].exchange else { return }
     antiEntropy[node].metrics.abandoned += 1
@@ -160,8 +160,8 @@ extension QuorumStore {
       &world)
   }
 
-  /// Advances an anti-entropy exchange to its next step and returns true, provided that the message
-  /// belongs to the current step and neither node has restarted during the exchange.
+  /// Advances an anti-entropy exchange to its next step. Returns false instead if the message
+  /// belongs to another step, or if either node has restarted during the exchange.
   private mutating func advanceStep(_ message: Message, _ world: inout World) -> Bool {
     guard antiEntropy.exchanges.contains(message.exchange) else { return false }
     let exchange = antiEntropy.exchanges[message.exchange]
@@ -213,8 +213,9 @@ extension QuorumStore {
 
   // MARK: Keys
 
-  /// Sends this node's versions of the keys in the next differing Merkle tree leaves, within the
-  /// rate limit. Runs on the node that started the anti-entropy exchange.
+  /// Takes the next batch of Merkle tree leaves that differ, and sends this node's versions of
+  /// their keys. The rate limit sets the batch size. Runs on the node that started the anti-entropy
+  /// exchange.
   private mutating func requestKeys(_ handle: UInt64, _ world: inout World) {
     let budget = max(
       1, world.settings.storage.antiEntropyRate * Int(Self.keyPeriod) / 1_000_000_000)
@@ -258,8 +259,8 @@ extension QuorumStore {
     world.keys.names[Int(key)].utf8.count + Self.versionBytes
   }
 
-  /// Sends the keys for which this node has the newer version, and requests the keys for which the
-  /// other node does. Runs on the node that did not start the anti-entropy exchange.
+  /// Compares key versions with the node that started the anti-entropy exchange. Sends the keys
+  /// that are newer here, and requests those that are newer there.
   mutating func serveTreeKeys(_ message: Message, _ world: inout World) {
     guard advanceStep(message, &world) else { return }
     let exchange = antiEntropy.exchanges[message.exchange]

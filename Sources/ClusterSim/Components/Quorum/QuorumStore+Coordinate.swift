@@ -36,9 +36,9 @@ extension QuorumStore {
       world.releaseCoordinator(at: node)
       return
     }
-    // Find the replicas that were skipped because they are believed dead, so that hints can be
-    // stored for them. Do this before narrowing the targets to a quorum, because live replicas that
-    // are skipped get no hints.
+    // Find the replicas that were skipped as dead, because they need hints. Do this before
+    // narrowing the targets to a quorum. Narrowing also skips live replicas, and those must not get
+    // hints.
     let replicaCount = min(world.settings.storage.n, world.ringMemberCount)
     let skipped =
       isWrite && world.settings.storage.hints && Int(coordination.targetCount) != replicaCount
@@ -59,8 +59,8 @@ extension QuorumStore {
       of: handle, at: world.now.nanoseconds + world.settings.storage.timeout.nanoseconds)
   }
 
-  /// Creates the entry for a write: its version, its value and, with vector versions, the client's
-  /// context.
+  /// Creates the versioned value to store for a write. With vector clocks, it also records the
+  /// client's causal context (the versions that the client had read).
   @inline(__always)
   private mutating func newEntry(_ request: Message, at node: NodeID, _ world: inout World)
     -> Versioned

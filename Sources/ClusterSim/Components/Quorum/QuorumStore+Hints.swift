@@ -53,8 +53,8 @@ extension QuorumStore {
     world.armHintDrain(holder)
   }
 
-  /// Redirects the hints for a decommissioned node to the current replicas, so that no write is
-  /// lost.
+  /// Redirects the hints stored for a decommissioned node to each key's current replicas, so that
+  /// no write is lost.
   private mutating func redirectHints(from holder: NodeID, leaver: NodeID, _ world: inout World) {
     let taken = world.hosts[holder.index].hints.removeAll(for: leaver)
     for hint in taken {

@@ -20,7 +20,7 @@ extension World {
     }
   }
 
-  /// Whether enough responses have arrived.
+  /// Whether enough replicas have responded to satisfy the request's consistency level.
   @inline(__always)
   mutating func isSatisfied(_ handle: UInt64) -> Bool {
     if coordinations[handle].waitsForEach { return hasMajorities(coordinations[handle]) }

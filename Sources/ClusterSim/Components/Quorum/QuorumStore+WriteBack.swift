@@ -2,9 +2,9 @@
 // message-passing systems", JACM 1995). A read returns a value only after a write quorum has stored
 // it, so that no later read returns an older value.
 extension Settings.Storage {
-  /// The number of replicas that must store a value before a read may return it. Nil if reads do
-  /// not write values back to replicas, either because that setting is off or because the read's
-  /// consistency level is location-aware.
+  /// The number of replicas that must store a value before a read may return it. Nil if reads never
+  /// write values back, which is the case when `readWriteBack` is off or the read's consistency
+  /// level is location-aware.
   var writeBackQuorum: Int? {
     guard readWriteBack, !readLevel.isLocationAware else {
       return nil

@@ -13,7 +13,7 @@ struct QuorumStore {
   }
 }
 
-// Implements how a replica serves reads and writes in leaderless replication.
+// The replica's side of leaderless replication: serving reads and writes.
 extension QuorumStore {
   /// Serves a read from the disk. If the node holds hints for other replicas, it also looks for the
   /// key in those hints.

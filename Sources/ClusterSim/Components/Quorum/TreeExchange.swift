@@ -12,14 +12,15 @@ struct TreeExchange {
   /// The partner node's epoch at the time when it built its Merkle tree. The epoch changes when the
   /// node restarts.
   var partnerEpoch: UInt32?
-  /// The keys that both nodes are replicas of, in hash order.
+  /// The keys that both nodes replicate, in hash order.
   let keys: ContiguousArray<UInt32>
   let mine: MerkleTree
   var theirs: MerkleTree?
   var step: UInt32 = 0
   /// The tree nodes whose hashes were most recently requested. They are all on the same level.
   var requested: ContiguousArray<UInt32> = [MerkleTree.root]
-  /// The differing leaves whose keys have yet to be compared, in reverse order.
+  /// The Merkle tree leaves that differ between the two nodes and whose keys have not been compared
+  /// yet. They are stored in reverse order.
   var leaves: ContiguousArray<UInt32> = []
   /// The keys that are currently being compared, each with the version stored on the node that
   /// started the exchange.
@@ -61,7 +62,7 @@ public struct AntiEntropyMetrics: Sendable, Equatable {
   public internal(set) var comparisons = 0
   /// The number of Merkle tree leaves (ranges of key hashes) that differed between two replicas.
   public internal(set) var ranges = 0
-  /// The number of keys whose versions were compared in the differing leaves.
+  /// The number of keys that were compared individually because their Merkle tree leaves differed.
   public internal(set) var keysCompared = 0
   /// The number of values that anti-entropy sent to a replica with an older version.
   public internal(set) var keysSent = 0

@@ -1,5 +1,5 @@
-/// Describes an engine with replica groups: the text shown to users, and the settings that the
-/// engine uses.
+/// A catalog entry for a storage engine that uses replica groups. It holds the engine's user-facing
+/// text and lists the settings that the engine uses.
 public struct EngineRecord: Sendable {
   /// The value of `storage.engine` that selects this engine.
   public let name: String
@@ -10,8 +10,8 @@ public struct EngineRecord: Sendable {
   public let examples: String
   public let details: String
 
-  /// The subject of a sentence that summarizes the engine on screen, such as "1 primary". If nil,
-  /// the subject is the size of a majority, such as "2 of 3".
+  /// The subject of the engine's one-sentence summary, such as "1 primary" in "1 primary accepts
+  /// writes". If nil, the summary uses the majority size, such as "2 of 3".
   let who: String?
   /// The main verb phrase of the engine's on-screen summary, such as "accepts writes". The summary
   /// consists of `who`, `does` and `then`, in that order.

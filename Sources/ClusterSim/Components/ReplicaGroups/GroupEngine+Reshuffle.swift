@@ -5,8 +5,7 @@ public struct ReplicaArrival: Sendable, Equatable {
   public let group: Int
   public let host: NodeID
   public let began: Instant
-  /// The time at which the server had received the whole snapshot. From then on, the server follows
-  /// the log.
+  /// When the server finished receiving the snapshot. From then on, it replicates the log.
   public internal(set) var copiedAt: Instant?
   /// The time at which the new server caught up. From then on, the server counts toward majorities
   /// and toward the acknowledgments that a write needs.
@@ -15,7 +14,8 @@ public struct ReplicaArrival: Sendable, Equatable {
   /// values.
   public internal(set) var keys = 0
   public internal(set) var bytes = 0
-  /// The server's maximum lag after it had received the snapshot.
+  /// The furthest that the server fell behind after receiving the snapshot, in log entries and in
+  /// time.
   public internal(set) var maxLagEntries = 0
   public internal(set) var maxLag = SimDuration.zero
 
@@ -84,8 +84,9 @@ extension GroupEngine {
     }
   }
 
-  /// Adds a new server to the replica group that this step changes. The server starts empty and
-  /// without a vote. The step is unchanged if the group has no free slot yet.
+  /// Adds an empty, non-voting server to the replica group that `step` changes, and returns the
+  /// step with the server's slot filled in. If the group has no free slot yet, returns the step
+  /// unchanged.
   mutating func addServer(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle.Step {
@@ -97,9 +98,9 @@ extension GroupEngine {
     return step
   }
 
-  /// Returns a free slot (server index within the replica group), or nil if there is none. Slots
-  /// that were never used come first. After those, the function reuses the slot of the oldest
-  /// removed server that no member still refers to.
+  /// Returns a free slot (server index within the replica group), or nil if there is none. Prefers
+  /// a slot that was never used. Otherwise reuses the oldest removed server's slot, skipping slots
+  /// that a member still refers to.
   private func freeSlot(in group: Int, _ servers: GroupServers) -> Int? {
     let all = servers.groups[group]
     guard all.count == RaftNode.maxServers else { return all.count }
@@ -108,9 +109,8 @@ extension GroupEngine {
       .min().map { servers[$0].slot }
   }
 
-  /// Returns an error message if a replica group would exceed its limit on servers, and nil
-  /// otherwise. The check counts the servers that `layout` adds, plus `extra` more servers in each
-  /// group.
+  /// Returns an error message if a replica group would have too many servers, and nil otherwise.
+  /// Each group's count includes the servers that `layout` adds, plus `extra` more.
   func slotLimitError(_ layout: [[NodeID]], extra: Int, _ servers: GroupServers) -> String? {
     // Every engine stores sets of servers as fixed-size bit sets, which limits the number of
     // servers in a group.
@@ -123,8 +123,8 @@ extension GroupEngine {
       guard Self.reusesSlots else {
         return "a \(Self.record.name) group can have at most \(limit) servers, counting former ones"
       }
-      // Stay two servers below the limit. The members may keep referring to two former leaders
-      // indefinitely, so the slots of those leaders can't be reused.
+      // Keep two slots in reserve. Members may refer to up to two former leaders indefinitely,
+      // which prevents those leaders' slots from being reused.
       if servers.present(group).count + added > limit - 2 {
         return "after servers have been replaced, a group can have at most \(limit - 2) servers"
       }
@@ -132,8 +132,8 @@ extension GroupEngine {
     return nil
   }
 
-  /// Completes one step of a node's join or leave, after a new server has replaced another server
-  /// or enlarged its replica group.
+  /// Finishes one step of moving replicas for a node that is joining or leaving. Called once a new
+  /// server has joined a replica group, either as a replacement or as an extra member.
   mutating func finishStep(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -156,7 +156,8 @@ extension GroupEngine {
 }
 
 extension World {
-  /// Each host's failure domain, or an empty list if a group's servers need not be spread.
+  /// Each host's failure domain (its zone or location). Empty if a group's servers need not be in
+  /// different failure domains.
   var spreadDomains: [Int] {
     switch settings.storage.replicasPerLocation.isEmpty ? settings.ring.spread : .location {
     case .none: []
@@ -165,7 +166,7 @@ extension World {
     }
   }
 
-  /// Updates the ring after a node has joined or left the groups.
+  /// Updates the data placement after a node has joined or left the cluster.
   mutating func updatePlacement(after change: Movement.Change) {
     guard let target = target(of: change) else { return }
     placement = target

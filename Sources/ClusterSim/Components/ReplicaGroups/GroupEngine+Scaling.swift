@@ -1,7 +1,9 @@
-/// The target state of the replica groups, given the `add` and `remove` actions so far. Each action
-/// only edits `layout`, so a later action can extend or undo an unfinished one.
+/// The target state of the replica groups after all `add` and `remove` actions so far. An action
+/// only edits the target `layout`, so a later action can extend or undo a change that is still in
+/// progress.
 struct GroupScaling {
-  /// The hosts that each group should have, oldest first. A new group's first host is its primary.
+  /// The target list of hosts for each replica group, oldest host first. In a new group, the first
+  /// host becomes the primary.
   var layout: [[NodeID]]
   /// Whether the keys still need rebalancing after a change in the number of groups.
   var needsBalancing = false
@@ -25,9 +27,9 @@ extension GroupServers {
   }
 }
 
-// Compares the replica groups with the target layout 20 times a second, and takes every safe step
-// toward that layout. The code acts as an operator with direct access to the servers, so its
-// commands don't cross the simulated network.
+// Reconciles the replica groups with their target layout. It runs 20 times a second, and takes
+// every step that is currently safe. It models an operator with direct access to the servers, so
+// its commands don't cross the simulated network.
 extension GroupEngine {
   mutating func continueScaling(_ servers: inout GroupServers, _ world: inout World) {
     addHosts(forHosts: world.hosts.count, servers)

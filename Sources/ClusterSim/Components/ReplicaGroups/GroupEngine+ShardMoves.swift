@@ -147,8 +147,8 @@ extension GroupEngine {
     case .copy(let cursor, let since, let settles):
       let to = leader(
         of: move.target, knownTo: directoryOwner, attempt: servers.moves.attempt, &servers, &world)
-      // During an `add` or `remove`, larger batches maintain the transfer rate when the round trip
-      // is long.
+      // Use larger batches while the database is being scaled (`add` or `remove`), so that long
+      // round trips don't slow the transfer.
       let (maxKeys, batchesPerSecond) = servers.scaling == nil ? (64, 20) : (512, 5)
       let limit = min(maxKeys, max(1, move.rate / batchesPerSecond))
       sendToLeader(

@@ -114,8 +114,8 @@ extension GroupServers {
     let stream = snapshots[handle]
     snapshots[handle].sentAt = world.now.nanoseconds
     snapshots[handle].lastSentAt = world.now.nanoseconds
-    // If the groups were scaled with `add`, `remove` or `resize`, size the chunk by the time since
-    // the previous chunk. This maintains the transfer rate when the round trip is long.
+    // After an `add`, `remove` or `resize` action, make the chunk's size proportional to the time
+    // since the previous chunk. This keeps the transfer rate steady even if the round trip is long.
     let waited = stream.lastSentAt.map { min(chunkTimeout, world.now.nanoseconds - $0) }
     let (rate, span) =
       !isScaled

@@ -61,11 +61,11 @@ protocol GroupEngine: SendableMetatype {
   /// server is retired.
   mutating func remove(_ server: Int, _ servers: inout GroupServers, _ world: inout World) -> Bool
 
-  /// Returns the current positions of a replica group's logs. After a fault, the group has
-  /// recovered once its servers reach these positions.
+  /// Returns how far a replica group's logs currently reach, as log indexes. After a fault, the
+  /// group counts as recovered once its servers have caught up to these indexes.
   func marks(of group: Int, _ servers: inout GroupServers, _ world: inout World) -> [UInt64]
-  /// Whether the replica group has a leader, if it needs one, and every running server has all
-  /// entries up to the log positions in `marks`.
+  /// Whether the replica group has recovered. Every running server must have all log entries up to
+  /// the indices in `marks`, and the group must have a leader if its engine uses one.
   func hasRecovered(
     _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool
@@ -82,8 +82,8 @@ protocol GroupEngine: SendableMetatype {
   /// Called when a node learns which host leads a replica group. A `leader` of `.max` tells the
   /// node to forget the leader, for example after a timeout.
   mutating func remember(leader: UInt16, of group: Int, at node: NodeID)
-  /// Returns the number of the next attempt to send a request. Engines that try different servers
-  /// in turn use it to pick the server.
+  /// Returns the next value of a counter of request attempts. Some engines use the counter to
+  /// rotate through a group's servers.
   mutating func nextAttempt() -> UInt8
 
   // MARK: Members
@@ -134,14 +134,14 @@ protocol GroupEngine: SendableMetatype {
 
   /// Returns a replica group's servers for display, in the order in which they joined the group.
   func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView]
-  /// Returns a number that orders a version relative to the other versions of its key.
+  /// Returns a number by which the versions of one key can be sorted.
   static func ordinal(of version: Version) -> Int64
 
   // MARK: Shard moves
 
   /// How many times a shard can move to another group, or 0 if the engine cannot move shards.
   static var maxShardMoves: Int { get }
-  /// The leader of a group, as far as a node knows.
+  /// Returns the host that `node` believes to be the group's leader.
   func leader(
     of group: Int, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
@@ -159,8 +159,7 @@ protocol GroupEngine: SendableMetatype {
   mutating func addGroup(_ servers: inout GroupServers, _ world: inout World)
   /// Drops the state of the last group, whose servers have just been retired.
   mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World)
-  /// Called after a shard is split. For each shard, `parents` holds the shard that it was split
-  /// from.
+  /// Called after a shard is split. `parents[i]` is the shard that shard `i` was split from.
   mutating func learn(parents: ContiguousArray<UInt16>)
   /// Called just before the directory assigns the shard to another group.
   mutating func handOver(
@@ -179,7 +178,6 @@ protocol GroupEngine: SendableMetatype {
   mutating func release(_ payload: UInt64)
 }
 
-// Default implementations.
 extension GroupEngine {
   static var awaitsLeader: Bool { false }
   static func request(isRead: Bool) -> MessageKind { isRead ? .logRead : .logWrite }

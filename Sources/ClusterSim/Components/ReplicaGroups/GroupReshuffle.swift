@@ -10,12 +10,12 @@ struct GroupReshuffle {
   /// One step of the plan, which places a new server of one replica group on a node.
   struct Step {
     let group: Int
-    /// The node whose server is replaced; nil if the group grows.
+    /// The node whose server is being replaced, or nil if this step adds a server to the group.
     let from: NodeID?
     let to: NodeID
     /// The new server's index within its replica group, or nil until the server has been added.
     var slot: Int?
-    /// The time at which the new server had loaded its snapshot and began to receive the log.
+    /// When the new server finished loading its snapshot and began to receive the log.
     private var followsSince: Instant?
 
     init(group: Int, from: NodeID?, to: NodeID) {
@@ -81,8 +81,8 @@ struct GroupReshuffle {
     return steps
   }
 
-  /// For each server on the leaving node, finds a new node outside that server's group, if there is
-  /// one.
+  /// Plans how to move every server off the node that is leaving. Each server goes to a node that
+  /// is not yet in its replica group, if there is one.
   static func leaving(
     _ leaver: NodeID, _ before: [[NodeID]], _ nodes: [NodeID], _ running: NodeSet,
     _ domains: [Int]

@@ -1,6 +1,6 @@
 /// The servers of all replica groups, with the state that is common to all storage engines.
 struct GroupServers {
-  /// One server of one group.
+  /// One member of a replica group, such as a primary or a follower, and the host that it runs on.
   struct Server {
     let group: Int
     /// The server's index within its replica group.
@@ -13,9 +13,9 @@ struct GroupServers {
     var counts = true
     /// Whether the server has left its group permanently.
     var isRetired = false
-    /// The number of the disk sync interval in which the server last wrote to its disk. Sync
-    /// intervals are numbered consecutively. `syncedLast` is the server's log position at the start
-    /// of that interval. Both fields are used only when `storage.fsync` is off.
+    /// `interval` is the number of the disk sync interval in which the server last wrote to disk.
+    /// `syncedLast` is the server's last log index at the start of that interval. Both are used
+    /// only when `storage.fsync` is off.
     var interval: Int64 = -1
     var syncedLast: UInt64 = 0
   }
@@ -35,24 +35,25 @@ struct GroupServers {
   }
 
   private var all: ContiguousArray<Server> = []
-  /// The index of each server, by replica group and then by slot (position in the group). Logs and
-  /// messages refer to slots, so a slot is reused only when no server remembers its last occupant.
+  /// `groups[group][slot]` is a server's index in `all`. A slot is a server's position within its
+  /// replica group. Logs and messages refer to slots, so a slot is reused only after every server
+  /// has forgotten its previous occupant.
   private(set) var groups: [[Int]] = []
-  /// The shards with which each group began.
+  /// The shards that each replica group owned when it was created.
   private(set) var initialShards: [GroupShards] = []
   var pending = Slab<Pending>()
   /// The number of requests that a coordinator forwarded to another node.
   var forwarded = 0
 
-  /// The change of replica groups that is in progress because a node is joining or leaving, or nil
-  /// if there is none.
+  /// The reassignment of replica groups that a joining or leaving node has triggered, or nil if
+  /// none is in progress.
   var reshuffle: GroupReshuffle?
-  /// The target state of the unfinished `add` and `remove` actions, or nil if there are none. These
-  /// actions never run at the same time as a `join` or `decommission`.
+  /// The layout that pending `add` and `remove` actions are working toward, or nil if none are
+  /// pending. These actions never run at the same time as a `join` or `decommission`.
   var scaling: GroupScaling?
-  /// Whether `add`, `remove` or `resize` has been used on the replica groups. If so, reads prefer
-  /// nearby replicas and avoid lagging ones. Other runs keep the simpler read routing, so that
-  /// recorded runs stay reproducible.
+  /// Whether an `add`, `remove` or `resize` action has changed the replica groups. If so, reads
+  /// prefer nearby replicas and avoid lagging ones. Until then, reads use the simpler routing, so
+  /// that existing recordings still replay exactly.
   var isScaled = false
   /// The number of servers that were added to or removed from a running group.
   var memberChanges = 0
@@ -63,7 +64,7 @@ struct GroupServers {
   var snapshotBytes = 0
   /// Servers added to running groups, oldest first; the last 64 are kept.
   var arrivals: [ReplicaArrival] = []
-  /// The history of leaders, which is used only for display.
+  /// The history of leadership changes. It is used only for display.
   var leaderships: [Leadership] = []
   var moves = ShardMoves()
   /// Each replica group's log positions at the moment the last fault ended. Recovery is measured
@@ -91,7 +92,8 @@ struct GroupServers {
   var indices: Range<Int> { all.indices }
 
   /// Adds a server to a replica group, and returns the server's index among all servers. `slot` is
-  /// either the group's next slot or that of a retired server.
+  /// the server's index within the group. It must be the next unused index, or that of a retired
+  /// server.
   @discardableResult
   mutating func add(to group: Int, slot: Int, on host: NodeID, counts: Bool = true) -> Int {
     all.append(Server(group: group, slot: slot, host: host, counts: counts))
@@ -100,7 +102,8 @@ struct GroupServers {
     return all.count - 1
   }
 
-  /// Appends a group with a server on each host. Only the initial groups begin with a shard.
+  /// Appends a replica group that has one server on each of the hosts. A group that is added during
+  /// the run starts with no shard.
   mutating func addGroup(on hosts: [NodeID]) {
     let group = groups.count
     groups.append([])
@@ -154,8 +157,8 @@ extension GroupServers {
     world.hasGroups ? hosts(ofGroup: world.shardGroup(of: key)) : world.ringReplicas(of: key)
   }
 
-  /// Returns the server that a message is addressed to. Returns nil if that server has left its
-  /// replica group, or if the sender or the receiver has been replaced by a server on another host.
+  /// Returns the server that a message is addressed to, or nil if that server has left its replica
+  /// group. Also returns nil if the sender's or the receiver's slot now belongs to another host.
   func receiver(of message: Message, at slot: UInt8, from sender: UInt8) -> Int? {
     let group = Int(message.key)
     guard group < groups.count, Int(max(slot, sender)) < groups[group].count,
@@ -230,7 +233,8 @@ extension GroupServers {
     for server in on(host) { all[server].interval = -1 }
   }
 
-  /// Whether the server is about to change its disk for the first time since the last sync.
+  /// Returns true if this is the server's first disk write since the last sync. Call it just before
+  /// the write.
   mutating func beginsInterval(_ server: Int, _ world: inout World) -> Bool {
     let interval = world.syncInterval(of: all[server].host)
     guard all[server].interval != interval else { return false }

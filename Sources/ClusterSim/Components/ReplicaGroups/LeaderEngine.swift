@@ -56,8 +56,8 @@ extension LeaderEngine {
   static var reusesSlots: Bool { true }
 
   /// Returns the leader that may change the replica group's membership, or nil if there is none.
-  /// During an `add` or `remove`, only the leader with the newest term qualifies. Without fencing,
-  /// a deposed primary can still be serving, and any change that it made would be lost.
+  /// During an `add` or `remove`, only the leader with the newest term qualifies. This matters
+  /// without fencing, when a deposed primary may still be serving but its changes would be lost.
   private func latestLeader(
     of group: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Int? {
@@ -73,8 +73,9 @@ extension LeaderEngine {
     if known.areSettled, known.areFinal { servers.setVoters(known.voters, of: group) }
   }
 
-  /// Advances one step of a membership change. Returns nil once the log entries that add the new
-  /// server and remove the old one are replicated to a majority.
+  /// Advances a membership change that replaces one server with another. Returns nil when the
+  /// change is complete, meaning that a majority has the log entries for both the addition and the
+  /// removal.
   mutating func advance(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle.Step? {
@@ -144,7 +145,7 @@ extension LeaderEngine {
     let staying = servers.running(group, &world).filter {
       $0 != server && servers[$0].counts && world.reachable(host, servers[$0].host)
     }
-    // The remaining voters must still have a working majority.
+    // Remove the server only if a majority of the remaining voters is reachable.
     guard staying.count > (known.voters.nonzeroBitCount - 1) / 2 else { return false }
     guard server == leader else {
       let voters = known.voters & ~(1 << UInt32(servers[server].slot))
@@ -158,8 +159,8 @@ extension LeaderEngine {
     return false
   }
 
-  /// Begins to transfer the leadership of every group that a host leads, before the host restarts.
-  /// Returns false if there is no leadership that another server could take over.
+  /// Starts handing over the leadership of each group that a host leads, so that the host can
+  /// restart. Returns false if it leads no group that another server could take over.
   mutating func stepDown(_ host: NodeID, _ servers: inout GroupServers, _ world: inout World)
     -> Bool
   {

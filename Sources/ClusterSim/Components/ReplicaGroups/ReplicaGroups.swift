@@ -72,10 +72,9 @@ struct ReplicaGroups {
 }
 
 extension ReplicaGroups {
-  /// Returns the node to which a client sends a request when `client.routing` is `direct`. The
-  /// client considers only nodes that accept its connection. Of those, it picks the newest leader
-  /// of the key's replica group. If the request needs no leader, the client picks the next of those
-  /// nodes in turn.
+  /// Returns the node to which a client sends a request when `client.routing` is `direct`. Only
+  /// nodes that accept the client's connection are candidates. The client picks the newest leader
+  /// of the key's replica group, or goes round-robin if the request needs no leader.
   @inline(never)
   func directTarget(
     _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World

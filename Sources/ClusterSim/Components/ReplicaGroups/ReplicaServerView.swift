@@ -13,12 +13,12 @@ public struct ReplicaServerView: Sendable, Equatable {
   /// Whether the primary has replayed its whole log, regardless of whether it holds a lease.
   public var isReady = true
   public var timeline = 1
-  /// `last` is the last position in the server's log, and `applied` the last one applied to its
-  /// data.
+  /// `last` is the index of the last entry in the server's log. `applied` is the index of the last
+  /// entry that the server has applied.
   public var last: UInt64 = 0
   public var applied: UInt64 = 0
-  /// The number of entries by which the server trails the latest primary. `lag` is the age of the
-  /// oldest missing entry, or nil if it is unknown.
+  /// `lagEntries` is how many log entries the server is behind the latest primary. `lag` is the age
+  /// of the oldest missing entry, or nil if unknown.
   public var lagEntries = 0
   public var lag: SimDuration? = .zero
   /// Whether the server's log has entries that the latest primary's log lacks.

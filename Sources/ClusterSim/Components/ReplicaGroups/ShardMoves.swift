@@ -1,14 +1,14 @@
 /// The state of the shard moves between replica groups. The shard directory is stored separately.
 struct ShardMoves {
-  /// A reply that a leader will send to the node that owns the shard directory, once a log entry
-  /// has been applied.
+  /// A reply that a leader holds until a log entry has been applied. The reply then goes to the
+  /// node that owns the shard directory.
   struct PendingReply {
     let server: Int
     let directoryOwner: UInt16
     let answer: ShardMove.Answer
   }
-  /// A message that a primary holds back until its log is safe up to `position`, meaning that no
-  /// failover can lose those entries.
+  /// A message that a primary delays until no failover can lose its log entries up to index
+  /// `position`.
   struct HeldMessage {
     let server: Int
     /// The primary's timeline number when it created the message. If the server is no longer the
@@ -25,25 +25,26 @@ struct ShardMoves {
 
   var payloads = SharedSlab<ShardMessage>()
   var pendingReplies = Slab<PendingReply>()
-  /// The messages that primaries are holding back during a shard move, until no failover can lose
-  /// the corresponding log entries. A server holds at most one message per request, even if the
-  /// request is retried.
+  /// The messages that primaries are holding back during a shard move. Each is held until its log
+  /// entries can no longer be lost in a failover. A server holds at most one message per request,
+  /// even if the request is retried.
   var heldMessages: [HeldMessage] = []
   var current: ShardMove?
   /// The number of keys that existed when the shard move began. Keys are numbered consecutively, so
   /// any key with this number or a higher one was created during the move.
   var firstNew: UInt32 = 0
-  /// The round-robin position for requests to a group whose leader is unknown.
+  /// Selects the server to try next when a group's leader is unknown. The servers are tried
+  /// round-robin.
   var attempt: UInt8 = 0
-  /// The time at which the shard move's timer fires, or `.max` if no timer is set. The next two
-  /// fields hold the timer's host and that host's epoch.
+  /// When the shard move's timer fires, or `.max` if no timer is set. `timerHost` is the host that
+  /// set the timer, and `timerEpoch` is that host's epoch.
   var timerDeadline = Int64.max
   var timerHost: UInt16 = .max
   var timerEpoch: UInt32 = 0
   var number: UInt32 = 0
   /// Finished moves, newest last.
   var past: [ShardMove] = []
-  /// For each host, when it sent its outstanding request for the directory.
+  /// The time at which each host sent its pending request for the shard directory.
   var askedAt: ContiguousArray<Int64> = []
 
   var staleRoutes = 0
@@ -69,7 +70,8 @@ struct ShardMoves {
 // (like MongoDB's mongos and its config servers, or MOVED in Redis Cluster). While the owner is
 // down, existing routes still work, but no node can get new ones.
 extension ShardMoves {
-  /// Refreshes a node's directory after a group reported that a key has moved.
+  /// Refreshes a node's copy of the shard directory after a replica group reports that a key has
+  /// moved.
   mutating func routeIsStale(at node: NodeID, _ world: inout World) {
     staleRoutes += 1
     guard let directoryOwner = world.directoryOwner else { return }

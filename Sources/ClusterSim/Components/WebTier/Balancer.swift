@@ -11,7 +11,7 @@ struct Balancer {
   // These counters cover the whole run.
   private(set) var forwarded = 0
   private(set) var responded = 0
-  /// Requests that a web server never responded to.
+  /// The number of forwarded requests that got no response from the web server.
   private(set) var noResponse = 0
   /// The number of requests that were rejected because the load balancer was saturated or had no
   /// healthy web server.
@@ -23,7 +23,7 @@ struct Balancer {
     pool = BalancerPool(servers: 0)
   }
 
-  /// Adds a server that is not registered yet, and returns its position in the pool.
+  /// Adds a server to the pool and returns its index. The server starts out unregistered.
   mutating func add(_ server: NodeID) -> Int {
     servers.append(BalancedServer(host: server))
     pool.addServer()
@@ -135,9 +135,10 @@ struct BalancedServer {
   /// The numbers of consecutive passed and failed probes.
   var passes = 0
   var failures = 0
-  /// The last round of probes for which this server's result is known.
+  /// The number of the latest round of health checks in which this server passed or failed.
   var lastCheckedRound: UInt32 = 0
-  /// Requests forwarded since the server last responded to a probe or a request.
+  /// The number of requests forwarded to the server since it last responded to a probe or a
+  /// request.
   var requestsSinceResponse = 0
 
   // These counters cover the whole run.

@@ -19,7 +19,7 @@ struct WebServer {
   private(set) var present = 0
   private(set) var held = 0
   private(set) var working = 0
-  /// The integrals over time of the request counts `present`, `held` and `working`, up to the time
+  /// The request counts `present`, `held` and `working`, each integrated over time up to
   /// `countedTo`. The unit is request-nanoseconds.
   private var presentTime: Int64 = 0
   private var heldTime: Int64 = 0
@@ -35,8 +35,8 @@ struct WebServer {
   private(set) var lastRate = 0.0
   private(set) var lastP99: Int64?
 
-  /// The counters' values at the last change to the settings, the hash ring or the faults. Queue
-  /// statistics are measured from that moment (see `SteadyPeriod`).
+  /// A snapshot of the counters, taken when the settings, the hash ring or the faults last changed.
+  /// Queue statistics are measured from that moment (see `SteadyPeriod`).
   private var steadyPeriod = (from: Int64(0), heldTime: Int64(0), begun: 0, waited: UInt128(0))
   private var begun = 0
   private var waited = UInt128(0)
@@ -111,8 +111,8 @@ struct WebServer {
 
   // MARK: Measurements
 
-  /// Returns the average numbers of requests that were at the server, holding a worker, and being
-  /// processed, over the whole run.
+  /// Returns three averages over the whole run: how many requests were at the server, how many held
+  /// a worker, and how many were being processed.
   func means(until now: Int64) -> (present: Double, held: Double, working: Double) {
     guard now > 0 else { return (0, 0, 0) }
     let rest = now - countedTo
@@ -155,8 +155,8 @@ struct WebCall {
   let entry: Versioned
   let arrivedAt: Int64
   var began: Int64 = 0
-  /// The cache server or coordinator that the request was sent to. With cache-aside, `missedAt`
-  /// holds the cache server at which the lookup missed.
+  /// `sentTo` is the cache server or coordinator that the request was sent to. With cache-aside,
+  /// `missedAt` is the cache server at which the lookup missed.
   var sentTo = UInt16.max
   var missedAt = UInt16.max
   /// The cache server whose response is pending, or `.max` if there is none. It is used only when

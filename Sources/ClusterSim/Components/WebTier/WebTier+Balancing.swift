@@ -43,7 +43,8 @@ extension WebTier {
     world.send(onward)
   }
 
-  /// Returns the position in the pool of the web server that gets a request, if there is one.
+  /// Chooses a web server for the request, and returns its index in the pool. Returns nil if no
+  /// server is available.
   private mutating func chooseServer(
     for request: Message, in location: Int, _ world: inout World
   ) -> Int? {

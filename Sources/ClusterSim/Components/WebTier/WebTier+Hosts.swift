@@ -1,4 +1,4 @@
-// The hosts of the web tier, and what happens when one starts or is killed.
+// The methods below manage the web tier's hosts, including starting and killing them.
 extension WebTier {
   /// The host names: one load balancer per location (`lb1`, `lb2`…), and web servers numbered
   /// across all locations (`web1`, `web2`…).

@@ -100,8 +100,8 @@ extension WebTier {
         kind: kind, from: message.to, to: server, handle: trace(of: call, &world),
         tag: handle,
         key: call.key, other: coordinator ?? .max,
-        // A read has no value, so use that field for the client operation's handle. This lets the
-        // cache attribute a hit to that operation.
+        // A read leaves the `value` field unused, so put the client operation's handle there. The
+        // cache uses the handle to attribute a hit to that operation.
         entry: call.isRead ? Versioned(version: .none, value: call.operation) : call.entry))
   }
 

@@ -13,8 +13,8 @@ struct AdaptiveReplacement: EvictionPolicy {
   /// The target size of T1, ARC's list of objects that were requested only once. The paper calls
   /// this size `p`.
   private var target = 0.0
-  /// Which of ARC's ghost lists, if any, held the key that has just missed. This is reset once the
-  /// key's object is inserted.
+  /// The ARC ghost list, if any, that contained the key of the latest cache miss. This is reset
+  /// once the key is inserted into the cache.
   private var missed = Missed.unknown
 
   private enum Missed { case unknown, recentGhost, frequentGhost }
@@ -64,16 +64,16 @@ struct AdaptiveReplacement: EvictionPolicy {
   }
 
   mutating func evict(capacity: Int, into victims: inout ContiguousArray<Int32>) {
-    // This is case IV, A of the ARC paper. The objects requested only once (T1) fill the whole
-    // cache, so evict the oldest without keeping its key in a ghost list.
+    // This is case IV.A in the ARC paper: the objects that were requested only once (T1) fill the
+    // whole cache. Evict the oldest one, and don't add its key to a ghost list.
     if missed == .unknown && recent.count >= capacity {
       victims.append(links.removeOldest(of: &recent))
       return
     }
     let size = Double(recent.count)
     let isBeyond = size > target || (missed == .frequentGhost && size == target)
-    // The list of frequently used objects (ARC's T2) may be empty even though T1 is within its
-    // target size. That happens only if objects were removed by something other than eviction.
+    // Also evict from the recent list (ARC's T1) if the frequent list (T2) is empty. This case
+    // arises only if objects were removed by something other than eviction.
     if recent.count > 0 && (isBeyond || frequent.count == 0) {
       let slot = links.removeOldest(of: &recent)
       recentGhosts.remember(keys[Int(slot)], limit: capacity)

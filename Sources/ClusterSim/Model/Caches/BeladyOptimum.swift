@@ -63,7 +63,7 @@ private struct FarthestFirst {
     siftUp(from: heap.count - 1)
   }
 
-  /// Postpones a key's next request to `due`, which must be later than its current value.
+  /// Moves a key's next request to the later time `due`.
   mutating func postpone(_ key: UInt32, to due: UInt32) {
     let position = Int(positions[Int(key)])
     heap[position].due = due

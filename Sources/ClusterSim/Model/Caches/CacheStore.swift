@@ -126,8 +126,8 @@ struct CacheStore {
     count = 0
   }
 
-  /// Switches the eviction policy and keeps the cached objects. The new policy is told of the
-  /// objects in the order in which they were stored.
+  /// Switches the eviction policy and keeps the cached objects. The objects are added to the new
+  /// policy in the order in which they were stored.
   private mutating func change(to policy: Settings.Policy) {
     eviction = Eviction(policy)
     let present = slots.indices.filter { slotByKey[Int(slots[$0].key)] == Int32($0) }

@@ -13,11 +13,12 @@ public struct CacheTrace {
   /// The number of distinct keys.
   public var keyCount: Int { keys.count }
 
-  /// An estimate of the bytes needed to read and replay the trace. It allows for the fact that a
-  /// growing array briefly needs three times its size.
+  /// The estimated peak memory for reading and replaying the trace, in bytes. It accounts for
+  /// arrays briefly needing three times their size when they grow.
   public var peakBytes: Int { 16 * requests.count + 96 * keys.count + 3 * keys.byteCount }
 
-  /// Appends a request. The caller must respect `limit`.
+  /// Appends a request for the key. The caller must ensure that the trace doesn't grow beyond
+  /// `limit`.
   public mutating func append(_ key: UnsafeRawBufferPointer) {
     requests.append(keys.number(of: key))
   }

@@ -17,8 +17,8 @@ public enum CheApproximation {
     let total = weights.reduce(0, +)
     let popularities = weights.filter { $0 > 0 }.map { $0 / total }
     guard capacity < popularities.count else { return popularities.isEmpty ? nil : 1 }
-    /// For a given characteristic time of Che's approximation, returns the expected number of
-    /// cached objects, the derivative of that number, and the hit ratio.
+    /// Evaluates Che's approximation at the characteristic time `time`. Returns the expected number
+    /// of cached objects, that number's derivative with respect to `time`, and the hit ratio.
     func filled(_ time: Double) -> (count: Double, slope: Double, hits: Double) {
       var (count, slope, hits) = (0.0, 0.0, 0.0)
       for popularity in popularities {

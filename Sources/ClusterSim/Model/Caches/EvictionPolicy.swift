@@ -13,14 +13,14 @@ protocol EvictionPolicy {
   /// Called after an object is stored in a free slot.
   mutating func insert(_ slot: Int32, _ key: UInt32, capacity: Int)
 
-  /// Called when a stored object is requested.
+  /// Called on a cache hit.
   mutating func hit(_ slot: Int32)
 
   /// Evicts objects, usually one. The cache calls this repeatedly until it has room, and never
   /// while it is empty.
   mutating func evict(capacity: Int, into victims: inout ContiguousArray<Int32>)
 
-  /// Called when an object expires or is invalidated by a write.
+  /// Called when a cached object expires or is invalidated by a write.
   mutating func remove(_ slot: Int32)
 }
 

@@ -2,7 +2,7 @@
 /// numbers. Several lists share one set of links, and each number is in at most one list. No more
 /// memory is allocated once the largest number has been added.
 struct LinkedNumbers {
-  /// One of the lists, from the number appended first to the one appended last.
+  /// The ends and length of one linked list. Its numbers are ordered from oldest to newest.
   struct List {
     fileprivate(set) var oldest = LinkedNumbers.none
     fileprivate(set) var newest = LinkedNumbers.none
@@ -21,11 +21,12 @@ struct LinkedNumbers {
     Int(number) < links.count && links[Int(number)].older != Self.absent
   }
 
-  /// The next newer number in the same list, or `none`.
+  /// Returns the element that follows `number` in its list, going from oldest to newest. Returns
+  /// `none` if `number` is the newest.
   @inline(__always)
   func newer(than number: Int32) -> Int32 { links[Int(number)].newer }
 
-  /// Appends a number that must not be in any of the lists.
+  /// Appends `number` to `list`. The number must not already be in any list.
   @inline(__always)
   mutating func append(_ number: Int32, to list: inout List) {
     while links.count <= Int(number) { links.append((Self.absent, Self.absent)) }
@@ -57,7 +58,7 @@ struct LinkedNumbers {
     return number
   }
 
-  /// Moves a number that is already in the list to the newest end.
+  /// Moves a number that is already in the list to the end, making it the newest.
   @inline(__always)
   mutating func moveToNewest(_ number: Int32, in list: inout List) {
     guard number != list.newest else { return }

@@ -17,17 +17,17 @@ public enum Action: Hashable, Sendable {
   case fault(verb: String, host: String, amounts: [Amount])
   /// Ends every fault on the host: restarts it, thaws it and restores its full speed.
   case recover(host: String)
-  // The cases from `partition` to `heal` inject or end faults that affect many hosts.
+  // The cases `partition`, `outage` and `heal` start or end faults that affect many hosts.
   case partition(PartitionShape)
   /// Every host of a location, or of a zone, dies at once.
   case outage(location: String)
   /// Ends the fault with this number. If `fault` is nil, ends every link fault and every outage.
   case heal(fault: Int?)
-  // The cases from `coldCache` to `hotKey` change the load.
+  // The cases from `coldCache` to `hotKey` are actions that change the load on the cluster.
   case coldCache(location: String?)
   case burst(factor: Double, length: SimDuration)
   case hotKey(share: Double, length: SimDuration)
-  // `join` and the cases after it change the cluster's members or the placement of its keys.
+  // The actions from here on change the cluster's membership or key placement.
   case join(node: String, location: String?, weight: Int)
   case decommission(node: String)
   /// Splits the range that has the most keys into two. It applies to the `range` scheme.
@@ -35,8 +35,8 @@ public enum Action: Hashable, Sendable {
   /// Makes the node the leader of a Raft group (numbered from 1). Nil means every group in which
   /// the node has a server.
   case transfer(node: String, group: Int?)
-  /// Makes the node the primary of a group. If `group` is nil, promotes the node in each of its
-  /// groups that lost its primary, or in all of its groups if none did.
+  /// Promotes the node to primary of `group`. If `group` is nil, the node is promoted in each of
+  /// its groups that has lost its primary. If none has, it is promoted in all of its groups.
   case promote(node: String, group: Int?)
   /// Splits a hot key into `replicas` subkeys to spread its reads. Setting `replicas` to 1 undoes
   /// the split.
@@ -119,7 +119,6 @@ public enum Action: Hashable, Sendable {
   }
 }
 
-// These properties tell which category an action belongs to.
 extension Action {
   public var endsFault: Bool {
     switch self {

@@ -41,7 +41,7 @@ public enum Amount: Hashable, Sendable {
     }
   }
 
-  /// Describes the valid range if the amount is out of range, and is nil otherwise.
+  /// If the amount is out of range, a message that describes the valid range. Otherwise nil.
   var problem: String? {
     switch self {
     case .factor(let factor): (2...1000).contains(factor) ? nil : "a factor from x2 to x1000"

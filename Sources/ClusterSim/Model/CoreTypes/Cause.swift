@@ -41,14 +41,14 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     case cache, cdn, proxy
     /// The latest acknowledged write was still waiting in the message queue.
     case queue
-    /// The replicas that served the read did not have the latest write. This cause also applies to
-    /// a cached value in two cases: the value was already stale when the database returned it, or a
-    /// partition keeps the database from returning a newer value.
+    /// The replicas that served the read did not have the latest write. A stale cache hit also gets
+    /// this cause if the database supplied the stale value, or if a partition keeps the database
+    /// from supplying a newer one.
     case replica
     /// Last-write-wins discarded the latest write, because the clock of the node that coordinated
     /// the write was skewed.
     case clockSkew = "clock-skew"
-    /// The latest acknowledged write no longer exists.
+    /// The read was stale because the latest acknowledged write was lost.
     case lostWrite = "lost-write"
 
     /// Whether this is a cause of stale reads rather than of failures.
@@ -64,8 +64,7 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   }
 
   public private(set) var kind: Kind
-  /// Whether the request failed indirectly: it met a full queue, and this cause is what had filled
-  /// that queue with other requests.
+  /// Whether this cause failed the request only indirectly, by filling a queue with other requests.
   public internal(set) var isQueued = false
   private let hostNumber: UInt16
   private let faultNumber: Int16
@@ -80,8 +79,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   public var host: NodeID? { hostNumber == .max ? nil : NodeID(hostNumber) }
   /// The `FaultTimeline.number` of the fault or planned restart responsible, or nil if there is none.
   public var fault: Int? { faultNumber == 0 ? nil : Int(faultNumber) }
-  /// The number of a second fault that contributed to the failure, such as the loss of a cache that
-  /// would have served the request. Without that fault, the request would probably have succeeded.
+  /// The number of a second fault without which the request would probably have succeeded. An
+  /// example is the loss of a cache that would have served the request.
   public var contributingFault: Int? { contributorNumber == 0 ? nil : Int(contributorNumber) }
 
   /// Returns a cause with the same host and faults but a different kind.

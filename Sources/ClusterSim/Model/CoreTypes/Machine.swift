@@ -1,4 +1,4 @@
-/// What the action `add` can add to a running system.
+/// The kinds of machine that the `add` action can add to a running system.
 public enum MachineKind: String, CaseIterable, Sendable {
   case web, service, cache, edge, consumer, replica, shard
   case sessionStore = "session-store"
@@ -33,8 +33,8 @@ public enum MachineKind: String, CaseIterable, Sendable {
     }
   }
 
-  /// The name prefix for new machines of this kind. Each machine in a new data center uses the
-  /// prefix of its own kind.
+  /// The name prefix for new machines of this kind. It is empty for a data center, whose machines
+  /// each use the prefix of their own kind.
   public var hostPrefix: String {
     switch self {
     case .web, .service, .edge: rawValue
@@ -70,7 +70,7 @@ public enum MachineSize: String, CaseIterable, Sendable {
     }
   }
 
-  /// The size with exactly this many workers, if there is one.
+  /// Returns the machine size that has exactly this many workers, or nil if no size does.
   public init?(workers: Int) {
     guard let size = Self.allCases.first(where: { $0.workers == workers }) else { return nil }
     self = size

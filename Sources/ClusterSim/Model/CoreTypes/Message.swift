@@ -3,8 +3,8 @@ enum MessageKind: UInt8 {
   // Messages for clients and caches.
   case clientRead, clientWrite, clientReply
   case cacheGet, cacheReply, cacheInvalidate
-  /// Cache-aside: the cache server reports a miss, and the client then caches the value that it
-  /// read from the database.
+  /// The two extra messages of cache-aside. The cache server reports a miss with `cacheMiss`. The
+  /// client then reads the database and caches the value with `cacheSet`.
   case cacheMiss, cacheSet
   /// A write that goes to the cache server (write-through and write-back).
   case cachePut
@@ -41,15 +41,14 @@ enum MessageKind: UInt8 {
   /// A message between the hosts of a `Tier`. The message's `other` field identifies the tier, and
   /// its `slot` field holds the tier's own message type.
   case tier
-  /// A job that replays one write on a replica's own workers. This message is never sent over the
-  /// network.
+  /// A local job in which one of a replica's workers replays a write from the log. It is never sent
+  /// over the network.
   case logReplay
 }
 
 extension MessageKind {
-  /// Whether the message is always sent without a connection, so that it may be lost, duplicated or
-  /// reordered. If neither this nor `isStream` is true, `network.transport` decides how the message
-  /// is sent.
+  /// Whether the message is always a datagram, which may be lost, duplicated or reordered. If
+  /// neither this nor `isStream` is true, `network.transport` decides how the message is sent.
   @inline(__always)
   var isDatagram: Bool {
     switch self {
@@ -60,9 +59,10 @@ extension MessageKind {
     }
   }
 
-  /// Whether the message always uses a connection, regardless of `network.transport`. This applies
-  /// to HTTP between clients, load balancers and web servers. Without a connection, a duplicated
-  /// write could wait in a queue and be applied long after its response.
+  /// Whether the message always travels over a connection, regardless of `network.transport`. This
+  /// is true of HTTP between clients, load balancers and web servers. Otherwise the network could
+  /// duplicate a write, and the duplicate could wait in a queue and be applied long after the
+  /// client got its response.
   @inline(__always)
   var isStream: Bool {
     switch self {
@@ -115,8 +115,8 @@ extension MessageKind {
     }
   }
 
-  /// Whether the simulation must be told when the network duplicates or loses this message. That
-  /// applies to client writes, and to messages whose payload is stored elsewhere.
+  /// Whether the simulation needs to know if the network duplicates or loses this message. This is
+  /// true for client writes, and for messages whose payload is stored outside the message.
   var needsDeliveryTracking: Bool { isWriteRequest || carriesGossip || isBetweenServers }
 }
 
@@ -128,8 +128,8 @@ struct Message {
   var failure: UInt8
   var from: UInt16
   var to: UInt16
-  /// In a cache's reply, whether the read was a hit. In a failure from the web tier, whether the
-  /// request was rejected without being forwarded.
+  /// In a cache's reply, this is true if the read was a hit. In an error reply from the web tier,
+  /// it is true if the request was rejected without being forwarded.
   var hit: Bool
   /// In a cache server's reply, whether the value came from a database fetch that another request
   /// had started.
@@ -176,7 +176,8 @@ struct Message {
 
 // The meaning of a message's fields depends on its kind. These accessors name each meaning.
 
-// Fields of messages between clients, caches and coordinators.
+// Messages between clients, caches and coordinators reuse the generic fields of `Message`. These
+// accessors give the fields meaningful names.
 extension Message {
   /// The client operation or query that this request or reply belongs to.
   var operation: UInt64 { tag }
@@ -188,13 +189,14 @@ extension Message {
   /// In a reply from the database to a cache server, this identifies the fetch that the reply
   /// completes.
   var fetch: UInt64 { tag }
-  /// In a reply to a client, how many nanoseconds the request waited for more replicas after the
-  /// first one replied. Nil after a failure, and for engines that don't wait for several replicas.
+  /// In a reply to a client, the time in nanoseconds that the request waited for more replicas
+  /// after the first one replied. Nil if the request failed, or if the engine doesn't wait for
+  /// several replicas.
   var waited: Int64? { handle > 0 ? Int64(truncatingIfNeeded: handle) - 1 : nil }
-  /// The handle of the web server's record for the request that it is working on.
+  /// The handle of the request that the web server is processing.
   var call: UInt64 { handle }
-  /// In the successful reply to a write, whether the write is only in the message queue and has not
-  /// reached the database yet.
+  /// In a successful reply to a write, this is true if the write is still in the message queue and
+  /// has not reached the database.
   var isQueued: Bool { entry.version == .none }
   /// In a client's request to the web tier, whether the request is for a static file.
   var isStatic: Bool { shared }
@@ -208,7 +210,8 @@ extension Message {
   var tier: UInt16 { other }
 }
 
-// Fields of messages between coordinators and replicas.
+// Messages between coordinators and replicas reuse the generic fields of `Message`. These accessors
+// give the fields meaningful names.
 extension Message {
   var coordination: UInt64 { handle }
   /// The replica that the write is meant for. If a fallback node receives the write in that
@@ -223,18 +226,19 @@ extension Message {
   var exchange: UInt64 { handle }
 }
 
-// Fields of messages for replica groups that have a leader.
+// Message fields used by replica groups that have a leader.
 extension Message {
   var group: Int { Int(tag) }
-  /// In a server's rejection of a request, the host that the server believes to be the leader, or
-  /// `.max` if it knows of none.
+  /// A leader hint that a server includes when it rejects a request. It is the host that the server
+  /// believes to be the leader, or `.max` if the server knows of none.
   var leader: UInt16 { other }
   var isReadRequest: Bool { other == 0 }
   /// The handle of the snapshot transfer that the message belongs to.
   var stream: UInt64 { handle }
 }
 
-// Fields of messages between servers.
+// Messages between servers reuse the generic fields of `Message`. These accessors give the fields
+// meaningful names.
 extension Message {
   /// The handle of data that doesn't fit in a message: gossip, log entries or keys.
   var payload: UInt64 { tag }

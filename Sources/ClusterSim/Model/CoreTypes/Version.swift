@@ -15,16 +15,16 @@ struct Version: Comparable, Hashable {
     left.time != right.time ? left.time < right.time : left.node < right.node
   }
 
-  /// A single number that sorts in the same order as the version. Histories of operations use it.
-  /// It overflows after 13 days of virtual time.
+  /// The version as a single number with the same sort order, for use in operation histories. It
+  /// overflows after 13 days of virtual time.
   var ordinal: Int64 { time << 13 | Int64(node & 0x1FFF) }
 }
 
 /// A version, together with the number of the write that created it. Write number 0 stands for the
 /// key's initial value.
 ///
-/// With vector clocks, this type represents a set of siblings (concurrent versions). The version
-/// and value are then those of the sibling with the latest clock.
+/// With vector clocks, this type represents a set of siblings (concurrent versions). `version` and
+/// `value` then belong to the sibling with the latest timestamp.
 struct Versioned: Hashable {
   var version: Version
   /// The sibling set's number in the `SiblingTable`; 0 with last-write-wins and for the initial

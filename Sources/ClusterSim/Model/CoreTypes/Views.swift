@@ -36,7 +36,7 @@ public struct BeliefView: Sendable, Equatable {
   public let incarnation: UInt32
 }
 
-/// The true state of a host.
+/// A host's actual state, as opposed to what other nodes believe about it.
 public struct HostView: Sendable {
   public let id: NodeID
   public let name: String
@@ -77,7 +77,7 @@ public struct HostView: Sendable {
   public let writes: Int
   /// The requests per second that the host served as a replica, averaged over three seconds.
   public let servedPerSecond: Double
-  /// The requests per second that this node coordinated to completion during the last sampling
+  /// The rate of completed requests that this node coordinated, per second, over the last sampling
   /// interval.
   public let operationsPerSecond: Double
   /// The p99 latency in milliseconds of the requests that this node coordinated during the last
@@ -127,14 +127,12 @@ public struct FaultTimeline: Sendable {
   public let action: Action
   public let at: Instant
   public internal(set) var endedAt: Instant?
-  /// The time of the first correct suspicion: a live node suspected a host that it could not reach
-  /// because of the fault.
+  /// When a live node first suspected a host that this fault had made unreachable.
   public internal(set) var firstSuspicion: Instant?
-  /// The time by which the live nodes agreed on the fault: each had declared dead every host that
-  /// the fault had made unreachable from it.
+  /// The time at which all live nodes had detected the fault. A node has detected it once it has
+  /// declared dead all the hosts that it can no longer reach because of the fault.
   public internal(set) var agreement: Instant?
-  /// The time by which clients in every location had stopped using the servers that were
-  /// unreachable because of the fault.
+  /// When the last clients stopped using the servers that the fault made unreachable.
   public internal(set) var trafficMoved: Instant?
   /// The time at which recovery was complete: the fault had ended, every live node considered all
   /// reachable nodes alive, and no hints remained.
@@ -142,8 +140,8 @@ public struct FaultTimeline: Sendable {
   /// The number of acknowledged writes that the run had lost by the time the cluster recovered from
   /// the fault.
   public internal(set) var lostWrites = 0
-  /// The number of keys that lost a write when this partition healed, because the last write on one
-  /// side of the partition was overwritten.
+  /// The number of keys that lost a write when this partition healed. In each case, the last write
+  /// from one side of the partition was overwritten.
   public internal(set) var overwrittenWrites = 0
   /// The number of times during the fault that a host was suspected although it was up and
   /// reachable.

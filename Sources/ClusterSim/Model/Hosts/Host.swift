@@ -5,7 +5,8 @@ struct Host {
   var state = HostState.up
   let kind: HostKind
   let location: UInt16
-  /// Zones are numbered from 1 across all locations; 0 means no zone.
+  /// The number of the host's zone, or 0 if it has none. Zones are numbered from 1 across the whole
+  /// cluster.
   var zone: UInt16 = 0
   /// Gray failure: heartbeats and pings work, but requests are never processed.
   var gray = false
@@ -13,12 +14,12 @@ struct Host {
   var epoch: UInt32 = 0
   var messagesIn = 0
   var messagesOut = 0
-  /// The number of workers, which is the measure of a machine's size. On a cache server, it also
-  /// scales the number of objects that fit.
+  /// The machine's size, as a number of workers. A cache server with more workers also holds more
+  /// objects.
   var workerCount = MachineSize.small.workers
 
-  /// The kind of machine that this host is, as named in the `add` action. Nil if `add` can't create
-  /// hosts like this one.
+  /// The kind of machine, as the `add` action names it. Nil if `add` can't create this kind of
+  /// host.
   var machineKind: MachineKind?
   var phase = MachinePhase.serving
   let name: String
@@ -86,11 +87,11 @@ struct Host {
   /// Utilization over roughly the last three seconds. It can exceed 1, because all of a job's work
   /// is counted when the job begins.
   var sustainedUtilization = 0.0
-  /// The total work that the host's workers had started as of the last metrics sample, in
-  /// nanoseconds.
+  /// The total service time of all jobs that the host's workers had started by the last metrics
+  /// sample, in nanoseconds.
   var sampledWork: Int64 = 0
-  /// The time in nanoseconds at which the host will have finished the CPU work that `World.spend`
-  /// has charged to it.
+  /// When the host's CPU becomes idle again, in nanoseconds. `World.spend` moves this time forward
+  /// as it adds work.
   var busyUntil: Int64 = 0
 
   init(
@@ -176,7 +177,7 @@ struct ServicePool {
 
   func waited(until now: Int64) -> Int64 { waited + Int64(waiting.count) * (now - waitedTo) }
 
-  /// Counts a job that begins now and takes `service` ns.
+  /// Records the start of a job whose service time is `service` nanoseconds.
   @inline(__always)
   mutating func begin(_ service: Int64) {
     begun &+= 1
@@ -200,13 +201,13 @@ struct ServicePool {
 
 /// A host's own clock: true time plus an offset and a drift.
 struct HostClock {
-  /// Nanoseconds ahead of true time.
+  /// How far the clock is ahead of true time, in nanoseconds.
   var offset: Int64 = 0
   /// The clock's drift rate: how many extra nanoseconds it gains per nanosecond of true time.
   var drift = 0.0
   var since: Int64 = 0
-  /// The total time that the clock gained under earlier drift rates. Only the monotonic clock
-  /// includes it.
+  /// The total time that the clock gained from drift before the current drift rate was set. It
+  /// affects only the monotonic clock.
   var gained: Int64 = 0
 
   /// Sets or clears the skew, without making the monotonic clock jump.
@@ -221,8 +222,8 @@ struct HostClock {
     now + gained + Int64(drift * Double(now - since))
   }
 
-  /// Returns the true time, in nanoseconds, at which the duration `span` will have elapsed on this
-  /// host's clock. The result is never earlier than `now`.
+  /// Returns the true time, in nanoseconds, at which this host's clock will have advanced by
+  /// `span`. The result is never earlier than `now`.
   func moment(after span: Int64, from now: Int64) -> Int64 {
     let span = min(max(0, span), 1 << 61)
     return now + (drift == 0 ? span : Int64((Double(span) / (1 + drift)).rounded(.up)))

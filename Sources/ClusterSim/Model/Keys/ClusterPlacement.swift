@@ -21,9 +21,9 @@ public final class ClusterPlacement: Equatable, Sendable {
   private let shares: [Double]
   /// The length of each precomputed preference list.
   let depth: Int
-  /// The points of the ring diagram, as tokens in ascending order. `owners` holds each point's
-  /// node. With the `ring` scheme, the points are the virtual nodes. With other schemes, they are
-  /// the hashes of the keys.
+  /// The tokens that the ring diagram draws, in ascending order. `owners` holds the node that owns
+  /// each token. The `ring` scheme has one token per virtual node. Other schemes have one per key,
+  /// which is the key's hash.
   public let tokens: ContiguousArray<UInt64>
   public let owners: ContiguousArray<UInt16>
 
@@ -36,7 +36,7 @@ public final class ClusterPlacement: Equatable, Sendable {
     var virtualNodes: Int
     /// The length of each precomputed preference list, which is at least the replication factor N.
     var depth: Int
-    /// Whether the scheme `range` starts with a single range.
+    /// Whether range partitioning starts with all keys in a single range.
     var oneRange: Bool
 
     /// - Parameter locations: the names of the locations, in order.
@@ -122,8 +122,8 @@ public final class ClusterPlacement: Equatable, Sendable {
     scheme == .ring ? ring.index(of: token) : Int(key)
   }
 
-  /// Returns the replica at position `rank`, counted from 0, in the precomputed preference list
-  /// with index `slot`. `rank` must be below `depth`.
+  /// Returns one replica from a precomputed preference list. `slot` selects the list, and `rank` is
+  /// the zero-based position in it. `rank` must be less than `depth`.
   @inline(__always)
   func replica(at slot: Int, rank: Int) -> NodeID {
     if scheme == .ring { return ring.replica(at: slot, rank: rank) }
@@ -142,9 +142,9 @@ public final class ClusterPlacement: Equatable, Sendable {
       }
   }
 
-  /// Returns the share of the key space that a node owns, from 0 to 1. That space is the hash ring
-  /// for the `ring` scheme, the existing keys for `range`, and the scheme's own hash space
-  /// otherwise.
+  /// Returns the share of the key space that a node owns, from 0 to 1. The key space is the hash
+  /// ring for the `ring` scheme, the set of existing keys for `range`, and the scheme's own hash
+  /// space for all others.
   func share(of node: NodeID) -> Double {
     switch scheme {
     case .ring: return ring.share(of: node)
@@ -165,12 +165,12 @@ extension ClusterPlacement {
     changed(rules, keys: keys, ring: ring.removing(node)) { $0.removing(node.rawValue) }
   }
 
-  /// Returns a placement with the same members but different rules.
+  /// Returns a placement of the same members that uses `rules`.
   func under(_ rules: Rules, keys: KeyTable) -> ClusterPlacement {
     changed(rules, keys: keys, ring: ring) { $0 }
   }
 
-  /// The placement with at least `depth` replicas precomputed for each key.
+  /// Returns a placement that precomputes at least `depth` replicas for each key.
   func deepened(to depth: Int, keys: KeyTable) -> ClusterPlacement {
     guard depth > rules.depth else { return self }
     var rules = rules
@@ -231,8 +231,9 @@ extension ClusterPlacement {
     return ShareSpread(ring.members.map { ring.share(of: $0.node) }, weights: nodes.map(\.weight))
   }
 
-  /// Returns the share of keys that a scheme is expected to move when the membership changes to
-  /// that of `target`. Returns nil if the scheme can't place keys on these members.
+  /// Returns the expected share of keys that `scheme` would move if the cluster changed from the
+  /// current nodes to those of `target`. Returns nil if `scheme` can't place keys on either set of
+  /// nodes.
   public func expectedMove(to target: ClusterPlacement, under scheme: PlacementScheme) -> Double? {
     guard let before = try? Placement(scheme, nodes: nodes, virtualNodes: 1),
       let after = try? Placement(scheme, nodes: target.nodes, virtualNodes: 1)
@@ -277,7 +278,8 @@ private struct ReplicaSelector {
       nodes, ring.domains, replicasPerLocation: rules.replicasPerLocation, count: count)
   }
 
-  /// Returns each member's share of the hash space, or of the keys if the scheme has no hash space.
+  /// Returns each member's share of the hash space. If the placement scheme has no hash space,
+  /// returns each member's share of the keys.
   func shares(of replicas: ContiguousArray<UInt16>, depth: Int) -> [Double] {
     if let table { return table.shares }
     var owned = [Double](repeating: 0, count: ring.domains.count)

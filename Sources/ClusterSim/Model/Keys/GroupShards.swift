@@ -7,8 +7,8 @@ struct GroupShards: Equatable {
     /// The shard is being handed over: it serves reads but rejects writes.
     case frozen
   }
-  /// The step of a shard move that a log entry performs. The steps are applied in the order listed,
-  /// each at most once, so an entry that arrives late changes nothing.
+  /// One step of a shard move. A log entry performs each step. Steps are applied in the order
+  /// listed and at most once, so an entry that arrives late changes nothing.
   enum Step: UInt8 {
     /// A log entry that changes nothing and serves as a barrier. Once it has been applied, all
     /// earlier entries have been applied too.
@@ -24,18 +24,18 @@ struct GroupShards: Equatable {
   }
   struct Entry: Equatable {
     let shard: Int
-    /// The number of shards that existed when this log entry was proposed. The entry applies to its
-    /// shard and to shards that were split off later. Those shards have this number or a higher
-    /// one.
+    /// The number of shards that existed when this log entry was proposed. The entry also applies
+    /// to shards that were later split off from `shard`. Their shard numbers are `known` or higher.
     var known = 0
     var ownership: Ownership
     /// The number of the shard's latest move.
     var move: UInt32
-    /// The last step of the shard's latest move that this replica group has applied.
+    /// How far this replica group has got in the shard's latest move, as the last step that it
+    /// applied.
     var step: Step
     /// The number of the move that brought the shard to this replica group, or 0 if the shard has
-    /// never moved. Log positions in different groups are not comparable. This number makes
-    /// versions written after a move rank above those written before it.
+    /// never moved. Log indices from different groups are not comparable, so this number is what
+    /// ranks a version written after a move above one written before the move.
     var generation: UInt32
 
     func isLater(than other: Entry) -> Bool {
@@ -43,16 +43,18 @@ struct GroupShards: Equatable {
     }
   }
 
-  /// The shard with which the group began, or nil for a group that was added later and began empty.
+  /// The shard that the group owned initially. Nil for a group that was added later, because such a
+  /// group starts empty.
   let firstShard: Int?
   /// The entries that record each shard's state, oldest first. The latest entry of each shard is
   /// always kept. An older entry is kept as long as it still applies to a child shard that was
   /// split off.
   private(set) var entries: [Entry] = []
-  /// The highest shard number for which this group has ever stored an entry.
+  /// The highest shard number that has ever appeared in `entries`, or -1 if none has.
   private(set) var maxShard = -1
 
-  /// Creates the state of an initial group, which owns the shard with the group's own number.
+  /// Creates the state of a group that exists from the start of the run. Group n initially owns
+  /// shard n.
   init(group: Int) { firstShard = group }
 
   /// Creates the state of a group that owns no shard.
@@ -76,14 +78,14 @@ struct GroupShards: Equatable {
       generation: 0)
   }
 
-  /// Whether the group has keys of the shard, even if it does not serve them.
+  /// Whether the replica group stores any of the shard's keys, even if it doesn't serve them.
   func keeps(_ shard: Int, parents: ContiguousArray<UInt16>) -> Bool {
     entry(of: shard, parents: parents).ownership != .away
   }
 
-  /// Whether a write may be applied to the shard. `known` is the number of shards that existed when
-  /// the write was proposed. This matters because the write's key may now belong to a newer shard
-  /// that has since moved away.
+  /// Whether a write may be applied to the shard. `known` is the number of shards when the write
+  /// was proposed. The write is refused if this group has since seen a newer shard, because the key
+  /// may belong to that shard and may have moved away with it.
   func accepts(_ shard: Int, known: Int, parents: ContiguousArray<UInt16>) -> Bool {
     known > maxShard && entry(of: shard, parents: parents).ownership == .owned
   }

@@ -125,9 +125,9 @@ extension Settings {
 }
 
 extension Settings.Workload {
-  /// The request probability of each key, indexed by key number, when keys belong to families such
-  /// as users or orders. Each family's share of the requests is spread over its keys by the
-  /// configured distribution.
+  /// The probability that a request goes to each key, indexed by key number, for a workload with
+  /// key families such as users and orders. Within a family, requests follow the configured key
+  /// distribution.
   var familyWeights: [Double] {
     let families = KeyFamily.allCases.count
     let shares = [usersShare, ordersShare, max(0, 1 - usersShare - ordersShare)]

@@ -12,8 +12,8 @@ public struct KeySpace: Sendable {
   }
 
   public struct Range: Sendable {
-    /// The position at which the key range ends. The range starts where the previous one ends, and
-    /// on a ring the first range wraps around.
+    /// Where the key range ends, on an axis from 0 to 1. Each range starts where the previous one
+    /// ends. On a ring, the first range wraps around.
     public let end: Double
     public let share: Double
     /// The range's replicas, in preference order.
@@ -44,12 +44,13 @@ public struct KeySpace: Sendable {
 
 /// A change in which nodes store which keys. The change may be in progress or finished.
 public struct Rebalance: Sendable {
-  /// The joining node and the leaving node. Both are nil if the scheme was changed or a range was
-  /// split.
+  /// The node that is joining and the node that is leaving. Both are nil if the rebalance was
+  /// caused by a change of placement scheme or by a range split.
   public let joining: NodeID?
   public let leaving: NodeID?
   public let before: ClusterPlacement
-  /// How many key replicas have to be streamed to new nodes, and how many have arrived.
+  /// The progress of the rebalance: how many copies of keys must be streamed to new nodes, and how
+  /// many have arrived.
   public let progress: MovementView
   /// The time at which the change ended, or nil while keys are still streaming.
   public let endedAt: Instant?

@@ -33,7 +33,7 @@ struct KeyTable {
 
   func number(of name: String) -> UInt32? { numbers[name] }
 
-  /// The number of a key; a new name gets the next number.
+  /// Returns the numeric ID of the key `name`. A new key gets the next unused ID.
   mutating func intern(_ name: String) -> UInt32 {
     if let number = numbers[name] { return number }
     let number = UInt32(names.count)

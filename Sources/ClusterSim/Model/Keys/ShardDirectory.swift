@@ -3,9 +3,9 @@
 /// shard is called a tablet.
 ///
 /// A shard's number is never reused, and its lower bound never moves. In a split, the lower half
-/// keeps the old number. The upper half becomes a new shard, whose `parent` is the old shard. A
-/// node with a stale directory can therefore route an unknown shard to its parent's group, which is
-/// correct until the new shard moves.
+/// keeps the old number. The upper half becomes a new shard, whose `parent` is the old shard. So a
+/// node with a stale directory can route requests for the new shard to the parent's group. That
+/// route is correct until the new shard moves.
 struct ShardDirectory: Equatable, Sendable {
   struct Shard: Equatable, Sendable {
     let start: ShardPosition
@@ -80,8 +80,8 @@ struct ShardDirectory: Equatable, Sendable {
   }
 
   /// Returns the replica group that owns a shard. If this directory is too stale to list the shard,
-  /// the function looks up the shard's ancestors in `parents`, a newer directory that must list the
-  /// shard.
+  /// returns the owner of the shard's nearest listed ancestor. The ancestors come from `parents`, a
+  /// newer directory that must list the shard.
   func group(of shard: Int, parents: ShardDirectory) -> Int {
     var shard = shard
     while shard >= shards.count { shard = parents.shards[shard].parent }
@@ -113,9 +113,8 @@ struct ShardDirectory: Equatable, Sendable {
   }
 }
 
-/// A position in the ordered key space that is divided into shards. With hash or functional
-/// sharding, positions are ordered by group number and then by token. With range sharding, they are
-/// ordered by key name, byte by byte.
+/// A key's sort order in the key space that is divided into shards. Hash and functional sharding
+/// sort by group number and then by token. Range sharding sorts by key name, byte by byte.
 struct ShardPosition: Comparable, Sendable {
   let part: UInt32
   let token: UInt64

@@ -106,7 +106,7 @@ struct ShardedKeys {
   /// was split off.
   func generation(of shard: Int) -> Int { owners[shard].count - 1 }
 
-  /// The group that owned a shard after `generation` moves.
+  /// Returns the replica group that owned the shard after the first `generation` shard moves.
   func owner(of shard: Int, generation: Int) -> Int { Int(owners[shard][generation]) }
 
   /// Returns the replica group responsible for a key name, whether or not such a key exists.
@@ -146,9 +146,9 @@ struct ShardedKeys {
 }
 
 extension Settings {
-  /// Places the initial servers of every replica group on the nodes, round-robin. If a node gets no
-  /// server, it takes one from the busiest of the nodes that have more than one. As long as there
-  /// are enough servers, no node stays empty.
+  /// Places the initial servers of every replica group on the nodes, round-robin. Each node that is
+  /// left empty then takes a server from the busiest node that has more than one. So no node stays
+  /// empty unless there are too few servers.
   func placeShards(
     among nodes: [NodeID], _ domains: ContiguousArray<FailureDomain>, _ locations: [String]
   ) -> [[NodeID]] {
@@ -197,9 +197,11 @@ extension Settings {
 }
 
 extension Settings.Storage {
-  /// Returns the node at which the round-robin placement of a replica group's servers starts. If
-  /// keys are partitioned by kind (such as users or orders), these starting nodes are spaced
-  /// evenly. Given enough nodes, different kinds of key then share no machines.
+  /// Returns the index of the node that hosts a replica group's first server. The group's other
+  /// servers go on the following nodes, round-robin.
+  ///
+  /// With functional sharding (such as users in one group and orders in another), the first nodes
+  /// are spaced evenly. Given enough nodes, the groups then share no machines.
   func firstNode(ofGroup group: Int, nodes: Int) -> Int {
     switch sharding {
     case .hash, .range: group

@@ -37,13 +37,13 @@ protocol BalancerRule {
   ) -> Int
 }
 
-/// What a load balancer knows about its servers, which it identifies by index.
+/// A load balancer's view of its servers. Servers are identified by index.
 struct BalancerPool {
   /// Indices of the servers considered healthy, ascending.
   private(set) var healthy: ContiguousArray<Int>
   /// The number of requests in flight to each server.
   private(set) var inFlight: ContiguousArray<Int>
-  /// The index chosen last, for policies that rotate through the servers.
+  /// The index of the most recently chosen server, for policies that rotate through the servers.
   var last = -1
 
   init(servers: Int) {

@@ -35,12 +35,12 @@ public struct ClientMetrics: Sendable {
   /// Operations that have ended, successfully or not.
   public var operations: Int { ok + fail + info }
   public internal(set) var begun = 0
-  /// The number of operations that could have been served when they were invoked, because enough of
-  /// the key's replicas were really reachable from the client's location. With a sloppy quorum, any
-  /// node can stand in for a replica.
+  /// The number of operations that could have been served. An operation counts if enough of its
+  /// key's replicas were actually reachable from the client when it began. With a sloppy quorum,
+  /// any node can stand in for a replica.
   public internal(set) var servable = 0
   public internal(set) var ok = 0
-  /// Failed operations that definitely had no effect.
+  /// The number of failed operations that definitely had no effect.
   public internal(set) var fail = 0
   /// Writes whose outcome is unknown.
   public internal(set) var info = 0
@@ -48,24 +48,23 @@ public struct ClientMetrics: Sendable {
   public internal(set) var writes = 0
   public internal(set) var readLatency = LatencyHistogram()
   public internal(set) var writeLatency = LatencyHistogram()
-  /// Counts of stale reads, by where the stale value came from. A read is stale if a completed
-  /// write had replaced its value before the read began.
+  /// The number of stale reads, counted separately for each source of the stale value. A read is
+  /// stale if it returns a value that a completed write had replaced before the read began.
   public internal(set) var staleFromCache = 0
   public internal(set) var staleFromQueue = 0
   public internal(set) var staleFromQuorum = 0
-  /// The number of reads that were stale by more than 100ms. Staleness is the time between the
-  /// overwriting of the returned value and the start of the read.
+  /// The number of reads whose value had been overwritten more than 100ms before the read began.
   public internal(set) var staleBeyondGrace = 0
-  /// The staleness of stale reads: the time from when the returned value was overwritten to when
-  /// the read began.
+  /// How stale each stale read was, measured from when its value was overwritten to when the read
+  /// began.
   public internal(set) var staleness = LatencyHistogram()
   /// The largest number of acknowledged writes that any one stale read missed.
   public internal(set) var versionsBehind = 0
-  /// A histogram of stale reads by how many acknowledged writes each one missed: 1, 2, and so on,
-  /// up to 8 or more.
+  /// A histogram of stale reads. The buckets count the reads that were 1, 2, ..., or 8 or more
+  /// acknowledged writes behind.
   public internal(set) var staleByVersions = [Int](repeating: 0, count: AcknowledgedWrites.depth)
-  /// The number of writes that were acknowledged although last-write-wins had already discarded
-  /// them in favor of a concurrent write.
+  /// The number of acknowledged writes that lost to a concurrent write. Last-write-wins had already
+  /// discarded each of them by the time it was acknowledged.
   public internal(set) var conflicts = 0
   /// Failure counts, indexed by `FailureReason.rawValue`.
   public internal(set) var failures = [Int](repeating: 0, count: FailureReason.allCases.count)
@@ -88,8 +87,8 @@ public struct ClientMetrics: Sendable {
   public var availability: Double? {
     operations == 0 ? nil : Double(ok) / Double(operations)
   }
-  /// The share of started operations for which enough replicas were reachable from the client's
-  /// location.
+  /// The share of operations whose client could reach enough replicas, out of all operations that
+  /// started.
   public var servableShare: Double? { begun == 0 ? nil : Double(servable) / Double(begun) }
   /// The share of successful reads that were stale; nil if no read succeeded.
   public var staleShare: Double? {
@@ -130,7 +129,8 @@ public struct Phase: Sendable {
   }
 }
 
-/// Recent metrics, sampled every `Metrics.samplePeriod`. A sample without a value is NaN.
+/// Time series of recent client metrics, sampled every `Metrics.samplePeriod`. A missing sample is
+/// NaN.
 public struct RecentSeries: Sendable {
   public internal(set) var operations = TimeSeries(capacity: Metrics.sampleCapacity)
   /// The share of operations that succeeded, 0 to 1.
@@ -144,7 +144,8 @@ public struct RecentSeries: Sendable {
   public init() {}
 }
 
-// Sums metrics across locations, and computes their change since an earlier point in the run.
+// These methods sum metrics across locations and compute their change since an earlier point in the
+// run.
 
 extension ClientMetrics {
   private static let counts: [WritableKeyPath<ClientMetrics, Int> & Sendable] = [

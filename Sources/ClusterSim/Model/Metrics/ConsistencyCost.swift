@@ -1,18 +1,20 @@
-/// The latency cost of waiting for more than one replica. This is the second half of PACELC (Abadi,
-/// 2012): latency versus consistency. It is measured on successful requests that reached the
-/// database. The two histograms cover the same requests. `total` holds their real latencies, and
-/// `first` holds what the latencies would have been if the coordinator had responded after the
-/// first replica's reply.
+/// The latency cost of waiting for more than one replica. This is the latency versus consistency
+/// half of PACELC (Abadi, 2012).
+///
+/// Only successful requests that reached the database are measured. Each is recorded twice: with
+/// its real latency, and with the latency it would have had if the coordinator had waited only for
+/// the first replica.
 public struct ConsistencyCost: Sendable {
   public private(set) var reads = Latencies()
   public private(set) var writes = Latencies()
 
   public struct Latencies: Sendable {
-    /// The latencies that clients saw, in nanoseconds. `first` holds the same latencies minus the
-    /// time spent waiting after the first replica's reply.
+    /// `total` holds the latencies that clients saw, in nanoseconds. `first` holds what they would
+    /// have been if the coordinator had waited only for the first replica.
     public internal(set) var total = LatencyHistogram()
     public internal(set) var first = LatencyHistogram()
-    /// The mean wait for the other replicas in nanoseconds; nil if no request succeeded.
+    /// The mean time in nanoseconds that a request waited for more replicas after the first one
+    /// responded. Nil if no request succeeded.
     public var waited: Double? {
       total.mean.flatMap { total in first.mean.map { total - $0 } }
     }

@@ -10,8 +10,8 @@ struct DelaySamples {
     private(set) var counts: ContiguousArray<UInt32> = []
     private(set) var total = 0
 
-    /// The histogram's range, as powers of two in nanoseconds. It runs from 1us to 9 minutes, and
-    /// all delays below 1us share one bucket.
+    /// The histogram covers 2^`lowest` to 2^`highest` nanoseconds, which is about 1us to 9 minutes.
+    /// All delays below 1us share one bucket.
     private static var lowest: Int { 10 }
     private static var highest: Int { 39 }
     private static var size: Int { 8 * (highest - lowest) + 1 }
@@ -55,9 +55,9 @@ struct DelaySamples {
     }
   }
 
-  /// The delay histograms, indexed by the type of message (write, acknowledgment, read or response)
-  /// and then by pair of locations. After the pairs, each type has one more histogram, for replicas
-  /// that are on the coordinator's own host.
+  /// The delay histograms, indexed by message type (write, acknowledgment, read or response) and
+  /// then by pair of locations. Each message type ends with one extra histogram, for replicas on
+  /// the coordinator's own host.
   private var histograms: ContiguousArray<Histogram> = []
   private var locations = 1
 

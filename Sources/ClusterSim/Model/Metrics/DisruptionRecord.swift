@@ -32,7 +32,8 @@ struct DisruptionRecord: Sendable {
   }
 
   /// Records a successful request. If its first attempt took longer than `stallTime`, the request
-  /// also counts as disrupted at `now`, which is taken as the end of the outage.
+  /// also counts as disrupted. The disruption is recorded at `now`, on the assumption that the
+  /// outage has just ended.
   @inline(never)
   mutating func succeeded(_ operation: Operation, at now: Int64) {
     count(\.succeeded, of: operation, at: now)
@@ -41,9 +42,9 @@ struct DisruptionRecord: Sendable {
     }
   }
 
-  /// Records a failed first attempt as a disruption. If the attempt took `stallTime` or longer, the
-  /// disruption is recorded at the time of sending. Such a slow failure does not show that the
-  /// outage lasted until `now`.
+  /// Records a failed first attempt as a disruption. An attempt that took `stallTime` or longer is
+  /// recorded at the time it was sent, because the outage may have ended well before the attempt
+  /// failed.
   @inline(never)
   mutating func attemptFailed(_ operation: Operation, at now: Int64) {
     guard operation.attempt == 0 else { return }

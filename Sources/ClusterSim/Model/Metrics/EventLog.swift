@@ -7,9 +7,9 @@ public struct LogEntry: Sendable, Equatable {
   public var operation: UInt64?
 
   public enum Kind: UInt8, Sendable {
-    /// An action of the user.
+    /// An action that the user took.
     case you
-    /// A planned action of the scenario.
+    /// An action that the scenario scheduled.
     case plan
     case membership, storage, ring, cache, client, path
 

@@ -14,8 +14,8 @@ public struct HeartbeatRecord: Sendable {
   /// heartbeat arrived.
   private var silences: ContiguousArray<UInt32> = []
 
-  /// Whether `observer` received heartbeats from `subject` during a given second. `ago` counts back
-  /// from the last complete second, which is 0. Returns nil if that second is not recorded.
+  /// Whether `observer` received heartbeats from `subject` during the second that was `ago` seconds
+  /// ago. An `ago` of 0 means the last complete second. Returns nil if that second is not recorded.
   public func received(_ observer: NodeID, _ subject: NodeID, ago: Int) -> Bool? {
     guard ago < Self.seconds, let row = nodes.firstIndex(of: observer),
       let column = nodes.firstIndex(of: subject)

@@ -1,8 +1,10 @@
-/// What the clients in a location can do with a key, given the true state of the cluster.
+/// Whether a location's clients get fresh data, stale data or errors for a key. This is based on
+/// the cluster's actual state.
 public enum KeyAccess: UInt8, Sendable {
   /// Clients get the latest value.
   case fresh
-  /// Clients get a value, but clients across a partition may have written a newer one.
+  /// Clients get a value, but it may be stale because clients on the other side of a partition can
+  /// write the key.
   case stale
   /// Clients cannot read the key, or cannot write it.
   case unavailable

@@ -14,15 +14,15 @@ public enum MetricUnit: Sendable, Equatable {
 /// tier. This one definition makes the metric available in `run --format json`, `compare`, the
 /// metrics file, conditions and `clustertop explain`.
 public struct MetricDefinition<Owner>: Sendable {
-  /// The name used in conditions.
+  /// The name by which conditions refer to this metric.
   public let name: String
   /// The metric's path in the JSON report. For example, `failures.timeout` is the key `timeout` in
   /// the object `failures`. The path is empty if the report omits the metric because other fields
   /// already give its value.
   public let key: String
-  /// The metric's name in the exported metrics file, with any labels, such as
-  /// `operations{outcome=ok}`. The name is empty if the file omits the metric because other metrics
-  /// already give its value.
+  /// The name under which the metric is exported, including labels, such as
+  /// `operations{outcome=ok}`. It is empty for a metric that is not exported because it can be
+  /// derived from others.
   public let metric: String
   public let unit: MetricUnit
   /// Whether the value only ever increases.

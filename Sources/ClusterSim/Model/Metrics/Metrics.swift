@@ -19,12 +19,12 @@ public struct Metrics: Sendable {
   /// Each location's metrics, summed over all finished phases of the run, including phases that are
   /// no longer kept.
   private var past: [ClientMetrics]
-  /// The number of the run's early phases whose separate metrics were dropped to limit the history.
+  /// The number of early phases whose per-phase metrics were discarded to save memory.
   public private(set) var droppedPhases = 0
   public private(set) var recentTotal = RecentSeries()
   public private(set) var recent: [RecentSeries]
-  /// The client-side latencies of the reads that the database served, as opposed to a cache.
-  /// `writing` holds the same for writes.
+  /// The client-side latencies of the reads and writes that the database served. Requests served by
+  /// a cache are excluded.
   private(set) var reading = LatencyTotals()
   private(set) var writing = LatencyTotals()
   private(set) var servedByCaches = 0
@@ -38,7 +38,7 @@ public struct Metrics: Sendable {
   /// The number of samples taken so far.
   public private(set) var samples = 0
 
-  /// One location's operations that have ended since the last sample.
+  /// Counts the operations in one location that have ended since the last sample.
   private struct Window: Sendable {
     var ended = 0
     var ok = 0
@@ -57,8 +57,8 @@ public struct Metrics: Sendable {
   }
   private var windows: [Window]
   private var faultsSeen = 0
-  /// The times at which clients were disrupted. They are recorded only in forks, which are copies
-  /// of the run.
+  /// The times at which clients were disrupted. Only forks of the run record them, so this is nil
+  /// in the main run.
   var disruptions: DisruptionRecord?
 
   init(locations count: Int) {
@@ -143,8 +143,8 @@ public struct Metrics: Sendable {
     }
   }
 
-  /// Counts an operation in the metrics of its client's location, for the phase of the run in which
-  /// the operation began.
+  /// Counts an operation in the metrics for its client's location and for the phase in which it
+  /// began.
   @inline(__always)
   private mutating func count(
     _ operation: Operation, _ change: (inout ClientMetrics) -> Void
@@ -199,8 +199,8 @@ public struct Metrics: Sendable {
     outcomes.succeeded(location, isRead: operation.kind == .read, latency: latency, at: now)
   }
 
-  /// Records how many nanoseconds a successful database request waited for more replicas after the
-  /// first one replied.
+  /// Records a successful database request's latency, and how long it waited for more replicas
+  /// after the first one replied. Both are in nanoseconds.
   mutating func waited(_ operation: Operation, latency: Int64, for waited: Int64) {
     if operation.invoked >= steadyStart {
       switch operation.kind {
@@ -229,8 +229,8 @@ public struct Metrics: Sendable {
     outcomes.failed(Int(operation.location), at: now)
   }
 
-  /// Counts the cause of a failure or stale read that was recorded during the current simulation
-  /// event.
+  /// Attributes a failure or stale read to `cause`. Call this in the same simulation event that
+  /// recorded the failure or stale read.
   mutating func explained(_ operation: Operation, by cause: Cause) {
     count(operation) { $0.causes[cause.kind.index] += 1 }
     outcomes.count(cause, location: operation.location)

@@ -21,9 +21,9 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
     /// fallback that stands in for that replica.
     public internal(set) var intendedReplica: NodeID
     private var kind = Kind.none
-    /// Whether the reply counts toward the read or write quorum. It doesn't count if the node is a
-    /// future replica that is still receiving the key's data, or if the consistency level counts
-    /// only replicas in the coordinator's location and the node is elsewhere.
+    /// Whether the reply counts toward the read or write quorum. A reply doesn't count if it comes
+    /// from a future replica that is still receiving the key's data. Nor does it count if it comes
+    /// from another location and the consistency level is local.
     public internal(set) var counts: Bool
     /// Whether the coordinator later sent this replica a read repair.
     public internal(set) var repaired = false
@@ -63,8 +63,8 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
 
   /// The operation's number, counted from 1 in order of invocation.
   public internal(set) var number: UInt64
-  /// The value written or read, identified by the number of the write that created it. The initial
-  /// value is 0.
+  /// The value that was written or read. A value is the sequence number of the write that created
+  /// it, or 0 for the initial value.
   public internal(set) var value: UInt64
   /// The version's timestamp in nanoseconds, on the clock of the write's coordinator; negative if
   /// there is none.
@@ -74,8 +74,8 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var coordinatedAt: Int64 = 0
   /// When the coordinator replied; 0 if it has not.
   public internal(set) var repliedAt: Int64 = 0
-  /// For a stale read, the time in nanoseconds between the overwriting of the value and the start
-  /// of the read. `versionsBehind` counts the newer versions that had been acknowledged.
+  /// For a stale read, how long the value had been out of date when the read began, in nanoseconds.
+  /// `versionsBehind` counts the newer versions that had been acknowledged.
   public internal(set) var staleBy: Int64 = -1
   public internal(set) var process: UInt32
   public internal(set) var key: UInt32

@@ -1,12 +1,12 @@
 /// Counts finished operations by their outcome for the client.
 public struct Outcomes: Equatable, Sendable {
-  /// Reads that returned the latest value, and acknowledged writes.
+  /// The number of reads that returned the latest value, plus the number of acknowledged writes.
   public internal(set) var fresh = 0
   /// The number of stale reads. A read is stale if a completed write had already replaced the
   /// returned value when the read began.
   public internal(set) var stale = 0
-  /// The number of reads that were stale by more than `grace`. Staleness is the time between the
-  /// overwriting of the returned value and the start of the read.
+  /// The number of reads that were stale by more than `grace`. Staleness is measured from when the
+  /// returned value was overwritten to when the read began.
   public internal(set) var staleBeyondGrace = 0
   public internal(set) var failed = 0
   /// Successful reads, whether fresh or stale.
@@ -16,8 +16,8 @@ public struct Outcomes: Equatable, Sendable {
   /// The number of retries. Every attempt after an operation's first attempt is a retry.
   public internal(set) var retries = 0
 
-  /// The staleness that some metrics tolerate. The `old_reads` and `old_share` metrics count a
-  /// stale read only if its value had been overwritten for longer than this.
+  /// The grace period for stale reads. The `old_reads` and `old_share` metrics count a read only if
+  /// its value was overwritten longer ago than this.
   public static let grace = SimDuration.milliseconds(100)
   public static let slowAfter = SimDuration.milliseconds(100)
 
@@ -131,7 +131,7 @@ public struct OutcomeRecord: Equatable, Sendable {
       in: slices.clamped(to: max(0, current + 1 - Self.capacity)..<(current + 1)), of: location)
   }
 
-  /// The causes since the start of the run, most frequent first.
+  /// The causes of failed requests and stale reads since the start of the run, most frequent first.
   public var totalCauses: [CauseCount] { causes.total }
 
   /// Returns the number of successful operations in the given time slices, by latency bucket.
@@ -181,8 +181,8 @@ public struct OutcomeRecord: Equatable, Sendable {
     Self.count(&slots[slot].staleBeyondGrace)
   }
 
-  /// Counts the cause of a failure or stale read that was recorded during the current simulation
-  /// event.
+  /// Attributes a failure or stale read to `cause`. Call this in the same simulation event that
+  /// recorded the failure or stale read.
   mutating func count(_ cause: Cause, location: UInt8) {
     causes.count(cause, location: location, slice: current)
   }
@@ -199,8 +199,8 @@ public struct OutcomeRecord: Equatable, Sendable {
     Self.count(&slots[slot].failed)
   }
 
-  /// Advances to the time slice that contains `now`, clearing the old contents of each slice that
-  /// is reused.
+  /// Advances to the time slice that contains `now`. The slices form a ring buffer, so each slice
+  /// is cleared as it is reused.
   mutating func advance(to now: Int64) {
     guard now >= sliceEnd else { return }
     let next = Int(now / Self.slice.nanoseconds)

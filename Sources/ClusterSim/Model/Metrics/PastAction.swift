@@ -1,4 +1,5 @@
-/// An action, with the state of the cluster and its clients just before it.
+/// An action that has been applied, and the cluster and client metrics from just before that
+/// moment.
 public struct PastAction: Sendable {
   public let action: Action
   public let at: Instant
@@ -15,8 +16,7 @@ public struct PastAction: Sendable {
   /// The value of `Simulation.lostWork` just before the action. It includes work that was lost
   /// outside the database, in tiers such as the message queue.
   public let lostWork: Int
-  /// The number of key replicas that had been moved before this action because nodes joined or
-  /// left.
+  /// The number of key replicas that joins and decommissions had moved by the time of this action.
   public let keysMoved: Int
 
   /// The maximum number of past actions that the simulation remembers.

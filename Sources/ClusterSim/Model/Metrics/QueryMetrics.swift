@@ -6,8 +6,8 @@ public struct QueryMetrics: Sendable, Equatable {
   /// The total number of subqueries in all finished queries. `partsOk` counts those that succeeded.
   public internal(set) var parts = 0
   public internal(set) var partsOk = 0
-  /// The total number of messages between hosts for all successful queries. `groups` is the total
-  /// number of groups that those queries contacted.
+  /// `hops` is the number of network messages, and `groups` is the number of replica groups
+  /// contacted. Both are summed over all successful queries.
   public internal(set) var hops = 0
   public internal(set) var groups = 0
   public internal(set) var latency = LatencyHistogram()

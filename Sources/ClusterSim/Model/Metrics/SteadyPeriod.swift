@@ -1,6 +1,6 @@
-/// The client metrics since the settings, the hash ring or the faults last changed. Nothing has
-/// changed during this period, so its measurements can be compared with formulas that use the
-/// current settings.
+/// The client metrics since the last change to the settings, the hash ring or the faults.
+/// Conditions were constant during this period, so the metrics can be compared with predictions for
+/// the current settings.
 public struct SteadyPeriod: Sendable, Equatable {
   public internal(set) var since = Instant.zero
   /// The numbers of finished reads and writes. `readsOK` and `writesOK` count those that succeeded.
@@ -13,8 +13,8 @@ public struct SteadyPeriod: Sendable, Equatable {
   public internal(set) var storeReads = 0
   public internal(set) var staleReads = 0
 
-  /// The client-side latencies of the reads that the database served, as opposed to a cache.
-  /// `writing` holds the same for writes.
+  /// The client-side latencies of reads served by the database rather than by a cache. `writing`
+  /// holds the latencies of writes.
   public internal(set) var reading = LatencyTotals()
   public internal(set) var writing = LatencyTotals()
   /// The number of reads that wrote their value back to the replicas before responding.

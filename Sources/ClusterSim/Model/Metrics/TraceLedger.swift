@@ -7,7 +7,7 @@ struct TraceLedger: Sendable {
   /// Records that one server in a replica group has received a write.
   struct ReplicaAck: Sendable {
     var node: NodeID
-    /// Virtual time in nanoseconds.
+    /// When the replica received the write, in nanoseconds of simulated time.
     var at: Int64
   }
 
@@ -17,14 +17,15 @@ struct TraceLedger: Sendable {
     fileprivate var isWritten = false
   }
 
-  /// The traces, in order of operation number, starting with operation number `oldest`.
+  /// The traces, sorted by operation number. The first one belongs to the operation numbered
+  /// `oldest`.
   private var entries: ContiguousArray<Entry> = []
   /// The index of the oldest entry that is still needed. Entries before it have been exported, and
   /// are removed in batches.
   private var first = 0
   private var oldest: UInt64 = 0
-  /// The number of hints that are missing from the exported history. Such a hint was stored after
-  /// its operation had been exported, or belongs to no client operation.
+  /// The number of hints that are missing from the exported history. A hint is missing if it was
+  /// stored after its operation was exported, or if it belongs to no client operation.
   private(set) var unreportedHints = 0
   /// The number of replica repairs that are missing from the exported history.
   private(set) var unreportedRepairs = 0
@@ -55,8 +56,8 @@ struct TraceLedger: Sendable {
     body(&entries[index].trace)
   }
 
-  /// Counts a hint stored for an operation, even if the client has abandoned the attempt that
-  /// caused it.
+  /// Counts a hint that was stored for an operation. The hint counts even if the client has already
+  /// abandoned that attempt.
   mutating func hinted(_ number: UInt64) {
     guard let index = index(number), !entries[index].isWritten else {
       unreportedHints += 1

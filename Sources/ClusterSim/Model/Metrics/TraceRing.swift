@@ -8,8 +8,8 @@ public struct TraceRing: Sendable {
   private static let chunk = TraceChunk.size
 
   private var chunks: ContiguousArray<TraceChunk> = []
-  /// A pointer to each chunk of traces. The pointer is nil if the chunk may be shared with a copy
-  /// of this `TraceRing`.
+  /// A pointer to each chunk that this `TraceRing` owns exclusively. The entry is nil for a chunk
+  /// that a copy of the ring may share.
   private var owned: ContiguousArray<TraceChunk.Cells?> = []
   /// The number of operations started.
   public private(set) var count: UInt64 = 0
@@ -44,8 +44,8 @@ public struct TraceRing: Sendable {
     (chunks, owned, steps, notable, ledger, capacity) = ([], [], [], [], nil, 0)
   }
 
-  /// Determines which chunks of traces are not shared with a copy of this ring. After copying a
-  /// ring, call this before the first change.
+  /// Checks which chunks this ring owns exclusively, so that shared chunks are copied on write.
+  /// After copying a ring, call this before modifying it.
   mutating func makeUnique() {
     for index in chunks.indices {
       owned[index] = isKnownUniquelyReferenced(&chunks[index]) ? chunks[index].cells : nil
@@ -181,7 +181,8 @@ public struct TraceRing: Sendable {
     body(&trace.pointee)
   }
 
-  /// The average number of steps that are kept for each trace.
+  /// The capacity of the step buffer, in steps per trace. The buffer is shared, so one trace may
+  /// use more.
   private static var stepsPerTrace: Int { 4 }
 
   /// The bit position of the attempt number in an attempt ID. The lower bits hold the trace's

@@ -1,8 +1,8 @@
-/// An extra event in an operation's trace, such as a failed attempt or a request to a node that was
-/// not the leader. These are the events for which the trace has no dedicated field.
+/// An event that an operation's trace has no dedicated field for, such as a failed attempt or a
+/// request to a node that was not the leader.
 public struct TraceStep: Sendable, Equatable {
   public enum Kind: Equatable, Sendable {
-    /// The attempt was sent to the host `to` and failed for this reason. The client will try again.
+    /// An attempt sent to the host `to` failed for the given reason. The client will retry.
     case failed(FailureReason)
     /// The client retried the request, sending it to the host `to`.
     case retried
@@ -27,8 +27,8 @@ public struct TraceStep: Sendable, Equatable {
     /// A worker on the web server started to process the request. The request had waited for this
     /// many nanoseconds.
     case begun(waited: Int64)
-    /// The web server worked on the request for this many nanoseconds and then called the host
-    /// `to`. The time is 0 if this is the web server's second call for the request.
+    /// The web server worked on the request for `worked` nanoseconds and then called the host `to`.
+    /// If it makes a second call for the same request, `worked` is 0 for that call.
     case forwarded(worked: Int64)
     /// The web server responds to the load balancer.
     case responded

@@ -1,5 +1,5 @@
-/// The request counts of one tier, such as the CDN or the database. Depending on the source, the
-/// values are totals or rates per second.
+/// The traffic of one tier, such as the CDN or the database. The same type is used for request
+/// totals and for requests per second.
 public struct TierTraffic: Sendable, Equatable {
   public internal(set) var arriving = 0.0
   /// The requests that the CDN, the proxy or the cache answered from its own memory.

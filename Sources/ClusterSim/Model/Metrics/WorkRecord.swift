@@ -5,7 +5,8 @@ public struct WorkRecord: Sendable {
   /// The number of seconds of history kept.
   public static let seconds = 32
 
-  /// One row per second, latest last. Each row is indexed by host number.
+  /// The number of requests that each host served, with one row per second and the latest row last.
+  /// Each row is indexed by host number.
   private var rows: [ContiguousArray<UInt32>] = []
 
   /// Returns the number of requests that a node served during a given second. `ago` counts back
@@ -16,7 +17,7 @@ public struct WorkRecord: Sendable {
     return node.index < row.count ? Int(row[node.index]) : nil
   }
 
-  /// Records the second that has just ended.
+  /// Records how many requests each host served in the second that just ended.
   mutating func record(_ served: ContiguousArray<UInt32>) {
     if rows.count == Self.seconds { rows.removeFirst() }
     rows.append(served)

@@ -9,9 +9,8 @@ struct StreamOrder {
   private var dimension = 0
   private var table: ContiguousArray<Int64> = []
   private var recent = Arrivals()
-  /// The older of two tables that hold each connection's last arrival time. The table is dropped
-  /// once all its messages have arrived, because those messages can then no longer delay later
-  /// ones.
+  /// The older of the two tables that record the last arrival time on each connection. It is
+  /// dropped once all of its messages have arrived, since they can no longer delay later messages.
   private var older = Arrivals()
 
   private struct Arrivals {
@@ -24,8 +23,8 @@ struct StreamOrder {
       latest = max(latest, time)
     }
   }
-  /// When the `recent` table has this many host pairs, it replaces the `older` table. The limit is
-  /// small so that both tables fit in the CPU cache.
+  /// The maximum number of host pairs in the `recent` table. When `recent` is full, it replaces the
+  /// `older` table. The limit is small so that both tables fit in the CPU cache.
   private static let generation = 512
 
   mutating func grow(to count: Int) {
@@ -54,9 +53,9 @@ struct StreamOrder {
     dimension = larger
   }
 
-  /// Returns and records a message's arrival time, delayed if necessary so that it does not
-  /// overtake earlier messages on its connection. `time` is the undelayed arrival time, and must
-  /// not be before `now`.
+  /// Computes and records a message's arrival time. The message is delayed if it would otherwise
+  /// overtake an earlier one on its connection. `time` is the undelayed arrival time, and must not
+  /// be before `now`.
   @inline(__always)
   mutating func arrival(_ from: NodeID, _ to: NodeID, at time: Int64, now: Int64) -> Int64 {
     if hosts <= Self.tableLimit {
@@ -80,6 +79,7 @@ struct StreamOrder {
     return arrival
   }
 
-  /// The number of pairs currently tracked, when there are too many hosts for the full table.
+  /// The number of host pairs that are tracked individually. Pairs are tracked this way when there
+  /// are too many hosts for a table of all pairs.
   var pairsKept: Int { recent.pairs.count + older.pairs.count }
 }

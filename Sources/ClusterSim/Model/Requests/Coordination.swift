@@ -22,16 +22,16 @@ struct Coordination {
   /// For a write, its version and value. For a read, the latest version returned so far.
   var entry: Versioned
   private(set) var targetCount: UInt8 = 0
-  /// The number of contacted replicas that count toward the quorum. They come first in the list.
-  /// The rest are future replicas that are still receiving data, or replicas in other locations
-  /// when the consistency level is local.
+  /// The number of contacted replicas that count toward the quorum. They come first in `targets`.
+  /// The others don't count, because they are still receiving their data or because they are remote
+  /// and the consistency level is local.
   private(set) var countedTargets: UInt8 = 0
   private(set) var targets: InlineArray<32, UInt16> = InlineArray(repeating: 0)
-  /// For each contacted node, the replica that it stands in for. This is the node itself unless it
-  /// is a fallback node.
+  /// For each contacted node, the replica that the request was meant for. The two differ only if
+  /// the node is a fallback that stands in for that replica.
   private(set) var intendedReplica: InlineArray<32, UInt16> = InlineArray(repeating: 0)
   private(set) var responded: UInt32 = 0
-  /// For a read, a bit mask of the contacted replicas that returned the latest version seen.
+  /// For a read, a bit mask of the replicas that have returned the newest version so far.
   private(set) var current: UInt32 = 0
   private(set) var counted: UInt8 = 0
   private(set) var refused: UInt8 = 0
@@ -43,14 +43,14 @@ struct Coordination {
   var waitsForEach = false
   /// The ID of the client operation's trace, or 0 if the client had already given up.
   var trace: UInt64 = 0
-  /// The number of messages that this request has exchanged with other hosts. Messages to and from
-  /// replicas are not included, because they are derived from the bit mask `remote`.
+  /// The number of network messages sent for this request, excluding messages to and from replicas.
+  /// Those are counted separately, using the bit mask `remote`.
   var hops: UInt8 = 0
   private(set) var remote: UInt32 = 0
   /// Whether the response has been sent to the requester.
   var replied = false
-  /// The last server that the request was forwarded to or that rejected the request, or `.max` if
-  /// there is none.
+  /// The server to blame if the request fails: the last one that it was forwarded to or rejected
+  /// by. `.max` if there is none.
   var suspect = UInt16.max
 
   init(
@@ -80,7 +80,7 @@ struct Coordination {
   @inline(__always)
   mutating func markRemote(_ index: Int) { remote |= 1 << UInt32(index) }
 
-  /// The number of messages between hosts that the request has taken so far.
+  /// The number of network messages sent for this request so far.
   var messages: UInt8 {
     hops &+ UInt8(remote.nonzeroBitCount + (remote & responded).nonzeroBitCount)
   }
@@ -172,8 +172,8 @@ struct Coordination {
     return true
   }
 
-  /// Handles a replica's reply to a read when concurrent versions are merged. `all` is the merge of
-  /// every version seen so far, including this reply.
+  /// Handles a replica's reply to a read when the database keeps concurrent versions (siblings).
+  /// `all` is the result of merging every reply so far, including this one.
   mutating func receive(_ found: Versioned, joined all: Versioned, from index: Int) -> Bool {
     guard acknowledge(index) else { return false }
     if all != entry {
@@ -195,11 +195,13 @@ struct Coordination {
   /// A bit mask of the replicas that responded without rejecting the request.
   var accepted: UInt32 { responded & ~refusedMask }
 
-  /// Whether this is a read to which some replica responded without the latest version seen.
+  /// Whether this read needs read repair, because some replica responded with an older version than
+  /// another did.
   @inline(__always)
   var needsReadRepair: Bool { kind == .read && responded & ~current != 0 }
 
-  /// Whether the replica at `index` responded to a read without the latest version seen.
+  /// Whether the replica at `index` answered the read with an older version than another replica
+  /// did.
   func isStale(_ index: Int) -> Bool {
     hasResponded(index) && current >> UInt32(index) & 1 == 0
   }

@@ -13,7 +13,8 @@ struct Operation {
   let frontier: Version
   /// With vector clocks, the set of versions that had been acknowledged when the read was invoked.
   let acknowledgedSet: UInt32
-  /// The value that a write stores, which is the write's sequence number among all writes.
+  /// The value that a write stores. Writes are numbered in sequence, and each stores its own
+  /// number.
   let value: UInt64
   /// The coordinator or cache server that the request was sent to.
   var server: UInt16
@@ -38,10 +39,10 @@ struct Operation {
   var isStatic = false
   /// Whether the user chose the coordinator, in which case the operation is not retried.
   var isPinned = false
-  /// The coordinator that the request was sent to, or that the cache server was told to use; `.max`
-  /// if none was reachable.
+  /// The node that coordinates the request, or `.max` if no node was reachable. If the request goes
+  /// through a cache server, the cache server is told to use this node.
   var coordinator: UInt16 = .max
-  /// The ID of the operation's current attempt in the traces.
+  /// The trace ID of the operation's current attempt.
   var trace: UInt64 = 0
   /// The operation's ID in the consistency checker.
   var checkerID: Int32 = -1
@@ -53,8 +54,8 @@ struct Operation {
   var earlierCause: Cause?
 
   /// The ID of the user who sends the request. Each location has 1,023 regular users, and the
-  /// busiest of them sends a tenth of the requests. Each location's user 0 is the greedy client,
-  /// which sends extra load.
+  /// busiest one sends a tenth of the requests. User 0 in each location is the misbehaving
+  /// ("greedy") client, which sends extra load.
   var user: UInt16 {
     if isGreedy { return UInt16(location & 63) << 10 }
     var hash = StateHash()
@@ -80,7 +81,8 @@ struct CacheFetch {
   let client: UInt16
   let operation: UInt64
   let key: UInt32
-  /// The node that coordinates the database request, or `.max` for a flush.
+  /// The node that coordinates the database request, or `.max` if the request flushes a dirty cache
+  /// entry.
   let coordinator: UInt16
   /// The cache server's epoch when the fetch began; a restart invalidates the fetch.
   let epoch: UInt32
@@ -102,8 +104,8 @@ struct ClientGroup {
   var loads: CacheLoads
   var weight: Double
   var arrivals: RandomStream
-  /// For each host, when it last responded to a ping. A new server is treated as if it had just
-  /// responded.
+  /// The time at which each host last responded to a ping. A new server is treated as if it had
+  /// just responded.
   var lastPong: ContiguousArray<Int64> = []
   /// Whether each host responded within `client.down_after`.
   var isUp: ContiguousArray<Bool> = []
@@ -111,8 +113,8 @@ struct ClientGroup {
   /// clients' location. If there are none, reachable storage nodes in other locations are used.
   var coordinators: ContiguousArray<UInt16> = []
   private var nextCoordinator = 0
-  /// The logical client processes (as in Jepsen) that have no operation in progress. The most
-  /// recently used one is reused first.
+  /// The IDs of the client processes (in Jepsen's sense) that have no operation in progress. The
+  /// process that became idle last is reused first.
   private(set) var idle: ContiguousArray<UInt32> = []
 
   init(
@@ -139,9 +141,8 @@ struct ClientGroup {
     return coordinators[nextCoordinator]
   }
 
-  /// Returns the next coordinator other than `last`, which has just failed. If necessary, it picks
-  /// a coordinator in another location. It returns `last` only if no other coordinator is
-  /// reachable.
+  /// Picks a coordinator to replace `last`, which has just failed. Falls back to a coordinator in
+  /// another location if necessary, and to `last` only if no other is reachable.
   mutating func chooseCoordinator(excluding last: UInt16, elsewhere: [NodeID]) -> UInt16? {
     for _ in coordinators.indices {
       if let next = chooseCoordinator(), next != last { return next }

@@ -6,8 +6,8 @@ struct Route {
 
   var hosts: [NodeID] { (0..<Int(count)).map { NodeID(slots[$0]) } }
 
-  /// Records that the request was sent from `sender` to `receiver`. If the route already continues
-  /// past `sender`, those later hops are dropped, because their responses have already come back.
+  /// Records a hop from `sender` to `receiver`. Any hops already recorded after `sender` are
+  /// dropped first, because their responses have come back.
   mutating func extend(from sender: NodeID, to receiver: NodeID) {
     for index in 0..<count where slots[Int(index)] == sender.rawValue {
       count = index + 1
@@ -23,14 +23,14 @@ struct Route {
 /// client with the failure.
 struct FailureSite {
   let reporter: NodeID
-  /// The host that rejected the request, or the host that the reporting host was waiting for. It is
-  /// nil if no single host is to blame.
+  /// The host to blame: the one that rejected the request, or the one that `reporter` was waiting
+  /// for. Nil if no single host is to blame.
   let suspect: NodeID?
 }
 
 extension Message {
-  /// Where the request failed, if known. A failure response carries no value, so this is encoded in
-  /// the message's `entry` field.
+  /// Where the request failed, if known. It is encoded in the message's `entry` field, which is
+  /// free because a failure response carries no value.
   var failureSite: FailureSite? {
     guard failure != 0, entry.value >> 32 == 1 else { return nil }
     let suspect = UInt16(truncatingIfNeeded: entry.value)
@@ -41,13 +41,14 @@ extension Message {
 }
 
 extension Versioned {
-  /// Returns the `entry` field for a failure response, with the place of the failure encoded in it.
-  /// `Message.failureSite` decodes the field. `suspect` is the host to blame, or `.max` if there is
-  /// none.
+  /// Returns the `entry` field for a failure response. It encodes the host that reports the failure
+  /// (`reporter`) and the host to blame (`suspect`, or `.max` for none). `Message.failureSite`
+  /// decodes them.
   func failed(at reporter: UInt16, suspect: UInt16) -> Versioned {
     Versioned(version: version, set: set, value: 1 << 32 | UInt64(reporter) << 16 | UInt64(suspect))
   }
 
-  /// Creates the response entry for a request that `host` itself rejects.
+  /// Returns the `entry` field for a failure response when `host` itself rejects the request. It
+  /// names `host` as both the reporter and the suspect.
   static func rejected(by host: UInt16) -> Versioned { none.failed(at: host, suspect: host) }
 }

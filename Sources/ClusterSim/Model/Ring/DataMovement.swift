@@ -1,13 +1,14 @@
 /// How a change to the hash ring affects one key's replicas.
 struct DataMovement: Equatable, Sendable {
-  /// The key's index in the list of keys that was used to compare the old and new rings.
+  /// The key's index in the list of keys whose old and new placements were compared.
   var key: Int
-  /// The old replicas, in order. Any of them may send the key.
+  /// The key's replicas before the change, in preference order. Any of them may send the key to a
+  /// new replica.
   var from: [NodeID]
-  /// The nodes that become replicas, in order.
+  /// The nodes that become new replicas of the key, in preference order.
   var to: [NodeID]
-  /// The nodes that stop being replicas, in order. They may drop the key once it has been
-  /// transferred.
+  /// The nodes that are no longer replicas of the key after the change. They may drop the key once
+  /// it has been transferred.
   var drops: [NodeID]
 
   /// The movement of each key between two placements. Keys whose set of replicas is unchanged are

@@ -18,7 +18,7 @@ public struct HashRing: Equatable, Sendable {
   private(set) var members: [Member]
   /// All tokens in ascending order, with ties ordered by node.
   public private(set) var tokens: ContiguousArray<UInt64>
-  /// The node of each token.
+  /// The node that owns each token in `tokens`.
   public private(set) var owners: ContiguousArray<UInt16>
   /// How many replicas are precomputed for each token: the requested depth, or the number of nodes
   /// if that is smaller.
@@ -30,12 +30,12 @@ public struct HashRing: Equatable, Sendable {
   /// The number of replicas in each location, or an empty array if those numbers are not
   /// configured.
   private let replicasPerLocation: [Int]
-  /// The failure domains, indexed by node number.
+  /// Each node's failure domain, indexed by node number.
   let domains: ContiguousArray<FailureDomain>
   /// The first `depth` distinct nodes clockwise from each token, flattened into one array.
   private var replicas: ContiguousArray<UInt16>
-  /// A lookup table that maps the top bits of a hash to the index of the first ring token at or
-  /// after that prefix.
+  /// Speeds up token lookups. The table is indexed by the top bits of a hash, and gives the index
+  /// of the first token whose top bits are the same or greater.
   private var guide: ContiguousArray<UInt32>
   private let guideShift: UInt64
   /// How many of the circle's 2^64 points each node owns, indexed by node number.
@@ -102,8 +102,8 @@ public struct HashRing: Equatable, Sendable {
   @inline(__always)
   func owner(_ token: UInt64) -> NodeID { NodeID(owners[index(of: token)]) }
 
-  /// Returns one replica of the keys that belong to the ring token at `index`. `rank` is the
-  /// replica's position in the preference list, counted from 0, and must be below `depth`.
+  /// Returns the node at position `rank` in the preference list of the ring token at `index`.
+  /// `rank` counts from 0 and must be below `depth`.
   @inline(__always)
   func replica(at index: Int, rank: Int) -> NodeID {
     precondition(rank < depth)
@@ -126,8 +126,8 @@ public struct HashRing: Equatable, Sendable {
   /// Whether replicas are spread over failure domains instead of being the next nodes clockwise.
   private var isSpread: Bool { spread != .none || !replicasPerLocation.isEmpty }
 
-  /// Visits each distinct node once, starting at a position, until the visitor returns false. Nodes
-  /// are visited clockwise, or in the order required to spread replicas over failure domains.
+  /// Calls `visit` once for each node, starting at ring position `index`, until `visit` returns
+  /// false. The order is clockwise, unless replicas must be spread over failure domains.
   func walk(from index: Int, into visit: (NodeID) -> Bool) {
     if !isSpread {
       walkClockwise(from: index, into: visit)

@@ -1,17 +1,19 @@
 import CDigest
 
-/// The consistent hash ring ("continuum") of libketama (`ketama.c` of RJ/ketama). A node with the
-/// share `pct` of the total weight gets `floor(pct * 40 * n)` MD5 digests, of `name-k` for k from
-/// 0. Each digest gives four little-endian 32-bit points on the ring. A key's position is the first
-/// four bytes of its MD5, also little-endian. The key belongs to the first point at or above that
-/// position, or else to the lowest point.
+/// The consistent hash ring ("continuum") of libketama (`ketama.c` of RJ/ketama). Each node gets
+/// `floor(pct * 40 * n)` MD5 digests, where `pct` is its share of the total weight and `n` is the
+/// number of nodes. The digests are those of `name-0`, `name-1` and so on. Each digest gives four
+/// little-endian 32-bit points on the ring. A key hashes to the first four bytes of its MD5, also
+/// little-endian. The key belongs to the first point at or above that hash, wrapping around at the
+/// end.
 ///
-/// As in the C code, `pct` is a float, and the product is a double that is rounded to float. So
-/// equal weights give 160 points per node, but 156 with 61, 122, 237 or 244 nodes.
+/// As in the C code, `pct` is a float, and the product is a double that is rounded to float. Equal
+/// weights normally give 160 points per node. Because of the rounding, they give 156 in a cluster
+/// of 61, 122, 237 or 244 nodes.
 ///
-/// If `hash` is set, this is twemproxy's variant (`nc_ketama.c`). That hash gives the key's
-/// position, the default port 11211 is omitted from names, and all products are floats (156 points
-/// with 25 nodes).
+/// Setting `hash` selects twemproxy's variant (`nc_ketama.c`). It hashes keys with `hash` and omits
+/// the default port 11211 from node names. It also computes every product as a float, which gives
+/// 156 points per node with 25 nodes.
 struct KetamaPlacement: PlacementTable {
   private let hash: KeyHash?
   let points: ContiguousArray<(point: UInt32, node: UInt16)>

@@ -21,8 +21,8 @@ public struct KeyHash: Equatable, Sendable {
     self.tag = tag
   }
 
-  /// The number of possible hash values. twemproxy's `crc32`, inherited from libmemcached, has so
-  /// few values that nearly all keys land on the same server of a 32-bit hash ring.
+  /// The number of possible hash values. twemproxy's `crc32`, inherited from libmemcached, has only
+  /// 2^15. On a 32-bit hash ring, it therefore sends nearly all keys to the same server.
   public var valueCount: UInt64 {
     function == .crc32 ? 1 << 15 : 1 << 32
   }
@@ -65,8 +65,8 @@ public struct KeyHash: Equatable, Sendable {
     }
   }
 
-  /// The XMODEM CRC-16, except that bits shifted out of the low 16 bits are kept in the high 16
-  /// bits.
+  /// Computes the XMODEM CRC-16 in a 32-bit register. The low 16 bits of the result are the
+  /// standard CRC. The high 16 bits keep the overflow that the standard algorithm discards.
   private static func crc16(_ key: KeyBytes) -> UInt32 {
     key.reduce(0) { value, byte in
       var entry = (value >> 8 ^ UInt32(byte)) << 8 & 0xff00

@@ -1,9 +1,9 @@
-/// Sorted ranges of key names, each owned by one node. Ranges can be split while the cluster runs,
-/// like Bigtable's tablets (OSDI 2006 section 5) and HBase's regions. Names are compared byte by
-/// byte.
+/// Divides the key names into sorted ranges, each owned by one node. Ranges can be split while the
+/// cluster runs, like Bigtable's tablets (OSDI 2006 section 5) and HBase's regions. Names are
+/// compared byte by byte.
 ///
-/// A range is replicated to the nodes that own the ranges after it. If more replicas are needed,
-/// members that own no range are used, in order.
+/// A range's other replicas are the owners of the ranges that follow it. If that gives too few
+/// replicas, nodes that own no range are added in order.
 struct KeyRanges: Equatable, Sendable {
   /// The key name at which each range begins. The first range begins before every name.
   private(set) var starts: [String]
@@ -11,7 +11,7 @@ struct KeyRanges: Equatable, Sendable {
   private(set) var owners: [UInt16]
   /// Members in the order in which they were added.
   private(set) var members: [UInt16]
-  /// Whether the keys were divided evenly among the nodes and no range has been split since.
+  /// Whether the ranges are still as `divided` created them, with one per node and no splits since.
   private(set) var isDivided: Bool
 
   /// Divides the key names into one range per node, in proportion to the nodes' weights.

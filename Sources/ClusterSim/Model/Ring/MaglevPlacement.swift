@@ -61,7 +61,7 @@ struct MaglevPlacement: PlacementTable {
       if list.count == count { return }
       index = index + 1 == Self.size ? 0 : index + 1
     }
-    // Append the nodes that have no entry in the Maglev table, in order. This can happen only in a
+    // Finally, append any nodes that have no entry in the Maglev table. Such nodes exist only in a
     // cluster with thousands of heavily weighted nodes.
     for node in 0..<nodeCount where list.count < count && !seen.contains(NodeID(UInt16(node))) {
       list.append(node)

@@ -4,15 +4,15 @@ struct Movement {
   enum Change: Sendable {
     case join(NodeID)
     case leave(NodeID)
-    /// The placement scheme has changed, or the rule for spreading replicas over failure domains
-    /// has changed.
+    /// The placement scheme or the rule for spreading replicas over failure domains has changed.
     case rearrange
-    /// The key range with the most keys is split.
+    /// Splits the key range that has the most keys.
     case reshard
   }
   struct Transfer {
     let key: UInt32
-    /// The old replicas, in preference order. Any of them may send the key.
+    /// The nodes that held the key before the move, in preference order. Any of them may send the
+    /// key.
     let from: [NodeID]
     let to: NodeID
   }
@@ -25,8 +25,8 @@ struct Movement {
 
 /// The progress of a data move, for the screen.
 public struct MovementView: Sendable, Equatable {
-  /// The number of key replicas to move, and the number that have arrived. If the storage engine
-  /// uses replica groups, these numbers count servers instead of keys.
+  /// `total` is the number of key replicas that must move, and `done` is the number that have
+  /// arrived. For a storage engine with replica groups, both count servers instead.
   public let total: Int
   public let done: Int
 }

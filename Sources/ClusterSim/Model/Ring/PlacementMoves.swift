@@ -1,18 +1,19 @@
 /// Describes how keys move when one list of nodes is replaced by another. Nodes in the two lists
 /// are matched by name.
 public struct PlacementMoves: Sendable {
-  /// The number of keys compared, and the number whose owner changed.
+  /// `keys` counts the keys that were compared, and `moved` counts those whose owner changed.
   public private(set) var keys = 0
   public private(set) var moved = 0
   /// The number of keys that moved to a newly added node.
   public private(set) var toAddedNodes = 0
   /// The number of keys that moved off a removed node.
   public private(set) var fromRemovedNodes = 0
-  /// The number of keys that moved between two nodes that exist both before and after the change.
+  /// The number of keys that moved from one unchanged node to another. An unchanged node is one
+  /// that was neither added nor removed.
   public private(set) var betweenExistingNodes = 0
   /// The total number of replicas of all keys after the change, including each key's first replica.
   public private(set) var replicas = 0
-  /// The number of replicas that are on a node that did not hold their key before the change.
+  /// The number of replicas that the change places on a node that did not hold the key before.
   public private(set) var replicasMoved = 0
 
   /// For each node in the new node list, its index in the old list, or -1 if the node is new.
@@ -42,21 +43,21 @@ public struct PlacementMoves: Sendable {
     if owner >= 0 && stays[old[0]] { betweenExistingNodes += 1 }
   }
 
-  /// The share of all keys, 0 to 1, whose owner is expected to change.
+  /// Returns the expected share of keys that change owner, from 0 to 1.
   ///
-  /// For `ring`, `ketama` and `rendezvous`, rank all old and new nodes together, clockwise or by
-  /// score. A key stays put if its top-ranked node is in both lists. The same is approximately true
-  /// for `maglev`. For `modulo`, `jump` and `range`, the share is derived from the scheme's
-  /// arithmetic.
+  /// For `ring`, `ketama` and `rendezvous`, imagine ranking all old and new nodes together for a
+  /// key, clockwise or by score. The key keeps its owner if the top-ranked node belongs to both
+  /// placements. This also holds approximately for `maglev`. For `modulo`, `jump` and `range`, the
+  /// share is derived from the scheme's arithmetic.
   public static func expectedShare(from old: Placement, to new: Placement) -> Double {
     let oldIndices = Dictionary(
       uniqueKeysWithValues: old.nodes.enumerated().map { ($1.name, $0) })
     let before = new.nodes.map { oldIndices[$0.name] ?? -1 }
     switch new.scheme {
     case .ring, .ketama, .rendezvous, .maglev:
-      // A node whose weight changes gains or loses ring points, but its other points don't move. So
-      // a key can keep its owner even if its nearest point exists in only one of the two rings.
-      // That happens when its nearest point in the other ring belongs to the same node.
+      // When a node's weight changes, it gains or loses ring points, but its other points stay put.
+      // So a key can keep its owner even if its nearest point was added or removed. That happens if
+      // its nearest point in the other ring belongs to the same node.
       var (common, same) = (0, 0.0)
       for (index, node) in new.nodes.enumerated() where before[index] >= 0 {
         let (was, now) = (old.nodes[before[index]].weight, node.weight)
@@ -74,9 +75,9 @@ public struct PlacementMoves: Sendable {
     }
   }
 
-  /// Returns the share of keys that keep their owner under modulo placement. The owner is
-  /// determined by the key's hash modulo the bucket count. The pair of old and new remainders
-  /// repeats with a period equal to the least common multiple of the two bucket counts.
+  /// Returns the share of keys that keep their owner under modulo placement, where the owner
+  /// depends on the key's hash modulo the bucket count. Checking one period is enough: the old and
+  /// new remainders repeat together after the least common multiple of the two bucket counts.
   private static func sameByRemainder(
     _ old: WeightedSlots, _ new: WeightedSlots, _ before: [Int]
   ) -> Double {
@@ -92,10 +93,10 @@ public struct PlacementMoves: Sendable {
     return Double(same) / Double(steps)
   }
 
-  /// Returns the share of keys that keep their owner under jump hashing. Consider a key's bucket
-  /// under the larger of the two bucket counts. If that bucket also exists under the smaller count,
-  /// the key stays in it. Otherwise the key is equally likely to be in any of the remaining
-  /// buckets.
+  /// Returns the share of keys that keep their owner under jump hashing.
+  ///
+  /// Suppose that the bucket count shrinks (growth is symmetric). A key stays in its bucket if that
+  /// bucket still exists. Otherwise it moves to a uniformly random remaining bucket.
   private static func sameByJump(
     _ old: WeightedSlots, _ new: WeightedSlots, _ before: [Int]
   ) -> Double {

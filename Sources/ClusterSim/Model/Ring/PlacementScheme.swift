@@ -39,8 +39,8 @@ protocol PlacementTable: Sendable {
   /// The share of all keys, 0 to 1, that each node should own.
   var shares: [Double] { get }
 
-  /// Appends the first `count` distinct nodes for a key, the owner first; `count` is at most the
-  /// number of nodes, and `list` is empty.
+  /// Appends the key's first `count` distinct nodes to `list`, starting with the key's owner.
+  /// `list` must be empty, and `count` must not exceed the number of nodes.
   func appendOwners(of key: KeyBytes, _ count: Int, to list: inout [Int])
 }
 
@@ -50,8 +50,8 @@ public struct Placement: Sendable {
   public let nodes: [PlacementNode]
   /// The hash function for keys, or nil to use the scheme's own hash.
   public let hash: KeyHash?
-  /// The share of all keys, from 0 to 1, that each node should own. The shares are exact if the
-  /// placement scheme divides a fixed space of its own, such as a hash ring.
+  /// Each node's expected share of the keys, from 0 to 1. The shares are exact for schemes that
+  /// divide up a fixed space, such as a hash ring.
   public let shares: [Double]
   let table: any PlacementTable
 

@@ -7,7 +7,7 @@
 /// parts. Real key names are spread very unevenly over those values, which is why range-partitioned
 /// stores split their ranges as they grow.
 struct RangePlacement: PlacementTable {
-  /// The key name at which each node's range begins. The first node's range is omitted.
+  /// The lowest key of each node's range, starting with the second node.
   private let bounds: [[UInt8]]
   let shares: [Double]
 

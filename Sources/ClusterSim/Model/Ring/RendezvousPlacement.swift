@@ -1,8 +1,10 @@
-/// Rendezvous hashing (Thaler and Ravishankar 1998). A key is stored on the nodes with the highest
-/// scores for that key. The score is `-weight / ln(u)` (Schindelhauer and Schomaker 2005), where u
-/// in (0, 1) is derived from `mix(mix(token of the key) ^ token of the node's name)`. The tokens
-/// are the ring's SHA-1 tokens, and `mix` is SplitMix64's increment followed by its finalizer. u is
-/// the upper 53 bits plus one half, scaled to (0, 1).
+/// Rendezvous hashing (Thaler and Ravishankar 1998). Each node gets a score for a key, and the key
+/// is stored on the nodes with the highest scores. The score is `-weight / ln(u)` (Schindelhauer
+/// and Schomaker 2005), where u is a hash of the key and the node in (0, 1).
+///
+/// The hash is `mix(mix(keyToken) ^ nodeToken)`. The tokens are the ring's SHA-1 tokens of the key
+/// and of the node's name. `mix` is SplitMix64's increment followed by its finalizer. To get u,
+/// take the hash's upper 53 bits, add one half and divide by 2^53.
 struct RendezvousPlacement: PlacementTable {
   private let tokens: [UInt64]
   private let weights: [Double]

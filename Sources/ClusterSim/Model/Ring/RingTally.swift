@@ -1,23 +1,26 @@
-/// Assigns keys to nodes one at a time and tallies the results. Each key is assigned twice: before
-/// and after nodes are added or removed.
+/// Counts how keys are distributed over nodes. Each key is placed twice, to compare the cluster
+/// before and after nodes are added or removed.
 package struct RingTally {
   package let before: Placement
   package let after: Placement?
   private let replicas: Int
   package private(set) var bounded: BoundedLoads?
   private var boundedAfter: BoundedLoads?
-  /// Each key's owner before and after nodes are added or removed, indexed by key number. It is
-  /// used only for consistent hashing with bounded loads.
+  /// `placed` holds each key's owner before nodes are added or removed, and `placedAfter` holds its
+  /// owner afterward. Both are indexed by key number, and are used only for consistent hashing with
+  /// bounded loads.
   private var placed: ContiguousArray<UInt32> = []
   private var placedAfter: ContiguousArray<UInt32> = []
   /// The number of keys counted. With bounded loads, only distinct keys count. Otherwise, every
   /// input line counts.
   package private(set) var count = 0
-  /// The number of keys read, repeated ones included.
+  /// The number of keys read from the input, including duplicates.
   package private(set) var lines = 0
-  /// The number of keys that each node owns before nodes are added or removed.
+  /// The number of keys that each node owns in the original placement, before any nodes are added
+  /// or removed.
   package private(set) var owned: [Int]
-  /// The number of replicas that each node holds before nodes are added or removed.
+  /// The number of replicas that each node holds in the original placement, before any nodes are
+  /// added or removed.
   package private(set) var replicaCounts: [Int]
   package private(set) var moves: PlacementMoves?
   /// The owners of the last key assigned, as indices into `names`.
@@ -81,7 +84,8 @@ package struct RingTally {
     moves?.record(owners, ownersAfter)
   }
 
-  /// Whether adding or removing nodes gives the most recently assigned key different owners.
+  /// Whether the most recently assigned key has different owners after the nodes are added or
+  /// removed.
   package var hasMoved: Bool {
     after != nil && owners.map { names[$0] } != ownersAfter.map { namesAfter[$0] }
   }

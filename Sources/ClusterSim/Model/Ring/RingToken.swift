@@ -8,7 +8,7 @@ enum RingToken {
     return digest.prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
   }
 
-  /// The token of a text given as bytes, without allocating an array.
+  /// Hashes `bytes` to a ring token without allocating an array.
   @inline(__always)
   static func token(of bytes: UnsafeRawBufferPointer) -> UInt64 {
     var context = SHA1_CTX()
@@ -22,8 +22,8 @@ enum RingToken {
     }
   }
 
-  /// Returns the token of a node's i-th virtual node, counted from 0. It is the token of the text
-  /// `name#i`.
+  /// Returns the token of a node's virtual node by hashing the text `name#i`, where i counts from
+  /// 0.
   static func token(node name: String, virtual index: Int) -> UInt64 {
     token("\(name)#\(index)")
   }

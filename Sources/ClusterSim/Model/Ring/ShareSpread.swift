@@ -1,8 +1,9 @@
 /// How uneven the nodes' shares of the keys are, relative to their weights.
 public struct ShareSpread: Equatable, Sendable {
-  /// The standard deviation of actual share / target share; 0 is perfectly even.
+  /// The standard deviation of the nodes' ratios of actual share to target share. 0 means perfectly
+  /// even.
   public let deviation: Double
-  /// The largest ratio of actual share to target share.
+  /// The highest ratio of actual share to target share on any node.
   public let largest: Double
 
   /// - Parameters:
@@ -19,10 +20,11 @@ public struct ShareSpread: Equatable, Sendable {
 }
 
 extension ShareSpread {
-  /// Returns the `deviation` to expect from randomly placed tokens, for nodes with these weights
-  /// and `virtualNodes` tokens per unit of weight. The share of a node with v of the T tokens
-  /// follows Beta(v, T - v). For n equal nodes with V tokens each, this gives
-  /// `sqrt((n - 1) / (n V + 1))`.
+  /// Returns the expected `deviation` of the nodes' shares if tokens are placed at random. Each
+  /// node has `virtualNodes` tokens per unit of weight.
+  ///
+  /// If a node has v of the T tokens, its share follows Beta(v, T - v). For n equal nodes with V
+  /// tokens each, the result is `sqrt((n - 1) / (n V + 1))`.
   public static func expected(weights: [Int], virtualNodes: Int) -> Double {
     let weight = Double(weights.reduce(0, +))
     let tokens = weight * Double(virtualNodes)

@@ -1,18 +1,19 @@
-/// Which failure domains the replicas of a key are spread over.
+/// The kind of failure domain across which a key's replicas are spread.
 public enum Spread: String, CaseIterable, Sendable {
   /// Ignores failure domains and takes the nodes in the order that the placement scheme gives.
   case none
-  /// Uses different zones where possible.
+  /// Places a key's replicas in different zones where possible.
   case zone
-  /// Uses different locations where possible, and different zones within each.
+  /// Places a key's replicas in different locations where possible, and in different zones within
+  /// each location.
   case location
 }
 
 /// A node's location and zone. Nodes in the same failure domain can fail together.
 struct FailureDomain: Equatable, Sendable {
   var location: UInt16 = 0
-  /// Zones are numbered from 1 across all locations. 0 means no zone; such nodes share one implicit
-  /// zone per location.
+  /// The zone's number. Zones are numbered from 1 across the whole cluster. 0 means that the node
+  /// has no zone, and all such nodes in a location count as one zone.
   var zone: UInt16 = 0
 
   var zoneKey: Int { zone == 0 ? Int(location) * 2 : Int(zone) * 2 + 1 }

@@ -35,7 +35,7 @@ public struct ClusterConfiguration: Equatable, Sendable {
     public var location: String
     /// The node's zone within its location, if any. A zone belongs to exactly one location.
     public var zone: String?
-    /// The factor by which `ring.vnodes` is multiplied for this node.
+    /// The node's weight on the hash ring. The node gets `ring.vnodes` times this many tokens.
     public var weight: Int
     public init(name: String, location: String, zone: String? = nil, weight: Int = 1) {
       self.name = name

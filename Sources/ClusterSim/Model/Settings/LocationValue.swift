@@ -13,7 +13,8 @@ public struct LocationValue<Value: Equatable & Sendable>: Equatable, Sendable {
 }
 
 extension SettingKind {
-  /// Parses `{east: 3, west: 2}`, where each value is of this kind.
+  /// Parses a value per location, such as `{east: 3, west: 2}`. Each value is parsed as this kind
+  /// of setting.
   func byLocation(_ text: String) throws(SettingError) -> [LocationValue<SettingValue>] {
     var values: [LocationValue<SettingValue>] = []
     for part in text.dropFirst().dropLast().split(separator: ",") {
@@ -47,8 +48,8 @@ extension SettingKind {
 }
 
 extension ClusterConfiguration {
-  /// The first invalid setting that depends on the locations or their nodes. The result holds the
-  /// setting's path and a description of the problem. It is nil if all such settings are valid.
+  /// Validates the settings that depend on locations or their nodes. Returns the path of the first
+  /// invalid setting and a description of the problem, or nil if all are valid.
   public var locationProblem: (path: String, text: String)? {
     let names = locations.map(\.name)
     for pair in settings.network.pairs {

@@ -10,7 +10,8 @@ public enum ReplicaDelays: String, CaseIterable, Sendable {
   case linkedInDisk = "lnkd-disk"
   case yammer = "ymmr"
 
-  /// The delay of one message in nanoseconds; nil if the link determines it.
+  /// Samples the delay of one message, in nanoseconds. Returns nil if the network link's own
+  /// latency should be used instead.
   @inline(__always)
   func sample(_ kind: MessageKind, _ stream: inout RandomStream) -> Int64? {
     if self == .links { return nil }

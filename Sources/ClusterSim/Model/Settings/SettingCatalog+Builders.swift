@@ -117,7 +117,8 @@ extension SettingCatalog {
       })
   }
 
-  /// Defines the latency between locations, as one value or per pair.
+  /// Defines the setting for the latency between locations. It takes either one value for all pairs
+  /// of locations or a value for each pair.
   static func latencies(_ path: String, _ meaning: String) -> SettingDefinition {
     SettingDefinition(
       path: path, kind: .byLocation(.span(anySpan)), meaning: meaning, live: true,

@@ -32,7 +32,7 @@ public enum SettingCatalog {
     + workload
     + observe
 
-  /// Maps the released path of each renamed setting to its current name. Both names are accepted
+  /// Maps the old name of each renamed setting to its current name. Both names are accepted
   /// everywhere.
   static let standardPaths = [
     "membership.rumour_mult": "membership.rumor_mult",
@@ -381,9 +381,9 @@ extension SettingCatalog {
     (["latency"], ["network.local", "network.between"]),
   ]
 
-  /// Returns the setting to change when the user assigns `text` to `path`. If the user assigns a
-  /// consistency level such as `quorum` to the quorum size R or W, this returns the consistency
-  /// level setting instead. The number of required replies then adapts to the replication factor.
+  /// Returns the setting to change when the user assigns `text` to `path`. Usually that is the
+  /// setting at `path`. But assigning a level such as `quorum` to R or W changes the consistency
+  /// level setting instead, so that the number of required replies follows the replication factor.
   public static func find(_ path: String, for text: String) -> SettingDefinition? {
     guard let definition = find(path) else { return nil }
     return definition.level.flatMap { (try? $0.kind.parse(text)) == nil ? nil : $0 } ?? definition
@@ -398,8 +398,8 @@ extension SettingCatalog {
       guesses.first { $0.words.contains(word) }?.paths
       ?? all.filter { $0.spellings.contains { $0.hasSuffix(".\(word)") } }.map(\.standardPath)
     if parts.count == 1 { return candidates }
-    // Treat these sections of the settings as related when suggesting names, because users can't
-    // know which section holds a given database setting.
+    // When suggesting a setting name, treat these sections as interchangeable. Users can't know
+    // which of them holds a given database setting.
     let database = ["storage", "replication", "ring"]
     let section = parts.dropLast().joined(separator: ".")
     let related = database.contains(section) ? database : [section]
@@ -417,8 +417,8 @@ extension SettingCatalog {
 }
 
 extension SettingDefinition {
-  /// The consistency level setting that corresponds to this setting, if this setting is the read
-  /// quorum R or the write quorum W.
+  /// For the read quorum R, returns the setting `storage.read_level`. For the write quorum W,
+  /// returns `storage.write_level`. Nil for all other settings.
   public var level: SettingDefinition? {
     ["storage.r": "storage.read_level", "storage.w": "storage.write_level"][path]
       .flatMap(SettingCatalog.find)
@@ -605,8 +605,8 @@ extension SettingCatalog {
 }
 
 extension Settings {
-  /// An explanation of the conflict between the replica group settings and the key settings, or nil
-  /// if there is no conflict.
+  /// A message that explains why the replica group settings conflict with the key settings, or nil
+  /// if they don't.
   var shardContradiction: String? {
     if workload.families, workload.keys < KeyFamily.allCases.count {
       return

@@ -1,6 +1,7 @@
 /// A condition that must hold for a setting to have any effect.
 private enum SettingRequirement {
-  /// The setting at the given path must have one of these values, which are in text form.
+  /// Requires the setting at this path to have one of the listed values. The values are compared as
+  /// text.
   case setting(String, [String])
   /// The setting at the given path must not have this value.
   case not(String, String)
@@ -42,8 +43,8 @@ extension SettingDefinition {
     ignored(in: settings).map { "\($0): \(meaning)" } ?? meaning
   }
 
-  /// The conditions under which settings have an effect, as pairs of setting paths and a condition.
-  /// Order matters, because the user is shown only the first condition that is not met.
+  /// Each entry lists setting paths and a condition. Those settings have an effect only if the
+  /// condition holds. Order matters, because the user is shown only the first condition that fails.
   private static let requirements =
     clusterRequirements
     + TierCatalog.switches.map { first, others in
@@ -145,8 +146,8 @@ extension SettingDefinition {
 }
 
 extension Settings.Engine {
-  /// Returns why this engine ignores the setting, as `only with ENGINE` or `not with ENGINE`,
-  /// whichever is shorter. Returns nil if this engine uses the setting.
+  /// If this engine ignores the setting, returns the reason as `only with ENGINE` or `not with
+  /// ENGINE`, whichever is shorter. Otherwise returns nil.
   fileprivate func ignores(_ path: String) -> String? {
     guard !uses(path) else { return nil }
     let (users, others) = (
@@ -158,7 +159,7 @@ extension Settings.Engine {
       : "only with \(users.map(\.rawValue).joined(separator: " and "))"
   }
 
-  /// Whether the setting is engine-specific and this engine uses it.
+  /// Whether `path` is one of the engine-specific settings that this engine uses.
   func uses(_ path: String) -> Bool {
     func names(_ list: [String]) -> Bool {
       list.contains { $0.hasSuffix(".") ? path.hasPrefix($0) : $0 == path }

@@ -10,12 +10,12 @@ public enum SettingKind: Equatable, Sendable {
   case flag
   case choice([String])
   case distribution
-  /// A setting that takes either a single value or one value per location. If integers are given
-  /// per location, their sum is the total. If durations are given per location, the entry named
-  /// `default` applies wherever no other entry does.
+  /// A setting that takes either a single value or one value per location. Per-location integers
+  /// add up to the total. For per-location durations, an entry named `default` covers the unlisted
+  /// locations.
   indirect case byLocation(SettingKind)
 
-  /// The kind of a single value, even if the setting allows one per location.
+  /// The kind of each individual value. For a per-location setting, this unwraps `byLocation`.
   public var single: SettingKind { if case .byLocation(let kind) = self { kind } else { self } }
 
   /// The allowed range of values, as text for help and error messages.

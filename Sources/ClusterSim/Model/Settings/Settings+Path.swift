@@ -19,8 +19,8 @@ extension Settings {
     /// How long a web server waits for the cache or database.
     public var timeout = SimDuration.milliseconds(800)
     public var policy = BalancerPolicy.roundRobin
-    /// Whether health checks run. The defaults of `unhealthy` and `healthy` are HAProxy's (`fall`
-    /// 3, `rise` 2). HAProxy's default interval of 2s is longer than the one here.
+    /// Whether health checks run. `unhealthy` and `healthy` have the same defaults as in HAProxy
+    /// (`fall` 3, `rise` 2). `checkInterval` is shorter than HAProxy's default of 2s.
     public var checks = true
     public var probe = HealthProbe.process
     public var checkInterval = SimDuration.milliseconds(1000)
@@ -44,7 +44,7 @@ extension Settings {
   public enum HealthProbe: String, CaseIterable, Sendable { case process, worker }
 }
 
-// The load balancer and the web servers.
+// The settings for the load balancer and the web servers.
 extension SettingCatalog {
   static let path: [SettingDefinition] = [
     integer(

@@ -19,8 +19,8 @@ public struct Settings: Equatable, Sendable {
 
   public struct Storage: Equatable, Sendable {
     public var engine = Engine.leaderless
-    /// The number of groups that keys are split into, and the sharding method. The `leaderless`
-    /// engine ignores both.
+    /// The number of shards, and how keys are assigned to them. The `leaderless` engine ignores
+    /// both settings.
     public var shards = 8
     public var sharding = Sharding.hash
     static let maxShards = 64
@@ -72,8 +72,8 @@ public struct Settings: Equatable, Sendable {
     /// The number of levels below the root of a Merkle tree. The tree has 2^depth leaves.
     public var treeDepth = 8
 
-    /// Whether a replica can simply overwrite a key with its newest version. That is not enough if
-    /// it must be able to undo unsynced writes, or must keep concurrent versions.
+    /// Whether a replica needs to store only the newest version of each key. False if the replica
+    /// may have to undo unsynced writes or keep concurrent versions.
     @inline(__always)
     var keepsOnlyLatest: Bool { fsync && versions == .lastWriteWins }
   }
@@ -136,8 +136,8 @@ public struct Settings: Equatable, Sendable {
     public var dirtyLimit = 1000
   }
 
-  /// The caching strategy. It determines whether the client or the cache server reads the database
-  /// on a miss, which of them writes to the database, and when.
+  /// The caching strategy. It determines who reads the database on a miss (the client or the cache
+  /// server), who writes to the database, and when that write happens.
   public enum CacheMode: String, CaseIterable, Sendable {
     case readThrough = "read-through"
     case cacheAside = "cache-aside"
@@ -165,8 +165,8 @@ public struct Settings: Equatable, Sendable {
     /// The maximum number of table entries in one gossip message.
     public var packet = 1024
 
-    /// The length of SWIM's protocol period. The defaults of all SWIM settings are those that
-    /// HashiCorp's memberlist uses on a local network.
+    /// The length of SWIM's protocol period. All SWIM defaults match the LAN configuration of
+    /// HashiCorp's memberlist.
     public var swimPeriod = SimDuration.milliseconds(1000)
     public var pingTimeout = SimDuration.milliseconds(500)
     /// How many other nodes are asked to ping an unresponsive one (k).
@@ -191,16 +191,17 @@ public struct Settings: Equatable, Sendable {
     /// The number of a peer's heartbeat intervals that the phi detector's statistics cover. See
     /// `ArrivalColumns`.
     public var phiWindow = 1000
-    /// The heartbeat interval that the phi accrual failure detector assumes before it has heard
-    /// from a peer. Intervals longer than this are left out of the detector's statistics.
+    /// The heartbeat interval that the phi accrual failure detector assumes until it has heard from
+    /// a peer. The detector's statistics ignore any interval longer than this.
     public var phiFirst = SimDuration.seconds(2)
     /// The minimum standard deviation of heartbeat intervals in the phi accrual detector's `normal`
     /// model.
     public var phiMinDeviation = SimDuration.milliseconds(100)
-    /// The extra time without a heartbeat that the phi accrual detector's `normal` model tolerates.
+    /// How much extra time may pass without a heartbeat before the phi accrual detector grows
+    /// suspicious. Only the `normal` model uses it.
     public var phiPause = SimDuration.seconds(3)
-    /// A node that has been paused for longer than this cannot trust its phi detector's timing. The
-    /// node therefore suspends failure detection for this length of time after it resumes.
+    /// The threshold for a long local pause. After a longer pause, a node can't trust its phi
+    /// detector's timing, so it suspends failure detection for this same duration.
     public var phiLocalPause = SimDuration.seconds(5)
   }
 
@@ -213,7 +214,8 @@ public struct Settings: Equatable, Sendable {
 
   public struct Ring: Equatable, Sendable {
     public var vnodes = 64
-    /// Key replicas transferred per second while a node joins or leaves.
+    /// The rate at which keys are transferred while a node joins or leaves, in keys per second.
+    /// Each replica of a key counts separately.
     public var moveRate = 400
     public var scheme = PlacementScheme.ring
     public var spread = Spread.none
@@ -243,8 +245,9 @@ public struct Settings: Equatable, Sendable {
     public var loss = 0.0
     /// The transport for requests and replication; gossip and pings are always datagrams.
     public var transport = Transport.tcp
-    /// Delays from published measurements, to use for messages between coordinators and replicas.
-    /// They replace the simulated link latency and in-order delivery.
+    /// Selects a published latency distribution for messages between coordinators and replicas. If
+    /// one is selected, it replaces the simulated link latency, and messages may arrive out of
+    /// order.
     public var replicaDelays = ReplicaDelays.links
     /// The delay before a lost message is first retransmitted. The delay doubles with each
     /// retransmission.
@@ -286,8 +289,8 @@ public struct Settings: Equatable, Sendable {
     public var retryBackoff = SimDuration.milliseconds(50)
     /// Each backoff before a retry is shortened by a random amount, up to this share of its length.
     public var retryJitter = 0.5
-    /// Each first attempt adds this many retries to the retry budget of its location's clients. If
-    /// the value is at least `retries`, the budget never runs out.
+    /// The number of retries that each new request earns for the retry budget. The clients in a
+    /// location share one budget. If this value is at least `retries`, the budget never runs out.
     public var retryBudget = 10.0
     /// The maximum number of unused retries that a location's retry budget can hold.
     public var retryBurst = 50
@@ -299,8 +302,7 @@ public struct Settings: Equatable, Sendable {
     /// The extra operations per second that misbehaving ("greedy") clients send on top of `rate`.
     /// Each location has one such client.
     public var greedyRate = 0.0
-    /// The share of `rate` that comes from locations whose weight is 0. Those locations split this
-    /// share among them.
+    /// The share of `rate` that is split among the locations whose weight is 0.
     public var remoteShare = 0.0
     public var readShare = 0.9
     public var keys = 1000
@@ -309,8 +311,9 @@ public struct Settings: Equatable, Sendable {
     /// Share of operations that go to the hot key if the distribution is `hot`.
     public var hotShare = 0.5
     public var valueSize = 1024
-    /// Whether the workload has three kinds of key, named `users:…`, `orders:…` and `products:…` in
-    /// rotation. Products get the share of requests that is not assigned to users or orders.
+    /// Whether the keys are divided among three families, named `users:…`, `orders:…` and
+    /// `products:…`. Consecutive keys rotate through the families. Products get the requests left
+    /// over by `usersShare` and `ordersShare`.
     public var families = false
     public var usersShare = 0.3
     public var ordersShare = 0.3
@@ -341,7 +344,7 @@ extension Settings {
     /// Waits for any R replicas on a read, or any W replicas on a write.
     case count
     case one, two, three, quorum, all
-    /// Any replica in the coordinator's location.
+    /// Waits for one replica in the coordinator's location.
     case localOne = "local_one"
     /// A majority of the replicas in the coordinator's location.
     case localQuorum = "local_quorum"
@@ -350,8 +353,8 @@ extension Settings {
 
     public var isLocationAware: Bool { requiredReplies(n: 1, count: 1) == nil }
 
-    /// How many of `n` replicas must reply; nil if that depends on their locations. `count` is R or
-    /// W.
+    /// Returns how many of `n` replicas must reply, or nil if that depends on their locations.
+    /// `count` is the configured R or W, which only the `.count` level uses.
     public func requiredReplies(n: Int, count: Int) -> Int? {
       switch self {
       case .count: count
@@ -404,7 +407,7 @@ extension Settings {
     public var lease = SimDuration.milliseconds(1000)
     public var failBack = false
     public var heartbeat = SimDuration.milliseconds(100)
-    /// How long a failover waits for the group's members to report their log positions before it
+    /// How long a failover waits for the group's members to report their last log index before it
     /// promotes one of them.
     public var canvass = SimDuration.milliseconds(200)
     /// The delay between a node learning of a new primary and starting to use it.
@@ -414,8 +417,8 @@ extension Settings {
     /// Whether a replica needs one of its host's workers to replay a write.
     public var replayOnWorkers = false
 
-    /// Whether the hosts that vote on failovers track the set of in-sync replicas and promote only
-    /// replicas from that set.
+    /// Whether only in-sync replicas can be promoted. If so, the hosts that vote on failovers keep
+    /// track of which replicas are in sync.
     public var tracksInSyncSet: Bool {
       decider == .controllers || decider.hasVoters && mode == .sync
     }
@@ -428,8 +431,8 @@ extension Settings {
     case replicas
     /// Nobody promotes a replica automatically, as in plain MySQL and PostgreSQL.
     case nobody
-    /// A lease store such as etcd decides on failovers, based on a lease that the primary renews
-    /// (Patroni).
+    /// Failovers are decided by a lease store such as etcd, as in Patroni. The primary must keep
+    /// renewing its lease there.
     case leaseStore = "lease-store"
     case sentinels
     /// The primaries of all groups decide on failovers (Redis Cluster).

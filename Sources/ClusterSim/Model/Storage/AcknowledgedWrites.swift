@@ -1,24 +1,24 @@
 /// Records each key's latest acknowledged write and when it was acknowledged, as an outside
 /// observer would. The simulated protocols never read this record.
 ///
-/// An acknowledged write that is newer than all earlier writes of its key is called an advance. To
-/// limit memory, each key keeps only its latest two advances, because every checkpoint copies them.
-/// About 250,000 older advances are kept in one history, which checkpoints share.
+/// An acknowledged write is called an advance if it is newer than all earlier writes to its key.
+/// Each key keeps only its two latest advances, because every checkpoint copies them. About 250,000
+/// older advances are kept in a separate history, which checkpoints share.
 struct AcknowledgedWrites {
-  /// An acknowledged write whose version was newer than that of every write of its key acknowledged
-  /// before.
+  /// An acknowledged write that advanced its key's latest version. That is, its version is newer
+  /// than that of any previously acknowledged write to the key.
   struct Advance {
     var write: Versioned
     var at: Int64
-    /// How many acknowledged writes have raised this key's latest version, up to and including this
-    /// write.
+    /// This write's position among the acknowledged writes that advanced the key's latest version,
+    /// counted from 1.
     var ordinal: UInt32
     /// Whether the write has been counted as permanently lost.
     var isLost = false
-    /// The time in nanoseconds at which a later write with an older timestamp was acknowledged, or
-    /// `.max` if that never happened. Last-write-wins keeps this write, but clients expect the
-    /// later write to have replaced it, because the later write began after this one was
-    /// acknowledged.
+    /// When this write was overtaken, in nanoseconds, or `.max` if it never was. A write is
+    /// overtaken when a second write begins after its acknowledgment, gets an older timestamp, and
+    /// is acknowledged too. Clients expect the second write to win, but last-write-wins keeps the
+    /// first.
     var overtakenAt = Int64.max
     var version: Version { write.version }
   }
@@ -50,7 +50,7 @@ struct AcknowledgedWrites {
     case lost(winner: Versioned)
   }
 
-  /// Records that a write invoked at `invoked` is acknowledged now.
+  /// Records the acknowledgment of a write. `invoked` is the time at which the write began.
   @discardableResult
   mutating func acknowledge(
     _ write: Versioned, key: UInt32, invoked: Int64, at now: Int64
@@ -68,8 +68,8 @@ struct AcknowledgedWrites {
       let (since, _) = staleness(of: version, frontier: frontier(key), key: key)
       guard since < invoked else { return .discarded }
       let latest = slot(index, counts[index] - 1)
-      // Another write counts as earlier than this one only if it was acknowledged before this one
-      // began.
+      // The winning write precedes this one in real time only if it was acknowledged before this
+      // one began.
       if advances[latest].at < invoked {
         hasOvertaken = true
         advances[latest].overtakenAt = min(advances[latest].overtakenAt, now)
@@ -111,9 +111,9 @@ struct AcknowledgedWrites {
     return at
   }
 
-  /// Returns the time in nanoseconds at which a later write with an older timestamp replaced this
-  /// version, or nil if that never happened. From then on, the version's value counts as stale,
-  /// although no newer version was acknowledged.
+  /// Returns when this version was superseded by a write that came later but has an older
+  /// timestamp, in nanoseconds. Returns nil if that never happened. From that time on, reading this
+  /// version counts as stale, even though it is still the highest acknowledged version.
   @inline(__always)
   func overtaken(_ version: Version, key: UInt32) -> Int64? {
     hasOvertaken ? overtakenAt(version, key) : nil
@@ -128,11 +128,12 @@ struct AcknowledgedWrites {
     return since
   }
 
-  /// Measures how stale a read was. The read returned `version`, although the newer version
-  /// `frontier` had been acknowledged before the read began. The result is the time in nanoseconds
-  /// at which `version` was overwritten, and the number of acknowledged versions by which it was
-  /// behind. If the overwriting write is no longer on record, the oldest write on record is used
-  /// instead.
+  /// Measures how stale a read was. `version` is what the read returned, and `frontier` is the
+  /// newest version acknowledged before the read began.
+  ///
+  /// Returns the time in nanoseconds when `version` was overwritten, and how many acknowledged
+  /// versions the read was behind. If the overwriting write is no longer recorded, the time of the
+  /// oldest recorded write is used.
   func staleness(of version: Version, frontier: Version, key: UInt32) -> (since: Int64, behind: Int)
   {
     var since = Int64.max
@@ -162,7 +163,7 @@ struct AcknowledgedWrites {
     return found
   }
 
-  /// Marks the acknowledged writes that `newer(than:key:)` returns as permanently lost.
+  /// Marks the key's acknowledged writes that are newer than `version` as permanently lost.
   mutating func markLost(newerThan version: Version, key: UInt32) {
     let index = Int(key)
     guard index < counts.count else { return }

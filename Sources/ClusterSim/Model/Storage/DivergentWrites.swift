@@ -1,6 +1,6 @@
-/// Tracks acknowledged writes that were made on opposite sides of a partition, each unaware of the
-/// other. When the partition heals, only the newest version of each key survives, and the other
-/// side's last write is overwritten.
+/// Tracks acknowledged writes to the same key that were made on opposite sides of a partition. When
+/// the partition heals, only the newest version survives, so the other side's last write is
+/// overwritten.
 ///
 /// This record is only for reporting. It does not affect the simulation or its state hash.
 struct DivergentWrites {
@@ -8,8 +8,8 @@ struct DivergentWrites {
     /// The write's version. The node recorded in the version is the coordinator, primary or cache
     /// server that accepted the write.
     let version: Version
-    /// The number of the most recent network partition at the time of the write. Partitions with
-    /// higher numbers began after the write, so they could not have hidden it from other nodes.
+    /// The number of the last network partition that began before the write. Partitions with higher
+    /// numbers began later, so they could not have hidden the write from other nodes.
     let partition: Int
     /// Whether the write went through consensus or overlapping quorums. Two such writes are always
     /// ordered, so they never count as conflicting.
@@ -22,8 +22,8 @@ struct DivergentWrites {
   /// `.max` if none is active.
   private(set) var since = Int64.max
   private(set) var latestPartition = 0
-  /// For each key, the last write on each side of a network partition. A write is listed only if no
-  /// later writer could have seen it.
+  /// Each key's latest writes, one for each side of a network partition. A write is dropped from
+  /// the list once a later writer could have seen it.
   private var lastWrites: ContiguousArray<[Write]> = []
   /// The number of keys that had a write overwritten when a partition healed, summed over all
   /// partitions.
@@ -41,8 +41,8 @@ struct DivergentWrites {
     Self.dropKnownWrites(&lastWrites[index], network)
   }
 
-  /// Returns the number of keys for which healing a partition overwrites the last write of one
-  /// side. Call this after the link fault has been removed from `network`.
+  /// Returns the number of keys on which one side of a healed partition loses its last write to the
+  /// other side. Call this after removing the link fault from `network`.
   mutating func heal(_ network: Network) -> Int {
     var keys = 0
     for key in lastWrites.indices where lastWrites[key].count > 1 {
@@ -57,8 +57,8 @@ struct DivergentWrites {
     return keys
   }
 
-  /// Removes each write that was visible to the writer of a newer version. Overwriting a visible
-  /// write is not a conflict.
+  /// Removes each write that was overwritten by a writer who could see it. Such an overwrite is not
+  /// a conflict.
   private static func dropKnownWrites(_ writes: inout [Write], _ network: Network) {
     let all = writes
     writes.removeAll { write in

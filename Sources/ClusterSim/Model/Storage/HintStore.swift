@@ -8,9 +8,9 @@ struct Hint {
 
 /// The hints on one node's disk, with a queue for each target node.
 ///
-/// A hint leaves its queue when it is sent and is requeued if no acknowledgment arrives. A target
-/// that does not keep up gets fewer hints at a time and a longer timeout, so that replays do not
-/// overload it.
+/// A hint leaves its queue when it is sent, and is requeued if no acknowledgment arrives. A slow
+/// target gets fewer hints at a time and a longer timeout, so that hinted handoff doesn't overload
+/// it.
 struct HintStore {
   private struct Sent {
     var target: UInt16
@@ -21,26 +21,28 @@ struct HintStore {
     var waiting = Fifo<Hint>()
     /// The number of hints that have been sent and are neither acknowledged nor overdue.
     var outstanding = 0
-    /// The number of times that the acknowledgment timeout for this target's hints has been
-    /// doubled.
+    /// The exponential backoff for this target: how many times the timeout for acknowledging its
+    /// hints has been doubled.
     var backoff = 0
   }
   /// The maximum number of hints in flight to one target.
   static var window: Int { 64 }
   private static var maxBackoff: Int { 4 }
 
-  /// The nodes that have ever been hint targets, in ascending order, and the queue of each. In a
-  /// 1,000-node cluster, most nodes never need a queue.
+  /// `targets` lists, in ascending order, every node that this store has held a hint for. `queues`
+  /// holds the matching queues. The list is sparse because, in a 1,000-node cluster, most nodes
+  /// never need a queue.
   private var targets: ContiguousArray<UInt16> = []
   private var queues: ContiguousArray<TargetQueue> = []
   private var sent = Slab<Sent>()
-  /// A lower bound on the deadlines of sent hints, so most checks for overdue hints need no scan.
+  /// A lower bound on the deadlines of sent hints. It lets most checks for overdue hints skip the
+  /// scan.
   private var firstDue = Int64.max
   /// The newest version of each key among the stored hints. A node that stands in for a replica
   /// uses it to serve reads.
   private var latest = ReplicaStore()
   private(set) var count = 0
-  /// A lower bound on the hints' creation times, so most checks for expired hints need no scan.
+  /// No hint was created before this time. This lets most checks for expired hints skip the scan.
   private var oldest = Int64.max
   /// Whether the hint store has paused its attempts to send hints. It resumes when a hint is added,
   /// acknowledged or overdue, or when a target node comes back.
@@ -63,8 +65,7 @@ struct HintStore {
     isBlocked = false
   }
 
-  /// Returns the key's newest version among all hints that were added since the hint store was last
-  /// empty.
+  /// Returns the newest version of the key in any hint added since the store was last empty.
   @inline(__always)
   func latest(_ key: UInt32) -> Versioned { latest.get(key) }
 
@@ -81,16 +82,15 @@ struct HintStore {
     }
   }
 
-  /// Call this when none of the hints' target nodes is reachable, so that later checks don't have
-  /// to scan the hints.
+  /// Marks the store as blocked, so that later checks skip scanning the hints. Call this when no
+  /// hint's target is reachable.
   mutating func block() { isBlocked = true }
 
   /// Call this when the target node of a waiting hint may have become reachable again.
   mutating func unblock() { isBlocked = false }
 
-  /// Whether the hint store has nothing to do. It has work if a hint can be sent, if an
-  /// acknowledgment is overdue at `now`, or if a hint has expired. A hint has expired if it was
-  /// stored before `time`.
+  /// Whether the hint store has nothing to do: no hint can be sent, no acknowledgment is overdue at
+  /// `now`, and no hint has expired. Hints stored before `time` count as expired.
   @inline(__always)
   func isIdle(since time: Int64, now: Int64) -> Bool {
     isBlocked && oldest >= time && firstDue > now
@@ -106,8 +106,8 @@ struct HintStore {
   /// The highest-numbered node that has ever been a hint target.
   var lastTarget: NodeID? { targets.last.map { NodeID($0) } }
 
-  /// Returns the first hint target whose node number is at least that of `node`, or nil if there is
-  /// none.
+  /// Returns the lowest-numbered node, starting from `node`, for which hints are stored. Returns
+  /// nil if there is none.
   func target(from node: NodeID) -> NodeID? {
     let index = index(from: node.rawValue)
     return index < targets.count ? NodeID(targets[index]) : nil
@@ -225,9 +225,9 @@ struct HintStore {
     return dropped
   }
 
-  /// Drops the hints that had not reached the disk, meaning those stored at `time` or later, and
-  /// returns the key of each. No hint may be in flight when this is called. This also clears the
-  /// record of each key's latest hinted version, so restore that record with `setLatest`.
+  /// Drops the hints that were not synced to disk, which are those stored at `time` or later.
+  /// Returns their keys. No hint may be in flight. This also forgets every key's latest hinted
+  /// version, so the caller must restore those with `setLatest`.
   mutating func dropUnsynced(since time: Int64) -> ContiguousArray<UInt32> {
     precondition(sent.isEmpty, "hints lost while some are in flight")
     var lost: ContiguousArray<UInt32> = []
@@ -242,7 +242,8 @@ struct HintStore {
     return lost
   }
 
-  /// Restores the record of a key's latest hinted version after some hints were lost.
+  /// Records `entry` as the latest version among the hints for `key`. This is used to rebuild
+  /// `latest` after some hints were lost.
   mutating func setLatest(_ entry: Versioned, of key: UInt32) { latest.replace(entry, at: key) }
 
   func visitLatest(_ body: (Versioned) -> Void) { latest.visit { body($1) } }

@@ -1,8 +1,8 @@
 /// An acknowledged write that is permanently lost.
 public struct LostWrite: Sendable, Equatable {
   public enum Cause: UInt8, CaseIterable, Sendable {
-    /// Last-write-wins discarded the write in favor of a version that was acknowledged before the
-    /// write began.
+    /// Clock skew lost the write. Last-write-wins preferred an older write, which had been
+    /// acknowledged before this one began.
     case clocks
     /// The write survived only on one disk, which was then wiped.
     case wiped
@@ -49,14 +49,15 @@ public struct LostWrite: Sendable, Equatable {
   public let acknowledged: Instant
   /// When the write was lost, which is never before it was acknowledged.
   public let at: Instant
-  /// The write that superseded this one, and its coordinator; nil if there was none.
+  /// `winner` is the write that superseded the lost one, and `winnerCoordinator` is the node that
+  /// coordinated it. Both are nil if no write superseded it.
   public let winner: UInt64?
   public let winnerCoordinator: NodeID?
   /// The replica group of the write's key, counted from 0, or nil if the engine has no groups.
   var group: Int?
 }
 
-/// The acknowledged writes that were lost: all are counted, and the newest are kept in detail.
+/// Counts all acknowledged writes that were lost, and keeps the details of the most recent ones.
 public struct LostWrites: Sendable {
   public static let kept = 64
   public private(set) var latest: [LostWrite] = []

@@ -37,7 +37,8 @@ struct MerkleTree: Equatable {
     }
   }
 
-  /// A bijection that spreads a word over all 64 bits (the finalizer of SplitMix64).
+  /// Scrambles a 64-bit word with the finalizer of SplitMix64. Different inputs always give
+  /// different outputs.
   @inline(__always)
   static func mix(_ word: UInt64) -> UInt64 {
     var z = word &+ 0x9e37_79b9_7f4a_7c15

@@ -1,6 +1,6 @@
-/// The older part of the history of acknowledged writes. It holds only writes that raised their
-/// key's latest version. The two most recent such writes of each key are in `AcknowledgedWrites`
-/// instead. The oldest entries are dropped first.
+/// The history of acknowledged writes, except for each key's two most recent entries, which are in
+/// `AcknowledgedWrites`. A write is recorded only if it advanced its key's latest version. The
+/// oldest entries are dropped first.
 ///
 /// Without this history, a read that is a hundred versions behind would seem only two versions
 /// behind, and only two of a hundred lost writes would be found.
@@ -10,7 +10,8 @@
 struct OlderAdvances {
   private struct Entry {
     var advance: AcknowledgedWrites.Advance
-    /// The number of the previous history entry for the same key, or 0 if there is none.
+    /// Links to the previous entry for the same key, by entry number. It is 0 if there is no
+    /// earlier entry.
     var previous: UInt64
   }
   private static var chunkSize: UInt64 { 1024 }
@@ -59,7 +60,8 @@ struct OlderAdvances {
     }
   }
 
-  /// The position of an entry; nil if it is no longer kept.
+  /// Returns the chunk and offset at which an entry is stored, or nil if the entry has been
+  /// dropped.
   private func position(of number: UInt64) -> (chunk: Int, offset: Int)? {
     guard number > 0 else { return nil }
     let chunk = (number - 1) / Self.chunkSize

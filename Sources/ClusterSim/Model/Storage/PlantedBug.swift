@@ -28,15 +28,16 @@ package enum PlantedBug: CaseIterable {
   /// Concurrent versions are merged as if the one with the later clock had replaced the other.
   case joinDropsSibling
 
-  // A replica group keeps serving a shard that it has given away. This shows when a request comes
-  // from a node with a stale shard directory.
+  // A replica group keeps serving a shard that it has given away. The bug surfaces when a node with
+  // a stale shard directory sends it a request.
   case staleRouteServed
   /// Writes made while a shard's keys were being copied are never sent to the shard's new group.
   case finalKeysNotCopied
   /// A moving shard's new replica group starts serving it as soon as the first batch of keys has
   /// arrived.
   case ownsBeforeCopied
-  /// A primary acknowledges a shard move's step while a failover could still undo that step.
+  /// A primary acknowledges a step of a shard move too early, when a failover could still undo the
+  /// step.
   case stepNotSecured
 
   /// The bugs that affect shard moves, in both single-primary and multi-primary replication.

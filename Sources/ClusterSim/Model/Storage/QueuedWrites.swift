@@ -1,8 +1,8 @@
 /// Tracks each write that goes through the message queue, from when it is queued until shortly
 /// after the database stores it.
 ///
-/// A queued write is acknowledged before it has a version, so `AcknowledgedWrites` can't detect
-/// that a read has missed it. This record covers the time until the write has a version.
+/// A queued write is acknowledged before it has a version, so `AcknowledgedWrites` can't tell when
+/// a read misses it. This type covers that gap, until the write gets a version.
 struct QueuedWrites {
   struct Write {
     let key: UInt32
@@ -57,7 +57,8 @@ struct QueuedWrites {
     return byKey[key]![index]
   }
 
-  /// Records that the database has stored a write. Returns nil if it had been stored before.
+  /// Records that the database has stored a queued write, and returns that write. Returns nil if
+  /// the write was already stored.
   mutating func store(key: UInt32, value: UInt64, _ storage: Storage) -> Write? {
     guard let index = pendingIndex(key: key, value: value) else { return nil }
     byKey[key]![index].storage = storage
@@ -65,7 +66,8 @@ struct QueuedWrites {
     return byKey[key]![index]
   }
 
-  /// Removes a write that will never be stored. Returns nil if it has been stored.
+  /// Removes and returns a queued write that the database will never store. Returns nil if the
+  /// write has already been stored.
   mutating func drop(key: UInt32, value: UInt64) -> Write? {
     pendingIndex(key: key, value: value).map { remove(at: $0, key: key) }
   }

@@ -17,8 +17,9 @@ struct ReplicaStore {
   /// The number of stored keys.
   private(set) var count = 0
 
-  /// The store switches from the dense array to the sparse list when the array has this many slots
-  /// per stored key. It switches back when the array would need only half as many slots per key.
+  /// The threshold for switching representations. The store changes from the dense array to the
+  /// sorted list when the array has this many slots per stored key. It changes back at half that
+  /// ratio.
   private static var maxSlotsPerKey: Int { 16 }
 
   @inline(__always)
@@ -27,7 +28,7 @@ struct ReplicaStore {
     return items.isEmpty ? .none : search(key)
   }
 
-  /// Stores `entry` if it is newer than the stored version; returns whether it was.
+  /// Stores `entry` if it is newer than the stored version. Returns true if `entry` was stored.
   @inline(__always)
   @discardableResult
   mutating func apply(_ entry: Versioned, to key: UInt32) -> Bool {

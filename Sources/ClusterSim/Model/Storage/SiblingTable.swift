@@ -13,8 +13,8 @@ struct SiblingTable {
     var node: NodeID
     var counter: UInt32
     var past: VectorClock
-    /// The version's full vector clock, if `past` was truncated. The simulated database itself
-    /// knows only the truncated clock.
+    /// The version's full vector clock, or nil if `past` was not truncated. The simulated database
+    /// itself sees only the truncated clock.
     var untruncatedPast: VectorClock?
     /// When the write was acknowledged to a client; nil until then.
     var acknowledged: Int64?
@@ -114,9 +114,8 @@ struct SiblingTable {
   /// Merges two sets of siblings, dropping each version that a member of the other set replaces.
   ///
   /// A version that has itself been replaced does not replace others. This matters when clocks are
-  /// truncated, because the third of three successive versions may then have no record of the
-  /// first. The result of the merge must not depend on whether this replica ever saw the second
-  /// version.
+  /// truncated: if C replaces B and B replaces A, C's clock may have no record of A. The merge must
+  /// give the same result whether or not this replica ever saw B.
   mutating func join(_ left: UInt32, _ right: UInt32) -> UInt32 {
     if left == right || right == 0 { return left }
     if left == 0 { return right }
@@ -162,8 +161,8 @@ struct SiblingTable {
     return (both, alone.left, alone.right)
   }
 
-  /// Returns the stored entry for a sibling set. It consists of the set's number and the sibling
-  /// with the latest timestamp.
+  /// Returns the entry that a replica stores for a sibling set: the sibling with the latest
+  /// timestamp, tagged with the set's number.
   func entry(of set: UInt32) -> Versioned {
     var newest = Versioned.initial
     for id in ids(set) {
@@ -174,13 +173,14 @@ struct SiblingTable {
     return newest
   }
 
-  /// Returns the versions in the sibling set `other` that `set` neither contains nor replaces.
+  /// Compares two sibling sets. Returns the versions in `other` that are missing from `set`, except
+  /// those that `set` has already superseded.
   func missing(in set: UInt32, of other: UInt32) -> [Sibling] {
     ids(other).filter { !covers(set, id: $0) }.map { siblings[Int($0)]! }
   }
 
-  /// Applies `change` to the versions in a sibling set that have this value, to mark them as
-  /// acknowledged or lost.
+  /// Applies `change` to each sibling in `set` whose value is `value`. Callers use it to mark a
+  /// write as acknowledged or lost.
   mutating func change(_ set: UInt32, value: UInt64, _ change: (inout Sibling) -> Void) {
     for id in ids(set) where siblings[Int(id)]!.write.value == value {
       change(&siblings[Int(id)]!)

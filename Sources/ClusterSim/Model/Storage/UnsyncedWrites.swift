@@ -12,10 +12,12 @@ struct UnsyncedWrites {
   }
   private var overwritten: ContiguousArray<Overwritten> = []
   private var interval: Int64 = 0
-  /// The maximum number of unsynced writes; one more forces a sync, as a full page cache does.
+  /// The maximum number of unsynced writes. Exceeding it forces a sync, just as a full page cache
+  /// would.
   static var limit: Int { 65_536 }
 
-  /// Records that `before` was overwritten in the given sync interval.
+  /// Saves a key's previous value, `before`, so that a crash during this sync interval can restore
+  /// it.
   mutating func record(_ before: Versioned, key: UInt32, interval number: Int64) {
     if number != interval || overwritten.count == Self.limit {
       overwritten.removeAll(keepingCapacity: true)
@@ -31,7 +33,8 @@ struct UnsyncedWrites {
   /// Marks everything as synced.
   mutating func sync() { overwritten.removeAll() }
 
-  /// Undoes the unsynced writes of the given interval, and returns the key of each undone write.
+  /// Undoes the writes made in sync interval `number` that are not yet synced to disk. Returns the
+  /// keys of those writes.
   mutating func rollBack(
     _ store: inout ReplicaStore, interval number: Int64
   ) -> ContiguousArray<UInt32> {

@@ -1,10 +1,10 @@
-/// A vector clock, which records the writes that a version has seen. It consists of (node, counter)
-/// pairs sorted by node, one for each coordinator (Dynamo, section 4.4).
+/// A vector clock, which records the writes that a version has seen. It holds one (node, counter)
+/// pair per coordinator, sorted by node (Dynamo, section 4.4).
 ///
-/// A pair means that all of the node's writes up to the counter have been seen. Gaps can occur
-/// here, because a coordinator need not store the key itself. For example, a client may read a
-/// coordinator's fifth write without seeing its fourth, which is a sibling. A write that follows a
-/// gap is stored separately in `dots` until the missing writes are seen.
+/// A pair means that the version has seen all of that node's writes up to the counter. Writes can
+/// also be seen out of order, because a coordinator need not store the key itself. For example, a
+/// client may read a coordinator's fifth write but not its fourth, which is a sibling. The fifth
+/// write is then kept in `dots` until the fourth is seen.
 public struct VectorClock: Equatable, Sendable {
   public struct Entry: Equatable, Sendable {
     public var node: NodeID
@@ -30,7 +30,7 @@ public struct VectorClock: Equatable, Sendable {
     dots.last { $0.node == node }?.counter ?? counter(of: node)
   }
 
-  /// Whether this clock has seen the write that `node` numbered `counter`.
+  /// Whether this clock includes write number `counter` from `node`.
   func knows(_ node: NodeID, _ counter: UInt32) -> Bool {
     counter <= self.counter(of: node)
       || dots.contains { $0.node == node && $0.counter == counter }
@@ -67,8 +67,8 @@ public struct VectorClock: Equatable, Sendable {
     closeGap(node)
   }
 
-  /// Advances a node's counter to include its out-of-order writes (dots) once no earlier write is
-  /// missing. Those dots are then removed.
+  /// Folds a node's dots (writes seen out of order) into its counter, as far as no earlier write is
+  /// missing. For example, counter 3 with dots 4 and 6 becomes counter 4 with dot 6.
   private mutating func closeGap(_ node: NodeID) {
     while let index = dots.firstIndex(where: { $0.node == node }),
       dots[index].counter <= counter(of: node) + 1
@@ -79,7 +79,8 @@ public struct VectorClock: Equatable, Sendable {
     }
   }
 
-  /// Adds everything that the other clock knows.
+  /// Merges `other` into this vector clock, so that this clock covers every write that either one
+  /// has seen.
   mutating func merge(_ other: VectorClock) {
     for entry in other.entries { raise(entry.node, to: entry.counter, at: entry.raised) }
     for dot in other.dots { add(dot.node, dot.counter, at: dot.raised) }

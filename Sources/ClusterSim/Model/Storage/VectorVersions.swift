@@ -42,8 +42,8 @@ struct VectorVersions {
     Int(key) < acknowledged.count ? acknowledged[Int(key)] : 0
   }
 
-  /// Records that a write was acknowledged. Returns whether concurrent acknowledged versions remain
-  /// as its siblings.
+  /// Records that a write was acknowledged. Returns true if the key now has several concurrent
+  /// acknowledged versions (siblings).
   mutating func acknowledge(_ write: Versioned, key: UInt32, at now: Int64) -> Bool {
     Self.grow(&acknowledged, to: Int(key), with: 0)
     table.change(write.set, value: write.value) { $0.acknowledged = now }
@@ -51,7 +51,8 @@ struct VectorVersions {
     return table.size(acknowledged[Int(key)]) > 1
   }
 
-  /// Visits every sibling set that this state refers to.
+  /// Calls `body` with the ID of each sibling set that a client context or an acknowledged write
+  /// still refers to.
   func visit(_ body: (UInt32) -> Void) {
     for location in contexts { location.forEach(body) }
     acknowledged.forEach(body)
@@ -72,7 +73,7 @@ public struct SiblingMetrics: Sendable, Equatable {
   public internal(set) var readsWithSiblings = 0
   /// The largest number of versions of a key that one read returned or one disk held.
   public internal(set) var maxSiblings = 0
-  /// Writes that replaced more than one version.
+  /// The number of writes that merged siblings, that is, replaced more than one version.
   public internal(set) var merges = 0
   /// The number of vector clock entries that were dropped because a clock exceeded
   /// `storage.vector_limit`.

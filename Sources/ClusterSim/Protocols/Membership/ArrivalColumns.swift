@@ -18,9 +18,9 @@ struct ArrivalColumns {
   private var means: ContiguousArray<Float> = []
   /// The variance of each host's heartbeat intervals, in nanoseconds squared.
   private var variances: ContiguousArray<Float> = []
-  /// The number of heartbeat intervals recorded for each host. The count stops increasing at its
-  /// maximum, which is harmless: the exact count matters only up to half the phi detector's window
-  /// size.
+  /// The number of heartbeat intervals recorded for each host. The count saturates instead of
+  /// overflowing. This is harmless, because counts above half the phi detector's window size are
+  /// all treated alike.
   private var counts: ContiguousArray<UInt16> = []
 
   var bytes: Int { counts.count * 10 }
@@ -51,8 +51,8 @@ struct ArrivalColumns {
     counts.append(contentsOf: repeatElement(0, count: added))
   }
 
-  /// Records an interval between heartbeats in nanoseconds. The statistics cover a window of
-  /// `window` intervals. The arrays must already have room for the host.
+  /// Adds one heartbeat interval, in nanoseconds, to a host's running mean and variance. These
+  /// cover roughly the last `window` intervals. The arrays must already have room for the host.
   mutating func add(_ gap: Int64, of index: Int, window: Int) {
     let count = counts[index]
     let weight = max(1 / (Double(count) + 1), 2 / (Double(window) + 1))

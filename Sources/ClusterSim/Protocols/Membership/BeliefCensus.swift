@@ -5,8 +5,8 @@ struct BeliefChange {
   let to: Belief
 }
 
-/// For each host, counts the running members that believe the host is suspect or dead. The counts
-/// are updated whenever a belief changes, because a full recount would take one step per member.
+/// Counts how many running members consider each host suspect or dead. The counts are updated
+/// incrementally as beliefs change, because a recount would have to visit every member.
 struct BeliefCensus {
   private var suspects: ContiguousArray<Int32> = []
   private var deaths: ContiguousArray<Int32> = []

@@ -36,7 +36,8 @@ struct WholeTable {
       node: node, belief: HeartbeatColumns.belief(beats[node.index]))
   }
 
-  /// Visits all entries in host order. Entries for non-members carry no information.
+  /// Visits the entry of every host, in host order. Hosts that are not members have only
+  /// placeholder entries.
   func visit(_ body: (GossipEntry) -> Void) {
     for index in beats.indices { body(entry(NodeID(UInt16(index)))!) }
   }

@@ -7,17 +7,16 @@ struct HeartbeatColumns {
   /// Each host's state, with the belief (alive, suspect or dead) in the top 2 bits and the
   /// heartbeat counter in the rest. With a heartbeat every 10ms, the counter lasts for four months.
   private(set) var beats: ContiguousArray<UInt32> = []
-  /// For each host, the index in `moments` of the time at which its heartbeat counter last
-  /// increased, or `noMoment` for non-members.
+  /// When each host's heartbeat counter last increased. The time is stored as an index into
+  /// `moments`, or as `noMoment` if the host is not a member.
   private var rises: ContiguousArray<UInt16> = []
-  /// For each host, when it last changed between alive, suspect and dead in this table. The time is
-  /// stored as an index into `moments`, or as `noMoment` if there was no change. The array is empty
-  /// until the first such change.
+  /// For each host, when this table last changed its belief about the host (alive, suspect or
+  /// dead). Each time is an index into `moments`, or `noMoment` if the belief never changed. The
+  /// array is empty until the first change.
   private var held: ContiguousArray<UInt16> = []
   /// The distinct timestamps. They are sorted, so that comparing indexes compares times.
   private var moments: ContiguousArray<Int64> = []
-  /// The size of the timestamp table (`moments`) at which timestamps that no host refers to are
-  /// dropped.
+  /// When `moments` grows to this size, the timestamps that no host refers to are removed from it.
   private var momentLimit = 256
 
   static var counterMask: UInt32 { 1 << 30 - 1 }
@@ -42,15 +41,16 @@ struct HeartbeatColumns {
     rises[index] == Self.noMoment ? nil : moments[Int(rises[index])]
   }
 
-  /// Returns when the belief that the host is alive, suspect or dead last changed, or nil if it
-  /// never did.
+  /// Returns when the host's status (alive, suspect or dead) last changed in this table, or nil if
+  /// it never did.
   func heldSince(_ index: Int) -> Int64? {
     held.isEmpty || held[index] == Self.noMoment ? nil : moments[Int(held[index])]
   }
 
-  /// Appends an entry for a host. `rose` is the time at which the host's heartbeat counter last
-  /// increased, or nil for a non-member. `heldSince` is the time at which `belief` last changed, or
-  /// nil if it never has.
+  /// Appends an entry for a host.
+  ///
+  /// `rose` is when its heartbeat counter last increased, or nil for a non-member. `heldSince` is
+  /// when `belief` last changed, or nil if it never has.
   mutating func append(_ belief: Belief, rose: Int64?, heldSince: Int64?) {
     beats.append(UInt32(belief.rawValue) << 30)
     let rise = rose.map { moment($0) } ?? Self.noMoment
@@ -135,8 +135,8 @@ struct HeartbeatColumns {
           for index in 0..<count {
             let held = beats[index]
             let counter = remote[index] < left ? remote[index] & Self.counterMask : 0
-            // If the host is not believed alive, the top bits of `held` are set. `held` is then
-            // larger than any heartbeat counter, so this comparison is false.
+            // This comparison is always false for a host that is not believed alive. Such a host
+            // has the top bits of `held` set, which makes `held` larger than any heartbeat counter.
             let isNewer = counter > held
             beats[index] = isNewer ? counter : held
             rises[index] = isNewer ? moment : rises[index]
@@ -244,8 +244,8 @@ struct HeartbeatColumns {
     return UInt16(moments.count - 1)
   }
 
-  /// Drops unreferenced timestamps once the limit is reached. Each host refers to at most two
-  /// timestamps and there are at most 20,000 hosts, so a 16-bit index is always free afterward.
+  /// Removes unused timestamps when the table of timestamps is full. This always frees a 16-bit
+  /// index, because there are at most 20,000 hosts and each uses at most two timestamps.
   private mutating func compactMoments() {
     guard moments.count >= momentLimit else { return }
     var isReferenced = ContiguousArray(repeating: false, count: moments.count)

@@ -6,10 +6,10 @@ struct GossipEntry {
   var belief: Belief
 }
 
-/// An increase of one node's heartbeat counter.
+/// Records that a node's heartbeat counter has increased.
 struct Rise: Equatable {
   let node: NodeID
-  /// The time of the previous increase, in nanoseconds.
+  /// When the node's heartbeat counter last increased before this rise, in nanoseconds.
   let before: Int64
 }
 
@@ -55,10 +55,10 @@ struct HeartbeatGossip {
     if let peer = table.deadPeer(&stream) { targets.append(peer) }
   }
 
-  /// Builds a gossip message. The message carries the whole membership table if the table fits in
-  /// `packet` entries. Otherwise it carries three things: this node's entry, the peers whose
-  /// heartbeat counters increased most recently (half of the packet), and consecutive peers
-  /// starting at a random index.
+  /// Builds a gossip message. It carries the whole membership table if that fits in `packet`
+  /// entries. Otherwise it starts with this node's own entry. The peers whose heartbeat counters
+  /// increased most recently fill up to half of the packet. Consecutive peers from a random index
+  /// fill the rest.
   func snapshot(
     of table: MembershipTable, packet: Int, stream: inout RandomStream
   ) -> GossipPayload {
@@ -139,13 +139,13 @@ struct HeartbeatGossip {
     return Array(candidates.prefix(count))
   }
 
-  /// The largest number of peers for which a node shuffles its whole peer list to choose whom to
-  /// ask about a suspect. With more peers, it draws random peers one at a time. With 5,000 nodes,
+  /// The peer count above which a node stops shuffling its whole peer list to choose whom to ask
+  /// about a suspect. Instead, it draws random peers one at a time. In a 5,000-node cluster,
   /// shuffling on every suspicion took two thirds of the run time.
   private static var drawingLimit: Int { 256 }
 
-  /// Randomly picks the peers to ask about a suspected node, in a bounded number of attempts.
-  /// Returns nil if too few live peers are found.
+  /// Picks `count` random live peers to ask about a suspected node. Returns nil if it can't find
+  /// enough within a fixed number of attempts.
   private static func drawnConfirmers(
     for suspect: NodeID, in table: MembershipTable, count: Int, stream: inout RandomStream
   ) -> [NodeID]? {
@@ -236,8 +236,8 @@ struct HeartbeatGossip {
 }
 
 extension MembershipTable {
-  /// With probability dead / (alive + 1), returns a peer that is believed dead, as Cassandra's
-  /// Gossiper does.
+  /// Sometimes returns a peer that is believed dead, as Cassandra's Gossiper does, and otherwise
+  /// returns nil. The probability of returning a peer is dead peers / (live peers + 1).
   func deadPeer(_ stream: inout RandomStream) -> NodeID? {
     guard deadCount > 0, stream.below(peerCount - deadCount + 1) < deadCount else { return nil }
     var skip = stream.below(deadCount)

@@ -3,7 +3,8 @@
 final class MemberList: Sendable {
   /// The members, in the order in which they were added.
   let nodes: ContiguousArray<NodeID>
-  /// Each host's join time, indexed by host, or `notMember`.
+  /// The time at which each host joined, indexed by host. The value is `notMember` for hosts that
+  /// are not members.
   private let joined: ContiguousArray<Int64>
   private static let notMember = Int64.min
 

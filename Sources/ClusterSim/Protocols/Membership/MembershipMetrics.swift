@@ -17,9 +17,9 @@ public struct MembershipMetrics: Sendable, Equatable {
   public let memberSeconds: Double
   /// Suspicions of hosts that were up and reachable.
   public let falseSuspicions: Int
-  /// The longest time that any node went without a heartbeat from a running host that it believed
-  /// alive. To avoid false suspicions, `suspect_after` must be longer than this. Nil unless the
-  /// `heartbeat` detector is in use.
+  /// The longest gap between heartbeats that any node saw from a peer that was running and believed
+  /// alive. `suspect_after` must exceed this to avoid false suspicions. Nil unless the `heartbeat`
+  /// detector is in use.
   public let longestSilence: SimDuration?
 
   public var messagesPerMemberSecond: Double? {

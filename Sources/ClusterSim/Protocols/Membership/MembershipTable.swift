@@ -28,15 +28,15 @@ struct MembershipTable {
 
   private(set) var memberList: MemberList
   private var ownIndex = 0
-  /// The time from which a member that has never sent a heartbeat counts as silent. It is the time
-  /// at which the table was created or last reset. For a member that joined later, the join time is
-  /// used instead.
+  /// The time at which the table was created or last reset. If a member has never sent a heartbeat,
+  /// its silence is measured from this time, or from its join time if it joined later.
   private var since: Int64
 
-  /// The table's entries that differ from the initial state, indexed by host. Once `columns` has
-  /// been allocated, it stores whether each host is alive, suspect or dead, and only non-default
-  /// incarnation numbers remain here. The default incarnation is 0 before a member's first
-  /// heartbeat and 1 afterward.
+  /// This node's beliefs about other hosts, where they differ from the initial state.
+  ///
+  /// Once `columns` is allocated, the alive, suspect and dead states are stored there. This
+  /// property then holds only incarnation numbers that differ from the default. The default is 0
+  /// before a member's first heartbeat and 1 afterward.
   private(set) var opinions = Opinions()
 
   /// The heartbeat data, which is empty until the first heartbeat.
@@ -51,8 +51,8 @@ struct MembershipTable {
     ownIndex = self.memberList.nodes.firstIndex(of: me)!
   }
 
-  /// Returns a copy of this newly created table for another member, `node`. The copy shares this
-  /// table's memory. `index` is that member's index in `memberList`.
+  /// Returns a copy of this table for `node` to use as its own. The table must be newly created,
+  /// and the copy shares its memory. `index` is the index of `node` in `memberList`.
   func owned(by node: NodeID, index: Int) -> MembershipTable {
     var table = self
     table.me = node
@@ -131,9 +131,9 @@ struct MembershipTable {
   @inline(__always)
   func isAlive(_ node: NodeID) -> Bool { node == me || belief(node) == .alive }
 
-  /// Whether this node would still send messages to `node`. It would if it believes that `node` is
-  /// alive or merely suspect. It also would if `node` is unknown: such a node may have left before
-  /// this node restarted, and an address on disk may still refer to it.
+  /// Whether this node still sends messages to `node`. True if `node` is believed to be alive or
+  /// suspect. Also true if `node` is unknown, because an address on disk may refer to a node that
+  /// left before this node restarted.
   @inline(__always)
   func isNotDead(_ node: NodeID) -> Bool {
     if node.index < columns.count {
@@ -142,8 +142,8 @@ struct MembershipTable {
     return node == me || belief(node).rawValue <= Belief.suspect.rawValue
   }
 
-  /// Returns when this table's belief about the node last changed. If it never did, returns when
-  /// the node became known.
+  /// Returns the time of the last change to this table's belief about the node. If the belief never
+  /// changed, returns the time at which the table learned of the node.
   @inline(__always)
   func heldSince(_ node: NodeID) -> Int64 {
     if node.index < columns.count { return columns.heldSince(node.index) ?? rose(node) }
@@ -223,8 +223,8 @@ struct MembershipTable {
     }
   }
 
-  /// Returns the default incarnation number of a node with this heartbeat counter. `opinions`
-  /// stores the exceptions.
+  /// Returns the incarnation number that a node is assumed to have, given its heartbeat counter. If
+  /// the real number differs, it is stored in `opinions`.
   @inline(__always)
   static func defaultIncarnation(_ counter: UInt32) -> UInt32 { counter == 0 ? 0 : 1 }
 
@@ -259,7 +259,8 @@ struct MembershipTable {
     return true
   }
 
-  /// Merges, one by one, the entries for nodes that this node believes to be suspect or dead.
+  /// Merges the remote table's entries for the nodes that this node believes to be suspect or dead.
+  /// Each entry is merged individually.
   private mutating func mergeNonAlive(
     _ remote: WholeTable, now: Int64, _ changes: inout [BeliefChange], _ risen: (Rise) -> Void
   ) {
@@ -286,8 +287,8 @@ struct MembershipTable {
     return columns.merge(entries, from: first, except: me.index, now: now, risen)
   }
 
-  /// Resets all timestamps after the detector is changed, so that no node is suspected because of
-  /// time that passed before the new detector started. Beliefs are kept.
+  /// Resets all timestamps when the failure detector is switched. Otherwise the new detector could
+  /// suspect a node for silence from before the switch. Beliefs about nodes are kept.
   mutating func restartAges(now: Int64) {
     since = now
     columns.restartAges(now: now)

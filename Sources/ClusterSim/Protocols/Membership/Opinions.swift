@@ -1,5 +1,5 @@
-/// A membership table's entry for one member. An entry is stored only if it differs from the
-/// initial state.
+/// What a node believes about one member of the cluster. The membership table stores an opinion
+/// only if it differs from the initial state.
 struct Opinion {
   let node: NodeID
   var belief: Belief
@@ -22,8 +22,8 @@ struct Opinions {
   private var incarnations: ContiguousArray<UInt32> = []
   private var count = 0
 
-  /// The resolution of stored times, about 8ms. At this resolution a packed entry can represent a
-  /// hundred days.
+  /// The resolution of stored times in nanoseconds, about 8ms. At this resolution, the 30 bits of a
+  /// packed time cover a hundred days.
   static let step: Int64 = 1 << 23
   private static let latest: UInt32 = 1 << 30 - 1
 

@@ -3,10 +3,9 @@
 /// past gaps between its heartbeats: `phi = -log10 P(gap > silence)`. A peer is suspect above
 /// `phi_suspect` and dead above `phi_threshold`.
 ///
-/// The `exponential` model is Cassandra's (`FailureDetector.java`):
-/// `phi = silence / (mean * ln 10)`. The setting `phi_first` stands in for the first gap, and gaps
-/// longer than that setting are not recorded. A node that was itself paused for a long time
-/// suspends detection for the same length of time.
+/// The `exponential` model is Cassandra's (`FailureDetector.java`): `phi = silence / (mean * ln
+/// 10)`. The setting `phi_first` is used as the first gap, and longer gaps are not recorded. A node
+/// that resumes from a pause longer than `phi_local_pause` suspends detection for that duration.
 ///
 /// The `normal` model is Akka's. It assumes that gaps are normally distributed around their mean
 /// plus an acceptable pause, and it enforces a minimum standard deviation.

@@ -3,8 +3,8 @@ struct Rumor: Equatable {
   var about: NodeID
   var belief: Belief
   var incarnation: UInt32
-  /// The node that raised the suspicion. It is recorded because only suspicions from different
-  /// nodes confirm each other.
+  /// The node that raised the suspicion. It is recorded because a suspicion can be confirmed only
+  /// by a different node.
   var from: NodeID
 }
 
@@ -21,7 +21,7 @@ extension Rumor {
 
 /// The membership updates (rumors) that a node is still spreading. Each is sent a limited number of
 /// times (SWIM, section 4.1). The least-sent rumors go first, and ties go to the newest. A rumor
-/// carries the node's belief as of the time of sending.
+/// reports what the node believes when it is sent, not when it was queued.
 struct RumorQueue {
   private struct Item {
     let about: NodeID
@@ -101,8 +101,8 @@ struct RumorQueue {
       isSorted = false
       return
     }
-    // The rumors just taken have now been sent one more time, so reinsert them with a lower
-    // priority than rumors that were sent less often.
+    // The rumors in `taken` have now been sent once more. Reinsert them at a lower priority than
+    // the rumors that have been sent fewer times.
     var end = items.count
     items.append(contentsOf: taken)
     items.withUnsafeMutableBufferPointer { all in

@@ -21,7 +21,8 @@ struct Swim {
     let target: NodeID
     let sequence: UInt32
     var isAcked = false
-    /// How many members were asked to ping the target, and how many of them sent a nack.
+    /// `asked` is the number of members that were asked to ping the target. `nacks` is how many of
+    /// them replied with a nack.
     var asked = 0
     var nacks = 0
   }
@@ -32,9 +33,9 @@ struct Swim {
 
   /// The suspicions that have been neither refuted nor timed out, oldest first.
   private var suspicions: ContiguousArray<Suspicion> = []
-  /// The time at which `expire` must next run, or `.max` for never. All of a node's suspicions
-  /// share this one timer, because a thousand nodes hold half a million suspicions during a
-  /// partition.
+  /// When `expire` must next run, or `.max` for never. All of a node's suspicions share this timer.
+  /// One timer each would be too many, because a thousand nodes hold half a million suspicions
+  /// during a partition.
   private var expiresAt = Int64.max
 
   private var order = SwimOrder()
@@ -72,8 +73,8 @@ struct Swim {
 
   mutating func beginPeriod(_ table: inout MembershipTable, _ turn: inout SwimTurn) {
     if let last = probe, !last.isAcked {
-      // If this node doesn't even receive nacks from the peers that it asked for indirect pings,
-      // the node itself is probably unhealthy.
+      // If the peers that were asked for indirect pings don't even send nacks, this node itself is
+      // probably the unhealthy one.
       if turn.settings.lifeguard {
         health = min(Self.worstHealth, health + 1 + last.asked - last.nacks)
       }
@@ -176,8 +177,9 @@ struct Swim {
       table, &turn)
   }
 
-  /// Sends a packet with piggybacked rumors. If the receiver is believed dead, or is suspected and
-  /// Lifeguard is on, the rumor about the receiver goes first.
+  /// Sends a packet with piggybacked rumors. If this node believes that the receiver is dead, the
+  /// first rumor tells the receiver so. With Lifeguard on, a suspected receiver is told in the same
+  /// way.
   private mutating func send(
     _ packet: SwimPacket, _ table: MembershipTable, _ turn: inout SwimTurn
   ) {
@@ -255,7 +257,8 @@ struct Swim {
     turn.effects.append(.wake(.suspicion, after: max(0, time - turn.now)))
   }
 
-  /// Counts another independent suspicion of a suspect. With Lifeguard, this shortens the timeout.
+  /// Records that one more node suspects the same member. With Lifeguard enabled, each such
+  /// confirmation shortens the suspicion timeout.
   private mutating func confirm(
     _ rumor: Rumor, _ table: MembershipTable, _ turn: inout SwimTurn
   ) {
@@ -323,10 +326,11 @@ extension Swim {
   /// a million suspicions during a partition.
   struct Suspicion {
     let subject: NodeID
-    /// The first three nodes that suspected this member. They are stored so that no node is counted
-    /// twice. The fourth node supplies the last confirmation that counts, so it need not be stored.
+    /// The first three nodes that suspected this member, kept so that no node is counted twice. The
+    /// fourth node needn't be stored, because confirmations after the fourth node's are ignored.
     private var from: (NodeID, NodeID, NodeID)
-    /// The suspicion's start time multiplied by four, plus its number of confirmations.
+    /// Packs two values: the low 2 bits hold the number of confirmations, and the other bits hold
+    /// the suspicion's start time.
     private var mark: Int64
 
     var since: Int64 { mark >> 2 }
@@ -352,10 +356,11 @@ extension Swim {
   }
 
   /// Returns how long a member stays suspected before it is declared dead, in nanoseconds. For n
-  /// members, that is `mult * max(1, log10 n)` protocol periods (memberlist's `util.go`). With
-  /// Lifeguard, this value is the minimum, Min, and the timeout starts at Max, which is `max_mult`
-  /// times as long. After C of the K wanted confirmations, the timeout is `max(Min, Max - (Max -
-  /// Min) * log(C + 1) / log(K + 1))`.
+  /// members, the timeout is `mult * max(1, log10 n)` protocol periods (memberlist's `util.go`).
+  ///
+  /// With Lifeguard, that value is the minimum, Min. The timeout starts at `Max = max_mult * Min`
+  /// and shrinks as other members confirm the suspicion. After C of the K wanted confirmations, it
+  /// is `max(Min, Max - (Max - Min) * log(C + 1) / log(K + 1))`.
   static func suspicionTimeout(
     members: Int, confirmations: Int, _ settings: Settings.Membership
   ) -> Int64 {

@@ -14,8 +14,8 @@ struct SwimOrder {
   /// The order in which host indexes are pinged in this round, if the cluster is large. Hosts that
   /// are not peers are skipped.
   private var numbers: KeyedPermutation?
-  /// The members that joined during the current round of pings, sorted by their position in the
-  /// ping order. Each is pinged just before the host at that position in `numbers`.
+  /// The members that joined during the current round of pings, sorted by `position`. A newcomer is
+  /// pinged just before the host that has the same position in `numbers`.
   private var newcomers: ContiguousArray<(node: NodeID, position: Int)> = []
   private var position = 0
 

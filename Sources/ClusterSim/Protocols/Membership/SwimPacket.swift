@@ -12,7 +12,7 @@ struct SwimPacket {
   /// The member that started the probe. In an indirect ping, the intermediary forwards the ack to
   /// this member.
   var origin: NodeID
-  /// The probed member.
+  /// The member that is being probed.
   var subject: NodeID
   /// The sequence number that `origin` gave this probe, or 0 for a ping whose ack is ignored.
   var sequence: UInt32
@@ -24,9 +24,9 @@ enum SwimTimer: Equatable {
   case period
   /// The direct ping of this probe has timed out.
   case answer(sequence: UInt32)
-  /// A suspicion may have timed out.
+  /// The timer for checking whether any suspicion has timed out.
   case suspicion
-  /// A ping on behalf of another member has timed out.
+  /// A ping that this member sent on behalf of another member has timed out.
   case nack(relay: UInt32)
 }
 

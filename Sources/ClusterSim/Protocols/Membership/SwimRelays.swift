@@ -10,8 +10,8 @@ struct SwimRelays {
   private var waiting: ContiguousArray<Relay> = []
   private var last: UInt32 = 0
 
-  /// Records an indirect ping and returns the ping's number. The ping is sent on behalf of the
-  /// member that started the probe in `packet`.
+  /// Records an indirect ping that this member sends on behalf of `packet.origin`, which started
+  /// the probe. Returns the ping's number.
   mutating func begin(_ packet: SwimPacket) -> UInt32 {
     last &+= 1
     waiting.append(

@@ -24,13 +24,14 @@ struct PeerMessage: Equatable {
   var kind: Kind
   var from: UInt8
   var to: UInt8
-  /// A log position whose meaning depends on the kind of message. In `ship`, it is the position
-  /// just before the entries being sent. In `received` and `behind`, it is the last position
-  /// received. In `snapshot`, it is the last position of the sender's log that the snapshot
-  /// includes.
+  /// A log position. Its meaning depends on the kind of message.
+  ///
+  /// In `ship`, the attached entries start just after this position. In `received` and `behind`,
+  /// the sender has received everything up to this position. In `snapshot`, the snapshot covers the
+  /// sender's log up to this position.
   var position: UInt64 = 0
   var entries: [PeerEntry] = []
-  /// For `snapshot`, the last position that the sender had received from each primary's log.
+  /// In a `snapshot` message, the last log index that the sender had received from each primary.
   var received: [UInt64] = []
 }
 
@@ -40,7 +41,8 @@ enum PeerEffect: Equatable {
   case send(PeerMessage)
   /// Store another primary's write if its version is later than the local one.
   case apply(PeerEntry)
-  /// Store each key of the received snapshot whose version is later than the local one.
+  /// Merge the received snapshot: for each key, store the snapshot's version if it is newer than
+  /// the local one.
   case merge
 }
 
@@ -55,7 +57,7 @@ struct MultiPrimaryNode {
 
   /// The state that survives a crash.
   struct Disk {
-    /// The position of the last entry that was trimmed from this primary's log.
+    /// The log index of the last entry that was trimmed from this primary's log.
     var base: UInt64 = 0
     var entries: ContiguousArray<PeerEntry> = []
     /// The last log position received from each primary in the group.
@@ -75,16 +77,16 @@ struct MultiPrimaryNode {
   var options: PrimaryReplicaOptions
   var disk: Disk
 
-  // The state below is lost in a crash. For each other primary, `next` is the next log position to
-  // send to it, and `match` is the last position that it acknowledged.
+  // The state below is lost in a crash. For each other primary, `next` is the next log index to
+  // send to it, and `match` is the last index that it acknowledged.
   var next: [UInt64]
   var match: [UInt64]
   var released: UInt64 = 0
   /// A bit mask of the primaries to which a snapshot is being sent. Entries after the snapshot must
   /// stay in the log.
   var snapshotTargets: UInt32 = 0
-  /// For each other primary, the number of heartbeats left until a stalled snapshot to it counts as
-  /// lost.
+  /// A timeout for each snapshot that is being sent to another primary, as a countdown in
+  /// heartbeats. A stalled snapshot counts as lost when its countdown runs out.
   var snapshotBeatsLeft = [Int](repeating: 0, count: MultiPrimaryNode.maxServers)
   var heartbeatDue: Int64
   /// The peer from which this primary has requested a snapshot. `silentBeats` counts the heartbeat
@@ -268,9 +270,9 @@ struct MultiPrimaryNode {
           kind: .snapshot, from: me, to: UInt8(slot), position: last, received: disk.received)))
   }
 
-  /// Once the log has more than twice `log_limit` entries, trims it to the last `log_limit`. A
-  /// primary that returns after an outage can catch up from those entries. If it is further behind,
-  /// it needs a snapshot.
+  /// Trims the log to its last `log_limit` entries once it has grown to more than twice that. A
+  /// primary that returns from an outage can catch up from the remaining entries. If it is further
+  /// behind, it needs a snapshot.
   private mutating func trim() {
     guard disk.entries.count > 2 * options.logLimit else { return }
     var drop = min(disk.entries.count - options.logLimit, Int(released - disk.base))

@@ -1,17 +1,18 @@
-/// A write's position among all writes to its key, packed into one sortable number. The number has
-/// three parts: how many times the key's shard has moved (its generation), the timeline number of
-/// the primary that accepted the write, and the position in that replica group's log. The
-/// generation is the most significant part, because each group numbers its own log and writes made
-/// after a move are newer.
+/// A sortable number that orders the writes to a key. It packs three parts, from most to least
+/// significant: the shard's generation (how often the shard has moved), the timeline of the primary
+/// that accepted the write, and the write's log index.
+///
+/// The generation comes first because each replica group numbers its own log, and a write made
+/// after a move is always newer.
 public struct LogPosition: Equatable, Sendable {
   static let positionBits: Int64 = 30
   static let timelineBits: Int64 = 25
-  /// The maximum number of moves of one shard that a version can encode.
+  /// A shard can move at most this many times, because a version has no room to encode more moves.
   static let maxGeneration = 255
 
   public let generation: UInt8
-  /// The timeline number and the server that started that timeline, packed as in
-  /// `PrimaryReplicaNode.Disk`. Each promotion of a new primary starts a new timeline.
+  /// Packs a timeline number and the server that started the timeline, in the same format as
+  /// `PrimaryReplicaNode.Disk`. Each promotion of a primary starts a new timeline.
   let timelineAndAuthor: UInt32
   public let position: UInt64
 

@@ -8,8 +8,8 @@ struct PrimaryReplicaMessage {
     /// A snapshot of all the group's keys as of one log position. It is sent to a replica that
     /// cannot catch up from the log.
     case snapshot
-    /// `vote` starts an election by asking each server for its last log position. `voteReply` may
-    /// grant a vote.
+    /// A `vote` message starts an election and asks each server for its last log index. A
+    /// `voteReply` answers it and may grant the vote.
     case vote, voteReply
     /// A message that tells its receiver to become the primary.
     case promote
@@ -20,16 +20,17 @@ struct PrimaryReplicaMessage {
   /// The sender's timeline number, which increases with each promotion. In `vote` and `voteReply`
   /// messages, it is the number proposed for the next timeline.
   var timeline: UInt32
-  /// A log position whose meaning depends on the kind of message. In `ship`, it is the position
-  /// just before the entries being sent. In `shipped`, it is the last position received. In
-  /// `behind` and `voteReply`, it is the end of the sender's log. In `snapshot`, it is the position
-  /// at which the snapshot was taken.
+  /// A log index whose meaning depends on the kind of message. In `ship`, it is the index just
+  /// before the entries being sent. In `shipped`, it is the last index received. In `behind` and
+  /// `voteReply`, it is the end of the sender's log. In `snapshot`, it is the index at which the
+  /// snapshot was taken.
   var position: UInt64 = 0
-  /// The timeline of the log entry at `position`. Each promotion of a primary starts a new
+  /// The timeline of the log entry at index `position`. Each promotion of a primary starts a new
   /// timeline.
   var positionTimeline: UInt32 = 0
-  /// In a `ship` message and its replies, the time at which `ship` was sent, on the primary's
-  /// clock. In a `voteReply`, it is 1 if the voter is still in contact with a primary.
+  /// In a `ship` message and its replies, this is the time on the primary's clock when `ship` was
+  /// sent. A `voteReply` reuses the field as a flag, where 1 means that the voter is still in
+  /// contact with a primary.
   var sentAt: Int64 = 0
   /// In a `voteReply` message, the highest timeline number that the sender has voted for or
   /// followed.
@@ -38,13 +39,13 @@ struct PrimaryReplicaMessage {
   var flag = false
   /// For `behind` and `voteReply`, whether the sender's disk has no data.
   var isBlank = false
-  /// A bit mask of servers. In a `promote` message, they are the servers that the new primary
-  /// starts with as its synchronous replicas. In a `voteReply`, they are the voters that the sender
-  /// knows of.
+  /// A bit mask of servers. In a `promote` message, it lists the new primary's initial synchronous
+  /// replicas. In a `voteReply`, it lists the voters that the sender knows of.
   var slots: UInt32 = 0
   var entries: [LogRecord] = []
-  /// In a `snapshot` message, the history of the group's primaries (timelines). `memberships` and
-  /// `shards` hold the history of its voters and the shards that it owns.
+  /// These three fields are used in `snapshot` messages. `timelines` is the history of the group's
+  /// primaries, `memberships` is the history of its voters, and `shards` lists the shards that it
+  /// owns.
   var timelines: [ReplicationLog.Timeline] = []
   var memberships: [ReplicationLog.Membership] = []
   var shards = GroupShards(group: 0)
@@ -82,8 +83,8 @@ extension PrimaryReplicaMessage: Equatable {}
 struct PrimaryReplicaOptions {
   enum Mode: UInt8 { case async, semiSync, sync, majority }
   var mode = Mode.async
-  /// Whether designated voter hosts, rather than the group's servers, decide on promotions and on
-  /// the set of in-sync replicas.
+  /// Whether dedicated voter hosts decide which replica to promote and which replicas are in sync.
+  /// If false, the group's own servers decide.
   var hasVoters = false
   /// The number of arbiters, which are members that count toward a majority but store no data.
   var arbiters = 0
@@ -98,8 +99,8 @@ struct PrimaryReplicaOptions {
   var shipDelay: Int64 = 20_000_000
   var semiSyncTimeout: Int64 = 10_000_000_000
   var heartbeat: Int64 = 100_000_000
-  /// With fencing, a promotion needs a majority, and a primary that has not heard from a majority
-  /// for `lease` stops serving.
+  /// Whether fencing is on. If so, a promotion needs a majority, and a primary stops serving once
+  /// it has gone for `lease` without hearing from a majority.
   var fencing = true
   var lease: Int64 = 1_000_000_000
   /// How long a server waits for the other servers' log positions during an election.
@@ -108,7 +109,8 @@ struct PrimaryReplicaOptions {
   /// failover.
   var failBack = false
   var logLimit = 1000
-  /// `batch` limits the entries per message, and `window` the entries in flight to one replica.
+  /// `batch` is the maximum number of log entries in one message. `window` is the maximum number of
+  /// entries in flight to one replica.
   var batch = 64
   var window: UInt64 = 1024
   /// How long a primary considers its lease valid. This is 10% shorter than `lease`, so that the

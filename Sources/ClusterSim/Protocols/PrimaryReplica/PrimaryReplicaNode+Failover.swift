@@ -1,4 +1,4 @@
-// Replaces the primary through an election, a manual promotion or a handover.
+// Handles failover: replacing the primary by election, manual promotion or handover.
 extension PrimaryReplicaNode {
   mutating func receive(
     _ message: PrimaryReplicaMessage, now: Int64, dead: UInt32,
@@ -31,8 +31,8 @@ extension PrimaryReplicaNode {
 
   // MARK: Elections
 
-  /// Starts an election by asking the other voters for their last log positions. A manual election
-  /// promotes this server. Any other election promotes the server with the most advanced log.
+  /// Starts an election by asking the other voters for their last log indexes. A manual election
+  /// promotes this server. An automatic election promotes the server with the most up-to-date log.
   mutating func startElection(
     _ now: Int64, isManual: Bool, _ effects: inout [PrimaryReplicaEffect]
   ) {
@@ -59,9 +59,8 @@ extension PrimaryReplicaNode {
     }
   }
 
-  /// Handles a vote request. With fencing, a server that grants its vote promises two things: not
-  /// to follow a primary with an older timeline, and not to vote again until a lease period has
-  /// passed.
+  /// Handles a vote request. With fencing, a server that grants its vote makes two promises. It
+  /// won't follow a primary with an older timeline, and it won't vote again for one lease period.
   private mutating func handleVoteRequest(
     _ message: PrimaryReplicaMessage, now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) {
@@ -111,8 +110,8 @@ extension PrimaryReplicaNode {
     if election!.isComplete(dead: dead) { finishElection(now, &effects) }
   }
 
-  /// If `other` is the most advanced log seen in this election, adopts that log's set of voters.
-  /// Any of those voters that has not been asked yet is sent a vote request.
+  /// If `other` is the most up-to-date log seen in this election, switches to that log's set of
+  /// voters. Sends a vote request to each of them that hasn't been asked yet.
   private mutating func adoptVoters(
     _ other: LogStatus, voters: UInt32, _ effects: inout [PrimaryReplicaEffect]
   ) {
@@ -140,8 +139,8 @@ extension PrimaryReplicaNode {
       disk.timeline = election.timeline
       lastContact = now
     }
-    // Record the election's timeline number, so that this server never starts a timeline with that
-    // number again, regardless of who wins.
+    // Remember this election's timeline number whoever wins, so that this server never reuses it
+    // for a new timeline.
     seen = max(seen, election.timeline)
     if election.best.slot == me {
       becomePrimary(election.timeline, with: election.granted, now, &effects)
@@ -155,7 +154,8 @@ extension PrimaryReplicaNode {
   }
 
   /// Makes this server the primary and starts a new timeline. Requests wait until the server has
-  /// replayed its log and the log has as many acknowledgments as the replication mode requires.
+  /// replayed its log, and until enough replicas have acknowledged that log to satisfy the
+  /// replication mode.
   mutating func becomePrimary(
     _ timeline: UInt32, with slots: UInt32, _ now: Int64,
     _ effects: inout [PrimaryReplicaEffect]
@@ -208,8 +208,8 @@ extension PrimaryReplicaNode {
         PrimaryReplicaMessage(
           kind: .promote, from: me, to: successor, timeline: timeline, slots: syncSet)))
     demote(to: successor, now, &effects)
-    // The new timeline number belongs to the next primary, so this server must not reuse it in a
-    // later election.
+    // Record the timeline number that the successor will use, so that this server doesn't reuse it
+    // in a later election.
     disk.timeline = timeline
     resumesAt = now + 10 * options.heartbeat
   }

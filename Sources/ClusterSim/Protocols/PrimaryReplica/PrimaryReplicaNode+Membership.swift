@@ -26,21 +26,21 @@ extension PrimaryReplicaNode {
       && progress.ackedAt != .min && now - progress.ackedAt <= 2 * options.heartbeat
   }
 
-  /// Whether the last membership change is safe, meaning that a majority has both that change and
-  /// an entry written by this primary. Until then, a server that has neither could still become
-  /// primary (Ongaro's 2015 correction to Raft's single-server changes).
+  /// Whether the last membership change is safe. It is safe once a majority has stored both the
+  /// change and an entry from this primary. Before that, a server without these entries could still
+  /// become primary (Ongaro's 2015 correction to Raft's single-server changes).
   var membershipIsSettled: Bool {
     role == .primary && isReady
       && isReplicated(max(disk.log.membership.from, promotedAt), byMajorityOf: voters)
   }
 
-  /// The previous set of voters, as long as they could still elect a primary after the last
-  /// membership change. During that time, a write also needs a majority of these previous voters
-  /// (joint majorities: Ongaro, section 4.3).
+  /// The voters from before the last membership change, while they could still elect a primary.
+  /// During that time, a write needs a majority of both the old and the new voters (joint
+  /// majorities: Ongaro, section 4.3).
   ///
-  /// The value is nil once a majority of the new voters has the change. From then on, every
-  /// majority of the previous voters includes a server that knows of the change, and an election
-  /// follows the most advanced log that it finds.
+  /// This becomes nil once a majority of the new voters has logged the change. Every majority of
+  /// the old voters then includes a server that knows of the change, and an election uses the most
+  /// up-to-date log that it finds.
   var outgoingVoters: UInt32? {
     let memberships = disk.log.memberships
     guard memberships.count > 1, !isReplicated(disk.log.membership.from, byMajorityOf: voters)
@@ -65,8 +65,8 @@ extension PrimaryReplicaNode {
   }
 
   /// Adds or removes one server, or returns false if the change has to wait. The change takes
-  /// effect immediately: from this entry on, sync mode waits for a new server and not for a removed
-  /// one.
+  /// effect as soon as it is appended to the log: synchronous replication starts waiting for an
+  /// added server and stops waiting for a removed one.
   mutating func change(
     voters new: UInt32, now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) -> Bool {

@@ -1,7 +1,7 @@
 // Writes the log entries of a shard move. These entries must survive a failover in every
 // replication mode.
 extension PrimaryReplicaNode {
-  /// Appends entries to this primary's log. Returns the position of the last entry, or nil if this
+  /// Appends entries to this primary's log. Returns the log index of the last entry, or nil if this
   /// server is not accepting writes.
   mutating func propose(
     _ records: [LogRecord], now: Int64, _ effects: inout [PrimaryReplicaEffect]
@@ -18,14 +18,13 @@ extension PrimaryReplicaNode {
     return last
   }
 
-  /// The last log position that is safe from any failover, whatever the replication mode. With
-  /// fencing, a position is safe once a majority has it, because an election picks the most
-  /// advanced log among a majority. Without fencing, any server may be promoted, so every voter
-  /// must have the position.
+  /// The highest log index that no failover can lose, whatever the replication mode. With fencing,
+  /// an entry is safe once a majority has it, because an election picks the most advanced log among
+  /// a majority. Without fencing, any server may be promoted, so every voter must have the entry.
   ///
-  /// The value is 0 until the primary's own first entry is safe, because until then a server with a
-  /// later timeline may still be ahead. For the same reason, Raft never commits entries from
-  /// earlier terms on their own.
+  /// The value is 0 until this primary's first entry is safe. Until then, a server with a later
+  /// timeline could still win an election. Raft has the same rule: it never directly commits
+  /// entries from earlier terms.
   var secured: UInt64 {
     guard role == .primary, isReady else { return 0 }
     var matches = ContiguousArray<UInt64>()

@@ -155,8 +155,8 @@ extension PrimaryReplicaNode {
       to: min(applied, released, trimFloor, snapshotFloor), keeping: options.logLimit)
   }
 
-  /// The log position after which entries must not be trimmed, because a snapshot in flight or a
-  /// non-voting server still needs them. This works like a PostgreSQL replication slot.
+  /// The log must keep all entries after this index, because a snapshot in flight or a non-voting
+  /// server still needs them. This works like a PostgreSQL replication slot.
   private var snapshotFloor: UInt64 {
     var floor = UInt64.max
     Self.each(others) { slot in
@@ -168,8 +168,8 @@ extension PrimaryReplicaNode {
     return floor
   }
 
-  /// The last log position that enough replicas have acknowledged. In the sync and semi-sync modes,
-  /// the previous set of voters also matters during a membership change.
+  /// The highest log index that enough replicas have acknowledged. During a membership change, the
+  /// sync and semi-sync modes take both the old and the new voters into account.
   private var acknowledged: UInt64 {
     switch options.mode {
     case .async: return last
@@ -224,8 +224,8 @@ extension PrimaryReplicaNode {
     _ message: PrimaryReplicaMessage, now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) {
     guard accepts(message, now, &effects) else { return }
-    // Don't install a snapshot that holds less than this server has already acknowledged, because
-    // acknowledged entries must not be dropped.
+    // Ignore the snapshot if this server's log already reaches at least as far. Installing it could
+    // drop entries that the server has acknowledged.
     if !disk.isBlank, disk.log.lastTimeline == message.timeline, last >= message.position {
       reply(.shipped, message, last, &effects)
       return
@@ -238,7 +238,8 @@ extension PrimaryReplicaNode {
     reply(.shipped, message, message.position, &effects)
   }
 
-  /// Whether to follow the sender as the primary. If this server was the primary, it steps down.
+  /// Returns whether this server accepts the message's sender as its primary. If it does and was
+  /// itself the primary, it steps down.
   private mutating func accepts(
     _ message: PrimaryReplicaMessage, _ now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) -> Bool {
@@ -268,7 +269,7 @@ extension PrimaryReplicaNode {
           isBlank: disk.isBlank)))
   }
 
-  /// The next entry that a replica has to replay; nil if it is up to date with its log.
+  /// The next log entry that this replica must replay, or nil if it has replayed its whole log.
   var unreplayed: LogRecord? {
     guard role == .replica || !isReady else { return nil }
     let end = role == .primary ? promotedAt - 1 : last

@@ -15,8 +15,8 @@ struct PrimaryReplicaNode {
     /// identify the server that chose that number.
     var timeline: UInt32
     var log: ReplicationLog
-    /// On a replica: the last position replayed. On the primary: the last position that is
-    /// acknowledged and visible to reads.
+    /// On a replica, this is the last log index that was replayed. On the primary, it is the last
+    /// log index that is acknowledged and visible to reads.
     var applied: UInt64 = 0
     /// Whether the server has no data, because its disk is new or was wiped.
     var isBlank = false
@@ -28,15 +28,15 @@ struct PrimaryReplicaNode {
   /// A primary's record of how far another server has replicated the log.
   struct Progress {
     var next: UInt64 = 1
-    /// The last position that the other server has acknowledged.
+    /// The highest log index that the other server has acknowledged.
     var match: UInt64 = 0
-    /// The log position after which the primary started sending to this server. Until the server
-    /// acknowledges a later position, entries in flight are counted from here.
+    /// The log index after which the primary began sending entries to this server. Until the server
+    /// acknowledges a later index, all entries sent after this one count as in flight.
     var start: UInt64 = 0
-    /// The send time of the latest acknowledged message.
+    /// When the primary sent the latest message that the other server has acknowledged.
     var ackedAt = Int64.min
-    /// The time at which a snapshot in flight is resent if it has made no progress. Nil if no
-    /// snapshot is in flight.
+    /// The deadline for the snapshot in flight. The snapshot is resent if it has made no progress
+    /// by then. Nil if no snapshot is in flight.
     var snapshotDeadline: Int64?
   }
   /// An election in progress.
@@ -48,9 +48,10 @@ struct PrimaryReplicaNode {
     var granted: UInt32
     var wasHeard = false
     var best: LogStatus
-    /// The most advanced log found so far in this election. Only votes from the servers that this
-    /// log lists as `voters` count. The candidate's own list of voters may be several membership
-    /// changes out of date, so a majority of that list may not overlap with a current majority.
+    /// The most advanced log found so far in this election. A vote counts only if this log lists
+    /// the server as a voter. The candidate's own list of voters is unsafe to use, because it may
+    /// be several membership changes out of date. A majority of that list might not overlap a
+    /// current majority.
     var mostAdvanced: LogStatus
     var voters: UInt32
 
@@ -58,8 +59,7 @@ struct PrimaryReplicaNode {
     var needed: Int { voters.nonzeroBitCount / 2 + 1 }
     func isComplete(dead: UInt32) -> Bool { voters & ~responded & ~dead == 0 }
   }
-  /// The end position of a server's log. An election promotes the server with the most advanced
-  /// log.
+  /// How far a server's log reaches. An election promotes the server whose log is furthest ahead.
   struct LogStatus {
     var slot: UInt8
     var isBlank: Bool
@@ -78,7 +78,7 @@ struct PrimaryReplicaNode {
   var options: PrimaryReplicaOptions
   var disk: Disk
 
-  // The state below is lost in a crash.
+  // The properties below are kept only in memory, so a crash loses them.
   var role = Role.replica
   var lastContact: Int64
   /// A bit mask of the non-voting servers that receive the log. Writes never wait for them, and
@@ -87,16 +87,17 @@ struct PrimaryReplicaNode {
   var progress = ContiguousArray(repeating: Progress(), count: PrimaryReplicaNode.maxServers)
   /// A bit mask of the servers whose acknowledgments a write waits for in synchronous mode.
   var syncSet: UInt32 = 0
-  /// Entries after this position are not trimmed, because they were written after the last disk
-  /// sync.
+  /// The last log index that may be trimmed. Later entries must be kept, because they were written
+  /// after the last disk sync.
   var trimFloor = UInt64.max
-  /// Whether the caller is currently replaying the next log entry, which `unreplayed` returns.
+  /// Whether the caller is in the middle of replaying the log entry that `unreplayed` returns.
   var isReplaying = false
-  /// `released` is the last log position that may be sent to replicas. `commit` is the last
-  /// position that has all the acknowledgments that the replication mode requires.
+  /// `released` is the highest log index that may be sent to replicas. `commit` is the highest log
+  /// index that enough replicas have acknowledged for the replication mode.
   var released: UInt64 = 0
   var commit: UInt64 = 0
-  /// The position of this server's first entry as primary. Requests wait until it is committed.
+  /// The log index of the first entry that this server wrote as primary. Requests wait until that
+  /// entry is committed.
   var promotedAt: UInt64 = 0
   var ledSince = Int64.min
   /// The time at which a newly promoted server finishes starting up, or `.max` if the server is not
@@ -119,8 +120,8 @@ struct PrimaryReplicaNode {
   var seen: UInt32 = 0
   /// The server does not start an election before this time.
   var heldOffUntil = Int64.min
-  /// The time at which a former primary starts an election, unless it hears from another primary
-  /// first. It is set if the server was the primary before a restart, or has just stepped down.
+  /// When a former primary will start an election, unless it first hears from another primary. This
+  /// is set after a primary restarts or steps down.
   var resumesAt: Int64?
   var successor: UInt8?
   var handoverDeadline: Int64 = 0
@@ -194,8 +195,8 @@ struct PrimaryReplicaNode {
   /// The time at which a semi-synchronous write stops waiting for a replica's acknowledgment.
   private var waitDue: Int64 {
     guard options.mode == .semiSync, waitsForReplicas, commit < last else { return .max }
-    // Start no earlier than the beginning of the log. `commit` is 0 after a promotion, and the log
-    // may already have been trimmed beyond that position.
+    // Find the oldest uncommitted entry that is still in the log. `commit` is 0 after a promotion,
+    // so it may point to entries that have been trimmed.
     let oldest = max(commit, disk.log.base) + 1
     guard oldest <= last else { return .max }
     return max(ledSince, disk.log[oldest].writtenAt) + options.semiSyncTimeout
@@ -289,8 +290,9 @@ struct PrimaryReplicaNode {
     heartbeatDue = .max
     checkDue = now + options.heartbeat
     lastContact = now
-    // Leave `wasPrimary` set until this server hears from another primary. The intended successor
-    // may never take over, and this server must then start an election, even after a restart.
+    // Leave `wasPrimary` set until this server hears from another primary. If the intended
+    // successor never takes over, the flag makes this server start an election, even after a
+    // restart.
     if let primary { disk.primary = primary }
     effects.append(.demoted)
   }

@@ -8,23 +8,24 @@ struct LogRecord: Equatable {
     /// A membership change. From this entry on, the group's voters are the servers in the bit mask
     /// `value`.
     case membership
-    /// A step of a shard move. `value` holds the move's number, `key` holds the shard, and
-    /// `coordinator` holds the step. `tag` holds the number of shards at that time and, for an
-    /// `own` step, how many times the shard has moved.
+    /// A step of a shard move. This kind reuses the record's fields: `value` is the move's number,
+    /// `key` is the shard, and `coordinator` is the step. `tag` is the number of shards at that
+    /// time. For an `own` step, `tag` also holds how many times the shard has moved.
     case shard
-    /// An entry for a key that arrived with a moving shard. The `tag` and `coordinator` fields hold
-    /// the timestamp and the node of the key's version.
+    /// The entry stores a key that arrived as part of a shard move. `tag` holds the timestamp of
+    /// the key's version, and `coordinator` holds the version's node.
     case adopt
   }
   var timeline: UInt32
   var kind: Kind
-  /// For a write, how many times its key's shard had moved between groups.
+  /// For a write, the number of times that the key's shard had moved between groups before the
+  /// write.
   var generation: UInt8 = 0
   /// The node that coordinates the request.
   var coordinator: UInt16 = 0
   var key: UInt32 = 0
   var value: UInt64 = 0
-  /// The primary's handle for the request.
+  /// The handle by which the primary identifies the client request that created this entry.
   var tag: UInt64 = 0
   /// When the primary wrote the entry, in nanoseconds on its clock.
   var writtenAt: Int64 = 0
@@ -38,7 +39,7 @@ struct LogRecord: Equatable {
 struct ReplicationLog {
   struct Timeline: Equatable {
     var number: UInt32
-    /// The timeline's first position.
+    /// The log index of the timeline's first entry.
     var from: UInt64
   }
   /// The members of the replica group, effective from a given log position.
@@ -47,7 +48,7 @@ struct ReplicationLog {
     /// A bit mask of the servers that vote.
     var voters: UInt32
   }
-  /// The shards that the replica group holds, effective from a given log position.
+  /// The shards that the replica group owns, starting at log index `from`.
   struct Holding {
     var from: UInt64
     var shards: GroupShards
@@ -58,15 +59,15 @@ struct ReplicationLog {
   /// The history of the group's membership changes. It is never trimmed, because a restarted server
   /// must know whose votes count.
   private(set) var memberships: [Membership]
-  /// The history of which shards the replica group has held. It goes back far enough to cover a
-  /// server that has replayed the log only up to `base`, the last trimmed position.
+  /// The history of which shards the replica group has held. It reaches back to `base`, the last
+  /// trimmed log index, because a server may have replayed the log only that far.
   private(set) var holdings: [Holding]
   /// For each shard, the shard that it was split from.
   var parents: ContiguousArray<UInt16> = []
   private var entries: ContiguousArray<LogRecord> = []
-  /// Whether the log has a new entry that must be synced to disk before it is acknowledged, even
-  /// with `storage.fsync` off. In every replication mode, this applies to membership changes and to
-  /// the steps and keys of a shard move.
+  /// Whether a new log entry must be synced to disk before it is acknowledged, even if
+  /// `storage.fsync` is off. Membership changes and the entries of a shard move (its steps and
+  /// keys) need this in every replication mode.
   var needsSync = false
 
   /// - Parameters:
@@ -78,7 +79,7 @@ struct ReplicationLog {
     holdings = [Holding(from: 0, shards: shards)]
   }
 
-  /// The membership as of the latest entry, whether or not that entry is replicated.
+  /// The latest membership in the log, even if its entry hasn't been replicated yet.
   var membership: Membership { memberships[memberships.count - 1] }
 
   var last: UInt64 { base + UInt64(entries.count) }
@@ -127,8 +128,8 @@ struct ReplicationLog {
     return Array(entries[start..<min(Int(end - base), limit > count ? count : start + limit)])
   }
 
-  /// Trims the log once it has more than twice `keeping` entries. The oldest entries are dropped,
-  /// but entries after `position` are always kept.
+  /// Drops the oldest entries once the log has more than `2 * keeping` of them. The newest
+  /// `keeping` entries, and all entries after index `position`, are kept.
   mutating func trim(to position: UInt64, keeping: Int) {
     guard entries.count > 2 * keeping else { return }
     let end = min(position, last - UInt64(keeping))
@@ -178,23 +179,25 @@ struct ReplicationLog {
 
 // Derives a replica group's shards from the group's log, in the same way as its membership.
 extension ReplicationLog {
-  /// The group's shards as of the latest entry, whether or not that entry is replicated.
+  /// The shards that the group holds according to the latest log entry, even if that entry is not
+  /// replicated yet.
   var shards: GroupShards { holdings[holdings.count - 1].shards }
 
-  /// The group's shards as of a position that is still in the log.
+  /// Returns the group's shards as of log index `position`, which must not have been trimmed.
   func shards(at position: UInt64) -> GroupShards {
     (holdings.last { $0.from <= position } ?? holdings[0]).shards
   }
 
-  /// Returns the state of a shard as of `position`, or as of the newest entry if `position` is nil.
+  /// Returns a shard's state as of log index `position`, or as of the newest entry if `position` is
+  /// nil.
   func holding(of shard: Int, at position: UInt64? = nil) -> GroupShards.Entry {
     (position.map { shards(at: $0) } ?? shards).entry(of: shard, parents: parents)
   }
 
-  /// The log position of the latest change to the group's shards.
+  /// The log index of the latest change to the group's shards.
   var shardsChangedAt: UInt64 { holdings[holdings.count - 1].from }
 
-  /// Whether this step of a shard move would change anything if it were applied now.
+  /// Whether applying this step of a shard move now would change the state of the group's shards.
   func wouldApply(_ step: LogRecord) -> Bool { after(step) != shards }
 
   private mutating func applyStep(_ step: LogRecord) {
@@ -221,7 +224,8 @@ extension LogRecord {
       tag: UInt64(command.known) << 32 | UInt64(command.generation))
   }
 
-  /// Creates the record for a moved key, with the version that it had in the source group.
+  /// Creates the log record for a key that arrives in a shard move. The key keeps the version that
+  /// it had in the source group.
   static func adopted(_ key: UInt32, _ entry: Versioned) -> LogRecord {
     LogRecord(
       timeline: 0, kind: .adopt, coordinator: entry.version.node, key: key, value: entry.value,

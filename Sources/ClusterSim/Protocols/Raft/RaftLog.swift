@@ -20,19 +20,19 @@ struct RaftEntry: Equatable {
   var key: UInt32 = 0
   /// For a put, the shard that the proposer believed the key to be in.
   var shard: UInt16 = 0
-  /// The number of shards that existed when the entry was proposed. After a put has been applied,
-  /// this field instead holds the number of times that the put's shard has moved.
+  /// Until the entry is applied, this is the number of shards that existed when it was proposed.
+  /// Applying a put overwrites it with the number of times that the put's shard has moved.
   var stamp: UInt16 = 0
   /// The entry's value, whose meaning depends on its kind. It is the write's sequence number, a bit
   /// mask of the voters, or the number of a shard move.
   var value: UInt64 = 0
-  /// The proposing server's handle for the request. In `adopt` and `recall` entries, this field
-  /// holds the version's timestamp instead.
+  /// The handle that the proposing server uses to find the client's request. Entries of kind
+  /// `adopt` and `recall` store a version's timestamp here instead.
   var tag: UInt64 = 0
 }
 
 extension RaftEntry {
-  /// The number of low bits of a version's time that hold the log index.
+  /// A version's timestamp holds the log index in this many low bits. See `versionTime(at:)`.
   static var indexBits: UInt64 { 36 }
 
   /// Returns the timestamp of the version that an applied put creates. The low bits hold the log
@@ -76,7 +76,7 @@ struct RaftLog {
     entries.removeLast(Int(lastIndex - index + 1))
   }
 
-  /// At most `limit` entries from `index` on.
+  /// Returns up to `limit` entries, starting at `index`.
   func slice(from index: UInt64, limit: Int) -> [RaftEntry] {
     let start = Int(index - base - 1)
     return Array(entries[start..<min(entries.count, start + limit)])

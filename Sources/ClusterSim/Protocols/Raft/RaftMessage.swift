@@ -18,13 +18,13 @@ struct RaftMessage {
   /// In an `append` message, the leader's commit index. In an `appendReply` that rejects the
   /// entries, the index that did not match.
   var commit: UInt64 = 0
-  /// In an `append` message and its reply, the number of the round in which the leader confirms its
-  /// leadership for ReadIndex reads. These messages also carry the send time on the leader's clock,
-  /// which leases use.
+  /// These two fields are used in `append` messages and their replies. `round` numbers the leader's
+  /// rounds of leadership confirmation for ReadIndex reads. `sentAt` is the send time on the
+  /// leader's clock, which is used for leases.
   var round: UInt64 = 0
   var sentAt: Int64 = 0
-  /// In a reply, whether the request was granted. In a vote request, whether this is a leadership
-  /// transfer.
+  /// In a reply, this is true if the request was granted. In a vote request, it is true if the
+  /// election is a leadership transfer.
   var flag = false
   var entries: [RaftEntry] = []
   /// In a `snapshot` message, this field and the next three hold the snapshot's state: the voters,

@@ -6,9 +6,9 @@ extension RaftNode {
     (disk.log.voters(upTo: commit) ?? disk.baseVoters) == voters
   }
 
-  /// Whether an entry from the leader's own term is committed. Until then, a new membership change
-  /// is unsafe: an older change could still commit alongside it, and two majorities might not
-  /// overlap. Ongaro's dissertation missed this bug, and he corrected it in 2015.
+  /// Whether the leader has committed an entry in its own term. Until then, starting a membership
+  /// change is unsafe: an older change could still commit too, and two majorities might not
+  /// overlap. Ongaro published this correction to his dissertation in 2015.
   var hasCommittedInTerm: Bool {
     commit >= disk.log.base && disk.log.term(at: commit) == term
   }

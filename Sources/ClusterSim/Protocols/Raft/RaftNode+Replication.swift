@@ -36,8 +36,8 @@ extension RaftNode {
           indexTerm: disk.log.baseTerm, round: round, sentAt: now, voters: disk.baseVoters,
           digest: disk.baseDigest, writes: disk.baseWrites,
           shards: disk.baseShards)))
-    // Continue replication from the entry after the snapshot. Otherwise every duplicate reply would
-    // trigger another snapshot, for as long as the log keeps being compacted.
+    // Continue replication from the entry after the snapshot. Otherwise, while the log keeps being
+    // compacted, every duplicate reply would trigger another snapshot.
     if !progress[slot].probing { progress[slot].next = disk.log.base + 1 }
   }
 
@@ -58,8 +58,8 @@ extension RaftNode {
     } else if message.index >= disk.log.base,
       disk.log.term(at: message.index) != message.indexTerm
     {
-      // Tell the leader where to retry. Skip the entries whose term is later than the leader's term
-      // at this index, because they cannot match the leader's log.
+      // Tell the leader which index to retry from. Skip back over entries with a term later than
+      // `message.indexTerm`, because they cannot match the leader's log.
       var hint = message.index - 1
       while hint > disk.log.base, hint > commit, disk.log.term(at: hint) > message.indexTerm {
         hint -= 1
@@ -211,8 +211,8 @@ extension RaftNode {
     if applied - disk.log.base >= UInt64(options.snapshotAfter) { compact() }
   }
 
-  /// Applies a log entry to the replicated state that the Raft node maintains itself. That state
-  /// consists of the record of recent writes and the list of shards.
+  /// Applies a log entry to the Raft node's own replicated state, which tracks recent writes and
+  /// shards.
   @inline(__always)
   private mutating func apply(_ entry: inout RaftEntry) {
     switch entry.kind {

@@ -45,8 +45,8 @@ struct RaftNode {
   /// takes effect as soon as it is appended (Ongaro's dissertation, section 4.1).
   var voters: UInt32
   var votes: UInt32 = 0
-  /// Non-voting servers that receive the log: new servers, and a removed server until it learns of
-  /// its removal.
+  /// A bit mask of the servers that receive the log but don't vote. These are new servers, and any
+  /// removed server that has not yet learned of its removal.
   var learners: UInt32 = 0
   var progress = ContiguousArray(repeating: Progress(), count: RaftNode.maxServers)
   /// When the leader was last heard from.
@@ -151,8 +151,7 @@ struct RaftNode {
     return acknowledged { progress[$0].ackedAt >= limit } >= majority
   }
 
-  /// Returns the number of voters for which `test` is true. This server always counts as one of
-  /// them, if it is a voter.
+  /// Counts the voters that pass `test`. If this server is a voter, it counts without being tested.
   func acknowledged(_ test: (Int) -> Bool) -> Int {
     var count = 0
     for slot in 0..<Self.maxServers where voters >> UInt32(slot) & 1 == 1 {

@@ -12,12 +12,12 @@ struct RaftWrites {
     /// The write's number, or 0 if this record is unused.
     var number: UInt32 = 0
     var key: UInt32 = 0
-    /// The time of the version that the write created.
+    /// The timestamp of the version that the write created.
     var time: UInt64 = 0
   }
   private var slots: ContiguousArray<Slot> = []
 
-  /// Records that the write with this number was applied, and the time of the version that it
+  /// Records that write `number` was applied. `time` is the timestamp of the version that the write
   /// created.
   mutating func note(_ number: UInt64, key: UInt32, time: UInt64) {
     if slots.isEmpty { slots = ContiguousArray(repeating: Slot(), count: Self.window) }
@@ -25,14 +25,15 @@ struct RaftWrites {
       number: UInt32(truncatingIfNeeded: number), key: key, time: time)
   }
 
-  /// Records a write that another replica group applied. The write is skipped if its record would
-  /// overwrite the record of a newer write.
+  /// Records a write that another replica group applied. Does nothing if the write's slot already
+  /// holds a newer write.
   mutating func recall(_ number: UInt64, key: UInt32, time: UInt64) {
     if !slots.isEmpty, UInt64(slots[Int(number % UInt64(Self.window))].number) > number { return }
     note(number, key: key, time: time)
   }
 
-  /// The time of the version that a write created; nil if it is no longer remembered.
+  /// Returns the version timestamp of the write with this number, or nil if that write is no longer
+  /// stored.
   func time(of number: UInt64) -> UInt64? {
     guard !slots.isEmpty else { return nil }
     let known = slots[Int(number % UInt64(Self.window))]

@@ -7,8 +7,8 @@ enum ShardMessage {
   case order(ShardCopyRequest)
   case batch(CopyBatch)
   case answer(ShardMove.Answer)
-  /// The server is not the group's leader. `leader` is the server that it believes to be the
-  /// leader, or `.max` if it knows of none.
+  /// The server refused the request because it is not the group's leader. `leader` names the server
+  /// that it believes is the leader, or is `.max` if it knows of none.
   case refusal(request: UInt64, group: Int, leader: UInt16)
 }
 
@@ -19,11 +19,11 @@ struct ShardCommand {
   let step: GroupShards.Step
   let move: UInt32
   let request: UInt64
-  /// The number of times that the shard will have moved once this move is done. It is used only by
-  /// the `own` step, which makes the target group the owner.
+  /// The shard's generation (its total number of moves) after this move. Only the `own` step uses
+  /// it. That step makes the target group the owner.
   let generation: UInt32
-  /// The number of shards when the command was sent. The moving shard cannot be split during the
-  /// move.
+  /// The total number of shards at the time the command was sent. The shard that is moving can't be
+  /// split until the move ends.
   let known: Int
 }
 
@@ -34,14 +34,15 @@ struct ShardCopyRequest {
   let shard: Int
   let source: Int
   let target: Int
-  /// The leader of the shard's new group, according to the node that owns the shard directory.
+  /// The host to send the keys to. The owner of the shard directory believes that this host leads
+  /// the shard's new replica group.
   let to: UInt16
   let cursor: UInt32
   let limit: Int
   let since: UInt64?
   let settles: Bool
-  /// The first key number assigned after the shard move began. Keys with this number or a higher
-  /// one are new.
+  /// The first key number that was assigned after the shard move began. Keys numbered this or
+  /// higher were created during the move.
   let firstNew: UInt32
 }
 
@@ -78,7 +79,7 @@ public struct ShardMoveView: Sendable, Equatable {
     case moved
     case canceled = "called off"
 
-    /// The state in words for people.
+    /// The state's name, as shown to the user.
     public var text: String { self == .handingOver ? rawValue : "\(self)" }
   }
 
@@ -95,8 +96,8 @@ public struct ShardMoveView: Sendable, Equatable {
   public let bytes: Int
   /// The number of keys that were copied while writes to the shard were blocked.
   public let keysCopiedWhileFrozen: Int
-  /// How long writes to the shard were blocked. This runs from when the source group stopped
-  /// accepting writes until the move was completed or canceled.
+  /// How long writes to the shard were blocked. The time is measured from when the source group
+  /// stopped accepting writes until the move finished or was canceled.
   public let writesWaited: SimDuration?
   /// How many times the source group rejected a request during the move. One request may be
   /// rejected several times.

@@ -21,15 +21,17 @@ struct ShardMove {
   enum Effect: Equatable {
     /// Append a step of the shard move to a replica group's log.
     case command(group: Int, GroupShards.Step)
-    /// Tell the source group to send keys to the target group, starting at `cursor`.
+    /// Tell the source group to send the shard's keys to the target group, starting with the key
+    /// `cursor`.
     case copy(cursor: UInt32, since: UInt64?, settles: Bool)
     /// Update the shard directory to name the shard's new group as its owner.
     case flip
     case ended(moved: Bool)
   }
-  /// A replica group's reply to a request of the shard move. For a copy request, `next` is the
-  /// first key that the group has not sent yet, or nil if it has sent all keys. `index` is the last
-  /// log entry that the group had applied when it read the keys.
+  /// A replica group's reply to a request from the shard move.
+  ///
+  /// In the reply to a copy request, `next` is the first key not sent yet, or nil if all were sent.
+  /// `index` is the last log index that the group had applied when it read the keys.
   struct Answer: Equatable {
     var request: UInt64
     var next: UInt32?
@@ -57,8 +59,8 @@ struct ShardMove {
   /// The time at which to send the next batch of keys or to retry the last request.
   private(set) var due: Int64
   private(set) var cursor: UInt32 = 0
-  /// The last log index that the source group had applied when the shard's copy began. Keys written
-  /// after this index are copied again.
+  /// The last log index that the source group had applied when it began copying the shard. Keys
+  /// written after this index must be copied again.
   private(set) var since: UInt64?
   private var isThrottled = false
   private var sentAt: Int64
@@ -117,7 +119,7 @@ struct ShardMove {
     due = min(due, now + 10_000_000)
   }
 
-  /// Cancels the move. Returns false if it is too late for that.
+  /// Cancels the shard move. Returns false if the move has gone too far to be canceled.
   mutating func undo(now: Int64, _ effects: inout [Effect]) -> Bool {
     guard canBeCanceled else { return false }
     enter(.undoSource, now)

@@ -1,12 +1,12 @@
-/// The details of a request that determine which replicas it needs and which faults could have
-/// affected it.
+/// A request whose failure or stale result is being diagnosed. The fields determine which replicas
+/// the request needed and which faults could have affected it.
 struct Inquiry {
   let key: UInt32
   let kind: Operation.Kind
   /// When the request began, in nanoseconds.
   var since: Int64
-  /// A number that selects one of several equally likely causes, so that failed requests are spread
-  /// evenly over those causes.
+  /// When several causes are equally likely, `pick` uses this number to choose one. This spreads
+  /// failed requests evenly over the causes.
   var turn: UInt64
   /// Faults that began after this time, in nanoseconds, are ignored.
   var until = Int64.max
@@ -15,8 +15,8 @@ struct Inquiry {
     options.isEmpty ? nil : options[Int(turn % UInt64(options.count))]
   }
 
-  /// Returns the same inquiry with a different `turn`, so that its choices are independent of this
-  /// inquiry's choices.
+  /// A copy of this inquiry with a rehashed `turn`, so that the two make independent pseudo-random
+  /// choices.
   var reshuffled: Inquiry {
     var other = self
     other.turn = ((turn &+ 1) &* 0x9E37_79B9_7F4A_7C15) >> 32
@@ -37,9 +37,9 @@ extension Cause {
   var isBlocking: Bool { kind == .unresponsive || kind == .unreachable }
 }
 
-// Determines why each failed request failed. This runs during the simulation event in which the
-// request fails. The host that gave up on the request reports where the failure happened, and only
-// the hosts and links that the request needed are examined.
+// Determines the cause of each failed request, during the simulation event in which the request
+// fails. The host that gave up on the request reports where the failure happened. Only the hosts
+// and links that the request needed are examined.
 //
 // The methods are `mutating` so that calling them doesn't copy the simulation.
 extension Simulation {
@@ -83,8 +83,8 @@ extension Simulation {
     of operation: Operation, _ reason: FailureReason, at site: FailureSite?
   ) -> Cause {
     let inquiry = Inquiry(operation)
-    // Don't blame a fault that began when the request was already overdue, because something else
-    // must have held the request up.
+    // Don't blame a fault that began after the request was already overdue, because something else
+    // must have delayed the request.
     var early = inquiry
     if operation.attempt == 0 { early.until = operation.invoked + Outcomes.slowAfter.nanoseconds }
     let location = Int(operation.location)
@@ -182,8 +182,8 @@ extension Simulation {
     let entryPoints = world.entryPoints.joined()
     var causes: [Cause] = []
     for other in world.tierHosts where world.hosts[other.index].tier == tier {
-      // A request depends on every service in its location. Of the several entry hosts, however, it
-      // needs only one.
+      // Decide whether the request depends on this host. A request needs every service in its
+      // location, but only the one entry point that it went through.
       let isNeeded =
         isCalled
         ? world.hosts[other.index].location == location
@@ -237,7 +237,8 @@ extension Simulation {
     }
     switch cause.kind {
     case .noLeader:
-      // Lost messages delay both the detection of a leader's failure and its successor's catch-up.
+      // Also blame packet loss, which delays both detecting a failed leader and catching up its
+      // successor.
       found.append(
         others.first { $0.obstacle(from: client, to: host) == .packetLoss }?
           .timeline.number)
@@ -270,9 +271,9 @@ extension Simulation {
 
   // MARK: Faults on one hop
 
-  /// Returns the worst fault that has affected a request from `sender` to `host` since the request
-  /// began. If `isCoordinating` is true, a slowdown of the node is ignored, because a slow node
-  /// still coordinates requests at full speed.
+  /// Returns the worst fault that has affected a request on the hop from `sender` to `host`. If
+  /// `isCoordinating` is true, slow-node faults are ignored, because a slow node still coordinates
+  /// requests at full speed.
   mutating func obstacle(
     from sender: NodeID, to host: NodeID, _ inquiry: Inquiry, isCoordinating: Bool = false
   ) -> Cause? {
@@ -282,7 +283,7 @@ extension Simulation {
       guard let kind = fault.obstacle(from: sender, to: host), !kind.isStale else { continue }
       switch fault.effect {
       case .degraded where kind == .slow && ignoresSlowness: continue
-      // During a data center outage, check the host's own state, because a host can be restarted
+      // Don't blame an ongoing data center outage if this host is up. A host can be restarted
       // before the outage ends.
       case .outage where fault.timeline.isActive && world.hosts[host.index].state == .up: continue
       default: found.append(Cause(kind, host: host, fault: fault.timeline.number))
@@ -303,8 +304,7 @@ extension Simulation {
     return inquiry.pick(severe) ?? inquiry.pick(causes)
   }
 
-  /// Returns the fault that explains why `sender` still avoids `host`. The fault may be active or
-  /// may have just ended.
+  /// Returns the active or recently ended fault that makes `sender` avoid `host`.
   mutating func recentObstacle(from sender: NodeID, to host: NodeID) -> Cause? {
     let since = (world.now - Self.aftermath).nanoseconds
     let found = faults(since: since).compactMap { fault in
@@ -323,9 +323,9 @@ extension Simulation {
       ? overload(of: host, inquiry) : obstacle
   }
 
-  /// Returns the faults and planned restarts that have been active at any point after `since`, a
-  /// time in nanoseconds. Active faults come before ended ones, and each group is ordered oldest
-  /// first.
+  /// Returns the faults and planned restarts that were active at any time after `since`, in
+  /// nanoseconds. Those that are still active come first, then those that have ended. Both lists
+  /// are ordered oldest first.
   mutating func faults(since: Int64) -> [ActiveFault] {
     func isRecent(_ fault: ActiveFault) -> Bool {
       fault.timeline.endedAt?.nanoseconds ?? .max >= since

@@ -8,8 +8,8 @@ extension Simulation {
   mutating func databaseCause(
     _ inquiry: Inquiry, at coordinator: NodeID, target: NodeID? = nil, reason: FailureReason? = nil
   ) -> Cause? {
-    // A coordinator waits no longer than its timeout. If it rejected the request for lack of
-    // replicas, it did not wait at all.
+    // Look back only as long as the coordinator could have waited. That is its timeout, or zero if
+    // it rejected the request for lack of replicas.
     let wait = reason == .notEnoughReplicas ? .zero : world.settings.storage.timeout
     var inquiry = inquiry
     inquiry.since = max(inquiry.since, (world.now - wait - Outcomes.slowAfter).nanoseconds)
@@ -78,8 +78,8 @@ extension Simulation {
 
   // MARK: Replica groups
 
-  /// Returns the server that must serve the request, according to the request's coordinator.
-  /// Returns nil if any server can serve it.
+  /// Returns the leader that the coordinator believes must serve the request, or nil if any server
+  /// can serve it.
   private mutating func leader(for inquiry: Inquiry, at coordinator: NodeID) -> NodeID? {
     let group = world.shardGroup(of: inquiry.key)
     if let engine = groups.engine as? PrimaryReplicaEngine {
@@ -108,7 +108,8 @@ extension Simulation {
     if missing.count > spare, isRaft || leader == nil {
       return noQuorum(missing, spare: spare, inquiry).with(isRaft ? .noQuorum : .noReplica)
     }
-    // The coordinator may have sent the request to a leader that has been replaced since.
+    // Check the request's actual target first. It may be a former leader that was replaced after
+    // the request was sent.
     if let target, let cause = missing.first(where: { $0.host == target }) {
       return isRaft || leader != nil ? cause.with(.noLeader) : cause
     }
@@ -146,8 +147,9 @@ extension Simulation {
     if target == nil, let cause = falseSuspicion(of: [leader], by: coordinator) { return cause }
     let isSteady = reason == .timeout && world.now - (leadership?.from ?? world.now) > .seconds(2)
     var fault = recentObstacle(from: coordinator, to: leader)?.fault
-    // A Raft follower that receives no heartbeats can depose its leader. Also, any follower may be
-    // a former leader to which some nodes still send requests.
+    // Also look for a fault between the leader and a follower. In Raft, a follower that misses
+    // heartbeats can depose the leader. A follower may also be a former leader that some nodes
+    // still send requests to.
     for follower in followers where (isRaft || !isSteady) && fault == nil {
       fault = recentObstacle(from: leader, to: follower)?.fault
     }
@@ -162,7 +164,8 @@ extension Simulation {
     return isSteady && fault == nil ? nil : Cause(.noLeader, fault: fault)
   }
 
-  /// Finds what prevents a leader from reaching enough followers for the request.
+  /// Returns the reason why a leader can't replicate the request to enough followers, or nil if
+  /// none is found.
   private mutating func replicationCause(
     _ inquiry: Inquiry, from leader: NodeID, to followers: [NodeID]
   )
@@ -216,8 +219,8 @@ extension Simulation {
     return cause.with(.noQuorum).with(contributingFault: other?.fault)
   }
 
-  /// Checks whether the observing node has marked any of these nodes as down even though that node
-  /// is working. If so, returns that false suspicion as the cause.
+  /// Returns a false suspicion as the cause if `observer` believes that one of these working nodes
+  /// is down. Otherwise returns nil.
   private mutating func falseSuspicion(of nodes: [NodeID], by observer: NodeID) -> Cause? {
     guard let table = world.members[observer.index]?.table,
       let node = nodes.first(where: { !table.isNotDead($0) })

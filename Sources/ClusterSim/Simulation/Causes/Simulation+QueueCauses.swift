@@ -20,8 +20,8 @@ extension Simulation {
     }
   }
 
-  /// Whether the host's workers can't keep up with the host's own processing, as opposed to being
-  /// blocked on other hosts.
+  /// Whether the host is saturated by its own work. A host whose workers are only waiting for other
+  /// hosts is not saturated.
   mutating func isSaturated(_ host: NodeID) -> Bool {
     let isBusy = world.hosts[host.index].utilization >= Self.saturation
     guard world.hosts[host.index].kind == .storage else { return isBusy }
@@ -101,7 +101,8 @@ extension Simulation {
     if let cause = cause(of: (NodeID(coordinator), key, .write), at: consumer, inquiry) {
       return cause.host == nil ? Cause(cause.kind, host: consumer, fault: cause.fault) : cause
     }
-    // Consumers send only a few writes at a time, so a saturated node may have no queue right now.
+    // Check utilization instead of queue length. Consumers send only a few writes at a time, so
+    // even a saturated node may have an empty queue.
     let busy = groups.servers.replicaNodes(of: key, world).first {
       world.hosts[$0.index].utilization >= Self.saturation
     }
@@ -117,7 +118,8 @@ extension Simulation {
     guard world.now.nanoseconds - since > Outcomes.grace.nanoseconds else {
       return Cause(.queue, host: queue)
     }
-    // The backlog outlasts the fault that built it up.
+    // Also consider faults that have already ended, because a backlog can outlast the fault that
+    // caused it.
     let earlier = faults(since: since).first { fault in
       if case .burst(let factor, _) = fault.timeline.action {
         factor > 1
@@ -153,8 +155,8 @@ extension Simulation {
       let services = world.tierHosts.last { world.calledTiers.contains(world.hosts[$0.index].tier) }
       webTier.calls.visit { _, call in
         guard call.web == host.rawValue, call.began > 0 else { return }
-        // If the web server hasn't forwarded the request yet, the request is either being processed
-        // or waiting for another tier.
+        // A request that hasn't been forwarded yet is either being processed or waiting for the
+        // services tier. Count it as being processed until all busy workers are accounted for.
         if call.sentTo == .max { working -= 1 }
         let server = call.sentTo != .max ? NodeID(call.sentTo) : working < 0 ? services : nil
         waits.append((server, call.key, call.isRead ? .read : .write))
@@ -200,9 +202,9 @@ extension Simulation {
       \.timeline.number)
   }
 
-  /// Returns the cause of a host's overload. The first choice is a fault that is currently slowing
-  /// the host or adding load to it. The second choice is a fault that was doing so when the
-  /// overload began, because a retry storm can outlast its trigger.
+  /// Returns the cause of a host's overload. It prefers a fault that is slowing the host or adding
+  /// load to it now. Failing that, it picks a fault that was doing so when the overload began,
+  /// because a retry storm can outlast its trigger.
   mutating func overload(of host: NodeID, _ inquiry: Inquiry) -> Cause {
     let start = overloadStart ?? world.now
     let kind = world.hosts[host.index].kind
@@ -211,8 +213,8 @@ extension Simulation {
     for fault in faults(since: (start - .seconds(2)).nanoseconds) {
       let cause = Cause(.overloaded, host: host, fault: fault.timeline.number)
       let isActive = fault.timeline.isActive
-      // Allow the triggering fault to begin slightly after the overload's recorded start, because a
-      // few requests may have failed just before the fault.
+      // A fault counts as the trigger even if it began up to a second after the overload's recorded
+      // start. A few failures just before the fault can make that start too early.
       let isTrigger = fault.timeline.at <= start + .seconds(1)
       switch fault.effect {
       case .degraded:

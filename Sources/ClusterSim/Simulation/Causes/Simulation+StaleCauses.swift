@@ -1,6 +1,6 @@
 extension StaleRead {
-  /// Whether, at `time`, the missed write is older than the normal lag of healthy replicas and
-  /// caches.
+  /// Whether the read is more stale than normal replication or cache lag would explain. Staleness
+  /// is the age, at `time`, of the write that the read missed.
   fileprivate func isLong(at time: Int64) -> Bool { time - since > Outcomes.grace.nanoseconds }
 }
 
@@ -10,8 +10,8 @@ extension Simulation {
     let faults = faults(since: read.since)
     let cause = staleCause(of: operation, read, faults)
     guard cause.fault == nil, !read.isLong(at: operation.invoked) else { return cause }
-    // The read raced with a recent write. Such races are more common for keys that are written
-    // often.
+    // The read raced with a recent write. Blame a traffic burst or hot key if there is one, because
+    // frequent writes make such races more likely.
     let load = faults.last {
       switch $0.timeline.action {
       case .burst(let factor, _): factor > 1
@@ -80,7 +80,7 @@ extension Simulation {
     return Cause(kind, fault: obstacle(from: sender, to: served, inquiry)?.fault)
   }
 
-  /// Whether every acknowledged write that is newer than the returned one has been lost.
+  /// Whether the read was stale only because the newer acknowledged writes were all lost.
   private mutating func isLost(_ operation: Operation, _ read: StaleRead) -> Bool {
     guard world.lostWrites.count > 0, world.settings.storage.versions == .lastWriteWins else {
       return false
@@ -94,8 +94,8 @@ extension Simulation {
       .isEmpty
   }
 
-  /// Whether the cache server got its stale value from a database read that began after the newer
-  /// write.
+  /// Whether the cache server was refilled with a stale value. That is, it read the database after
+  /// the newer write, and still got the old value.
   private mutating func wasRefilledStale(_ operation: Operation, _ read: StaleRead, at host: NodeID)
     -> Bool
   {
@@ -150,7 +150,8 @@ extension Simulation {
         switch fault.obstacle(from: read.writer, to: host) {
         case .unreachable? where isLong || host == reader || host.rawValue == operation.coordinator:
           return cause
-        // A replica that is still down can't have served the read.
+        // Blame an unresponsive host only if it has recovered or it handled the write. A replica
+        // that is still down can't have served the read.
         case .unresponsive? where isLong && (!fault.timeline.isActive || host == read.writer):
           found = cause
         case .packetLoss?, .slow?: if isLong, isBehind { found = found ?? cause }

@@ -3,13 +3,13 @@
 /// model: write, acknowledgment, read and response.
 struct ForecastSampler {
   var stream: RandomStream
-  /// Delays in nanoseconds at evenly spaced quantiles, indexed by message type (write,
-  /// acknowledgment, read or response) and then by pair of locations. A table is empty if nothing
-  /// was measured.
+  /// The measured delay distributions, as tables of evenly spaced quantiles in nanoseconds. There
+  /// is one table for each message type (write, acknowledgment, read or response) and pair of
+  /// locations. A table is empty if nothing was measured.
   private var tables: [[Double]] = []
   private let pairs: Int
   private let locations: Int
-  /// Writes per nanosecond, over all keys.
+  /// The total write rate across all keys, in writes per nanosecond.
   let writeRate: Double
   private static let steps = 2048
 

@@ -57,7 +57,7 @@ extension ForecastSampler {
     func locationOf(_ replica: NodeID) -> Int {
       Int(simulation.world.hosts[replica.index].location)
     }
-    /// The arrival time of the response that completes a majority in a location.
+    /// Returns the time by which a majority of the location's replicas have responded.
     func majority(in location: Int) -> Double? {
       let localTimes = answers.filter { locationOf($0.replica) == location }.map(\.at).sorted()
       return localTimes.isEmpty ? nil : localTimes[localTimes.count / 2]
@@ -88,9 +88,9 @@ extension ForecastSampler {
       return (location, first, nil)
     }
     guard writeBackQuorum > 1 else { return (location, first, 0) }
-    // Assume that the read must write its value back, because fewer replicas than the write quorum
-    // returned the latest version. The value is written to all other replicas. Each of those counts
-    // toward the quorum as soon as either its acknowledgment or its read response arrives.
+    // Assume that too few replicas returned the latest version, so the read must write it back to
+    // all other replicas. Each of those replicas counts toward the write quorum when its
+    // acknowledgment or its late read response arrives, whichever is first.
     let current = min(needed, writeBackQuorum - 1)
     let end = answers[needed - 1].at
     let ackTimes = answers.indices.dropFirst(current).map { index in

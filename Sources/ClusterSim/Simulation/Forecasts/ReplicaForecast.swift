@@ -1,9 +1,9 @@
 /// Predicts the cost of asynchronous replication by Little's law: writes in flight equal rate times
 /// delay.
 public struct ReplicaForecast: Sendable, Equatable {
-  /// Mean writes per second of one group.
+  /// The mean number of writes per second that each replica group receives.
   public let writesPerGroup: Double
-  /// The number of acknowledged writes that are lost when one replica group fails over.
+  /// The expected number of acknowledged writes lost when one replica group fails over.
   public let lost: Double
   /// The mean replication lag in seconds, from a write on the primary until a replica has it.
   public let lag: Double

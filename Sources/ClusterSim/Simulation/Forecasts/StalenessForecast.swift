@@ -1,14 +1,14 @@
-/// The share of stale reads that the WARS model predicts for the current workload (Bailis et al.,
-/// VLDB 2012, sections 4.1 and 5.1), by Monte Carlo over the measured delays.
+/// Predicts the share of stale reads for the current workload, using the WARS model (Bailis et al.,
+/// VLDB 2012, sections 4.1 and 5.1) and Monte Carlo trials over the measured delays.
 ///
-/// Each trial draws a key as the workload would, and simulates one write and one read of that key.
-/// Both go to a coordinator that the clients currently use, and each delay is drawn for its message
-/// type and pair of locations. The trial yields c, the time that a read must wait after the write
-/// ends in order to see the write.
+/// Each trial draws a key as the workload would, and simulates one write and one read of it. Both
+/// go to a coordinator that the clients currently use. Each delay is sampled for its message type
+/// and pair of locations. The trial yields c, how long after the write ends a read must start in
+/// order to see it.
 ///
-/// A key's writes end as a Poisson process of rate l, so a read comes less than c after the last
-/// write with probability 1 - e^(-l c). The share of stale reads is the mean of this probability
-/// over all trials.
+/// Writes to a key complete as a Poisson process with rate l, so a read starts within c of the last
+/// write with probability 1 - e^(-l c). The forecast is the mean of this probability over all
+/// trials.
 public struct StalenessForecast: Sendable, Equatable {
   /// The share of quorum reads that are stale, from 0 to 1.
   public let stale: Double
@@ -21,7 +21,8 @@ public struct StalenessForecast: Sendable, Equatable {
 }
 
 extension ForecastSampler {
-  /// The probability that the read is stale.
+  /// Samples one write and one read of a random key, and returns the probability that the read is
+  /// stale.
   mutating func staleness(
     of simulation: Simulation, r: Int, w: Int
   ) -> Double {
@@ -52,8 +53,9 @@ extension ForecastSampler {
     }
     answers.sort { $0.at < $1.at }
     let sees = answers.prefix(r).map(\.sees).min() ?? 0
-    // Add the delays between clients and coordinators. From the coordinators' point of view, those
-    // delays put extra time between the end of the write and the start of the read.
+    // Account for the network delays between clients and coordinators. The write's reply must reach
+    // its client, and the read must reach its coordinator. Both delays give the write more time to
+    // spread.
     let clientDelays =
       clientDelay(writerLocation, writer, simulation)
       + clientDelay(readerLocation, reader, simulation)

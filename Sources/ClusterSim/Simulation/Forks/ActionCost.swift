@@ -11,12 +11,12 @@ public struct ActionCost: Sendable {
   public internal(set) var frozenAt: Instant?
   /// The time up to which the run has been compared with a copy that omits the action.
   public private(set) var comparedUntil: Instant
-  /// The harm to clients from `at` until `comparedUntil`, both in the run itself and in the copy
-  /// that omits the action.
+  /// The harm to clients between `at` and `comparedUntil`. `actualLoss` is measured in the real
+  /// run, and `baselineLoss` in the fork without the action.
   public private(set) var actualLoss = Loss()
   public private(set) var baselineLoss = Loss()
-  /// Whether the run is compared with a copy that omits the action. False if the cluster is too
-  /// large to copy.
+  /// Whether there is a baseline (a fork without the action) to compare the run with. False if the
+  /// cluster is too large to fork.
   public let isCompared: Bool
 
   private var differenceNoise = Noise()
@@ -25,21 +25,21 @@ public struct ActionCost: Sendable {
   /// counts less.
   private var recent = 0.0
 
-  /// The result of comparing the run with its baseline (a copy without the action), for one kind of
-  /// harm in `loss`.
+  /// Says whether the action caused one kind of harm, such as failed requests. It comes from
+  /// comparing the run with its baseline, a fork without the action.
   public enum Finding: Equatable, Sendable {
     /// The runs with and without the action differ by a few requests at most.
     case none
-    /// The difference between the runs with and without the action could be chance, because
-    /// requests are harmed in both.
+    /// Requests are harmed both with and without the action, and the difference is small enough to
+    /// be random noise.
     case withinNoise
     case cost(Int)
     /// There is no run without the action to compare with.
     case notCompared
   }
 
-  /// The largest difference in request counts that is treated as noise, since any two variants of a
-  /// run differ by a few requests.
+  /// Request counts that differ by at most this much are treated as equal. Any two forks of a run
+  /// differ by a few requests.
   public static let noiseThreshold = 5
 
   init(_ action: Action, at: Instant, isCompared: Bool) {
@@ -67,9 +67,10 @@ public struct ActionCost: Sendable {
     guard isCompared else { return .notCompared }
     let (cost, baseline) = (loss[keyPath: metric], baselineLoss[keyPath: metric])
     guard abs(cost) > Self.noiseThreshold else { return .none }
-    // Use the smaller of two noise estimates, because either can be too high. The estimate from the
-    // difference between the runs mistakes a short spike of harm for noise. The estimate from the
-    // baseline run mistakes a load change for noise, even if the change happens in both runs.
+    // Estimate the noise in two ways and use the smaller result, because either can be too high.
+    // The first estimate uses the difference between the runs, and mistakes a short spike of harm
+    // for noise. The second uses the baseline alone, and mistakes a change in load for noise even
+    // if both runs have it.
     let measured = min(
       differenceNoise.standardError(metric), 2.0.squareRoot() * baselineNoise.standardError(metric))
     let counted = (2 * Double(baseline)).squareRoot()
@@ -77,9 +78,9 @@ public struct ActionCost: Sendable {
     return Double(abs(cost)) > 3 * error ? .cost(cost) : .withinNoise
   }
 
-  /// Decides whether an action made a difference to a metric such as lost writes. Writes are lost
-  /// in batches, for example when a partition heals, so the noise is estimated from the number
-  /// lost. If the run without the action lost no writes, every loss is attributed to the action.
+  /// Decides whether an action changed a metric that jumps in batches. Lost writes do, for example
+  /// when a partition heals. The noise is therefore estimated from the counts themselves. If the
+  /// baseline lost no writes, every loss is attributed to the action.
   private func batchFinding(_ metric: KeyPath<Loss, Int>) -> Finding {
     guard isCompared else { return .notCompared }
     let (actual, baseline) = (actualLoss[keyPath: metric], baselineLoss[keyPath: metric])
@@ -88,8 +89,8 @@ public struct ActionCost: Sendable {
     return isClear || baseline == 0 ? .cost(actual - baseline) : .withinNoise
   }
 
-  /// Extends the comparison between the real run and the run without the action up to the time
-  /// `end`. The other arguments are each run's harm to clients since the action.
+  /// Extends the comparison with the baseline, the run without the action, up to the time `end`.
+  /// `actual` and `baseline` are the harm to clients in each run since the action.
   mutating func extend(to end: Instant, actual: Loss, baseline: Loss) {
     let difference = actual - baseline - loss
     if end - comparedUntil == .seconds(1) {
@@ -102,8 +103,8 @@ public struct ActionCost: Sendable {
   }
 }
 
-/// Estimates the noise in a series of per-second losses from its second-to-second changes, so that
-/// a steady loss doesn't count as noise.
+/// Estimates the noise in the harm that is measured each second. It uses the changes from one
+/// second to the next, so that steady harm doesn't count as noise.
 private struct Noise: Sendable {
   private var seconds = 0
   private var latest = Loss()
@@ -120,8 +121,8 @@ private struct Noise: Sendable {
     seconds += 1
   }
 
-  /// Returns the standard error of the total loss over all seconds so far. The estimate is
-  /// increased while there are only a few samples.
+  /// Returns the standard error of the total loss so far, estimated from per-second samples. The
+  /// estimate is inflated while there are only a few samples.
   func standardError(_ metric: KeyPath<Loss, Int>) -> Double {
     guard seconds > 1 else { return .infinity }
     let steps = Double(seconds - 1)

@@ -1,22 +1,22 @@
 /// Tracks what would have happened without each action. For each action it runs a baseline, which
-/// is a copy of the run that omits the action.
+/// is a fork of the run that omits the action.
 ///
 /// When a fault is repaired in the main run, the baseline applies the same repair. Any other action
-/// makes the previous action's cost final and starts a new baseline. Each cost therefore compares
-/// two runs that differ in just one action, and never exceeds what clients really lost.
+/// finalizes the previous action's cost and starts a new baseline. So each cost compares two runs
+/// that differ by just one action, and it never exceeds the harm that clients really suffered.
 public struct Counterfactuals {
   private struct Entry {
     var cost: ActionCost
-    /// The copy of the run that omits the action, or nil once it is no longer needed.
+    /// The fork of the run that omits the action, or nil once it is no longer needed.
     var baseline: Fork?
-    /// The total harm to clients in the main run just before the action.
+    /// The cumulative harm to clients in the main run, recorded just before the action was applied.
     let lossBefore: Loss
     /// Whether the action is a setting, or a change that was made while a fault was active. The
     /// baseline of the latest fault repeats such actions.
     let isAdjustment: Bool
-    /// Samples of the total harm to clients in the main run, kept until the baseline reaches each
-    /// sample's time. The baseline is the copy of the run without the action, and it may lag behind
-    /// the main run.
+    /// Samples of the main run's total harm to clients. The baseline (the fork without the action)
+    /// may lag behind the main run, so each sample waits here until the baseline reaches the
+    /// sample's time.
     var pending: [(at: Instant, loss: Loss)] = []
   }
 
@@ -48,8 +48,8 @@ public struct Counterfactuals {
     entries.last { $0.cost.at == cost.at && $0.cost.actions == cost.actions }?.baseline?.simulation
   }
 
-  /// The cost of the latest fault, together with the request outcomes in a copy of the run that
-  /// omits the fault. Nil once that copy has stopped running.
+  /// The cost of the latest fault, and the request outcomes in its baseline (a fork without the
+  /// fault). Nil once the baseline has stopped running.
   public var latestFaultBaseline: (cost: ActionCost, got: OutcomeRecord)? {
     guard let latestFault, let baseline = entries[latestFault].baseline else { return nil }
     return (entries[latestFault].cost, baseline.simulation.metrics.outcomes)
@@ -102,8 +102,8 @@ public struct Counterfactuals {
       if action.endsFault { recovery.begin() }
       return
     }
-    // Each action starts a copy of the run for comparison. Unfinished copies pile up if actions
-    // arrive faster than the copies can advance, for example during a seek.
+    // Each action starts a baseline fork. Unfinished forks pile up if actions arrive faster than
+    // the forks can run, for example during a seek.
     let unfinished = entries.count { !$0.pending.isEmpty }
     let fits = before.hasRoom(forForks: max(Self.forksNeeded, unfinished + 2))
     let opposite = after.settings.oppositeCAPSettings
@@ -144,8 +144,8 @@ public struct Counterfactuals {
     entries[latest].cost.frozenAt = now
   }
 
-  /// Requests a comparison of the main run's current state with the copy that omits the latest
-  /// action.
+  /// Queues a comparison of the main run's current state with the latest action's baseline, which
+  /// is the fork without that action.
   private mutating func requestComparison(at now: Instant, _ simulation: Simulation) {
     guard let entry = entries.last, entry.baseline != nil,
       now >= entry.pending.last?.at ?? entry.cost.comparedUntil
@@ -153,7 +153,7 @@ public struct Counterfactuals {
     entries[entries.count - 1].pending.append((now, simulation.loss))
   }
 
-  /// Call this at each whole second of the main run.
+  /// Performs the once-a-second updates if the main run has entered a new second.
   private mutating func secondPassed(_ simulation: Simulation) {
     guard simulation.now.second > second else { return }
     second = simulation.now.second
@@ -162,8 +162,8 @@ public struct Counterfactuals {
     if simulation.injected.activeFaults.isEmpty { oppositeCAPFork = nil }
   }
 
-  /// Restores this state from a checkpoint, but keeps the chart's history from before the run. Call
-  /// this when the main run is rewound.
+  /// Restores the state saved in a checkpoint. Call this when the main run is rewound. The chart's
+  /// backfill (`past`) is kept.
   public mutating func rewind(to earlier: Counterfactuals) {
     let past = past
     self = earlier
@@ -171,8 +171,8 @@ public struct Counterfactuals {
     recovery.end()
   }
 
-  /// A copy of this state for a checkpoint. Its comparison runs are reset to their starting states
-  /// to save memory.
+  /// Returns a copy to store in a checkpoint. To save memory, the copy's baseline forks are reset
+  /// to their starting states.
   public var rewound: Counterfactuals {
     var rewound = self
     for index in entries.indices { rewound.entries[index].baseline?.rewind() }
@@ -194,8 +194,8 @@ public struct Counterfactuals {
     fork.map { $0.simulation.now < .second(second) } ?? false
   }
 
-  /// Advances one comparison run by a small batch of events. Returns false if there was nothing to
-  /// do.
+  /// Advances one baseline (a fork without an action) by a small batch of events. Returns false if
+  /// there was nothing to do.
   public mutating func advance(_ simulation: Simulation) -> Bool {
     if let index = laggingEntry {
       advanceBaseline(index, simulation)
@@ -306,7 +306,8 @@ extension Counterfactuals {
     return done < planned!.count ? planned![done] : nil
   }
 
-  /// Starts a comparison run for each planned action that was applied in the last step.
+  /// Starts a baseline (a fork without the action) for each scheduled action that the simulation
+  /// has applied since `before`.
   private mutating func recordPlannedActions(_ simulation: Simulation, since before: Simulation) {
     guard simulation.plannedDone > before.plannedDone else { return }
     let known = before.pastActions.count { $0.at == simulation.now }

@@ -20,8 +20,7 @@ public struct Settlement: Equatable, Sendable {
   }
 }
 
-// Runs a copy of the cluster until it is clear whether its clients recover, to distinguish a pause
-// from an outage.
+// Tells a pause from an outage by running the fork until it is clear whether the clients recover.
 extension Fork {
   /// The cluster counts as recovered once clients have been served normally for this long.
   static let quietTime = SimDuration.seconds(10)
@@ -97,7 +96,8 @@ extension Fork {
     return stalled
   }
 
-  /// The recorded disruptions, together with the requests that are stalled right now.
+  /// The disruptions recorded so far. Requests that are stalled right now are included as failed
+  /// attempts.
   private var disruptions: [[DisruptionRecord.Slice]] {
     var record = simulation.world.metrics.disruptions!
     let now = simulation.now.nanoseconds
@@ -105,9 +105,9 @@ extension Fork {
     return record.slices
   }
 
-  /// Returns the time at which the disruption of clients ended, or zero if there was none. The
-  /// function finds the last second in which the share of disrupted requests was clearly above
-  /// `normalShare`, and returns the time of the last disrupted request in that second.
+  /// Returns when the disruption to clients ended, or zero if there was none. The end is the last
+  /// disrupted request in the last abnormal second. A second is abnormal if its share of disrupted
+  /// requests is clearly above `normalShare`.
   private static func endOfDisruption(
     _ slices: [DisruptionRecord.Slice], beyond normalShare: Double
   ) -> SimDuration {
@@ -119,8 +119,8 @@ extension Fork {
       // request in 500.
       let tolerance = max(4 * expected.squareRoot(), Double(second.total.sent) / 500)
       guard Double(second.total.disrupted) > expected + tolerance else { continue }
-      // If up to 2% of requests are disrupted after a quiet period, treat that as random variation
-      // rather than as part of the earlier disruption.
+      // After a quiet period, ignore a second in which at most 2% of requests are disrupted. That
+      // is random noise, not a continuation of the earlier disruption.
       let followsQuiet = OutcomeRecord.slice * first >= end + quietTime
       if followsQuiet, 50 * second.total.disrupted <= second.total.sent { continue }
       end = OutcomeRecord.slice * (second.lastIndex { $0.disrupted > 0 }! + 1)

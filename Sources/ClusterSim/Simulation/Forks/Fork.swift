@@ -7,11 +7,11 @@ import Consistency
 ///     while !fork.run(until: simulation.now + .seconds(20)) { /* handle input */ }
 ///     fork.outcome
 public struct Fork {
-  /// An action that a fork (a copy of the run) applies when it reaches the action's time.
+  /// An action that the fork applies at a scheduled time.
   struct Step: Sendable {
     var planned: TimedAction
-    /// The fault that a `heal` action ends. The fault is identified by the action that started it,
-    /// because fault numbers differ between copies of a run.
+    /// For a `heal` action, the action that started the fault to be healed. A fault number can't be
+    /// used, because the numbers differ between forks.
     var healedFault: Action?
   }
 
@@ -19,7 +19,7 @@ public struct Fork {
   public static let slice = 2000
 
   @OnHeap public private(set) var simulation: Simulation
-  /// The cluster at the moment of forking, before any of the fork's actions.
+  /// The cluster's state when the fork was created, before any of the fork's actions were applied.
   @OnHeap public private(set) var start: Simulation
   private var steps: [Step] = []
   private var appliedSteps = 0
@@ -70,14 +70,15 @@ public struct Fork {
     try apply(.set(path: path, value: value))
   }
 
-  /// Resets this copy of the run to its starting state, to free memory. If the copy runs again, it
-  /// applies the same actions again.
+  /// Resets this fork to its starting state, to free memory. If the fork runs again, it replays the
+  /// same actions.
   mutating func rewind() {
     simulation = start
     appliedSteps = 0
   }
 
-  /// Runs until `end`. Returns false if it processed about `events` events without getting there.
+  /// Runs until the time `end`, but stops early after about `events` events. Returns false if it
+  /// stopped early.
   public mutating func run(until end: Instant, events: Int = Fork.slice) -> Bool {
     let first = simulation.eventsProcessed
     while true {
@@ -97,8 +98,8 @@ public struct Fork {
   /// What has happened since the start of the fork.
   public var outcome: ForkOutcome { simulation.outcome(since: start) }
 
-  /// Applies a scheduled action to this copy of the run. An action that would end a fault is
-  /// skipped if this copy doesn't have that fault.
+  /// Applies a scheduled action to this fork. An action that ends a fault is skipped if the fork
+  /// doesn't have that fault.
   private mutating func replay(_ step: Step) {
     var action = step.planned.action
     if let fault = step.healedFault {
@@ -126,8 +127,8 @@ extension Simulation {
   /// answer one what-if question.
   static let forkMemoryLimit = 100 << 20
 
-  /// Whether this many copies of the cluster fit in memory. The dashboard checks this before it
-  /// copies the run.
+  /// Whether `count` forks of the cluster fit in memory. The dashboard checks this before it forks
+  /// the run.
   public func hasRoom(forForks count: Int) -> Bool {
     approximateBytes * count < Self.forkMemoryLimit
   }
@@ -149,8 +150,8 @@ extension Simulation {
     return (isOtherHost ? fault.trafficMoved : fault.agreement).map { $0 - fault.at }
   }
 
-  /// The cluster as it will be after `span` if these actions are applied now. This blocks until the
-  /// fork has run.
+  /// Forks the cluster, applies the actions, and runs the fork for `span`. Blocks until the fork
+  /// has finished.
   public func fork(
     applying actions: [Action] = [], for span: SimDuration
   ) throws(ActionError) -> Simulation {

@@ -1,7 +1,7 @@
 /// Counts the keys whose replicas differ, once a second, during and after a fault. It also projects
 /// the count ahead until the replicas converge.
 public struct Recovery {
-  /// The simulated second in which the first element of `counts` was recorded.
+  /// The simulated second at which `counts` begins.
   public private(set) var start = 0
   public private(set) var counts: [Int] = []
   /// The projected number of keys with differing replicas in each coming second. The numbers come
@@ -64,7 +64,8 @@ public struct Recovery {
 public struct ChartBackfill {
   /// How far the chart's simulated history extends before the start of the run.
   public static let span = SimDuration.seconds(30)
-  /// The outcomes of the `span` before the start of the run, or nil until they are computed.
+  /// The request outcomes for the period of length `span` just before the run starts, or nil until
+  /// they are computed.
   public private(set) var outcomes: OutcomeRecord?
 
   @OnHeap private var fork: Fork?
@@ -75,8 +76,8 @@ public struct ChartBackfill {
   mutating func advance(_ simulation: Simulation) -> Bool {
     guard !isDone else { return false }
     if fork == nil {
-      // The chart's history from before the run is only decoration, so simulate it only if there is
-      // plenty of memory.
+      // The backfill only keeps the chart from starting empty, so skip it unless there is plenty of
+      // memory.
       guard simulation.hasRoom(forForks: 10) else {
         isDone = true
         return false

@@ -6,8 +6,8 @@ extension Settings.Storage {
 }
 
 extension Settings {
-  /// The actions that make the opposite choice between availability and consistency. With quorums,
-  /// they switch between R=W=1 and majorities. With a primary, they turn fencing on or off. The
+  /// The actions that reverse the cluster's trade-off between availability and consistency. With
+  /// quorums, they switch between R=W=1 and majorities. With a primary, they toggle fencing. The
   /// list is empty if the cluster has no such setting.
   public var oppositeCAPSettings: [Action] {
     if storage.usesNumericQuorum {

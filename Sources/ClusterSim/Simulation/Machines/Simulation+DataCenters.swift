@@ -25,16 +25,16 @@ extension Simulation {
       }
     }
     guard !world.staying(.web, in: location).isEmpty else { return false }
-    // If only the load balancer was killed, its data center is closed until the load balancer is
-    // replaced.
+    // If the load balancer was killed on its own rather than in an outage, the data center counts
+    // as closed until the load balancer is replaced.
     let balancer = world.balancerHosts[location]
     let host = world.hosts[balancer.index]
     return host.state != .killed || host.phase != .serving || isInOutage(balancer)
   }
 
-  /// Opens a data center with the same machines as the first data center, and with replicas of the
-  /// data. If `name` is nil, it uses the first location that has no data center. A new location is
-  /// created if there is no such location, or if `name` is unknown.
+  /// Opens a data center with the same machines as the first one, and with replicas of the data.
+  /// `name` is its location, which is created if it doesn't exist. If `name` is nil, the data
+  /// center opens in the first location without one, or else in a new location.
   mutating func addDataCenter(_ name: String?) throws(ActionError) {
     let model = world.clients.indices.first(where: hasDataCenter) ?? 0
     let names = world.locationNames
@@ -63,7 +63,7 @@ extension Simulation {
     guard world.settings.path.isEnabled else { return }
     let balancer = world.balancerHosts[location]
     if world.hosts[balancer.index].state == .killed { begin(.awaitingData, at: balancer) }
-    // Without DNS, users could not fail over to the other data center.
+    // Enable DNS if it is off, because users need it to fail over to another data center.
     if world.settings.tiers.dns.ttl == .zero {
       world.settings.tiers.dns.ttl = .seconds(5)
       startTiers()

@@ -12,8 +12,8 @@ extension Simulation {
 
   // MARK: Adding
 
-  /// Adds `count` servers to every group. Each new machine hosts as many groups as an existing
-  /// machine does.
+  /// Adds `count` servers to every replica group. The servers run on new machines, each of which
+  /// hosts as many groups as an existing machine does.
   mutating func addReplicas(_ count: Int, in location: Int?) throws(ActionError) {
     guard world.hasGroups else { return try addRingNodes(count, in: location) }
     var layout = try editableLayout()
@@ -71,8 +71,8 @@ extension Simulation {
     switchOnReplayCost()
   }
 
-  /// Gives a new data center replicas of all keys. The first data center keeps the majority, so
-  /// that its writes do not wait for the new one.
+  /// Adds replicas of all keys to a new data center. The first data center keeps a majority of the
+  /// replicas, so that its writes don't have to wait for the new one.
   mutating func extendDatabase(to location: Int) throws(ActionError) {
     let holders = world.hasGroups ? groups.servers.layout[0] : stayingNodes
     let locations = holders.map { Int(world.hosts[$0.index].location) }
@@ -81,7 +81,8 @@ extension Simulation {
     // Don't add a second server to a single-server Raft group. The follower would serve no reads,
     // and every write would then need both servers.
     guard count > 0 || world.settings.storage.engine != .raft else { return }
-    // A ring that ignores locations would leave some keys without a replica in the new location.
+    // Make replica placement location-aware. Otherwise some keys would have no replica in the new
+    // location.
     if !world.hasGroups, world.settings.storage.n > 1, world.settings.ring.spread != .location {
       world.settings.ring.spread = .location
       beginChange(.rearrange)
@@ -114,8 +115,8 @@ extension Simulation {
     return locations.max { need($0) < need($1) }!
   }
 
-  /// Returns a running node in the location that holds no data. If there is none, starts a new
-  /// machine there.
+  /// Returns a spare node in the given location, meaning one that is running and stores no data. If
+  /// there is none, starts a new machine there.
   private mutating func obtainNode(
     in location: Int, zone: UInt16?, besides layout: [[NodeID]]
   ) throws(ActionError) -> NodeID {
@@ -146,9 +147,9 @@ extension Simulation {
 
   // MARK: Removing
 
-  /// Removes a node together with its replica, as the inverse of `add replica` or `add shard`. If
-  /// the node hosts several groups, its replicas move to other nodes instead, provided that there
-  /// are enough nodes.
+  /// Removes a node and its replica, undoing `add replica` or `add shard`. If the node hosts
+  /// replicas of several groups and enough other nodes remain, those replicas move to other nodes
+  /// instead.
   mutating func removeNode(_ node: NodeID) throws(ActionError) {
     let name = world.name(node)
     guard stayingNodes.contains(node) else { throw ActionError("\(name) is already leaving") }
@@ -156,8 +157,8 @@ extension Simulation {
     var layout = try editableLayout()
     let own = layout.indices.filter { layout[$0].contains(node) }
     if own.count == 1, layout[own[0]].count == 1, layout.count > 1, whyKeysCannotMove == nil {
-      // Only the highest-numbered replica group can be removed. Move this node's group to that
-      // group's machines, and then remove the highest-numbered group.
+      // Only the last replica group can be removed. So move this node's group onto the last group's
+      // machines, and then remove the last group.
       layout.swapAt(own[0], layout.count - 1)
       layout.removeLast()
     } else {
@@ -166,7 +167,8 @@ extension Simulation {
     try setLayout(layout, removing: [node])
   }
 
-  /// Removes the newest replica of each of the largest groups, but never a leader.
+  /// Removes one replica from each replica group that has the most replicas. The newest replica
+  /// that isn't the leader is removed.
   mutating func removeNewestReplica() throws(ActionError) {
     guard world.hasGroups else { return try removeRingNode(stayingNodes.last!) }
     var layout = try editableLayout()
@@ -203,9 +205,9 @@ extension Simulation {
     try setLayout(layout, removing: nodes)
   }
 
-  /// Removes nodes from the layout. A server on such a node is normally dropped. It moves to
-  /// another node instead if its group would otherwise be empty, or if `keepingReplicas` is set and
-  /// there are enough other nodes.
+  /// Removes `nodes` from their replica groups in `layout`. A removed replica is normally not
+  /// replaced. Another node replaces it if the group would otherwise be empty, or if
+  /// `keepingReplicas` is set and there are enough other nodes.
   private func vacate(
     _ nodes: [NodeID], keepingReplicas: Bool, in layout: inout [[NodeID]]
   ) throws(ActionError) {
@@ -267,7 +269,8 @@ extension Simulation {
     return groups.servers.layout
   }
 
-  /// Why the number of groups can't change now, or nil if it can.
+  /// The reason why keys can't move between replica groups right now, which prevents adding or
+  /// removing a group. Nil if they can move.
   private var whyKeysCannotMove: String? {
     let (storage, sharded) = (world.settings.storage, world.sharded!)
     let maxMoves = storage.engine.type!.maxShardMoves
@@ -289,8 +292,8 @@ extension Simulation {
     return nil
   }
 
-  /// Starts moving the groups to this layout. The nodes in `nodes` leave the cluster, as does any
-  /// other node that ends up without a server.
+  /// Starts moving the replica groups to the nodes given in `layout`. The nodes in `nodes` leave
+  /// the cluster, and so does any other node that no longer hosts a replica.
   private mutating func setLayout(
     _ layout: [[NodeID]], removing nodes: [NodeID] = []
   ) throws(ActionError) {
@@ -328,7 +331,8 @@ extension Simulation {
       let down = members.filter { !world.hosts[$0.index].isRunning }
       let staying = members.filter(wanted.contains)
       let needsMajority = settings.storage.engine == .raft || settings.replication.options.fencing
-      // A multi-primary server that is down may have writes that no other server has.
+      // Refuse to remove a member if too many others are down. With multi-primary replication, one
+      // is too many, because that server may have writes that no other server has.
       let isBlocked =
         settings.storage.engine == .multiPrimary || down.count == members.count
         || needsMajority && down.count * 2 >= members.count

@@ -133,7 +133,8 @@ extension Simulation {
 
   private mutating func reboot(_ host: NodeID, as size: MachineSize) {
     world.hosts[host.index].workerCount = size.workers
-    // A machine that a fault has stopped gets its new size when the fault ends.
+    // If a fault has stopped the machine, don't reboot it now. It comes back with the new size when
+    // the fault ends.
     guard world.hosts[host.index].isRunning else { return startServing(host) }
     world.note(.path, "\(world.name(host)) restarts as \(size.rawValue)")
     if world.hosts[host.index].kind == .storage { groups.servers.syncDisk(of: host, &world) }
@@ -215,7 +216,8 @@ extension Simulation {
     return counts.count == 1 ? counts.first : nil
   }
 
-  /// Immediately sets the worker count of every machine of a kind, as changing the setting does.
+  /// Immediately sets the worker count of every machine of this kind. This has the same effect as
+  /// changing the worker count setting.
   mutating func setWorkerCount(_ count: Int, of kind: MachineKind) {
     for host in world.machines(kind) { world.hosts[host.index].workerCount = count }
   }

@@ -24,8 +24,8 @@ extension Simulation {
     world.servingLocations.append(world.servingLocations[0])
     world.reach.append(world.reach[0])
     world.coordinatorLocations.append(world.coordinatorLocations[0])
-    // Give the new location an empty host list for each tier whose hosts the clients ping, such as
-    // the CDN. Machines of those tiers can be added to the location later.
+    // Clients ping the hosts of some tiers, such as the CDN. Give the new location an empty host
+    // list for each of those tiers, so that machines can be added later.
     world.entryPoints.append(
       world.entryPoints[0].filter(\.isPinged).map {
         EntryPoint(tier: $0.tier, hosts: [], isPinged: true)
@@ -51,8 +51,8 @@ extension Simulation {
     return location
   }
 
-  /// Moves some of the client traffic to a new location, which gets the average share of the
-  /// existing locations. The total traffic stays the same.
+  /// Moves some of the client traffic to a new location. The new location's weight is the average
+  /// of the existing weights. The total traffic stays the same.
   mutating func moveUsers(to location: Int) {
     let weights = world.locations.map(\.weight).filter { $0 > 0 }
     world.locations[location].weight = weights.reduce(0, +) / Double(weights.count)

@@ -44,7 +44,8 @@ extension Simulation {
     }
     var count = count
     if kind == .cache, !world.settings.cache.enabled, !world.serving(.cache).isEmpty {
-      // A disabled cache keeps its servers, so start those before adding new ones.
+      // Disabling the cache doesn't remove its servers. Restart those servers before adding new
+      // ones.
       for host in world.serving(.cache) {
         caches.loseCache(world.hosts[host.index].cacheIndex, &world)
         begin(.starting, at: host)
@@ -54,8 +55,8 @@ extension Simulation {
     let candidates = location.map { [$0] } ?? usualLocations(of: kind)
     // If the tier has no machines yet, add `count` machines to each candidate location.
     if world.staying(kind).isEmpty { count *= candidates.count }
-    // The default worker count of a web server exceeds even the largest machine size, so use the
-    // size `large` for the first web servers instead.
+    // By default a web server has more workers than even the largest machine size. When adding the
+    // first web servers, replace that default with the worker count of size `large`.
     if kind == .web, world.webServers.isEmpty,
       world.settings.path.workers == Settings().path.workers
     {
@@ -69,7 +70,7 @@ extension Simulation {
     }
   }
 
-  /// The locations that get a new machine if the action names none.
+  /// Returns the locations in which to add a machine when the action doesn't specify a location.
   private func usualLocations(of kind: MachineKind) -> [Int] {
     let all = Array(world.clients.indices)
     let withWebServers = all.filter {
@@ -87,11 +88,12 @@ extension Simulation {
       kind == .edge ? $0 == location : world.servingLocations[$0] == location
     }.reduce(0) { $0 + world.clients[$1].weight }
     let count = world.staying(kind, in: location).count
-    // A location without users gets only one machine, so that it is ready if users arrive.
+    // A location without users gets one machine, so that it is ready if users arrive. It never gets
+    // a second one.
     return count == 0 ? 0 : users > 0 ? Double(count) / users : .infinity
   }
 
-  /// Creates a machine that gets no requests yet.
+  /// Creates a machine, without routing any requests to it yet.
   mutating func addMachine(_ kind: MachineKind, in location: Int) throws(ActionError) -> NodeID {
     let limit = kind == .cache ? 16 : 256
     guard world.staying(kind, in: location).count < limit else {
@@ -128,7 +130,8 @@ extension Simulation {
     return host
   }
 
-  /// Starts the location's load balancer, unless the location already has web servers.
+  /// Starts the location's load balancer if it hasn't been started yet, or was removed along with
+  /// the last web server.
   private mutating func startBalancer(in location: Int) {
     for host in webTier.addMissingBalancers(&world) { admit(host) }
     bringBack(world.balancerHosts[location])
@@ -189,7 +192,8 @@ extension Simulation {
     }
   }
 
-  /// Looks up a machine that is in use and has not been removed.
+  /// Returns the machine with this name. Throws if the machine is not in use, is leaving or has
+  /// left.
   private func machine(named name: String) throws(ActionError) -> NodeID {
     let id = try world.server(name)
     let host = world.hosts[id.index]

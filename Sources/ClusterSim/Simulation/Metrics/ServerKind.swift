@@ -1,7 +1,8 @@
 /// A kind of server and its metrics. The metrics can be read for a single server or for all servers
 /// of that kind.
 public struct ServerKind: Sendable {
-  /// The prefix of these metrics' names in conditions, such as `cache` in `cache.hits`.
+  /// The prefix that conditions use for the metrics of this kind of server, such as `cache` in
+  /// `cache.hits`.
   public let name: String
   /// The prefix in the metrics file, as in `cache_hits{server="c-east"}`.
   public let metric: String
@@ -162,7 +163,7 @@ public struct ServerKind: Sendable {
     ])
 }
 
-/// One or more servers of the same kind.
+/// One or more servers of the same kind, whose metrics are computed together.
 public struct Servers {
   let simulation: Simulation
   let hosts: [NodeID]

@@ -8,8 +8,8 @@ extension Simulation {
     fileprivate let placements: [Int]
     fileprivate let storage: Settings.Storage
     fileprivate let workload: Settings.Workload
-    /// For each replica group and each client location, whether the group can serve reads and
-    /// whether it can serve writes. The flags are stored in one flat array.
+    /// Two flags for each pair of replica group and client location: whether the group can serve
+    /// reads, and whether it can serve writes. The array is flat.
     fileprivate let groups: [Bool]
   }
 
@@ -35,7 +35,8 @@ extension Simulation {
   public func availableShare(location: Int) -> (reads: Double, writes: Double) {
     var world = world
     if !world.hasGroups, clients.splits.isEmpty, world.reachesAllNodes(for: location) {
-      // With every node reachable, all keys are equally available.
+      // If the clients can reach every node, all keys are equally available, so checking one key is
+      // enough.
       return (
         isAvailable(.read, key: 0, location: location, &world) ? 1 : 0,
         isAvailable(.write, key: 0, location: location, &world) ? 1 : 0
@@ -53,7 +54,7 @@ extension Simulation {
         written += probability
         continue
       }
-      // A split key is read from one of its subkeys and written to all of them.
+      // A read of a split key goes to one of its subkeys, and a write goes to all of them.
       for subkey in split.filled where isAvailable(.read, key: subkey, location: location, &world) {
         reads += probability / Double(split.filled.count)
       }

@@ -1,6 +1,7 @@
 /// A cache server's hit ratio, compared with the optimum and with predictions.
 public struct CacheOutlook: Sendable {
-  /// The number of recent requests (at most 20,000). `hits` counts the hits among them.
+  /// `requests` is the number of recent requests (at most 20,000), and `hits` is how many of them
+  /// were cache hits.
   public let requests: Int
   public let hits: Int
   /// The maximum number of hits that any eviction policy could have achieved on the recent
@@ -38,7 +39,7 @@ extension Simulation {
       recentRatio: cache.recentRatio)
   }
 
-  /// The indexes in `cacheServers` of a location's servers.
+  /// Returns a location's cache servers, as indexes into `cacheServers`.
   public func caches(ofLocation location: Int) -> [Int] {
     world.clients[location].caches.map { world.hosts[$0.index].cacheIndex }
   }

@@ -96,9 +96,9 @@ extension Simulation {
       (world.settings.host.writeService.mean
         + (world.settings.storage.fsync ? world.settings.host.syncService.mean : 0)) / 1e9
     let lag = ship + oneWayDelay + work
-    // Add up two delays. The first runs from the primary's write until the client gets the
-    // acknowledgment. The second runs from the client's next request until the replica performs the
-    // read.
+    // Estimate the shortest time from a write on the primary to the same client's next read on a
+    // replica. The acknowledgment must reach the client, and then the read must reach the replica
+    // and be served.
     let roundTrips =
       2 * (oneWayDelay + meanClientDelay) + world.settings.host.readService.mean / 1e9
     let window = max(0, lag - roundTrips)
@@ -112,8 +112,8 @@ extension Simulation {
       stale: world.settings.replication.reads == .any ? stale * shareOfReplicas(engine.nodes) : 0)
   }
 
-  /// The share of reads served by a replica rather than the primary, averaged over groups and
-  /// active coordinators.
+  /// Returns the share of reads that a replica serves instead of the primary. The share is averaged
+  /// over all replica groups and active coordinators.
   private func shareOfReplicas(_ nodes: ContiguousArray<PrimaryReplicaNode>) -> Double {
     let totalWeight = world.clients.reduce(0) { $0 + $1.weight }
     var share = 0.0
@@ -166,13 +166,14 @@ extension Simulation {
 
   // MARK: Stale reads
 
-  /// The minimum number of measured delays that a forecast needs for each type of message (write,
+  /// A forecast needs at least this many measured delays for each type of message (write,
   /// acknowledgment, read and response).
   public static var minDelaySamples: Int { 200 }
 
-  /// Predicts the share of stale reads, or returns nil if no prediction is possible. A prediction
-  /// requires the `leaderless` engine, reads that don't write values back, quorums given as the
-  /// numbers R and W, a coordinator in every location, and enough measured delays.
+  /// Predicts the share of stale reads, or returns nil if no prediction is possible. The engine
+  /// must be `leaderless`, reads must not write values back, and the consistency levels must not be
+  /// location-aware. Every location must have a coordinator, and enough delays must have been
+  /// measured.
   public func stalenessForecast(trials: Int) -> StalenessForecast? {
     guard world.settings.storage.engine == .leaderless, !world.settings.storage.readWriteBack,
       let r = world.settings.storage.readLevel.requiredReplies(
@@ -211,7 +212,7 @@ extension Simulation {
 
   public var steadyPeriod: SteadyPeriod { cumulativeTotals() - steadyStart }
 
-  /// The totals since the start of the run.
+  /// Returns the request and latency totals since the start of the run.
   private func cumulativeTotals() -> SteadyPeriod {
     let total = world.metrics.total
     let startedEarlier = world.metrics.startedEarlier

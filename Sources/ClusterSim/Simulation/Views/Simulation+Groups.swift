@@ -47,7 +47,7 @@ public struct RaftGroupView: Sendable, Equatable {
 /// Raft metrics since the start of the run, summed over all groups.
 public struct RaftMetrics: Sendable, Equatable {
   public let groups: Int
-  /// The number of groups in which a running server believes that it is the leader.
+  /// The number of Raft groups that have a leader, meaning a running server that believes it leads.
   public let led: Int
   public let elections: Int
   public let forwarded: Int
@@ -97,12 +97,12 @@ public struct MultiPrimaryMetrics: Sendable, Equatable {
   public let forwarded: Int
   public let entriesShipped: Int
   public let snapshotsSent: Int
-  /// The number of writes that lost a conflict with a concurrent write. Each is counted once the
-  /// outcome of its conflict is final. Those that had been acknowledged also count as lost writes.
+  /// The number of writes discarded in favor of a concurrent write. A write is counted once the
+  /// conflict's outcome is final. If the write was acknowledged, it also counts as a lost write.
   /// Nil with vector clocks, which keep both writes.
   public let conflicts: Int?
-  /// The number of writes that may still be lost to a conflict, because some primary has yet to
-  /// receive them or still stores them.
+  /// The number of writes that could still be lost in a conflict. A write counts while some primary
+  /// still stores it or has not received it yet.
   public let open: Int
   /// The number of writes that are no longer checked for loss, because too many writes were being
   /// tracked.
@@ -208,7 +208,7 @@ extension Simulation {
     return replicaGroups.joined().filter(\.isRunning).compactMap(\.lag).max() ?? .zero
   }
 
-  /// Increases whenever a server starts or stops accepting requests as a primary.
+  /// A counter that increases whenever a server starts or stops accepting requests as a primary.
   public var primaryChanges: Int { (groups.engine as? PrimaryReplicaEngine)?.primaryChanges ?? 0 }
 
   /// The last 64 failovers, oldest first.

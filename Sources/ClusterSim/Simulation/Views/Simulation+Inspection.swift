@@ -33,7 +33,7 @@ extension Simulation {
   public var duplicates: Int { world.duplicates }
 }
 
-// Lookups and counters for other modules.
+// Lookups and counters that the simulation exposes to other modules.
 extension Simulation {
   /// The host with this name.
   public func hostID(named name: String) -> NodeID? { world.hostID(named: name) }
@@ -52,7 +52,7 @@ extension Simulation {
   /// The key's position on the hash ring.
   public func token(ofKey key: String) -> UInt64 { world.token(ofKey: key) }
 
-  /// The name of a key by its number.
+  /// Returns the name of the key with this number.
   public func keyName(_ key: UInt32) -> String { world.keyName(key) }
 
   /// The node that owns the shard directory, which is the first node that has not left.

@@ -13,8 +13,8 @@ extension Simulation {
     }
   }
 
-  /// Whether the message counts add up and the in-flight count matches the messages actually
-  /// queued.
+  /// Whether every sent message is counted as delivered, lost or in flight, and the in-flight count
+  /// equals the number of messages actually queued.
   public var messagesBalance: Bool {
     let counts = messageCounts
     return counts.sent == counts.delivered + counts.lost + counts.inFlight
@@ -39,9 +39,9 @@ extension Simulation {
   /// The number of shard splits so far.
   package var shardSplits: Int { groups.servers.moves.splits }
 
-  /// Checks the recorded list of lost writes and returns the errors found. It is an error if a
-  /// key's latest write is gone but not listed, or if a listed write still exists. If `mayBeLost`
-  /// is false, every missing latest write is an error, even a listed one.
+  /// Verifies the list of lost writes, and returns a message for each error. A key's latest write
+  /// must be listed if it is gone, and a listed write must not still exist. If `mayBeLost` is
+  /// false, losing a key's latest write is an error even if it is listed.
   package func misreportedLosses(latestMayBeLost mayBeLost: Bool) -> [String] {
     var wrong: [String] = []
     let reported = world.lostWrites.latest
@@ -60,10 +60,11 @@ extension Simulation {
     return wrong
   }
 
-  /// The shards, numbered from 1, that more than one group would serve now.
+  /// The shards that more than one replica group currently claims to serve. Shards are numbered
+  /// from 1.
   package var shardsServedTwice: [Int] { shards(where: { $0 > 1 }) }
 
-  /// Shards that no group would serve.
+  /// The shards that no replica group currently serves.
   package var unservedShards: [Int] { shards(where: { $0 == 0 }) }
 
   private func shards(where predicate: (Int) -> Bool) -> [Int] {

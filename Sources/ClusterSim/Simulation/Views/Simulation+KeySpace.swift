@@ -13,7 +13,8 @@ extension Simulation {
     ring.move.map { Rebalance($0, before: world.placement, endedAt: nil) } ?? ring.lastRebalance
   }
 
-  /// The placement once the rebalance in progress has finished.
+  /// The data placement that will apply after the current rebalance, or the current placement if no
+  /// rebalance is in progress.
   public var targetPlacement: ClusterPlacement { world.pendingPlacement ?? world.placement }
 
   /// Returns the key ranges and their replicas under a placement. Engines with replica groups
@@ -28,15 +29,15 @@ extension Simulation {
     }
   }
 
-  /// Returns the key ranges that the target placement would have if `ring.vnodes` were set to
-  /// `tokensPerNode`.
+  /// Returns the key ranges that the ring would have with `tokensPerNode` virtual nodes per node,
+  /// once any current rebalance has finished.
   public func keySpace(tokensPerNode: Int) -> KeySpace {
     ringSpace(targetPlacement.ring(tokensPerNode: tokensPerNode), .ring)
   }
 
-  /// Returns a key's position in `space`, which must describe this cluster. If the keys are
-  /// sharded, the position is the middle of the key's shard. Returns nil if `space` has a separate
-  /// range for each key.
+  /// Returns a key's position in `space`, which must be this cluster's key space. If the keys are
+  /// sharded, the position is the middle of the key's shard. Returns nil if `space` gives each key
+  /// its own range.
   public func position(ofKey key: String, in space: KeySpace) -> Double? {
     switch space.form {
     case .ring:

@@ -1,6 +1,7 @@
 // Describes the links between locations, and which keys are available to clients over those links.
 extension Simulation {
-  /// The links from the nodes of location `from` to those of location `to`, by their indices.
+  /// Returns the state of the links from one location's nodes to another's. `from` and `to` are
+  /// location indexes.
   public func links(from: Int, to: Int) -> LinksView {
     let senders = nodes(in: from)
     let receivers = nodes(in: to)
@@ -68,7 +69,7 @@ extension Simulation {
     return keyNumbers.map { access($0, location, unreachableNodes, &world) }
   }
 
-  /// Each key's position on the ring, and whether the node is one of its replicas.
+  /// Returns each key's position on the ring, and whether `node` holds a replica of that key.
   public func keyReplicas(on node: NodeID) -> [(turns: Double, isKept: Bool)] {
     keyNumbers.map {
       (turns(ofKey: $0), groups.servers.replicaNodes(of: $0, world).contains(node))

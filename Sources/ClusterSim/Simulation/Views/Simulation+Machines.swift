@@ -17,7 +17,7 @@ public struct MachineView: Sendable, Equatable {
   public let name: String
   public let tier: SystemTier
   public let location: Int
-  /// The number of workers that determines the machine's size and price.
+  /// The machine's number of workers, which determines its size and price.
   public let workers: Int
   /// The number of jobs that the machine can run at once. Utilization is the increase in `work` per
   /// second, divided by this number.
@@ -31,7 +31,7 @@ public struct MachineView: Sendable, Equatable {
   /// The machine's size, or nil if the scenario sets a number of workers that matches no standard
   /// size.
   public var size: MachineSize? { MachineSize(workers: workers) }
-  /// Dollars per month.
+  /// The machine's price in dollars per month.
   public var price: Int { PriceTable.price(tier, workers: workers) }
 }
 
@@ -52,8 +52,8 @@ extension Simulation {
   /// The price of all machines, in dollars per month.
   public var monthlyPrice: Int { machines.reduce(0) { $0 + $1.price } }
 
-  /// Whether a machine is still starting, restarting, draining or receiving data. A starting
-  /// machine that a fault has stopped does not count, because it makes no progress.
+  /// Whether any machine is still starting, restarting, draining or receiving data. A machine that
+  /// a fault stopped during startup is ignored, because it makes no progress.
   public var isChanging: Bool {
     isDatabaseChanging
       || machineChanges.contains { $0.step != .starting || world.hosts[$0.host.index].isRunning }
@@ -66,7 +66,8 @@ extension Simulation {
     return host.phase == .draining || host.ringRole == .leaving ? .draining : .serving
   }
 
-  /// The tier that a host works in. Nil for a cache server while the cache is off.
+  /// Returns the tier that a host belongs to. Returns nil for a cache server while caching is
+  /// disabled.
   func systemTier(of id: NodeID) -> SystemTier? {
     switch world.hosts[id.index].kind {
     case .storage: .database

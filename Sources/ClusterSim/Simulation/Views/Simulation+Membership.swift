@@ -10,8 +10,8 @@ extension Simulation {
         ? SimDuration(nanoseconds: members.longestSilence) : nil)
   }
 
-  /// The approximate size in bytes of all membership tables. A checkpoint needs its own copy of
-  /// them once the run has moved on.
+  /// The approximate size of all membership tables, in bytes. Each checkpoint costs this much
+  /// memory once the run continues and changes the tables.
   public var membershipTableBytes: Int {
     world.storageNodes.reduce(0) { $0 + (world.members[$1.index]?.bytes ?? 0) }
   }
@@ -42,8 +42,8 @@ extension Simulation {
     heartbeats = noted(heartbeats)
   }
 
-  /// Returns the heartbeat record updated with the latest second. This method is not `mutating`,
-  /// because that would copy the whole simulation for each pair of nodes.
+  /// Returns a copy of `heartbeats` with the latest second added. This method is not `mutating`,
+  /// because Swift would then copy the whole simulation for each pair of nodes.
   private func noted(_ heartbeats: HeartbeatRecord) -> HeartbeatRecord {
     var heartbeats = heartbeats
     heartbeats.record(world.storageNodes) { isSilent($1, to: $0) }
@@ -73,8 +73,9 @@ extension Simulation {
     return PortableMath.exp((gaps - half) * PortableMath.log(max(1e-300, 1 - 1 / half))) / half
   }
 
-  /// The mean and standard deviation in seconds of the heartbeat gaps that running nodes have
-  /// recorded, averaged over all pairs. Nil if none were recorded.
+  /// The mean and standard deviation of the gaps between heartbeats, in seconds. Both are averaged
+  /// over all pairs of nodes, using what the running nodes have recorded. Nil if no gaps were
+  /// recorded.
   public var heartbeatGaps: (mean: Double, deviation: Double)? {
     var (mean, deviation, count) = (0.0, 0.0, 0.0)
     for observer in world.storageNodes where world.hosts[observer.index].state == .up {
@@ -102,8 +103,8 @@ extension Simulation {
     return (low + high) / 2
   }
 
-  /// The expected excess E[(Z - z)+] of a standard normal variable Z over z. It equals the density
-  /// at z minus z times the upper tail probability.
+  /// Returns E[max(Z - z, 0)], the expected amount by which a standard normal variable Z exceeds z.
+  /// With density f and upper tail probability Q, this is `f(z) - z * Q(z)`.
   public static func normalExcess(over z: Double) -> Double {
     let density = PortableMath.exp(-z * z / 2) / 2.5066282746310002
     let tail = PortableMath.exp(-PhiAccrual.minusLog10UpperTail(z) * 2.302585092994046)

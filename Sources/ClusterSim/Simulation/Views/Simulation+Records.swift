@@ -16,9 +16,9 @@ extension Simulation {
     clients.historyRecords(clients.recorder?.drain() ?? [], &world)
   }
 
-  /// Removes and returns the history records that can no longer change. A record is final once it
-  /// is older than the database and client timeouts combined, because by then late responses, hints
-  /// and repairs have had time to arrive.
+  /// Removes and returns the history records that can no longer change. A record is final once its
+  /// age exceeds the database timeout plus the client timeout. By then, late responses, hints and
+  /// repairs have had time to arrive.
   public mutating func drainSettledHistory() -> [OperationRecord] {
     let settleTime =
       world.settings.client.timeout.nanoseconds + world.settings.storage.timeout.nanoseconds
@@ -30,8 +30,8 @@ extension Simulation {
   /// The number of history lines that were dropped because the buffer was full.
   public var historyRefused: Int { clients.recorder?.dropped ?? 0 }
 
-  /// The numbers of hints and repairs that appear in no history line, because they happened too
-  /// late or were not part of a client's operation. Nil if traces are not recorded.
+  /// The numbers of hints and repairs that are missing from the exported history, because they
+  /// happened too late or belonged to no client operation. Nil if traces are not recorded.
   public var unrecordedRepairs: (hints: Int, repairs: Int)? {
     world.traces.ledger.map { ($0.unreportedHints, $0.unreportedRepairs) }
   }
@@ -58,7 +58,8 @@ extension Simulation {
 
   // MARK: Past actions
 
-  /// Records the client outcomes up to `action`. Call this right after applying the action.
+  /// Adds `action` to the list of past actions, with the client outcomes so far. Call this right
+  /// after applying the action.
   mutating func recordPastAction(_ action: Action, isPlanned: Bool, lostWork: Int) {
     if injected.pastActions.count == PastAction.capacity { injected.pastActions.removeFirst() }
     injected.pastActions.append(
@@ -68,7 +69,8 @@ extension Simulation {
         lostWrites: world.lostWrites.count, lostWork: lostWork, keysMoved: world.keysMoved))
   }
 
-  /// The client outcomes from one action until the next, or until now.
+  /// Returns the client outcomes between the action at index `pastAction` and the next action. For
+  /// the latest action, the period ends now.
   public func outcomes(of pastAction: Int) -> Outcomes {
     let end =
       pastAction + 1 < injected.pastActions.count

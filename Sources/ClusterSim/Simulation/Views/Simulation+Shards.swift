@@ -31,7 +31,8 @@ extension Simulation {
     }
   }
 
-  /// The busiest shard's share of all requests served, or nil if there were none.
+  /// The share of all served requests that went to the busiest shard, or nil if no request was
+  /// served.
   public var hottestShard: Double? {
     let served = shards.map(\.served)
     let sum = served.reduce(0, +)
@@ -59,8 +60,8 @@ extension Simulation {
     }
   }
 
-  /// Three counts: requests that were routed with a stale shard directory, requests for a new
-  /// directory, and new directories received.
+  /// Shard routing counters. `stale` counts requests routed with a stale shard directory. `asked`
+  /// counts requests for a new directory, and `told` counts new directories received.
   public var routing: (stale: Int, asked: Int, told: Int) {
     (
       groups.servers.moves.staleRoutes, groups.servers.moves.directoryRequests,

@@ -35,8 +35,8 @@ extension Simulation {
     trafficHistory.sample(totals)
   }
 
-  /// The tiers' hosts with their tier names, split into those in front of the web servers and those
-  /// behind them.
+  /// The hosts of the optional tiers, each with its tier's name. `before` has those in front of the
+  /// web servers, and `behind` has the rest.
   public var tierMembers:
     (before: [(tier: String, host: NodeID)], behind: [(tier: String, host: NodeID)])
   {

@@ -1,11 +1,11 @@
 /// The current state of the one-way links from one location's storage nodes to another location's
 /// storage nodes. The two locations may be the same.
 public struct LinksView: Sendable, Equatable {
-  /// The number of ordered pairs of nodes.
+  /// The number of sender-receiver pairs of nodes.
   public let pairs: Int
-  /// The number of pairs whose link is blocked in this direction.
+  /// The number of (sender, receiver) pairs in which the sender's messages are blocked.
   public let blocked: Int
-  /// The number of pairs whose link loses, delays, duplicates or reorders messages.
+  /// The number of host pairs whose link loses, delays, duplicates or reorders messages.
   public let degraded: Int
   /// The one-way latency without faults, in nanoseconds. It is the base latency plus the mean
   /// jitter. Nil if delays come from published measurements instead of the link settings.
@@ -21,7 +21,8 @@ extension Simulation {
   public var messageCounts: MessageCount { world.messageCount }
 
   public func host(_ id: NodeID) -> HostView {
-    // Counting a host's pending hints visits every node, so count them only for storage nodes.
+    // Only a storage node can have hints waiting for it. Skip the count for other hosts, because it
+    // visits every node.
     let isStorage = world.hosts[id.index].kind == .storage
     return host(
       id,
@@ -117,7 +118,8 @@ extension Simulation {
     world.clients[location].isUp[server.index]
   }
 
-  /// The storage nodes that are actually on the location's side of any partition.
+  /// Returns the storage nodes that this location's clients can actually reach. During a network
+  /// partition, these are the nodes on the clients' side.
   public func side(ofLocation location: Int) -> NodeSet { world.reach[location] }
 
   /// Whether the location's clients can read and write a key now, given the actual topology.

@@ -14,8 +14,8 @@ public struct WebServerView: Sendable {
   /// counts only the workers that were processing a request rather than waiting.
   public let utilization: Double
   public let workingShare: Double
-  // The number of requests that reached this web server. This counter and the following ones cover
-  // the whole run.
+  // The number of requests that reached this web server. This counter and those below are totals
+  // since the start of the run.
   public let requests: Int
   public let refused: Int
   public let succeeded: Int
@@ -29,16 +29,17 @@ public struct WebServerView: Sendable {
   /// in milliseconds.
   public let rate: Double
   public let p99: Double?
-  /// The mean number of requests at the server, over the whole run.
+  /// The mean number of requests in progress or queued at the server, over the whole run.
   public let present: Double
   // Whether the load balancer sends requests to this server. This field and the following ones are
   // the load balancer's view of the server.
   public let isUsed: Bool
-  /// Whether failed health checks, rather than a planned change, keep the server out of rotation.
+  /// Whether the server is out of rotation because it failed health checks. This is false if a
+  /// planned change took it out.
   public let isEjected: Bool
-  /// The number of consecutive health checks that contradict the server's current status: failures
-  /// while it is in rotation, or passes while it is out. The status changes when this count reaches
-  /// `threshold`.
+  /// The number of consecutive health checks that have failed while the server is in rotation, or
+  /// passed while it is out of rotation. At `threshold`, the server is ejected or returned to
+  /// rotation.
   public let probes: Int
   public let threshold: Int
   public let open: Int
@@ -59,13 +60,13 @@ public struct BalancerView: Sendable {
   /// The number of requests that were rejected because the load balancer was saturated or had no
   /// healthy web server.
   public let rejected: Int
-  /// Requests in flight to web servers.
+  /// The number of requests in flight to web servers.
   public let open: Int
   public let used: Int
   public let servers: Int
 }
 
-/// The terms of Little's law, L = lambda W, for the requests that a tier admitted.
+/// The quantities in Little's law (L = lambda W), measured over the requests that a tier admitted.
 public struct TierView: Sendable, Equatable {
   /// `present` is the mean number of requests in the tier. `rate` is in completions per second, and
   /// `residenceTime` is in seconds.
@@ -78,7 +79,7 @@ public struct TierView: Sendable, Equatable {
 extension Simulation {
   public var hasWebTier: Bool { world.webServers.contains { world.hosts[$0.index].state != .left } }
 
-  /// The servers still in the system, excluding storage nodes.
+  /// All servers other than storage nodes, excluding those that have been removed.
   public var otherServers: [NodeID] {
     let all = [
       world.cacheServers, world.balancerHosts, world.webServers, world.tierHosts, world.voterHosts,
@@ -132,8 +133,8 @@ extension Simulation {
     world.machines(.web, in: location).map { world.hosts[$0.index].webIndex }
   }
 
-  /// All web servers combined, over the whole run. Nil without a web tier or before the first
-  /// response.
+  /// The combined metrics of all web servers over the whole run. Nil if there is no web tier or no
+  /// response yet.
   public var webTierView: TierView? {
     let seconds = world.now.seconds
     var (present, ended, residenceTime) = (0.0, 0, 0.0)
@@ -148,8 +149,8 @@ extension Simulation {
       residenceTime: residenceTime / Double(ended) / 1e9)
   }
 
-  /// Returns statistics for a web server's worker queue. They cover the time since the last change
-  /// to the settings, the ring or the faults. Returns nil if no request has started.
+  /// Returns statistics for a web server's worker queue since the settings, the ring or the faults
+  /// last changed. Returns nil if no request has started.
   public func queueStats(ofWeb index: Int) -> QueueView? {
     webTier.servers[index].queueStats(
       until: world.now.nanoseconds, servers: world.hosts[webServers[index].index].workerCount,

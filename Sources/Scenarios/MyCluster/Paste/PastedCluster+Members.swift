@@ -52,7 +52,7 @@ extension PastedCluster {
           isLeader: isStatus && flags.first == true,
           votes: flags.dropFirst(isStatus ? 1 : 0).first != true, isDown: cells[1] == "unstarted"))
     }
-    // etcdctl reports an unreachable member above the table, not in it.
+    // etcdctl lists unreachable members in error lines above the table, not as table rows.
     let failures = lines.lines.filter { $0.contains("Failed to get the status of endpoint") }
     guard !members.isEmpty else {
       if table == nil, failures.isEmpty, !lines.lines.contains(where: { $0.contains("/health") }) {

@@ -60,7 +60,9 @@ extension PastedCluster {
         current = dataCenters.firstIndex { $0.name == name }!
       }
       guard let row = Row(line), !dataCenters.isEmpty || row.rack != nil else {
-        // Identical rows within one table are different nodes whose addresses the user has masked.
+        // A new table begins here. Later rows are checked for duplicates only against earlier
+        // tables, because identical rows within one table are different nodes with masked
+        // addresses.
         if !dataCenters.isEmpty, dataCenterName(line) != nil || line.contains("Address") {
           earlierRows = dataCenters[current].rows
         }
@@ -159,7 +161,8 @@ extension PastedCluster {
       notes.append("the token counts are not in the paste, so the default num_tokens is used")
       return
     }
-    // A node's weight is at most 16, and `ring.vnodes` at most 4,096.
+    // Express each token count as a node weight times `ring.vnodes`. A weight can be at most 16,
+    // and `ring.vnodes` at most 4,096.
     let exact = (1...min(fewest, 4096)).last { unit in tokens.allSatisfy { $0 % unit == 0 } }!
     let unit = most / exact <= 16 ? exact : min(4096, max(fewest, most / 16))
     for (index, count) in tokens.enumerated() {

@@ -80,7 +80,8 @@ extension PastedCluster {
           + masters[smallest].address)
     }
     cluster.noteDown(nodes.count(where: \.isDown))
-    // Redis prints IPv6 addresses without brackets.
+    // Remove the port by cutting at the last colon, because Redis prints IPv6 addresses without
+    // brackets.
     let hosts = nodes.map {
       String($0.address[..<($0.address.lastIndex(of: ":") ?? $0.address.endIndex)])
     }

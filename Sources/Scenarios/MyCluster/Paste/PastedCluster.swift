@@ -11,19 +11,22 @@ public struct PastedCluster: Equatable, Sendable {
   var locations: [UserCluster.Location] = []
   var layout = ClusterLayout()
   var replicas: UserCluster.Replicas?
-  /// The ID of the product's consistency level for writes, if the pasted output shows it.
+  /// The write consistency level, as an ID from the database product's list of levels. Nil if the
+  /// pasted output doesn't show it.
   var write: String?
   var settings: [Product.Setting] = []
-  /// Notes for the user about anything in the output that the simulation can't use unchanged.
+  /// Notes that tell the user which parts of the pasted output the simulation had to change or
+  /// ignore.
   public var notes: [String] = []
 
-  /// The commands whose output is understood.
+  /// The status commands whose output this parser understands.
   public static let commands = [
     "nodetool status", "redis-cli cluster nodes", "redis-cli info replication", "patronictl list",
     "etcdctl endpoint status", "etcdctl member list", "consul members",
     "consul operator raft list-peers", "kafka-topics --describe",
   ]
-  /// The maximum size of pasted text, in bytes. No supported command prints more.
+  /// The maximum size of pasted text, in bytes. The output of every supported command fits within
+  /// this limit.
   public static let limit = 1 << 20
 
   /// The commands whose output can be pasted, in the order in which they are tried.
@@ -127,8 +130,8 @@ public struct PasteError: Error, Equatable, Sendable {
 /// The lines of pasted text, with quoting, indentation and color codes removed.
 struct PastedLines {
   var lines: [Substring] = []
-  /// The length of the longest line, which is the terminal's width if the terminal wrapped any
-  /// lines.
+  /// The length of the longest line. If the terminal wrapped any lines, this equals the terminal's
+  /// width.
   let width: Int
 
   init(_ text: String) {

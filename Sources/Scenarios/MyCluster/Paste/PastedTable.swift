@@ -4,7 +4,7 @@ struct PastedTable {
   let rows: [[String]]
   /// The number of rows whose cell count differs from the number of column titles.
   let unreadableRows: Int
-  /// For each row, the number of repeated header rows above it.
+  /// For each row, how many times the header has been repeated above that row.
   let repetitions: [Int]
 
   /// Parses a table from pasted lines. Returns nil unless a header row has all the `wanted` column
@@ -44,8 +44,9 @@ struct PastedTable {
     unreadableRows = cells[(head + 1)...].count { $0.count != titles.count }
   }
 
-  /// The number of `|` characters in a row, according to the table's border, or 0 if unknown. A row
-  /// need not end with `|`, because the user may have added a remark after it.
+  /// Returns how many `|` characters a full row has, or 0 if unknown. The count comes from the `+`
+  /// characters in the table's border. A row's last character can't be trusted, because the user
+  /// may have typed a remark after the final `|`.
   private static func bars(_ lines: PastedLines) -> Int {
     var (maxCount, runningCount) = (0, 0)
     for line in lines.lines {

@@ -26,7 +26,8 @@ extension MultiPrimaryEngine {
       if !world.retriedWrites.contains(written.entry.value) {
         open[group][parent].isReplaced = true
       } else if replaced.value == written.entry.value {
-        // A write that is replaced by its own duplicate is neither replaced nor lost.
+        // The new write is a duplicate of the one that it replaces, so nothing was overwritten or
+        // lost.
       } else if wasReplaced(written, group) {
         open[group][parent].isOverwritten = true
       } else {
@@ -69,8 +70,8 @@ extension MultiPrimaryEngine {
     open[group][index].isByClocks = byClocks
   }
 
-  /// Called when a primary's disk loses the writes after `position`. A write is lost for good if no
-  /// other primary has received it.
+  /// Called when a primary's disk loses the writes after log index `position`. A write is
+  /// permanently lost if no other primary has received it.
   mutating func auditGone(
     _ server: Int, after position: UInt64, _ cause: LostWrite.Cause, _ servers: inout GroupServers,
     _ world: inout World
@@ -102,9 +103,8 @@ extension MultiPrimaryEngine {
     for group in servers.groups.indices { settle(group, &servers, &world) }
   }
 
-  /// Decides for each tracked write that has disappeared whether it was overwritten normally or
-  /// lost. A write has disappeared once every primary has received it and no primary stores it
-  /// anymore.
+  /// Classifies each tracked write that has disappeared as either overwritten normally or lost. A
+  /// write has disappeared once every primary has received it and none still stores it.
   private mutating func settle(_ group: Int, _ servers: inout GroupServers, _ world: inout World) {
     let present = servers.present(group)
     var left = ContiguousArray<OpenWrite>()
@@ -155,10 +155,11 @@ extension MultiPrimaryEngine {
     }
   }
 
-  /// Whether a write that disappeared is not really lost, because a client retry created a
-  /// duplicate of it. The duplicate must still be stored, still be tracked, or have been
-  /// overwritten normally. A duplicate that is still tracked is marked as acknowledged if the
-  /// original was.
+  /// Whether a vanished write survives as a duplicate that a client retry created. If so, the write
+  /// is not lost. The duplicate counts if it is still stored, is still tracked, or was overwritten
+  /// normally.
+  ///
+  /// If the original write was acknowledged, this also marks a tracked duplicate as acknowledged.
   private mutating func survivesAsDuplicate(
     _ write: OpenWrite, _ present: [Int],
     _ left: inout ContiguousArray<OpenWrite>, _ servers: inout GroupServers, _ world: inout World

@@ -22,8 +22,8 @@ extension MultiPrimaryEngine {
     from sender: Int, to receiver: Int, _ servers: inout GroupServers, _ world: inout World
   ) { nodes[sender].noteSnapshotProgress(to: servers[receiver].slot) }
 
-  /// Advances one step of a membership change. Returns nil once the new primary is serving and all
-  /// other primaries have the outgoing primary's writes.
+  /// Advances one step of a membership change. Returns nil when the step is complete: the new
+  /// primary is serving, and the outgoing primary's writes have reached all other primaries.
   mutating func advance(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle

@@ -146,7 +146,8 @@ extension MultiPrimaryEngine {
     servers.reply(request, entry, &world)
   }
 
-  /// Visits every entry in a primary's log, or in a message or snapshot in flight.
+  /// Visits every entry in the primaries' logs, and every entry in messages and snapshots that are
+  /// in flight.
   func visitVersions(_ servers: GroupServers, _ body: (_ key: UInt32, _ entry: Versioned) -> Void) {
     for (server, node) in nodes.enumerated() where !servers[server].isRetired {
       for entry in node.disk.entries { body(entry.key, entry.entry) }

@@ -1,8 +1,8 @@
 /// The `multi-primary` storage engine, in which every server accepts writes.
 struct MultiPrimaryEngine: GroupEngine {
-  /// A write that is tracked to find out whether it gets lost. The write is overwritten normally if
-  /// a client writes the same key at a primary that still stores this write. If the write
-  /// disappears from all primaries in any other way, it is lost.
+  /// A write that is being tracked to detect its loss. A client legitimately replaces it by writing
+  /// the same key at a primary that still stores it. If it disappears from all primaries in any
+  /// other way, it counts as lost.
   struct OpenWrite {
     var key: UInt32
     var entry: Versioned
@@ -16,11 +16,11 @@ struct MultiPrimaryEngine: GroupEngine {
     var phase: UInt32 = 0
     var coordinator: UInt16
     var isReplaced = false
-    /// Whether a delayed retry of an older write overwrote this write. The older write had already
-    /// been replaced once, and the retry brought it back.
+    /// Whether a late retry of an older write overwrote this write. For example, A is written, B
+    /// replaces A, and then a retry of A replaces B.
     var isOverwritten = false
-    /// Whether clock skew made this write lose to an earlier one. The earlier write was
-    /// acknowledged before this write began, but got a higher version.
+    /// Whether this write lost a conflict because of clock skew. The winning write was acknowledged
+    /// before this one began, but had a higher timestamp.
     var isByClocks = false
     var gone: LostWrite.Cause?
   }
@@ -29,18 +29,19 @@ struct MultiPrimaryEngine: GroupEngine {
   static let openLimit = 16_384
 
   var nodes: ContiguousArray<MultiPrimaryNode> = []
-  /// For each replica group, the writes that are not yet known to be either replaced or lost.
+  /// For each replica group, the writes whose fate is still unknown: each may yet turn out to be
+  /// replaced or lost.
   var open: [ContiguousArray<OpenWrite>]
   /// For each server that is leaving, the time at which it stopped accepting requests. Such a
   /// server stays until its writes have been replicated to the other primaries.
   var leavesSince: [Int: Int64] = [:]
-  /// For each server, how much of the other servers' logs it had received at the start of its
-  /// current disk sync interval (`GroupServers.Server.interval`).
+  /// For each server, how far it had replicated the other servers' logs when its current disk sync
+  /// interval began. See `GroupServers.Server.interval`.
   var syncedReceived: [Int: [UInt64]] = [:]
   var payloads = SharedSlab<GroupServers.Payload<PeerMessage>>()
   var effects: [PeerEffect] = []
-  /// The round-robin counter that picks a primary for requests that arrive at a node with no
-  /// primary of its own.
+  /// A round-robin counter. It picks the primary for a request that arrives at a node that hosts no
+  /// primary.
   var turn = 0
 
   var entriesShipped = 0
@@ -48,9 +49,8 @@ struct MultiPrimaryEngine: GroupEngine {
   /// The number of writes, acknowledged or not, that were discarded in favor of a concurrent write.
   var conflicts = 0
   var untrackedWrites = 0
-  /// The values of writes that were overwritten normally, rather than by a concurrent write. A
-  /// client retry may write such a value again. If that duplicate is then discarded, it does not
-  /// count as a lost write.
+  /// The values of writes that a later, non-concurrent write overwrote. A client retry may write
+  /// such a value again. If that duplicate is then discarded, it does not count as a lost write.
   var replacedValues = RecentValues()
 
   init(_ servers: inout GroupServers, _ world: inout World) {
@@ -71,15 +71,16 @@ struct MultiPrimaryEngine: GroupEngine {
       now: now)
   }
 
-  /// Wipes the server's disk. Log positions are not reset, so that no position is reused.
+  /// Wipes the server's disk. Log indexes continue from where they were, so that no index is
+  /// reused.
   mutating func wipe(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     nodes[server].disk = MultiPrimaryNode.Disk(
       base: nodes[server].last, isBlank: true, snapshotSources: nodes[server].peers)
     auditGone(server, after: 0, .wiped, &servers, &world)
   }
 
-  /// Call this before a server writes to its disk. On the first write after a disk sync, it saves
-  /// the state to which a crash would roll back.
+  /// Saves the state that the server would roll back to in a crash. Call this before every disk
+  /// write. Only the first call after a disk sync saves anything.
   mutating func noteDiskChange(
     _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -88,8 +89,8 @@ struct MultiPrimaryEngine: GroupEngine {
     syncedReceived[server] = nodes[server].disk.received
   }
 
-  /// Handles a crash that lost unsynced writes. The server empties its log without reusing any log
-  /// positions, and later recovers through snapshots from the other primaries.
+  /// Handles a crash that lost unsynced writes. The server empties its log but never reuses a log
+  /// index. It later recovers from the other primaries' snapshots.
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     nodes[server].disk.base = nodes[server].last
     nodes[server].disk.entries.removeAll()

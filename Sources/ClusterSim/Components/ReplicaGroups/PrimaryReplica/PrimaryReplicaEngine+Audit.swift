@@ -1,11 +1,12 @@
 import Formatting
 
-// Finds the acknowledged writes that are lost when the primary changes, without affecting the
-// simulation. Every acknowledged write is tracked until all logs of its group have it.
+// Detects acknowledged writes that are lost in a failover. Each acknowledged write is tracked until
+// every server in its group has logged it. The tracking doesn't affect the simulation.
 extension PrimaryReplicaEngine {
   func detectsLostWrites(_ versions: Settings.Versions) -> Bool { true }
 
-  /// Tracks an acknowledged write. If no log has it anymore, it is reported as lost immediately.
+  /// Starts tracking an acknowledged write. If the write is already missing from every log, it is
+  /// reported as lost immediately.
   mutating func acknowledged(
     _ operation: Operation, _ write: Versioned, byClocks: Bool, _ servers: inout GroupServers,
     _ world: inout World
@@ -19,13 +20,13 @@ extension PrimaryReplicaEngine {
       isMovingIn
       ? servers.moves.current!.target
       : world.sharded!.owner(of: shard, generation: Int(logPosition.generation))
-    // A group is removed only after all of its keys have moved to other groups.
+    // Skip a group that has been removed. All of its keys had already moved to other groups.
     guard group < audits.count else { return }
     let entry = AcknowledgedEntry(
       timeline: logPosition.timelineAndAuthor, position: logPosition.position, key: operation.key,
       coordinator: operation.server, value: operation.value, at: world.now.nanoseconds)
-    // Don't track the write here if its shard has moved to another group in the meantime and took
-    // the write along.
+    // Skip the write if its shard has since moved to another group and the write was copied along
+    // with it.
     if Int(logPosition.generation) < world.sharded!.generation(of: shard),
       isLogged(entry, server: leading(group, servers), world)
     {
@@ -82,7 +83,8 @@ extension PrimaryReplicaEngine {
       "group \(group + 1): \(counted(lost.count, "acknowledged write")) lost (not in any log)")
   }
 
-  /// Whether an old primary acknowledged the write after a newer primary had been promoted.
+  /// Whether a deposed primary acknowledged the write after its successor had been promoted (split
+  /// brain).
   private func isDivergent(
     _ entry: AcknowledgedEntry, _ group: Int
   ) -> Bool {
@@ -92,9 +94,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Moves the tracking of a shard's acknowledged writes to the shard's new replica group. Called
-  /// once all of the shard's data has been copied from the old group's primary. In the new group,
-  /// each write is tracked at the position of the log entry that made that group the shard's owner.
+  /// Hands a shard's acknowledged writes over to the audit of the shard's new replica group. Called
+  /// once all of the shard's data has been copied from the old group's primary. Each write's log
+  /// index becomes the index of the entry that made the new group the shard's owner.
   mutating func handOver(
     shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
     _ world: inout World
@@ -124,9 +126,8 @@ extension PrimaryReplicaEngine {
     audits[group].count { !isLogged($0, server: server, world) }
   }
 
-  /// Stops tracking the acknowledged writes that are in the log of every server in their group,
-  /// because no failover can lose them. Also runs the periodic checks of the hosts that vote on
-  /// failovers.
+  /// Stops tracking each acknowledged write once every server in its group has logged it, because
+  /// no failover can lose it then. Also runs the failover voters' periodic checks.
   mutating func sampled(_ servers: inout GroupServers, _ world: inout World) {
     for group in audits.indices { trimAudit(group, servers) }
     pollVoters(&servers, &world)

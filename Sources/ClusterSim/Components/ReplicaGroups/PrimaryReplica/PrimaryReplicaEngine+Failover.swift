@@ -123,8 +123,8 @@ extension PrimaryReplicaEngine {
     noteRedirected(server, timeline, &servers, &world)
   }
 
-  /// Records the time by which all running nodes that can reach the new primary have started
-  /// routing requests to it.
+  /// Records when the last node switched to routing requests to the new primary. Only running nodes
+  /// that can reach the new primary count.
   private mutating func noteRedirected(
     _ server: Int, _ timeline: UInt32, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -145,9 +145,9 @@ extension PrimaryReplicaEngine {
 
   // MARK: Manual promotion
 
-  /// Promotes a node to primary. If `number` names a replica group, only that group is affected.
-  /// Otherwise the node takes over the groups whose primary it believes to be dead. If there are no
-  /// such groups, it takes over every group in which it is a replica.
+  /// Promotes a node to primary in replica group `number`. If `number` is nil, the node takes over
+  /// the groups whose primary it believes to be dead. If there are none, it takes over every group
+  /// in which it is a replica.
   mutating func promote(
     _ nodeName: String, _ number: Int?, _ action: Action, _ who: LogEntry.Kind,
     _ servers: inout GroupServers, _ world: inout World

@@ -40,10 +40,10 @@ extension PrimaryReplicaEngine {
       areFinal: node.membershipIsSettled, hasSuccessor: node.successor != nil)
   }
 
-  /// Returns a bit mask of the slots (server indexes within the replica group) that must not be
-  /// reused yet. These belong to the server's peers, and to former primaries whose log entries the
-  /// server may still replay. Slot 0 is always included, because `replication.fail_back` returns to
-  /// the original primary.
+  /// Returns a bit mask of the slots that must not be reused yet. A slot is a server's index within
+  /// its replica group. The mask covers the server's peers, and any former primary whose log
+  /// entries the server may still replay. It always includes slot 0, because
+  /// `replication.fail_back` returns to the original primary.
   func slots(knownTo server: Int) -> UInt32 {
     let node = nodes[server]
     let current = node.disk.log.timeline(at: node.applied + 1)

@@ -56,7 +56,7 @@ extension PrimaryReplicaEngine {
     case (.primary, _), (.any, .cold): return primary
     case (.any, .manual), (.any, .hot): break
     }
-    // New servers serve no reads until they are voters.
+    // Only voters serve reads, so a new server is not a candidate yet.
     let replicas = servers.hosts(ofGroup: group)
     if replicas.contains(node) { return node }
     let table = world.members[node.index]!.table
@@ -140,9 +140,9 @@ extension PrimaryReplicaEngine {
     servers.reply(request, world.hosts[host.index].store.get(request.key), &world)
   }
 
-  /// Records that a replica has received the pending writes up to the log position that it
+  /// Records which pending writes have reached a replica, based on the log index that the replica
   /// reported. Only exported histories need this record. Call this before the primary handles the
-  /// replica's report and replies to clients.
+  /// report and replies to clients.
   @inline(never)
   mutating func noteReplicatedWrites(
     _ message: PrimaryReplicaMessage, _ server: Int, from host: NodeID,

@@ -1,4 +1,5 @@
-// Stores and drops the keys of moving shards when a server applies the log entries of a shard move.
+// Applies the log entries of a shard move. They make a server store the keys of an incoming shard,
+// or drop the keys of an outgoing one.
 extension PrimaryReplicaEngine {
   /// Whether a later shard move gave the key to another replica group that also has a server on
   /// this host. If so, the key's value on the host's disk belongs to that other group.
@@ -15,8 +16,8 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Returns the state of the key's shard according to the log entries that the server has
-  /// replayed. Returns nil if the server does not have the whole shard.
+  /// Returns the state of the key's shard as of the last log entry that the server has replayed.
+  /// Returns nil if the server doesn't have the whole shard.
   private func served(_ key: UInt32, by server: Int, _ world: inout World) -> GroupShards.Entry? {
     let disk = nodes[server].disk
     guard !disk.isBlank else { return nil }
@@ -35,7 +36,8 @@ extension PrimaryReplicaEngine {
   }
 
   /// Applies a log record that belongs to a shard move. The record holds either a step of the move
-  /// or one of the moved keys. The server's `applied` position already includes the record.
+  /// or one of the moved keys. The server's `applied` index has already advanced to include this
+  /// record.
   mutating func applyShardRecord(
     _ entry: LogRecord, at position: UInt64, _ server: Int, _ servers: inout GroupServers,
     _ world: inout World
@@ -73,9 +75,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Drops the keys that no server on this host owns anymore. A key is kept if the shard directory
-  /// assigns it to another replica group with a server on this host, because that server is about
-  /// to replay the shard move.
+  /// Drops the keys that no server on this host owns anymore. It keeps a key that the shard
+  /// directory assigns to another server on this host, because that server is about to replay the
+  /// shard move.
   private mutating func dropUnserved(
     by server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -107,8 +109,8 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Installs a snapshot of the group. A key is left unchanged if a later move gave it to another
-  /// group that has a server on this host.
+  /// Installs a snapshot of the group's keys. It skips any key that has since moved to another
+  /// group with a server on this host.
   mutating func installShardContents(
     _ contents: [(key: UInt32, entry: Versioned)], _ server: Int, _ servers: inout GroupServers,
     _ world: inout World

@@ -1,6 +1,6 @@
-// Moves shards between replica groups. Both the steps of a move and the moved keys are replicated
-// through the log, like writes. This replication is always synchronous: a primary confirms a step
-// only once no failover could lose its log entries.
+// Moves shards between replica groups. The log replicates each step of a move and the moved keys,
+// just as it replicates writes. A move always replicates synchronously: a primary confirms a step
+// only when the step's log entries would survive any failover.
 extension PrimaryReplicaEngine {
   static var maxShardMoves: Int { LogPosition.maxGeneration }
 
@@ -43,8 +43,8 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Returns the group's server on a host if that server is the serving primary, and nil otherwise.
-  /// Only that primary may log the steps of a move.
+  /// Returns the group's server on `host` if it is the serving primary, or nil otherwise. Only that
+  /// primary may append the steps of a shard move to the log.
   private func movingPrimary(
     of group: Int, on host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) -> Int? {
@@ -151,7 +151,7 @@ extension PrimaryReplicaEngine {
 
   // MARK: Messages that wait for durability
 
-  /// Sends a message once a failover can no longer lose the server's log entries up to `position`.
+  /// Delays a message until no failover can lose the server's log entries up to index `position`.
   /// The message is dropped if the server is no longer the primary by then.
   private mutating func holdUntilDurable(
     _ content: ShardMessage, _ request: UInt64, at position: UInt64, _ server: Int, to host: UInt16,

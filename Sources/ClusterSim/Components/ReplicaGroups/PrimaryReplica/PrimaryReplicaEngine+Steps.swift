@@ -59,7 +59,8 @@ extension PrimaryReplicaEngine {
     let host = servers[server].host
     guard !nodes[server].isReplaying, let entry = nodes[server].unreplayed else { return }
     nodes[server].isReplaying = true
-    // The keys of a new shard are loaded in bulk, so a batch of them costs one write.
+    // The keys of a new shard are loaded in bulk, so replaying a whole batch takes only as long as
+    // one write.
     let isInBatch =
       entry.kind == .adopt && servers.isScaled
       && !nodes[server].applied.isMultiple(of: UInt64(nodes[server].options.batch))
@@ -104,9 +105,8 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Returns the value and version that a log entry writes. Every server computes the same version,
-  /// because it consists of the entry's log position and the host of the primary that created the
-  /// entry.
+  /// Returns the value and version that a log entry writes. The version is built from the entry's
+  /// log index and the host of the primary that created it, so every server computes the same one.
   func logged(
     _ entry: LogRecord, at position: UInt64, _ server: Int, _ servers: GroupServers
   ) -> Versioned {
@@ -156,9 +156,9 @@ extension PrimaryReplicaEngine {
     arm(server, &servers, &world)
   }
 
-  /// Syncs the host's disk. The log entries after position `applied` may already be marked as
-  /// applied although their keys are not on disk yet. A later crash therefore rolls the server back
-  /// to `applied`.
+  /// Syncs the host's disk. Only the entries up to log index `applied` have had their keys written
+  /// so far, even if later entries are already marked as applied. A crash therefore rolls the
+  /// server back to `applied`.
   mutating func syncDisk(
     with server: Int, appliedTo applied: UInt64, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -180,7 +180,8 @@ extension PrimaryReplicaEngine {
       switch entry.kind {
       case .put:
         storeLoggedEntry(entry, at: position, server, &servers, &world)
-        // The entry now has as many acknowledgments as the replication mode requires.
+        // Reply to the client, because enough replicas have now acknowledged the entry for the
+        // replication mode.
         if let request = servers.removePending(entry.tag, at: server) {
           servers.reply(request, logged(entry, at: position, server, servers), &world)
         }

@@ -28,9 +28,9 @@ extension PrimaryReplicaEngine {
     },
     settings: ["replication.", "storage.fsync", "storage.sync_interval", "ring.move_rate"])
 
-  /// Returns a number that orders a version relative to the other versions of its key. The number
-  /// is the version's log position. No tiebreaker is needed, because the position also identifies
-  /// the primary that wrote the version.
+  /// Returns a number by which the versions of one key can be sorted. The number is the version's
+  /// log position. It needs no tiebreaker, because a log position also identifies the primary that
+  /// wrote the version.
   static func ordinal(of version: Version) -> Int64 { version.time }
 
   func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
@@ -67,9 +67,9 @@ extension Settings.Engine {
 }
 
 extension PrimaryReplicaNode {
-  /// Returns the replication lag: how many entries the primary's log has after `position`, and the
-  /// age of the oldest such entry. If both logs have trimmed that entry, the age of the nearest
-  /// remaining entry is used.
+  /// Returns the replication lag at log index `position`: the number of later entries in the
+  /// primary's log, and the age of the oldest one. If both the primary and this replica have
+  /// trimmed that entry, the nearest remaining entry gives the age.
   func lag(from position: UInt64, behind primary: ReplicationLog, at now: Instant) -> (
     entries: Int, age: SimDuration
   ) {
@@ -83,13 +83,14 @@ extension PrimaryReplicaNode {
 }
 
 extension ReplicationLog {
-  /// When the entry at a position was written, or nil if the log does not have that entry.
+  /// Returns when the entry at this log index was written, or nil if the log does not have that
+  /// entry.
   fileprivate func writtenAt(_ position: UInt64) -> Int64? {
     position > base && position <= last ? self[position].writtenAt : nil
   }
 
-  /// Returns the last position in this log that belongs to `timeline` and is not after `position`.
-  /// Returns 0 if there is none.
+  /// Returns the index of the last log entry in `timeline`, capped at `position`. Returns 0 if the
+  /// log doesn't have that timeline.
   func end(of timeline: UInt32, upTo position: UInt64) -> UInt64 {
     guard let index = timelines.firstIndex(where: { $0.number == timeline }) else { return 0 }
     let end = index + 1 < timelines.count ? timelines[index + 1].from - 1 : last

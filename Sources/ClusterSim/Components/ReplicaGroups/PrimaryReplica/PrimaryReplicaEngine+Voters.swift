@@ -96,8 +96,9 @@ extension PrimaryReplicaEngine {
     for server in servers.present(group) where server != primary && servers[server].counts {
       guard silence(of: server, at: now) < settings.lease else { continue }
       let slot = servers[server].slot
-      // This follows Patroni, the PostgreSQL failover manager. Patroni notices a closed connection
-      // at its next periodic check, but notices an unresponsive one only after a timeout.
+      // With a lease store, a killed replica is dropped after a different timeout than an
+      // unresponsive one. This models Patroni (a PostgreSQL failover manager), which notices a
+      // closed connection at its next check but an unresponsive one only after a timeout.
       let isKilled = world.hosts[servers[server].host.index].state == .killed
       let limit =
         settings.decider == .leaseStore && !isKilled ? settings.lease : settings.inSyncTimeout

@@ -10,7 +10,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
     var value: UInt64
     var at: Int64
   }
-  /// The primary to which a node sends a replica group's requests.
+  /// A node's cached address of a replica group's primary. The node sends that group's requests
+  /// there.
   struct Address {
     var host: UInt16
     var timeline: UInt32
@@ -27,9 +28,9 @@ struct PrimaryReplicaEngine: LeaderEngine {
   /// For each group, the start time of the first election since the last promotion, or nil if there
   /// has been no election.
   var electionBegan: [Instant?] = []
-  /// For each server, the keys that have arrived so far from a shard that is moving to the server's
-  /// group. The keys stay out of the host's store until the whole shard has arrived. Until then, a
-  /// server of the shard's old group on the same host may still write those keys.
+  /// For each server, the keys received so far from a shard that is moving to the server's group.
+  /// They are added to the host's store only when the whole shard has arrived. Before that, the
+  /// shard's old group may have a server on the same host that still writes those keys.
   var staged: [Int: ReplicaStore] = [:]
   /// The primary that each host routes to, indexed by group and then by host.
   var addresses: [ContiguousArray<Address>] = []
@@ -37,7 +38,7 @@ struct PrimaryReplicaEngine: LeaderEngine {
   var effects: [PrimaryReplicaEffect] = []
   /// The recent failovers, oldest first.
   var failovers: [Failover] = []
-  /// Round-robin position for reads from any replica.
+  /// The round-robin counter that picks a replica when any replica may serve a read.
   var readTurn = 0
   /// The state of the hosts that vote on failovers, or nil if failovers are not decided by such
   /// voters.
@@ -97,10 +98,10 @@ struct PrimaryReplicaEngine: LeaderEngine {
     world.topologyChanged()
   }
 
-  /// Wipes the server's disk, but keeps three facts that are also recorded elsewhere. It keeps the
-  /// timeline number, so that the server never reuses one. It keeps whether the server was the
-  /// primary, so that a former primary starts an election. It keeps the list of the group's shards,
-  /// which is also in the shard directory.
+  /// Wipes the server's disk, except for three facts that are also recorded elsewhere. The timeline
+  /// number is kept so that the server never reuses one. Whether the server was the primary is kept
+  /// so that a former primary starts an election. The group's list of shards is kept because it is
+  /// also in the shard directory.
   mutating func wipe(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     let previous = nodes[server].disk
     nodes[server].disk = PrimaryReplicaNode.Disk(
@@ -181,8 +182,8 @@ public struct Failover: Sendable, Equatable {
   public let promotedAt: Instant
   /// When the new primary began to accept requests.
   public internal(set) var readyAt: Instant?
-  /// The time by which all running nodes that could reach the new primary were routing requests to
-  /// it.
+  /// When the last node switched to routing requests to the new primary. Only running nodes that
+  /// could reach the new primary count.
   public internal(set) var redirectedAt: Instant?
   /// The number of acknowledged writes that are not in the new primary's log.
   public internal(set) var missing = 0

@@ -27,8 +27,8 @@ extension RaftEngine {
   }
 
   /// Returns a bit mask of the slots (server indexes within the Raft group) that must not be reused
-  /// yet. These belong to the server's peers, and to former voters whose removal is not yet
-  /// committed and could be undone.
+  /// yet. A slot is taken if it belongs to one of the server's peers, or to a former voter whose
+  /// removal is uncommitted and could still be undone.
   func slots(knownTo server: Int) -> UInt32 {
     let node = nodes[server]
     return node.peers | (node.disk.log.voters(upTo: node.commit) ?? node.disk.baseVoters)
@@ -143,9 +143,8 @@ extension RaftEngine {
     _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     let running = servers.running(group, &world)
-    // A replica group cannot elect a leader unless a majority of its servers is running. If the
-    // group lacks a majority, the cause is another fault, not the fault whose recovery is being
-    // checked.
+    // Without a majority of running servers, the group cannot elect a leader. That is due to
+    // another fault, so it doesn't count against this fault's recovery.
     guard running.count > servers.hosts(ofGroup: group).count / 2 else { return true }
     let leaders = running.filter { nodes[$0].role == .leader }
     guard let leader = leaders.max(by: { nodes[$0].term < nodes[$1].term }) else { return false }

@@ -1,4 +1,4 @@
-// Only a group's leader serves client requests.
+// Handles client requests, which only a Raft group's leader can serve.
 extension RaftEngine {
   func ledTerm(of server: Int) -> UInt32? {
     nodes[server].role == .leader ? nodes[server].term : nil
@@ -25,10 +25,12 @@ extension RaftEngine {
     return voters.count { side.contains(servers[$0].host) } > voters.count / 2
   }
 
-  /// Returns the server that a node believes to be the Raft group's leader, or nil if there is no
-  /// candidate. If the node hosts a server of the group, it prefers the leader that this server
-  /// follows. Its next choice is the last leader that it was told about. Failing that, it tries the
-  /// voters that it has not declared dead, round-robin.
+  /// Returns the host that `node` believes to be the Raft group's leader, or nil if there is no
+  /// candidate.
+  ///
+  /// If `node` hosts one of the group's servers, the first choice is the leader that this server
+  /// follows. The second is the last leader that `node` was told about. Failing that, it goes
+  /// round-robin through the voters that it has not declared dead.
   func leader(
     of group: Int, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
@@ -42,8 +44,8 @@ extension RaftEngine {
       if hint != .max { target = NodeID(hint) }
     }
     if let target, table.isNotDead(target) { return target }
-    // No live leader is known, so try the group's servers in turn. If this node hosts one of them,
-    // that server doesn't know a live leader either, so include it only in the first attempt.
+    // No live leader is known, so try the group's servers in turn. Include this node's own server
+    // only in the first attempt, because that server doesn't know the leader either.
     let usable = servers.hosts(ofGroup: group).filter {
       table.isNotDead($0) && ($0 != node || attempt == 0)
     }
@@ -93,9 +95,9 @@ extension RaftEngine {
     servers.refuse(request, reason ?? refusal(of: request, &world), leader: leader, &world)
   }
 
-  /// Records that a follower has received the pending writes up to its Raft match index. Only
-  /// exported histories need this record. Call this before the leader handles the follower's report
-  /// and replies to clients.
+  /// Records which pending writes a follower has replicated, based on its Raft match index. This is
+  /// needed only for exported histories. Call it before the leader handles the follower's reply and
+  /// responds to clients.
   @inline(never)
   mutating func noteReplicatedWrites(
     _ message: RaftMessage, _ server: Int, from host: NodeID, _ servers: inout GroupServers,

@@ -7,8 +7,8 @@ extension RaftEngine {
     for server in nodes.indices { nodes[server].parents = parents }
   }
 
-  /// Whether a server on the host still needs the key. The answer comes from each group's own log,
-  /// which records the shards that the group has.
+  /// Whether any server on the host still needs the key. Each server checks its own group's log to
+  /// see whether the group owns the key's shard.
   func keeps(
     _ key: UInt32, on host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
@@ -97,8 +97,8 @@ extension RaftEngine {
       &world)
   }
 
-  /// Proposes log entries that end with a step of a shard move. The reply is sent when that step is
-  /// applied.
+  /// Proposes a batch of log entries whose last entry is a step of a shard move. `answer` is sent
+  /// to the directory owner once that entry is applied.
   private mutating func propose(
     _ entries: [RaftEntry], _ server: Int, owing answer: ShardMove.Answer,
     to directoryOwner: UInt16,
@@ -175,10 +175,9 @@ extension RaftEngine {
 
   // MARK: Keys
 
-  /// Sends the next keys of a moving shard from its old replica group to its new one. A server
-  /// replies only if it has applied the log entry that starts the move. The final keys must come
-  /// from a server that has already stopped accepting writes to the shard, so that no write is
-  /// missed.
+  /// Sends a moving shard's next batch of keys from the old replica group to the new one. A server
+  /// replies only if it has applied the log entry that starts the move. The final batch must come
+  /// from a server that has stopped accepting writes to the shard, so that no write is missed.
   mutating func serve(
     _ order: ShardCopyRequest, at host: NodeID, directoryOwner: UInt16,
     _ servers: inout GroupServers,
@@ -260,8 +259,8 @@ extension RaftEngine {
     if node.role == .leader {
       let held = node.shards.entry(of: batch.shard, parents: node.parents)
       guard held.ownership == .receiving, held.move == batch.move else { return }
-      // A large batch may still be uncommitted when its sender retries. Appending the batch to the
-      // log again would delay the next batch even more.
+      // Check whether the batch is already in the log, because the sender may retry before a large
+      // batch commits. Appending it twice would delay the next batch even more.
       var isInLog = false
       servers.moves.pendingReplies.visit {
         if $1.server == server, $1.answer.request == batch.answer.request { isInLog = true }

@@ -131,8 +131,8 @@ extension RaftEngine {
     if world.traces.ledger != nil {
       noteReplicatedWrites(payload.content, server, from: NodeID(message.from), &servers, &world)
     }
-    // Save the Raft node's previous state only if its server is not yet a voter, because saving the
-    // state forces an expensive copy.
+    // Copying the Raft node is expensive, so do it only for a server that is not yet a voter.
+    // `countMoved` needs the copy to count the data that such a server receives.
     let before = nodes[server].isVoter ? nil : nodes[server]
     act(server, &servers, &world) { node, now, stream, effects in
       node.receive(payload.content, now: now, &stream, &effects)
@@ -141,8 +141,8 @@ extension RaftEngine {
     if let before { countMoved(payload, before, nodes[server], &world) }
   }
 
-  /// Adds the data that a new server has just received to the counts of moved keys and bytes. Both
-  /// the keys of a snapshot and the writes in the log count.
+  /// Updates the counts of moved keys and bytes after a new server receives data. Both snapshot
+  /// keys and logged writes are counted.
   private mutating func countMoved(
     _ payload: GroupServers.Payload<RaftMessage>, _ before: RaftNode, _ after: RaftNode,
     _ world: inout World

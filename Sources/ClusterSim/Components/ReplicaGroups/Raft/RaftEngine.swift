@@ -26,7 +26,7 @@ struct RaftEngine: LeaderEngine {
   /// The number of leadership transfers that were started.
   var transfers = 0
 
-  /// The number of servers with which the first group began.
+  /// The initial number of servers in the first Raft group.
   let size: Int
   /// For each group, a bit mask of the slots of its initial servers. The mask is cleared when one
   /// of those slots is reused.
