@@ -53,8 +53,8 @@ import Testing
   @Test func oneRun_goesThroughEveryStage_andEndsWithItsWeakestPoint() throws {
     let web = "web server"
     let stages: [(answer: String, additions: [String])] = [
-      ("2", []), ("2", [web, web]), ("3", ["replica", "replica", web, web]),
-      ("2", ["session store", web, web, web, web]), ("3", ["cache"]), ("2", ["CDN edge"]),
+      ("2", []), ("2", [web, web]), ("3", ["replica", web]), ("2", ["session store", web]),
+      ("2", ["cache", web, web, web, web, web]), ("2", ["CDN edge"]),
       ("3", ["queue consumer"]), ("3", ["shard"]), ("3", ["data center"]),
     ]
     var player = try Player()
@@ -78,6 +78,29 @@ import Testing
     for text in ["serves 2,400 req/s", "9 of 9 predictions right", "Weakest point", "% fail"] {
       #expect(screen.contains(text), "\(screen)")
     }
+  }
+
+  /// The third stage needs two changes, and the screen must ask for the second one.
+  @Test func topRowOfTheImprovements_passesTheFirstThreeStages() throws {
+    let stages = [
+      ["Add a web server"], ["Add 3 web servers"], ["Add 3 web servers", "Add a replica"],
+    ]
+    var player = try Player()
+    for changes in stages {
+      try player.press("Enter")
+      try player.wait(for: "Your goal")
+      for (index, change) in changes.enumerated() {
+        if index > 0 { try player.wait(for: "not met yet. Press I") }
+        try player.expectTextFits()
+        try player.press("I")
+        player.dashboard.settle()
+        try player.wait(for: "▶ " + change)
+        try player.press("Enter")
+      }
+      try player.wait(for: "Enter continue")
+      try player.press("Enter")
+    }
+    try player.wait(for: "stage 4 of 9")
   }
 
   @Test func changes_areRefusedBeforeTheLoadHasRisen_andTrafficCantBeLowered() throws {

@@ -55,6 +55,17 @@ import Testing
     #expect(session.timeline.simulation.monthlyPrice == price + best.price)
   }
 
+  @Test func enter_doesNotMakeTheFirstChange_whileABetterOneMayStillBeFound() throws {
+    var session = try Self.session()
+    session.handleKeys(.character("I"))
+    while session.state.improvements?.ranking.first?.action == nil, session.doBackgroundWork() {}
+    let price = session.timeline.simulation.monthlyPrice
+    session.handleKeys(.enter)
+    session.draw()
+    #expect(session.shown.text.contains("Still measuring"))
+    #expect(session.timeline.simulation.monthlyPrice == price)
+  }
+
   @Test func key_isHandledBeforeTheStudyEnds() throws {
     var session = try Self.session(keys: [.character("I"), nil, nil, nil, .escape, .character("q")])
     #expect(session.run() == 0)

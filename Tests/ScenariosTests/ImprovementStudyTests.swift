@@ -89,11 +89,41 @@ import Testing
   }
 
   /// A replica replays 200 writes a second, although the primary could accept 400.
-  @Test func growingReplicationLag_limitsTheCapacity() throws {
-    let scenario = try Self.shop(rate: 300, web: "servers: 4, workers: 8", reads: "0%", replicas: 2)
-    let baseline = try #require(try Self.study(scenario, []).baseline)
-    #expect(!baseline.meetsDemand && baseline.limit == .replicaLag)
-    #expect((170...230).contains(baseline.capacity))
+  @Test func growingReplicationLag_isACatch_unlessAnObjectiveLimitsIt() throws {
+    func baseline(_ objectives: String) throws -> Improvement {
+      let scenario = try Self.shop(
+        rate: 300, web: "servers: 4, workers: 8", reads: "0%", replicas: 2, more: objectives)
+      return try #require(try Self.study(scenario, []).baseline)
+    }
+    let (free, limited) = (try baseline(""), try baseline("objectives: [replica_lag < 1s]"))
+    #expect(free.meetsDemand && free.catches.contains(.growingLag(isAtDemand: true)))
+    #expect((340...420).contains(free.capacity))
+    #expect(!limited.meetsDemand && limited.limit == .replicaLag)
+    #expect((170...230).contains(limited.capacity))
+  }
+
+  /// With reads of 1ms, the database can do about 450 req/s in a burst of writes, and 1,600 req/s
+  /// between the bursts. A queue can bridge a short burst, but not one that hardly ever ends.
+  @Test(arguments: [(4, true), (19, false)])
+  func queue_meetsTheDemand_onlyIfItsBacklogClearsBetweenBursts(seconds: Int, isEnough: Bool) throws
+  {
+    let scenario = try Self.shop(rate: 600, web: "servers: 6, workers: 8")
+      .applying(overrides: ["host.read_service=1ms"])
+    let burst = RecurringBurst(
+      beginning: [.set(path: "workload.read_share", value: "15%")],
+      ending: [.set(path: "workload.read_share", value: "95%")], length: .seconds(Double(seconds)),
+      period: .seconds(20))
+    var study = ImprovementStudy(
+      try Self.running(scenario), burst: burst, actions: [.add(.consumer)])
+    while study.advance(events: 100_000) {}
+    #expect(study.baseline?.meetsDemand == false)
+    #expect(study.changes[0].meetsDemand == isEnough, "\(study.changes[0])")
+  }
+
+  @Test func cdn_namesTheShareOfStaticFilesThatItAssumes() throws {
+    let scenario = try Self.shop(rate: 70, web: "servers: 1, workers: 2")
+    let edge = try Self.study(scenario, [.add(.edge)]).changes[0]
+    #expect(edge.catchText.hasPrefix("if 40% of requests are static"))
   }
 
   /// Four nodes that serve 400 req/s each, with three replicas per request, carry about 533 req/s.

@@ -16,7 +16,7 @@ extension Command {
     notes: """
       Each way to add or resize machines is tried in a fork of the cluster. Its capacity is the
       highest request rate at which the scenario's availability and latency objectives hold and no
-      backlog keeps growing. Without such objectives, 99% of requests must succeed with a p99 of at
+      queue keeps growing. Without such objectives, 99% of requests must succeed with a p99 of at
       most 400ms. The cheapest change that meets the demand comes first; if none does, the one with
       the largest capacity. The scenario's own actions happen only up to --at.
       """,
@@ -66,6 +66,9 @@ private struct ImproveCommand {
 
   private func json(_ study: ImprovementStudy) -> String {
     func limit(_ change: Improvement) -> JSONValue { change.limit.map { .string($0.id) } ?? .null }
+    func tested(_ change: Improvement) -> JSONValue {
+      change.testedRate.map { .integer($0) } ?? .null
+    }
     let baseline = study.baseline!
     let changes = study.changes.map { change in
       JSONValue.object([
@@ -73,7 +76,7 @@ private struct ImproveCommand {
         ("price", .integer(change.price)), ("ready_s", .number(change.readyAfter?.seconds ?? .nan)),
         ("catch", .string(change.catchText)), ("meets_demand", .bool(change.meetsDemand)),
         ("helps", .bool(change.helps)), ("limit", limit(change)),
-        ("throughput", .integer(change.throughput)),
+        ("throughput", .integer(change.throughput)), ("capacity_at_least", tested(change)),
       ])
     }
     return JSONValue.object([
@@ -83,6 +86,7 @@ private struct ImproveCommand {
       ("bottleneck", study.bottleneck.map { .string($0.id) } ?? .null),
       ("capacity", .integer(baseline.capacity)), ("meets_demand", .bool(baseline.meetsDemand)),
       ("limit", limit(baseline)), ("throughput", .integer(baseline.throughput)),
+      ("capacity_at_least", tested(baseline)),
       ("actions_left_out", .array(actionsLeftOut.map { .string($0.action.text) })),
       ("changes", .array(changes)),
     ]).text + "\n"
@@ -107,9 +111,11 @@ private struct ImproveCommand {
         + "\(NumberFormat.rate(study.demand)), and the capacity is \(baseline.capacityText) req/s.",
       summary(study), "",
     ]
-    lines += rows + ["", "capacity: the most req/s with \(study.goal.text) and no growing backlog"]
-    if study.ranking.contains(where: { $0.limit == nil }) {
-      lines.append("~: beyond the load tests, and extrapolated from the busiest machine")
+    let backlog = study.goal.limitsReplicaLag ? "queue or replica lag" : "queue"
+    lines +=
+      rows + ["", "capacity: the most req/s with \(study.goal.text) and no growing \(backlog)"]
+    if study.ranking.contains(where: { $0.testedRate != nil }) {
+      lines.append("10,000+ and the like: the goal still held at the highest rate that was tested")
     }
     if let first = actionsLeftOut.first {
       lines.append(

@@ -13,8 +13,7 @@ extension DashboardSession {
     guard state.improvements != nil else {
       let stage = activeLesson?.runner.step.flatMap { $0.growth == nil ? nil : $0 }
       improvementStudy = state.studyImprovements(
-        timeline.simulation, objectives: stage?.goals.map(\.condition) ?? timeline.objectives,
-        budget: stage?.growth?.budget
+        timeline.simulation, objectives: timeline.objectives, stage: stage
       ).map { OnHeap(wrappedValue: $0) }
       if let improvementStudy { state.update(improvementStudy.wrappedValue) }
       return true

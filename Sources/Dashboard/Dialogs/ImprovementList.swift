@@ -18,14 +18,16 @@ extension AppState {
   public var showsImprovements: Bool { overlays.contains { $0.kind == .improve } }
 
   /// Starts the study that fills the list of improvements. Returns nil if the cluster is too large.
+  /// In a lesson's growth stage, the stage's goals and budget replace the scenario's objectives.
   public mutating func studyImprovements(
-    _ simulation: Simulation, objectives: [Condition], budget: Int?
+    _ simulation: Simulation, objectives: [Condition], stage: Lesson.Step?
   ) -> ImprovementStudy? {
     guard simulation.hasRoom(forForks: ImprovementStudy.maxForks) else {
       improvements = ImprovementResults(isTooLarge: true)
       return nil
     }
-    return ImprovementStudy(simulation, objectives: objectives, budget: budget)
+    return stage.map { ImprovementStudy(simulation, for: $0) }
+      ?? ImprovementStudy(simulation, objectives: objectives)
   }
 
   /// Shows the results measured so far. Unless the first row is selected, the selection stays on
@@ -49,11 +51,13 @@ struct ImprovementList: Dialog {
   private let results: ImprovementResults
   private let overlay: Overlay
   private let isInLesson: Bool
+  private let isInGrowthStage: Bool
 
   init(_ overlay: Overlay, _ scene: Scene) {
     results = scene.state.improvements ?? ImprovementResults()
     self.overlay = overlay
     isInLesson = scene.lesson != nil
+    isInGrowthStage = scene.lesson?.budget != nil
   }
 
   /// Returns the list's height on a screen of the given height, excluding the key bar.
@@ -66,13 +70,18 @@ struct ImprovementList: Dialog {
   func height(width: Int) -> Int { results.ranking.count }
 
   var keys: [(key: String, does: String)] {
-    guard let action = selected?.action else { return [("↑ ↓", "select"), ("Esc", "close")] }
+    guard let action = selected?.action, !isTopRowPending else {
+      return [("↑ ↓", "select"), ("Esc", "close")]
+    }
     return [("Enter", "make this change"), ("↑ ↓", "select"), ("V", "compare"), ("Esc", "close")]
       + (lesson(about: action) == nil ? [] : [("t", "its lesson")])
   }
 
   private var row: Int { min(overlay.row, max(0, results.ranking.count - 1)) }
   private var selected: Improvement? { results.ranking.dropFirst(row).first }
+
+  /// Whether the first row is selected although a better change may still take its place.
+  private var isTopRowPending: Bool { row == 0 && results.progress < 1 }
 
   // MARK: Geometry
 
@@ -171,7 +180,7 @@ struct ImprovementList: Dialog {
 
   /// The request rate that fills a bar completely.
   private var scale: Double {
-    max(1, results.demand, Double(results.ranking.map(\.capacity).max() ?? 0))
+    max(1, results.demand, Double(results.ranking.map { $0.testedRate ?? $0.capacity }.max() ?? 0))
   }
 
   func draw(_ canvas: inout Canvas) {
@@ -196,7 +205,8 @@ struct ImprovementList: Dialog {
     let isEnough = isUseful && change.meetsDemand
     if isSelected { canvas.put(1, 0, canvas.glyphs.pointer, .strong) }
     canvas.text(3, 0, change.title, style, width: columns.bar.lowerBound - 4)
-    let length = Int((Double(change.capacity) / scale * Double(columns.bar.count)).rounded())
+    let length = Int(
+      (Double(change.testedRate ?? change.capacity) / scale * Double(columns.bar.count)).rounded())
     for x in columns.bar.prefix(length) {
       canvas.put(
         x, 0, canvas.glyphs.isASCII ? "#" : "■", isEnough ? Style(.fresh) : isUseful ? .text : .soft
@@ -225,9 +235,17 @@ struct ImprovementList: Dialog {
   /// The details of the selected change: the command that applies it, followed by its drawbacks.
   private var details: Phrase {
     guard let selected else { return "" }
-    let lead: Phrase =
+    if isTopRowPending { return .strong("Still measuring. Enter works once the best is known.") }
+    if row == 0, selected.action == nil, isInGrowthStage {
+      return .strong(
+        selected.meetsDemand
+          ? "No change is needed. Close this list, and give the system time to catch up."
+          : "No change within the budget helps. Remove machines with D, or skip with n.")
+    }
+    var lead: Phrase =
       selected.action.map { .strong(":\($0.text)") }
       ?? .strong(selected.meetsDemand ? "The system carries its load." : "As it is:")
+    if selected.helps, !selected.meetsDemand { lead = lead + Phrase(" is not enough alone:") }
     return selected.catches.enumerated().reduce(lead) { phrase, entry in
       phrase + .soft(entry.offset == 0 ? "  " : "; ")
         + Phrase(entry.element.text, entry.element.style)
@@ -237,7 +255,7 @@ struct ImprovementList: Dialog {
   // MARK: Keys
 
   func enter(_ reducer: inout AppReducer) {
-    guard let selected else { return reducer.state.overlays.append(overlay) }
+    guard let selected, !isTopRowPending else { return reducer.state.overlays.append(overlay) }
     if let action = selected.action { reducer.inject(action) }
   }
 
@@ -281,8 +299,8 @@ extension Catch {
   fileprivate var style: Style {
     switch self {
     case .missedObjective, .lostWrites, .downtime, .failedRequests, .staysOverloaded: Style(.failed)
-    case .staleReads, .writeLag: Style(.stale)
-    case .dependence, .slower, .limited, .nextLimit, .utilization: .text
+    case .staleReads, .writeLag, .growingLag: Style(.stale)
+    case .assumesStaticFiles, .dependence, .slower, .limited, .nextLimit, .utilization: .text
     }
   }
 }

@@ -20,7 +20,8 @@ extension LessonLines {
       second += lines("Traffic: " + NumberFormat.rate(scene.settings.workload.rate), .text)
       second += predictionText(step).map { [blank] + lines($0, .soft) } ?? []
     case .acting:
-      first = verdict + [blank] + (wantsHint ? lines(step.hint, Self.emphasis) : instructions(step))
+      first = nextStep(step) ?? verdict
+      first += [blank] + (wantsHint ? lines(step.hint, Self.emphasis) : instructions)
       second = lines("Your goal", Self.emphasis) + goalLines + [blank] + progress(step)
     case .concluding:
       if let result = lesson.results.last, let report = result.report {
@@ -39,13 +40,19 @@ extension LessonLines {
     return lines(Self.verdict(score), score.isCorrect == true ? Style(.fresh, .bold) : .strong)
   }
 
-  private func instructions(_ step: Lesson.Step) -> [Line] {
-    // If this step has traffic bursts, offer a hint instead of "what would help most?". That
-    // feature measures under a steady load, so its advice doesn't apply to bursts.
-    let help = step.growth?.period == nil ? ("I", "what would help most?") : ("i", "show a hint")
+  /// Tells the learner what to do if their last change was not enough.
+  private func nextStep(_ step: Lesson.Step) -> [Line]? {
+    // Under a load that comes in bursts, the goals hold between the bursts even without a change.
+    guard lesson.needsAnotherChange, !lesson.isBlocked(scene.simulation),
+      held(step) == nil || step.growth?.period != nil
+    else { return nil }
+    return lines("The goal is not met yet. Press I to see what else would help.", Self.emphasis)
+  }
+
+  private var instructions: [Line] {
     let rows = [
       [("← →", "select a box")], [("A", "add a machine"), ("D", "remove one")],
-      [(">", "bigger machines"), ("<", "smaller")], [help],
+      [(">", "bigger machines"), ("<", "smaller")], [("I", "what would help most?")],
     ]
     return rows.flatMap { keys($0).dropFirst() }
   }

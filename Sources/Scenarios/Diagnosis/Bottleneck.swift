@@ -44,6 +44,16 @@ extension Simulation {
   /// The bottleneck of the last two seconds.
   public var bottleneck: Bottleneck? { Diagnosis(self).bottleneck(in: self) }
 
+  /// Whether a replica is more than a second behind for no other reason than the rate of writes. A
+  /// replica replays one write at a time, so it can fall behind while most of its workers are idle.
+  fileprivate var isReplayOverloaded: Bool {
+    guard settings.storage.engine == .primaryReplica, settings.replication.replayOnWorkers,
+      faults.isEmpty, !isChanging,
+      case .span(let delay)? = SettingCatalog.find("replication.ship_delay")?.get(settings)
+    else { return false }
+    return replicaGroups.joined().contains { $0.lag ?? .zero > delay + .seconds(1) }
+  }
+
   /// The running machine whose workers were busiest in the last few seconds.
   public var busiestMachine: MachineView? {
     machines.filter { $0.phase != .down }
@@ -71,7 +81,8 @@ extension Diagnosis {
     {
       return .tier(machine.tier)
     }
-    return isSlowedByDistance(simulation) ? .distance : nil
+    if isSlowedByDistance(simulation) { return .distance }
+    return simulation.isReplayOverloaded ? .tier(.database) : nil
   }
 
   /// Whether distance slows down some location. At least a quarter of that location's requests must
@@ -91,9 +102,13 @@ extension Diagnosis {
       // this location has no web server, assume that a remote one did.
       let web = simulation.machines.filter { $0.tier == .web && $0.phase == .serving }
       let remoteWebServer = web.contains { $0.location == location } ? nil : web.first?.id
-      let own = recent.filter { Int($0.location) == location }.suffix(200)
+      // Many of the newest slow requests have not finished, so the traces understate their share.
+      // The traces therefore only tell how many of the slow requests are slow because of distance.
+      let own = recent.filter {
+        Int($0.location) == location && $0.latency ?? .zero > Outcomes.slowAfter
+      }.suffix(200)
       let far = own.count { trace in
-        guard let latency = trace.latency, latency > Outcomes.slowAfter else { return false }
+        let latency = trace.latency ?? .zero
         let replicas = trace.targets.filter { $0.repliedAt > 0 && $0.repliedAt <= trace.ended }
         let hosts =
           [trace.server, trace.coordinator, remoteWebServer] + replicas.map(\.node)
@@ -103,7 +118,7 @@ extension Diagnosis {
             ?? false
         }
       }
-      return far * 4 >= max(1, own.count)
+      return far > 0 && far * outcomes[location].slow * 4 >= own.count * outcomes[location].total
     }
   }
 }

@@ -87,7 +87,7 @@ struct AmountSearch {
     let enough = sorted.first { $0.result.reaches(target) }
     let short = sorted.filter { $0.index < enough?.index ?? .max }
     let untried = (short.last?.index ?? -1) + 1..<(enough?.index ?? amounts.count)
-    guard !untried.isEmpty else { return nil }
+    guard !untried.isEmpty, short.last?.result.isOverBudget != true else { return nil }
     let points = [(present, baseline)] + short.map { (amounts[$0.index].size, $0.result) }
     let last = points.last!
     let size: Double
@@ -124,9 +124,12 @@ struct AmountSearch {
   ///
   /// If there is none, the fallbacks are, in order: the cheapest that meets the demand, the
   /// cheapest with a capacity of at least `target`, and the cheapest that comes close to the
-  /// highest capacity.
+  /// highest capacity. An amount that is over budget is chosen only if no affordable amount helps.
   func best(target: Double) -> Improvement? {
-    let results = tried.sorted { $0.index < $1.index }.map(\.result)
+    var results = tried.sorted { $0.index < $1.index }.map(\.result)
+    if results.contains(where: \.isUseful) {
+      results.removeAll(where: \.isOverBudget)
+    }
     return results.first { $0.reaches(target) } ?? results.first(where: \.meetsDemand)
       ?? results.first { Double($0.capacity) >= target }
       ?? results.first { result in !results.contains { $0.carriesMore(than: result) } }

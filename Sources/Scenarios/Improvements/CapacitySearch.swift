@@ -8,6 +8,13 @@ struct Capacity {
   /// sustained the highest rate tested, in which case `rate` is extrapolated from the busiest
   /// machine's utilization.
   var limit: CapacityLimit?
+  /// Whether replica lag kept growing at the highest rate that the system sustained.
+  var isLagGrowing = false
+  /// The highest rate that the system sustained, if `rate` is extrapolated from it.
+  var testedRate: Double?
+
+  /// Capacities that differ by less than this factor are considered equal.
+  static let minGain = 1.05
 }
 
 /// Finds a system's capacity by running load tests until a passing rate and a failing rate are
@@ -38,14 +45,21 @@ struct CapacitySearch {
   /// The number of requests needed to warm up the system's caches, or 0 if they are already warm.
   private var coldRequests: Int
   private var test: LoadTest?
+  /// The rate that the system must sustain to be better than the baseline, if there is a baseline.
+  private let rateToBeat: Double?
+  /// The result of the short tests, while a longer test checks it.
+  private var unconfirmed: Capacity?
 
   /// - Parameters:
   ///   - first: The result of running the system at the demand.
   ///   - expected: The rate to test first, if there is a better guess than `first` suggests.
+  ///   - baseline: The capacity without the change.
   ///   - isCold: Whether the system's cached objects have expired.
   init(
-    _ system: Simulation, goal: LoadGoal, first: LoadTest.Result, expected: Double?, isCold: Bool
+    _ system: Simulation, goal: LoadGoal, first: LoadTest.Result, expected: Double?,
+    baseline: Double?, isCold: Bool
   ) {
+    rateToBeat = baseline.map { $0 * Capacity.minGain }
     (self.system, self.goal) = (system, goal)
     range = max(1, min(first.rate / 20, 50))...min(Self.maxRate, max(10_000, 3 * first.rate))
     coldRequests = isCold ? 4 * system.settings.cache.capacity : 0
@@ -58,13 +72,19 @@ struct CapacitySearch {
 
   /// Simulates about `events` more events. Returns the capacity once it is known.
   mutating func advance(events: Int) -> Capacity? {
-    guard test != nil else { return capacity }
+    guard test != nil else { return beginConfirming() ? nil : capacity }
     guard let result = test!.advance(events: events) else { return nil }
+    if let unconfirmed {
+      return result.holds
+        ? unconfirmed : Capacity(rate: result.rate * 0.98, limit: unconfirmed.limit)
+    }
     if result.holds {
       carried = result
       // If the test left enough headroom, start later tests from its final state, because its
       // caches are now warm.
-      if result.verdict.strain < 0.8 { (system, coldRequests) = (test!.fork.simulation, 0) }
+      if result.verdict.strain < 0.8, !result.isLagGrowing, goal.burst == nil {
+        (system, coldRequests) = (test!.fork.simulation, 0)
+      }
     } else {
       missed = result
       hasSeenThroughput = hasSeenThroughput || !result.window.hasCollapsed
@@ -74,11 +94,23 @@ struct CapacitySearch {
     return nil
   }
 
-  private mutating func beginTest(at rate: Double?) {
+  /// Short tests can show a small gain by chance, so a longer test has to confirm such a gain.
+  /// Returns false if the capacity needs no confirmation.
+  private mutating func beginConfirming() -> Bool {
+    let found = capacity
+    guard let rate = rateToBeat, found.limit != nil, (rate..<rate * 1.15).contains(found.rate)
+    else { return false }
+    unconfirmed = found
+    beginTest(at: rate, length: LoadTest.length(at: rate) * 3)
+    return true
+  }
+
+  private mutating func beginTest(at rate: Double?, length: SimDuration? = nil) {
     test = rate.map { rate in
       let fillTime = SimDuration.seconds(min(20, Double(coldRequests) / rate))
       return LoadTest(
-        system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)))
+        system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)),
+        length: length)
     }
   }
 
@@ -95,22 +127,24 @@ struct CapacitySearch {
   }
 
   private func suggestedRate(after last: LoadTest.Result) -> Double {
-    let utilization = last.window.busiest?.utilization ?? 0
+    let utilization = last.window.peakUtilization
     if last.holds {
       let headroom = hasSeenThroughput ? 1 : 0.88 / max(0.001, utilization)
       return max(1, last.rate) * max(step, headroom)
     }
     // The goal was missed although no machine is busy and nearly every request succeeds. Slightly
     // less load won't help, so cut the rate sharply.
-    if utilization < 0.5, last.window.carriedShare > 0.98 { return last.rate / 4 }
-    return last.rate * min(1 / step, max(0.3, 0.96 * last.window.carriedShare))
+    if utilization < 0.5, last.carriedShare > 0.98 { return last.rate / 4 }
+    return last.rate * min(1 / step, max(0.3, 0.96 * last.carriedShare))
   }
 
   private var capacity: Capacity {
     guard let carried, carried.rate > 0 else { return Capacity(rate: 0, limit: missed?.limit) }
     guard let missed else {
       let utilization = max(0.001, carried.window.busiest?.utilization ?? 1)
-      return Capacity(rate: min(Self.maxRate, carried.rate * max(1, 0.95 / utilization)))
+      return Capacity(
+        rate: min(Self.maxRate, carried.rate * max(1, 0.95 / utilization)),
+        isLagGrowing: carried.isLagGrowing, testedRate: carried.rate)
     }
     // Interpolate between the passing and the failing rate, to find where the measured value
     // exactly reaches its limit (`strain` is 1).
@@ -123,6 +157,6 @@ struct CapacitySearch {
     }
     return Capacity(
       rate: carried.rate + (missed.rate - carried.rate) * below / (below + above),
-      limit: limit)
+      limit: limit, isLagGrowing: carried.isLagGrowing)
   }
 }

@@ -9,6 +9,11 @@ public enum Catch: Equatable, Sendable {
   case downtime(seconds: Int, isRestart: Bool)
   /// The number of additional requests that fail while the change is being made.
   case failedRequests(Int)
+  /// The system has no static files, so the CDN was tried with this share of requests for them.
+  case assumesStaticFiles(share: Double)
+  /// Replicas fall further and further behind, either at the required request rate or only at a
+  /// higher rate that is still within the capacity.
+  case growingLag(isAtDemand: Bool)
   case staleReads(share: Double)
   /// Writes are acknowledged at once, but reach the database only after this long.
   case writeLag(SimDuration)
@@ -36,6 +41,9 @@ public enum Catch: Equatable, Sendable {
     case .downtime(let seconds, let isRestart):
       "down for \(seconds)s " + (isRestart ? "while it restarts" : "during the change")
     case .failedRequests(let count): "\(counted(count, "request fails", "requests fail")) meanwhile"
+    case .assumesStaticFiles(let share): "if \(NumberFormat.percent(share)) of requests are static"
+    case .growingLag(isAtDemand: true), .limited(.replicaLag): "replica lag keeps growing"
+    case .growingLag(isAtDemand: false): "replica lag grows near capacity"
     case .staleReads(let share): "\(NumberFormat.percent(share)) of reads are stale"
     case .writeLag(let lag):
       "writes wait \(NumberFormat.duration(seconds: lag.seconds)) in the queue"
@@ -44,7 +52,6 @@ public enum Catch: Equatable, Sendable {
       "\(metric) rises from \(NumberFormat.duration(milliseconds: before)) to "
         + NumberFormat.duration(milliseconds: after)
     case .limited(.bottleneck(let bottleneck)): "limited by \(bottleneck.title)"
-    case .limited(.replicaLag): "replica lag keeps growing"
     case .limited(.queueBacklog): "the backlog keeps growing"
     case .limited(.goal(let miss)): miss
     case .staysOverloaded: "recovers only if traffic drops"
@@ -74,6 +81,11 @@ public enum Catch: Equatable, Sendable {
     if let action, let disruption = disruption(action, outcome, normalShare: before.failedShare) {
       catches.append(disruption)
     }
+    if helps, let share = outcome.assumedStaticShare {
+      catches.append(.assumesStaticFiles(share: share))
+    }
+    let isLagging = outcome.atDemand.isLagGrowing && outcome.capacity.limit != .replicaLag
+    if isLagging { catches.append(.growingLag(isAtDemand: true)) }
     if isStaler(after.clients, than: before.clients) {
       catches.append(.staleReads(share: after.clients.staleShare!))
     }
@@ -84,6 +96,7 @@ public enum Catch: Equatable, Sendable {
       catches.append(.dependence(host: host, failedShare: share))
     }
     if let slowdown = slowdown(after.clients, before.clients) { catches.append(slowdown) }
+    if !isLagging, outcome.capacity.isLagGrowing { catches.append(.growingLag(isAtDemand: false)) }
     if outcome.staysOverloaded {
       catches.insert(.staysOverloaded, at: 0)
     } else if !outcome.atDemand.holds, let limit = outcome.capacity.limit {

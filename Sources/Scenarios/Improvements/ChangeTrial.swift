@@ -23,6 +23,8 @@ struct ChangeTrial {
     /// The objectives that were missed. Those on availability and latency are not listed, because
     /// they determine the capacity instead.
     let missedObjectives: [Condition]
+    /// The share of requests for static files, if the change had to assume one to switch a CDN on.
+    let assumedStaticShare: Double?
     /// The system's dependence on a machine that the change added. `failedShare` is the share of
     /// requests that keep failing if `host` dies.
     var dependence: (host: String, failedShare: Double)?
@@ -36,6 +38,8 @@ struct ChangeTrial {
     case changing
     case warmingUp(until: Instant)
     case measuring(until: Instant)
+    /// If the load comes in bursts, a load test of one burst replaces the steady measurement.
+    case measuringBurst(LoadTest)
     /// Traffic is stopped so that an overloaded system can work off its backlog.
     case draining(since: Instant, backlog: Int)
     case searching(CapacitySearch)
@@ -63,6 +67,8 @@ struct ChangeTrial {
   /// A snapshot of the simulation, taken when the trial began to measure at the required request
   /// rate.
   @OnHeap private var measuredFrom: Simulation
+  /// How long an objective was still missed while the system worked off a backlog.
+  private var catchUpTime = SimDuration.zero
   private var lastStrain = Double.infinity
   private var outcome: Outcome?
 
@@ -93,6 +99,10 @@ struct ChangeTrial {
       stage =
         runSecond(events) && (now >= end || isClearlyOverloaded)
         ? endMeasuring() : .measuring(until: end)
+    case .measuringBurst(var test):
+      stage =
+        test.advance(events: events).map { record($0, of: test.fork.simulation) }
+        ?? .measuringBurst(test)
     case .draining(let since, let backlog):
       stage =
         runSecond(events)
@@ -165,6 +175,9 @@ struct ChangeTrial {
 
   private mutating func beginMeasuring() -> Stage {
     measuredFrom = fork.simulation
+    guard goal.burst == nil else {
+      return .measuringBurst(LoadTest(fork.simulation, rate: demand, goal: goal))
+    }
     return .measuring(until: now + LoadTest.length(at: demand))
   }
 
@@ -183,20 +196,35 @@ struct ChangeTrial {
     // If the system is still recovering from the overload, measure again instead of failing it.
     let lastSecond = LoadWindow(from: readings[readings.count - 2], to: readings.last!)
     let isRecovering =
-      goal.verdict(on: lastSecond).holds && result.verdict.strain < lastStrain * 0.7
+      goal.verdict(on: lastSecond, backlogs: lastSecond).holds
+      && result.verdict.strain < lastStrain * 0.7
     lastStrain = result.verdict.strain
     if !result.holds, isRecovering { return beginMeasuring() }
+    // An objective about a backlog can't hold until that backlog has been worked off.
+    let earlier = max(LoadReading(measuredFrom).backlog, readings.suffix(8).first!.backlog)
+    let isShrinking = earlier > readings.last!.backlog + 20 && elapsed < Self.maxWait
+    if result.holds, isShrinking, !missedObjectives(in: simulation).isEmpty {
+      catchUpTime = elapsed
+      return beginMeasuring()
+    }
+    return record(result, of: simulation)
+  }
+
+  private func missedObjectives(in simulation: Simulation) -> [Condition] {
+    goal.otherObjectives.filter { !$0.status(in: simulation, since: measuredFrom).holdsNow }
+  }
+
+  /// Stores the result at the required request rate, and goes on to find the capacity.
+  private mutating func record(_ result: LoadTest.Result, of simulation: Simulation) -> Stage {
     outcome = Outcome(
       atDemand: result, monthlyPrice: simulation.monthlyPrice, startTime: startTime,
-      timeToGoal: result.holds ? timeToGoal : nil,
+      timeToGoal: result.holds ? max(timeToGoal, catchUpTime) : nil,
       transition: (0..<Int((startTime ?? elapsed).seconds) + 1).map {
         let clients = second(min($0, readings.count - 2)).clients
         return (clients.operations, clients.operations - clients.ok)
       },
       lostWrites: lostWrites, writeLag: simulation.writeBacklog?.lag,
-      missedObjectives: goal.otherObjectives.filter {
-        !$0.status(in: simulation, since: measuredFrom).holdsNow
-      })
+      missedObjectives: missedObjectives(in: simulation), assumedStaticShare: assumedStaticShare)
     if result.holds { return beginSearch() }
     fork.setRate(0)
     return .draining(since: now, backlog: readings.last!.backlog)
@@ -209,6 +237,15 @@ struct ChangeTrial {
     return fork.outcome.lostWrites - (conflicts[0] - conflicts[1])
   }
 
+  private var assumedStaticShare: Double? {
+    let setting = SettingCatalog.find("path.cdn.static")
+    let (before, after) = (
+      setting?.get(fork.start.settings), setting?.get(fork.simulation.settings)
+    )
+    if before != after, case .number(let share)? = after { return share }
+    return nil
+  }
+
   private func second(_ index: Int) -> LoadWindow {
     LoadWindow(from: readings[index], to: readings[index + 1])
   }
@@ -216,6 +253,11 @@ struct ChangeTrial {
   /// How long the system took to meet the goal. The goal counts as met at the first second that
   /// satisfies it, provided that the rest of the trial also does on average.
   private var timeToGoal: SimDuration {
+    // Between bursts, or while only a backlog grows, clients are served even without the change.
+    if goal.burst != nil || baseline.map({ goal.satisfiesClients(in: $0.atDemand.window) }) == true
+    {
+      return startTime ?? elapsed
+    }
     let measured = readings.firstIndex { $0.at == measuredFrom.now }!
     let first = (0..<measured).first {
       goal.satisfiesClients(in: second($0))
@@ -240,7 +282,7 @@ struct ChangeTrial {
     .searching(
       CapacitySearch(
         fork.simulation, goal: goal, first: outcome!.atDemand, expected: expectedCapacity,
-        isCold: isCold))
+        baseline: baseline?.capacity.rate, isCold: isCold))
   }
 
   /// An estimate of the capacity after the change, scaled from the baseline's capacity. It errs
@@ -249,12 +291,12 @@ struct ChangeTrial {
     guard let baseline, baseline.capacity.rate > 0,
       baseline.atDemand.holds == outcome!.atDemand.holds
     else { return nil }
-    let (before, after) = (baseline.atDemand.window, outcome!.atDemand.window)
+    let (before, after) = (baseline.atDemand, outcome!.atDemand)
     let gain =
       if baseline.atDemand.holds {
-        (before.busiest?.utilization ?? 0) / max(0.001, after.busiest?.utilization ?? 0)
+        before.window.peakUtilization / max(0.001, after.window.peakUtilization)
       } else {
-        before.hasCollapsed || after.hasCollapsed
+        before.window.hasCollapsed || after.window.hasCollapsed
           ? 1 : after.carriedShare / max(0.01, before.carriedShare)
       }
     return 0.98 * baseline.capacity.rate * gain

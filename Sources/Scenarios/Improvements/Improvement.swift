@@ -10,6 +10,8 @@ public struct Improvement: Equatable, Sendable {
   /// The factor that limits the capacity. Nil if the capacity exceeds the highest rate tested, in
   /// which case it was extrapolated from the busiest machine's utilization.
   public let limit: CapacityLimit?
+  /// The highest rate that was tested, if the system sustained it and `capacity` is extrapolated.
+  public let testedRate: Int?
   /// The successful requests per second at the required request rate. This can exceed the system's
   /// capacity, at the cost of higher latency or a growing backlog.
   public let throughput: Int
@@ -26,6 +28,8 @@ public struct Improvement: Equatable, Sendable {
   public private(set) var catches: [Catch] = []
   public let isOverBudget: Bool
   let missedObjectives: Int
+  /// The share of requests that keep failing if a machine that the change added dies.
+  let dependence: Double
   /// How close the system is to its limits at the required request rate. This is the highest ratio
   /// of a measured value to its limit, so above 1 the goal is missed.
   let strain: Double
@@ -42,14 +46,16 @@ public struct Improvement: Equatable, Sendable {
     capacity = outcome.capacity.rate >= demand ? max(rounded, needed) : min(rounded, needed - 1)
     throughput = Self.rounded(outcome.atDemand.window.throughput)
     limit = outcome.capacity.limit
+    testedRate = outcome.capacity.testedRate.map(Self.rounded)
     price = outcome.monthlyPrice - baseline.monthlyPrice
     isOverBudget = price > 0 && outcome.monthlyPrice > budget ?? .max
     meetsDemand = holds && outcome.missedObjectives.allSatisfy(baseline.missedObjectives.contains)
     missedObjectives = outcome.missedObjectives.count
+    dependence = outcome.dependence?.failedShare ?? 0
     strain = outcome.atDemand.verdict.strain
     let curesOverload = holds && !baseline.atDemand.holds
     helps =
-      curesOverload || outcome.capacity.rate > baseline.capacity.rate * Self.minGain
+      curesOverload || outcome.hasMoreCapacity(than: baseline)
       || (holds && missedObjectives < baseline.missedObjectives.count)
     if helps, !outcome.staysOverloaded {
       readyAfter = curesOverload ? outcome.timeToGoal : outcome.startTime
@@ -57,12 +63,12 @@ public struct Improvement: Equatable, Sendable {
     catches = Catch.all(of: action, outcome, against: baseline, helps: helps)
   }
 
-  /// Capacities that differ by less than this factor are considered equal, because the difference
-  /// is within the measurement error.
-  private static let minGain = 1.08
+  /// Whether the change helps and is within the budget.
+  public var isUseful: Bool { helps && !isOverBudget }
 
+  /// Whether the capacity is higher by more than the error of two short load tests.
   func carriesMore(than other: Improvement) -> Bool {
-    Double(capacity) > Double(other.capacity) * Self.minGain
+    Double(capacity) > Double(other.capacity) * 1.08
   }
 
   /// Rounds to three significant digits.
@@ -70,6 +76,16 @@ public struct Improvement: Equatable, Sendable {
     var unit = 1.0
     while rate / unit >= 1000 { unit *= 10 }
     return Int((rate / unit).rounded() * unit)
+  }
+}
+
+extension ChangeTrial.Outcome {
+  /// An extrapolated capacity is rough, so its gain counts only if the busiest machine also has less
+  /// to do at the required request rate.
+  fileprivate func hasMoreCapacity(than other: Self) -> Bool {
+    guard capacity.rate > other.capacity.rate * Capacity.minGain else { return false }
+    return capacity.testedRate == nil
+      || atDemand.window.peakUtilization * Capacity.minGain < other.atDemand.window.peakUtilization
   }
 }
 
@@ -86,8 +102,11 @@ extension Improvement {
     }
   }
 
-  /// The capacity, with a `~` if it is extrapolated.
-  public var capacityText: String { (limit == nil ? "~" : "") + NumberFormat.count(capacity) }
+  /// The capacity. An extrapolated capacity is only a rough guess, so it is shown as a lower bound:
+  /// `10,000+`.
+  public var capacityText: String {
+    testedRate.map { NumberFormat.count($0) + "+" } ?? NumberFormat.count(capacity)
+  }
 
   public var priceText: String {
     action == nil ? "" : (price < 0 ? "" : "+") + NumberFormat.dollars(price)

@@ -34,11 +34,12 @@ public struct ImprovementStudy {
   ///   - objectives: The scenario's objectives, which define what it means to carry a load.
   ///   - demand: The request rate to carry. The default is the present rate, including a burst, or
   ///     the rate that a ramp is heading for.
+  ///   - burst: A recurring burst that the system must get through at that request rate.
   ///   - budget: The most that the whole system may cost, in dollars per month.
   ///   - actions: The changes to try; nil for every possible one.
   public init(
     _ simulation: Simulation, objectives: [Condition] = [], demand: Double? = nil,
-    budget: Int? = nil, actions: [Action]? = nil
+    burst: RecurringBurst? = nil, budget: Int? = nil, actions: [Action]? = nil
   ) {
     var fork = Fork(simulation, isObserved: true)
     var rate = simulation.rampTarget ?? simulation.settings.workload.rate
@@ -51,8 +52,10 @@ public struct ImprovementStudy {
       fork.setRate(rate)
     }
     if let demand, demand != rate { fork.setRate(demand) }
+    // Changes are made between two recurring bursts, and each load test then begins a new burst.
+    for action in burst?.ending ?? [] { try? fork.apply(action) }
     (system, self.demand, self.budget) = (fork.simulation, demand ?? rate, budget)
-    goal = LoadGoal(objectives, locations: simulation.locationNames)
+    goal = LoadGoal(objectives, locations: simulation.locationNames, burst: burst)
     bottleneck = demand == nil ? simulation.bottleneck : nil
     pending =
       actions?.map(AmountSearch.init(only:))
@@ -62,6 +65,13 @@ public struct ImprovementStudy {
     trial = try! ChangeTrial(fork.simulation, nil, demand: self.demand, goal: goal, baseline: nil)
   }
 
+  /// A study of the changes that would get a system through a lesson's growth stage.
+  public init(_ simulation: Simulation, for step: Lesson.Step) {
+    self.init(
+      simulation, objectives: step.goals.map(\.condition), burst: step.growth?.burst,
+      budget: step.growth?.budget)
+  }
+
   /// The share of the work that is done.
   public var progress: Double {
     baseline == nil ? 0 : 1 - Double(pending.count) / Double(searchCount + 1)
@@ -69,11 +79,22 @@ public struct ImprovementStudy {
 
   /// All changes and the baseline (no change), ranked best first. The baseline ranks first if it
   /// already meets the demand and the objectives, because it is the cheapest. Otherwise it ranks
-  /// last.
+  /// after the useful changes, and before those that don't help or are over budget.
   public var ranking: [Improvement] {
     guard let baseline else { return [] }
-    return baseline.meetsDemand && baseline.missedObjectives == 0
-      ? [baseline] + changes : changes + [baseline]
+    var changes = changes
+    // If no change is enough, some of the budget is needed for a second one. So the cheapest of the
+    // changes with about the largest capacity goes first.
+    if budget != nil, let largest = changes.first, !largest.meetsDemand,
+      let cheapest = changes.indices.filter({
+        changes[$0].isUseful && !largest.carriesMore(than: changes[$0])
+      }).min(by: { changes[$0].price < changes[$1].price })
+    {
+      changes.insert(changes.remove(at: cheapest), at: 0)
+    }
+    if baseline.meetsDemand, baseline.missedObjectives == 0 { return [baseline] + changes }
+    let useful = changes.filter(\.isUseful)
+    return useful + [baseline] + changes.filter { !$0.isUseful }
   }
 
   /// Simulates about `events` more events. Returns false if there was nothing left to measure.
@@ -119,9 +140,18 @@ extension Improvement {
     if isOverBudget != other.isOverBudget { return other.isOverBudget }
     let (isCure, otherIsCure) = (meetsDemand && helps, other.meetsDemand && other.helps)
     if isCure != otherIsCure { return isCure }
-    guard isCure else { return (other.capacity, strain) < (capacity, other.strain) }
-    return (missedObjectives, price, other.capacity) < (
-      other.missedObjectives, other.price, capacity
-    )
+    guard isCure else {
+      // Without any capacity to compare, the change that comes closer to the goal is better.
+      if capacity == 0, other.capacity == 0 { return strain < other.strain }
+      return (other.capacity, price) < (capacity, other.price)
+    }
+    if (missedObjectives, price) != (other.missedObjectives, other.price) {
+      return (missedObjectives, price) < (other.missedObjectives, other.price)
+    }
+    // If two changes cost and carry the same, prefer the one that copes better with a dead machine.
+    if !carriesMore(than: other), !other.carriesMore(than: self), dependence != other.dependence {
+      return dependence < other.dependence
+    }
+    return capacity > other.capacity
   }
 }

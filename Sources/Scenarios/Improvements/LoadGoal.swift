@@ -2,7 +2,7 @@ import ClusterSim
 import Formatting
 
 /// Defines what it means for a system to carry a load: enough requests succeed, they are fast
-/// enough, and no backlog keeps growing.
+/// enough, and no queue keeps growing.
 public struct LoadGoal: Sendable {
   /// The system's worst result among the parts of the goal. Even the worst result may be a pass.
   struct Verdict {
@@ -30,11 +30,17 @@ public struct LoadGoal: Sendable {
   private let locations: [String]
   /// The objectives that don't limit capacity, such as those about stale reads or lost writes.
   let otherObjectives: [Condition]
+  /// Whether replica lag must not keep growing. Lagging replicas still serve their clients, so this
+  /// is part of the goal only if an objective limits the lag or the age of stale reads.
+  public let limitsReplicaLag: Bool
+  /// The burst during which the goal must hold, or nil if the load is steady.
+  let burst: RecurringBurst?
 
   /// Builds the goal from the objectives that set limits on availability and latency. If there are
   /// none, the goal is that 99% of requests succeed, with a p99 of at most 400ms.
-  init(_ objectives: [Condition], locations: [String]) {
-    self.locations = locations
+  init(_ objectives: [Condition], locations: [String], burst: RecurringBurst? = nil) {
+    (self.locations, self.burst) = (locations, burst)
+    limitsReplicaLag = objectives.flatMap(\.alternatives).joined().contains(where: \.limitsLag)
     var (clauses, others) = ([Condition.Clause](), [Condition]())
     for objective in objectives {
       var alternatives = objective.alternatives
@@ -43,10 +49,11 @@ public struct LoadGoal: Sendable {
         alternatives[0].removeAll(where: \.limitsLoad)
         if alternatives[0].isEmpty { continue }
       }
+      let remainder = alternatives.map { $0.map(\.text).joined(separator: " and ") }
+      let isWhole = alternatives == objective.alternatives
       others.append(
         Condition(
-          text: alternatives.map { $0.map(\.text).joined(separator: " and ") }
-            .joined(separator: " or "),
+          text: isWhole ? objective.text : remainder.joined(separator: " or "),
           alternatives: alternatives.map { $0.map { $0.measured(over: .step) } },
           holdDuration: .zero))
     }
@@ -63,20 +70,32 @@ public struct LoadGoal: Sendable {
       .joined(separator: ", ")
   }
 
-  func verdict(on window: LoadWindow) -> Verdict {
-    let backlogs = [
-      Verdict(part: .replicaLag, strain: window.replicaLag.strain),
-      Verdict(part: .queueBacklog, strain: window.queueBacklog.strain),
-      Verdict(part: .inFlight, strain: window.inFlight.strain),
+  /// Judges the service to clients in `window`, and the growth of backlogs in `backlogs`. The two
+  /// differ for a burst, whose backlog only has to be gone before the next burst.
+  func verdict(on window: LoadWindow, backlogs: LoadWindow?) -> Verdict {
+    let growth = [
+      Verdict(part: .replicaLag, strain: limitsReplicaLag ? backlogs?.replicaLag.strain ?? 0 : 0),
+      Verdict(part: .queueBacklog, strain: backlogs?.queueBacklog.strain ?? 0),
+      Verdict(part: .inFlight, strain: backlogs?.inFlight.strain ?? 0),
     ]
-    return (clauses.compactMap { verdict(of: $0, on: window) } + backlogs)
+    return (clauses.compactMap { verdict(of: $0, on: window) } + growth)
       .max { $0.strain < $1.strain }!
   }
 
-  /// Whether the availability and latency limits were met during the window. Backlogs are ignored.
-  func satisfiesClients(in window: LoadWindow) -> Bool {
-    clauses.allSatisfy { verdict(of: $0, on: window)?.holds ?? true }
+  /// The share of the offered load that the system kept up with.
+  func carriedShare(in window: LoadWindow, backlogs: LoadWindow?) -> Double {
+    let served = Double(window.clients.ok) / Double(max(1, window.clients.begun))
+    let behind =
+      [backlogs?.queueBacklog, limitsReplicaLag ? backlogs?.replicaLag : nil]
+      .compactMap { $0?.isGrowing == true ? $0?.share : nil }.max() ?? 0
+    return min(1, served) * max(0, 1 - behind)
   }
+
+  /// How far the service to clients is from the goal, regardless of any backlog. The goal is met if
+  /// this value is at most 1.
+  func clientStrain(in window: LoadWindow) -> Double { verdict(on: window, backlogs: nil).strain }
+
+  func satisfiesClients(in window: LoadWindow) -> Bool { clientStrain(in: window) <= 1 }
 
   /// Returns nil if none of the requests covered by the clause have finished.
   private func verdict(of clause: Condition.Clause, on window: LoadWindow) -> Verdict? {
@@ -106,6 +125,12 @@ extension Condition.Clause {
       return definition.unit == .milliseconds && !definition.name.hasPrefix("staleness")
     case .notEqual: return false
     }
+  }
+
+  /// Whether the clause is about replica lag or the age of stale reads.
+  fileprivate var limitsLag: Bool {
+    guard case .measured(let name, _) = metric else { return false }
+    return name == "replica_lag" || name.hasPrefix("staleness")
   }
 
   fileprivate var limit: Double { if case .number(let value) = threshold { value } else { 0 } }

@@ -5,24 +5,42 @@ import Formatting
 /// sustain that rate.
 struct LoadTest {
   struct Result {
+    /// Chance can't explain a strain above this value, even in a short test.
+    fileprivate static let clearMiss = 3.5
+
     let rate: Double
     let window: LoadWindow
     let verdict: LoadGoal.Verdict
     /// What keeps the system from carrying the load; nil if the goal holds.
     let limit: CapacityLimit?
+    /// The share of the offered load that the system kept up with.
+    let carriedShare: Double
+    /// Whether replicas fell further and further behind their primary.
+    let isLagGrowing: Bool
 
     /// Evaluates the period from `start` to the simulation's current time.
     init(_ simulation: Simulation, since start: LoadReading, rate: Double, goal: LoadGoal) {
-      self.rate = rate
-      window = LoadWindow(from: start, to: LoadReading(simulation))
-      verdict = goal.verdict(on: window)
+      let window = LoadWindow(from: start, to: LoadReading(simulation))
+      self.init(simulation, window, backlogs: window, rate: rate, goal: goal)
+    }
+
+    /// - Parameter backlogs: The window in which backlogs must not grow, or nil to ignore them.
+    fileprivate init(
+      _ simulation: Simulation, _ window: LoadWindow, backlogs: LoadWindow?, rate: Double,
+      goal: LoadGoal
+    ) {
+      (self.rate, self.window) = (rate, window)
+      verdict = goal.verdict(on: window, backlogs: backlogs)
       limit = verdict.holds ? nil : CapacityLimit(verdict, window, simulation)
+      carriedShare = goal.carriedShare(in: window, backlogs: backlogs)
+      // The lag that a burst causes may be gone before the next burst.
+      isLagGrowing = goal.burst == nil && window.replicaLag.isGrowing
     }
 
     var holds: Bool { verdict.holds }
     /// Whether the test missed the goal by so much that chance can't explain it, even in a short
     /// test.
-    var isClearMiss: Bool { verdict.strain > 3.5 }
+    var isClearMiss: Bool { verdict.strain > Self.clearMiss }
   }
 
   /// The time allowed for queues to reach a steady length before a measurement begins.
@@ -36,14 +54,23 @@ struct LoadTest {
     .seconds(min(60, max(1, 6000 / max(1, rate))))
   }
 
+  /// During a burst, the goal must hold in every period of this many seconds. Lessons check their
+  /// goals over periods of the same length.
+  private static let burstWindow = 3
+
   private(set) var fork: Fork
   private let rate: Double
   private let goal: LoadGoal
   private let start: Instant
   /// The times at which the test is evaluated. The test ends early if the verdict is clear.
   private var checks: ArraySlice<Instant>
-  private var first: LoadReading?
+  /// The counters at the start of the measurement and, during a burst, after each second.
+  private var readings: [LoadReading] = []
+  /// The period of the burst in which clients were served worst.
+  private var worst: LoadWindow?
 
+  /// If the goal has a burst, the test runs one burst and ignores `leadIn` and `length`.
+  ///
   /// - Parameter length: How long to measure. If nil, the test ends as soon as its verdict is clear.
   init(
     _ simulation: Simulation, rate: Double, goal: LoadGoal, leadIn: SimDuration? = nil,
@@ -52,24 +79,53 @@ struct LoadTest {
     (self.rate, self.goal) = (rate, goal)
     fork = Fork(simulation)
     fork.setRate(rate)
-    let start = simulation.now + (leadIn ?? Self.leadIn(at: rate))
+    let start = simulation.now + (goal.burst == nil ? leadIn ?? Self.leadIn(at: rate) : .zero)
     self.start = start
-    let full = Self.length(at: rate)
-    checks = length.map { [start + $0] } ?? [start + full / 3, start + full]
+    guard let burst = goal.burst else {
+      let full = Self.length(at: rate)
+      checks = length.map { [start + $0] } ?? [start + full / 3, start + full]
+      return
+    }
+    for action in burst.beginning { try? fork.apply(action) }
+    for action in burst.ending {
+      fork.schedule(TimedAction(at: start + burst.length, action: action))
+    }
+    checks = ArraySlice((1...Int(burst.period.seconds)).map { start + .seconds(Double($0)) })
   }
 
   /// Simulates about `events` more events. Returns the result once it is known.
   mutating func advance(events: Int) -> Result? {
-    guard let first else {
-      if fork.run(until: start, events: events) { first = LoadReading(fork.simulation) }
+    guard let first = readings.first else {
+      if fork.run(until: start, events: events) { readings = [LoadReading(fork.simulation)] }
       return nil
     }
     guard fork.run(until: checks.first!, events: events) else { return nil }
     checks.removeFirst()
+    if let burst = goal.burst { return afterSecond(of: burst) }
     let result = Result(fork.simulation, since: first, rate: rate, goal: goal)
     let isClear =
       result.isClearMiss || (result.verdict.strain < 0.6 && result.window.failedShare == 0)
     return checks.isEmpty || isClear ? result : nil
+  }
+
+  /// Returns the result once clients have clearly suffered, the burst's backlog has cleared, or the
+  /// next burst is due.
+  private mutating func afterSecond(of burst: RecurringBurst) -> Result? {
+    let last = LoadReading(fork.simulation)
+    readings.append(last)
+    guard readings.count > Self.burstWindow || checks.isEmpty else { return nil }
+    let recent = LoadWindow(from: readings.suffix(Self.burstWindow + 1).first!, to: last)
+    if worst.map({ goal.clientStrain(in: recent) > goal.clientStrain(in: $0) }) ?? true {
+      worst = recent
+    }
+    let cycle = LoadWindow(from: readings[0], to: last)
+    let isOver = last.at > start + burst.length
+    let strain = goal.clientStrain(in: worst!)
+    // If clients suffer, they are the reason for the miss, whatever becomes of the backlog.
+    let result = Result(
+      fork.simulation, worst!, backlogs: strain > 1 ? nil : cycle, rate: rate, goal: goal)
+    let isClear = strain > 1 ? isOver || strain > Result.clearMiss : isOver && result.holds
+    return isClear || checks.isEmpty ? result : nil
   }
 }
 

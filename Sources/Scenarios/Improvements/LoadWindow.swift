@@ -63,6 +63,8 @@ struct LoadWindow {
     /// 1 means that the growth is more than noise.
     var strain = 0.0
 
+    var isGrowing: Bool { strain > 1 }
+
     init() {}
 
     init(by growth: Int, added: Int, noise: Double) {
@@ -105,6 +107,9 @@ struct LoadWindow {
       .max { ($0.strain, $0.share) < ($1.strain, $1.share) } ?? Growth()
   }
 
+  /// The utilization of the busiest machine.
+  var peakUtilization: Double { busiest?.utilization ?? 0 }
+
   var failedShare: Double { 1 - (clients.availability ?? 1) }
 
   /// Whether most requests fail, as happens when queues are so long that clients time out first.
@@ -113,13 +118,6 @@ struct LoadWindow {
 
   /// Successful requests per second.
   var throughput: Double { Double(clients.ok) / length.seconds }
-
-  /// The share of the offered load that the system kept up with.
-  var carriedShare: Double {
-    let served = Double(clients.ok) / Double(max(1, clients.begun))
-    let behind = [replicaLag, queueBacklog].filter { $0.strain > 1 }.map(\.share).max() ?? 0
-    return min(1, served) * max(0, 1 - behind)
-  }
 
   private static func growth(from start: LoadReading.Backlog?, to end: LoadReading.Backlog?)
     -> Growth

@@ -4,6 +4,9 @@ import FileFormats
 /// A lesson step in which the load rises, and the learner changes machines within a budget until
 /// the system copes. Any architecture that meets the step's goals is accepted.
 public struct GrowthStage: Equatable, Sendable {
+  /// How long the goals' recent metrics may still reflect the system as it was before a change.
+  static let settlingTime = SimDuration.seconds(4)
+
   public let name: String
   /// The actions that raise the load, timed from the start of the step.
   let load: [TimedAction]

@@ -99,6 +99,11 @@ public struct LessonRunner {
   /// The step's scheduled load changes have been applied up to this time, which is measured from
   /// the start of the step.
   private var loadedThrough: SimDuration?
+  /// In a step about scaling, the last time at which a machine was starting, restarting or leaving.
+  private var lastChangeAt: Instant?
+  /// Whether the step's goals have been missed since the learner's last change to the machines took
+  /// effect.
+  public private(set) var needsAnotherChange = false
   /// A copy of the simulation from the moment when all of the step's goals were first met. Only
   /// steps about scaling use it.
   @OnHeap private var settled: Simulation? = nil
@@ -307,6 +312,11 @@ public struct LessonRunner {
         holds: price <= budget))
     let allHold =
       goals.allSatisfy(\.holds) && !simulation.isChanging && simulation.now >= actingStart
+    if simulation.isChanging {
+      (lastChangeAt, needsAnotherChange) = (simulation.now, false)
+    } else if let lastChangeAt, !allHold, simulation.now > lastChangeAt + GrowthStage.settlingTime {
+      needsAnotherChange = true
+    }
     let isDone = hasHeld(allHold, for: step.holdDuration, at: simulation.now)
     if heldSince == simulation.now { settled = simulation }
     guard isDone, let settled else { return }
@@ -380,6 +390,7 @@ public struct LessonRunner {
     earlyScore = nil
     loadedThrough = nil
     settled = nil
+    (lastChangeAt, needsAnotherChange) = (nil, false)
     let isAsked = step?.predict != nil || step?.design != nil
     stage = step == nil ? .done : isAsked ? .asking : step?.growth == nil ? .acting : .watching
   }

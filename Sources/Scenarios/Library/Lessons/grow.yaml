@@ -6,14 +6,16 @@ cluster:
   nodes: {east: 1}
 storage: {engine: primary-replica, shards: 1, n: 1}
 host: {workers: 2, read_service: exponential 5ms, write_service: exponential 5ms}
-cache: {enabled: false, capacity: 2000, ttl: 30s}
+# A cache holds a twentieth of the keys, so it is of little use until stage 5 makes some keys hot.
+cache: {enabled: false, capacity: 500, ttl: 30s, mode: write-through}
 network: {between: 100ms}
 observe: {verdict: false}
-workload: {rate: 30, read_share: 95%, keys: 10000}
+workload: {rate: 30, read_share: 97%, keys: 10000, distribution: uniform, zipf_theta: 1.17}
 path:
   data_centers: 1
   web: {servers: 1, workers: 2, queue: 16, service: exponential 20ms}
   cdn: {static: 5%}
+  queue: {write_service: exponential 3ms, limit: 1500}
 lesson:
   title: From one server to millions
   topic: Design framework
@@ -23,8 +25,8 @@ lesson:
       A bigger machine has more workers, so fewer requests wait. But it had to restart, and twice
       the size costs more than twice as much.
     web: >
-      The load balancer spreads the requests over all web servers, so each has less to do. Price
-      and capacity grow in proportion.
+      More web servers share the requests, so each has less to do. Their price grows only in
+      proportion to their capacity.
     replica: >
       Replicas take reads off the primary. They apply its writes a moment later, so a read can be
       stale.
@@ -96,13 +98,13 @@ lesson:
         the biggest web server: [{resize: web xlarge}]
 
     - say: >
-        A news site links to your shop. Traffic doubles, to 600 req/s. Of every 20 requests, 19 only
-        read.
+        A news site links to your shop. Traffic rises to 500 req/s. Nearly all requests only read,
+        and they are spread over the whole catalog.
       stage:
         name: Front page
-        load: [{ramp: 600 5s}]
+        load: [{ramp: 500 5s}]
         watch: 8s
-        budget: 1250
+        budget: 1000
       predict:
         ask: What will be the bottleneck?
         bottleneck: [balancer, web, database, none]
@@ -111,10 +113,10 @@ lesson:
         "p99 within 400ms, now {p99(recent)}": p99(recent) <= 400ms
       for: 4s
       hint: >
-        Take the reads off the database, with replicas or a cache. Then see whether the web servers
-        keep up.
+        You need enough web servers, and enough database nodes for the reads. Replicas can serve
+        reads.
       conclude: Fix one bottleneck, and the next one appears.
-      act: [{add: replica x2}, {add: web x2}]
+      act: [{add: replica}, {add: web}]
       instead:
         more web servers: [{add: web x4}]
         a session store: [{add: session-store}]
@@ -122,12 +124,12 @@ lesson:
 
     - say: >
         Customers can now log in. A session lives on the web server that created it, so each user is
-        tied to one server. Traffic rises to 850 req/s.
+        tied to one server. Traffic rises to 600 req/s.
       stage:
         name: Logins
-        load: [{set: path.web.sessions sticky}, {at: 2s, ramp: 850 4s}]
+        load: [{set: path.web.sessions sticky}, {at: 2s, ramp: 600 4s}]
         watch: 9s
-        budget: 1700
+        budget: 1100
       predict:
         ask: What will be the bottleneck?
         bottleneck: [balancer, web, database, none]
@@ -136,10 +138,10 @@ lesson:
         "p99 within 400ms, now {p99(recent)}": p99(recent) <= 400ms
       for: 4s
       hint: >
-        New web servers get no users who are tied to old ones. Add a session store, and then more
-        web servers.
+        Users who are tied to a busy server can't use an idle one. Add a session store first, then
+        web servers if needed.
       conclude: Keep state out of the servers that you scale.
-      act: [{add: session-store}, {add: web x4}]
+      act: [{add: session-store}, {add: web}]
       instead:
         more web servers: [{add: web x4}]
         a replica: [{add: replica}]
@@ -147,12 +149,12 @@ lesson:
 
     - say: >
         A few products sell everywhere, and most requests ask for the same ones. Traffic rises to
-        1,200 req/s.
+        1,500 req/s.
       stage:
         name: Best sellers
-        load: [{ramp: 1200 5s}]
+        load: [{set: workload.distribution zipf}, {ramp: 1500 5s}]
         watch: 8s
-        budget: 1800
+        budget: 1650
       predict:
         ask: What will be the bottleneck?
         bottleneck: [balancer, web, database, none]
@@ -161,9 +163,10 @@ lesson:
         "p99 within 400ms, now {p99(recent)}": p99(recent) <= 400ms
       for: 4s
       hint: >
-        A cache answers repeated reads, and costs less than a replica.
-      conclude: The cheapest query is the one that you never send.
-      act: [{add: cache}]
+        A cache answers repeated reads, and costs less than a replica. Every request still needs a
+        web server.
+      conclude: A cache pays off when requests repeat.
+      act: [{add: cache}, {add: web x5}]
       instead:
         more web servers: [{add: web}]
         a queue: [{add: consumer}]
@@ -171,12 +174,12 @@ lesson:
 
     - say: >
         Two million people visit every day: 2,400 req/s at the peak. Your pages now have
-        photos, so half of the requests are for static files.
+        photos, so nearly half of the requests are for static files.
       stage:
         name: Two million users
-        load: [{set: path.cdn.static 50%}, {ramp: 2400 5s}]
+        load: [{set: path.cdn.static 45%}, {ramp: 2400 5s}]
         watch: 8s
-        budget: 1950
+        budget: 1800
       predict:
         ask: What will be the bottleneck?
         bottleneck: [balancer, web, database, none]
@@ -191,16 +194,17 @@ lesson:
       instead:
         another cache: [{add: cache}]
         a replica: [{add: replica}]
+        the biggest web servers: [{resize: web xlarge}]
 
     - say: >
-        Every 20 seconds a flash sale starts, and for 8 seconds customers write three times as much.
+        Every 20 seconds a flash sale starts, and for 5 seconds customers write five times as much.
         Your system must get through a whole sale.
       stage:
         name: Flash sales
-        load: [{set: workload.read_share 85%}, {at: 8s, set: workload.read_share 95%}]
+        load: [{set: workload.read_share 85%}, {at: 5s, set: workload.read_share 97%}]
         every: 20s
-        watch: 6s
-        budget: 2150
+        watch: 4s
+        budget: 2000
       predict:
         ask: What is the bottleneck in a sale?
         bottleneck: [balancer, web, database, none]
@@ -219,28 +223,30 @@ lesson:
         a bigger database: [{resize: database medium}]
 
     - say: >
-        Other merchants now sell in your shop, all day long. Writes stay at twice their old rate.
+        Other merchants now sell in your shop, all day long. Writes stay at three times their old rate.
       stage:
         name: Marketplace
         load: [{set: workload.read_share 90%}]
-        watch: 8s
-        budget: 3000
+        watch: 12s
+        budget: 2900
       predict:
         ask: What will be the bottleneck?
-        bottleneck: [balancer, web, database, none]
+        bottleneck: [web, queue, database, none]
       goal:
         "99% available, now {availability(recent)}": availability(recent) >= 99%
         "p99 within 400ms, now {p99(recent)}": p99(recent) <= 400ms
         "replica lag under 1s, now {replica_lag}": replica_lag < 1s
-        no writes pile up in a queue: queue.waiting < 200 or settings.path.queue.writes = false
+        "queued writes under 200, now {queue.waiting}":
+          queue.waiting < 200 or settings.path.queue.writes = false
       for: 4s
       hint: >
-        Every write goes to one primary. Select the shard box and press A.
+        Every replica applies all the writes of its shard. Select the shard box and press A.
       conclude: Replicas scale reads. Shards scale writes.
       act: [{add: shard}]
       instead:
         a replica: [{add: replica}]
         more consumers: [{add: consumer x2}]
+        the biggest database: [{resize: database xlarge}]
 
     - say: >
         You open the shop in the west, across an ocean. From now on, a quarter of the requests come from
@@ -249,7 +255,7 @@ lesson:
         name: Overseas
         load: [{set: workload.remote_share 25%}]
         watch: 8s
-        budget: 5200
+        budget: 5600
       predict:
         ask: What will be the bottleneck?
         bottleneck: [web, database, distance, none]
@@ -265,3 +271,4 @@ lesson:
       instead:
         more web servers: [{add: web x4}]
         a replica: [{add: replica}]
+        the biggest machines: [{resize: web xlarge}, {resize: database xlarge}]
