@@ -88,7 +88,10 @@ struct ScreenClaims {
   /// The faults that the headline blames. The list is empty unless failures or stale reads are
   /// frequent enough to need an explanation.
   var namedFaults: [FaultTimeline] {
-    isFailing || isStale ? Diagnosis(simulation).blamedFaults : []
+    let blamed = isFailing || isStale ? Diagnosis(simulation).blamedFaults : []
+    // The words "the network is partitioned" don't tell one active partition from another.
+    guard blamed.contains(where: { $0.isActive && $0.action.isPartition }) else { return blamed }
+    return blamed + simulation.activeFaultTimelines.filter(\.action.isPartition)
   }
 
   /// Checks that the headline blames the right faults, by rerunning the simulation. The check
@@ -98,11 +101,14 @@ struct ScreenClaims {
     let named = namedFaults
     guard !named.isEmpty else { return nil }
     let diagnosis = Diagnosis(simulation)
+    // Stale reads don't count if the headline attributes them to a source instead of the faults.
+    let blamesStale =
+      diagnosis.isStale && !headline.contains("stale (\(diagnosis.staleSource ?? "")).")
     // Measure harm as a share of requests, not as a count. A traffic burst would inflate the count
     // even if another fault causes the harm.
     func loss(_ outcomes: Outcomes) -> Double {
       let lost =
-        (diagnosis.isFailing ? outcomes.failed : 0) + (diagnosis.isStale ? outcomes.stale : 0)
+        (diagnosis.isFailing ? outcomes.failed : 0) + (blamesStale ? outcomes.stale : 0)
       return Double(lost) / Double(max(1, outcomes.total))
     }
     let blamed = simulation.pastActions.filter { past in named.contains { begins($0, past) } }
@@ -164,7 +170,9 @@ struct ScreenClaims {
       }
       let (isCP, isAP) = (words.contains("CP"), words.contains("AP"))
       if isCP || isAP, !isPartitioned { return "CP or AP without a partition" }
-      if isCP, percent("stale") > 2, !bar.contains("cache"), !bar.contains("CDN") {
+      if isCP, percent("stale") > 2,
+        !["cache", "CDN", "proxy", "queue"].contains(where: bar.contains)
+      {
         return "CP beside stale reads"
       }
       if isCP, percent("fresh") == 100 { return "CP without a failure" }

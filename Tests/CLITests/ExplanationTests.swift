@@ -87,7 +87,42 @@ import Testing
     try Self.expect("semi-sync-fallback", "+14", says: "semi-sync has fallen back to async")
   }
 
+  @Test func overloadWithoutRetries_isNotBlamedOnABurstThatEndedLongAgo() throws {
+    try Self.expect("hot-key", "+1 B +11 H +3", says: "one key gets 50%", not: "the burst is over")
+  }
+
+  @Test func hotKeyOnAnOverloadedCache_isNamed() throws {
+    try Self.expect("bounded-cache", "+3 H +3", says: "One key gets 50%", "Cache overloaded")
+  }
+
+  @Test func staleReadsAfterAFencedFailover_areLostWrites_notASplitBrain() throws {
+    try Self.expect(
+      "failover-async", "+4 D +3 B +9 P Enter +9", says: "Lost writes", not: "two primaries")
+  }
+
+  @Test func missingQuorum_isExplainedForTheClientsThatMissIt() throws {
+    try Self.expect(
+      "dc-outage", "+5 P Enter +9 Down K +4", says: "east can't reach", not: "west can't reach 2")
+  }
+
+  @Test func unreachablePeer_isNotNamedIfItCouldNotHaveHelped() throws {
+    try Self.expect(
+      "multi-primary-conflict", "+9 L +5", says: "Packet loss", not: "network is partitioned")
+  }
+
+  @Test func staleReadsThatNoFaultCaused_haveTheirSourceInTheHeadline() throws {
+    try Self.expect("web-shop", "+3 L +5", says: "web1 loses 20%", "of reads are stale (CDN).")
+  }
+
+  @Test func coalescedReadsStuckOnAGrayNode_areBlamedOnIt_notOnTheCache() throws {
+    try Self.expect("stampede", "+4 S +8 Y +8", says: "No response", not: "Cache overloaded")
+  }
+
   // MARK: Rows and bars
+
+  @Test func keysWithNoReachableReplica_doNotMakeTheDatabaseCP() throws {
+    try Self.expect("wars", "+2 P Enter +5 Down Down K +8", says: "No replica", not: "CP ")
+  }
 
   @Test func faultPlannedForSeveralHosts_hasOneCost() throws {
     try Self.expect(

@@ -137,6 +137,8 @@ struct ActionRows {
     if let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     {
       row.effect = detection(fault, simulation) ?? hitRatioDrop(fault, simulation)
+      // The faults that share a row may end at different times.
+      guard pastActions.count == 1 else { return row }
       // The baseline has the same fault, so a cost of zero would not mean that the fault is harmless.
       let addsFailures = if case .cost(1...)? = cost?.failed { true } else { false }
       if !addsFailures, let original = simulation.fault(repeatedBy: fault) {
@@ -185,6 +187,8 @@ struct ActionRows {
 
   private static func detection(_ fault: FaultTimeline, _ simulation: Simulation) -> Phrase? {
     if let time = simulation.detectionTime(of: fault) {
+      // A time of zero means that an earlier fault had already taken the host out of service.
+      guard time > .zero else { return nil }
       return Phrase("detected in \(NumberFormat.duration(seconds: time.seconds))")
     }
     // Only storage nodes send heartbeats, so a fault on any other host is not detected by gossip.
@@ -272,7 +276,9 @@ struct ActionRows {
       switch simulation.faults.first(where: { $0.number == number })?.action {
       case .burst?: return .strong("end the burst")
       case .hotKey?: return .strong("end the hot key")
-      case .partition?: return .strong("heal the partition")
+      case .partition?:
+        let remains = simulation.activeFaultTimelines.contains(where: \.action.isPartition)
+        return .strong(remains ? "heal a partition" : "heal the partition")
       case let healed: return .strong(healed?.host.map { "heal \($0)" } ?? "heal")
       }
     case .recover(let host): return .strong("heal \(host)")
@@ -311,7 +317,9 @@ struct ActionRows {
     case .coldCache: "empty"
     case .ramp: "traffic"
     case .fault: action.record?.name ?? action.verb
-    case .set(_, let value): value
+    case .set(let path, let value):
+      ["true": "on", "false": "off"][value].map { "\(path.split(separator: ".").last!) \($0)" }
+        ?? value
     default: action.verb
     }
   }
@@ -363,7 +371,9 @@ extension Simulation {
   /// An identical fault that was still active when this one began.
   func fault(repeatedBy fault: FaultTimeline) -> FaultTimeline? {
     faults.last {
-      $0.number < fault.number && $0.action == fault.action && $0.endedAt ?? now >= fault.at
+      $0.number < fault.number && $0.endedAt ?? now >= fault.at
+        && ($0.action == fault.action
+          || $0.action.isPartition && $0.action.label(self) == fault.action.label(self))
     }
   }
 }

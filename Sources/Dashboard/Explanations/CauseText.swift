@@ -92,7 +92,7 @@ struct CauseText {
   private var host: HostView? { finding.hosts.first.map(simulation.host) }
   private var hosts: String { FaultText.list(finding.hosts.sorted().map(scene.name)) }
   private var inFlight: [String] {
-    ["\(state), but these requests were sent before that", "sent before the repair"]
+    ["\(state), but these requests were sent before that", "sent before the fault ended"]
   }
 
   /// Describes how many replicas must respond to a request with the leaderless engine.
@@ -138,21 +138,26 @@ struct CauseText {
       ["\(rule), but \(state)"]
       + (isPartition
         ? ["\(rule), but too few are in reach", "too few replicas are in reach"] : [state])
-    guard isPartition, let needed, let worst = scene.usable.min(), worst < 1 else { return general }
     let names = simulation.shortLocationNames
+    // Clients that fail for another reason, such as having no server at all, are left out.
+    let failing = names.indices.filter {
+      scene.usable[$0] < 1 && scene.diagnosis.count(of: finding, in: $0) > 0
+    }
+    guard isPartition, let needed, let worst = failing.map({ scene.usable[$0] }).min() else {
+      return general
+    }
     let quorum = "\(needed) of \(counted(replicas, "replica"))"
-    let shares = scene.usable.map { NumberFormat.percent($0) }
-    let index = scene.usable.firstIndex(of: worst)!
-    if names.count == 2, scene.usable.allSatisfy({ $0 > 0 && $0 < 1 }) {
+    if names.count == 2, failing.count == 2, scene.usable.contains(where: { $0 > 0 }) {
+      let shares = scene.usable.map { NumberFormat.percent($0) }
       return [
         "\(names[0]) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
         "only one side can reach \(quorum) of a key",
       ].prefix(needed * 2 > replicas ? 2 : 1) + ["a side reaches too few replicas"]
     }
-    let affected = names.indices.filter { scene.usable[$0] == worst }.map { names[$0] }
+    let affected = failing.filter { scene.usable[$0] == worst }.map { names[$0] }
     let who =
       affected.count == names.count || affected.count > 3 ? "clients" : FaultText.list(affected)
-    let keys = worst == 0 ? "any key" : "\(NumberFormat.percent(1 - scene.usable[index])) of keys"
+    let keys = worst == 0 ? "any key" : "\(NumberFormat.percent(1 - worst)) of keys"
     return ["\(who) can't reach \(quorum) for \(keys)", "\(who) can't reach \(quorum)"]
   }
 
@@ -269,7 +274,7 @@ struct CauseText {
         ]
         : [
           "requests went to \(hosts) until health checks took \(them) out of rotation",
-          "requests went to \(hosts) at first",
+          "requests still went to \(hosts)",
         ]
     }
   }
@@ -285,8 +290,16 @@ struct CauseText {
       return ["\(trigger)\(storm) (\(rate) retries a second)", trigger + storm, storm]
     }
     guard let fault else { return [excess, "\(hosts) can't keep up"] }
-    guard fault.isActive else {
+    if let end = fault.endedAt {
+      guard end < scene.diagnosis.end else { return inFlight }
       return ["\(state), but \(hosts) can't catch up yet", "the backlog remains"]
+    }
+    if [" is ", " are "].contains(where: { state.hasPrefix(hosts + $0) }), !state.contains(", and ")
+    {
+      return [
+        "\(state) and can't keep up with the requests", "\(state) and can't keep up",
+        "\(hosts) can't keep up",
+      ]
     }
     return [
       "\(state), so \(excess)", "\(state), so \(hosts) can't keep up", excess,
@@ -336,7 +349,8 @@ struct CauseText {
 
   private var replica: [String]? {
     let storage = settings.storage
-    if fault != nil, !isActive {
+    if let end = fault?.endedAt {
+      guard end < scene.diagnosis.end else { return inFlight }
       return [
         "\(state), but replicas still lack the writes that they missed",
         "replicas are still catching up",
@@ -358,7 +372,7 @@ struct CauseText {
       (rule, short) = (
         "replicas serve reads before they have applied a write", "replicas serve reads"
       )
-    case .primaryReplica where isPartition:
+    case .primaryReplica where isPartition && !settings.replication.fencing:
       (rule, short) = ("the old primary keeps serving without fencing", "two primaries serve")
     case .multiPrimary:
       (rule, short) = (

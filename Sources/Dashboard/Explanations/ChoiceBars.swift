@@ -39,7 +39,9 @@ struct ChoiceBars {
         try? changed.set(path, to: value)
       }
     }
-    isMeasured = scene.counterfactuals.costs.last { !$0.actions[0].isSetting }?.isCompared != false
+    let costs = scene.counterfactuals.costs
+    let latest = changed == settings ? costs.last { !$0.actions[0].isSetting } : costs.last
+    isMeasured = latest?.isCompared != false
     let fork: (record: OutcomeRecord, faults: [FaultTimeline])?
     if changed == settings {
       let baseline = scene.counterfactuals.latestFaultBaseline

@@ -107,7 +107,10 @@ struct CostWording {
   var summary: Phrase? {
     guard cost.isCompared else { return .soft(ActionRows.tooLarge) }
     if isMeasuring { return .soft("measuring") }
-    let parts = (unproven.map { [$0.briefTotals] } ?? []) + differences.map(\.phrase)
+    var parts = differences.map(\.phrase)
+    if let unproven {
+      parts.insert(unproven.briefTotals, at: unproven.role == .failed ? 0 : parts.count)
+    }
     // Report nothing in the first three seconds, because the requests affected by a fault may not
     // have timed out yet.
     if parts.isEmpty, age < .seconds(3) { return nil }

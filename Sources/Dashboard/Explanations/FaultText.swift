@@ -48,6 +48,8 @@ enum FaultText {
     -> [String]
   {
     var (slow, down, clauses, past) = ([Action](), [String](), [String](), [String]())
+    var gray: [String] = []
+    let killed = faults.filter { $0.isActive && $0.action.verb == "kill" }.map(\.host)
     for fault in faults.sorted(by: { $0.number < $1.number }) {
       let action = fault.action
       switch action {
@@ -63,8 +65,12 @@ enum FaultText {
       where action.record?.group == .nodes
         && simulation.hostID(named: host).map(simulation.host)?.state == .killed:
         down.append(host)
+      case .fault(_, let host, _) where killed.contains(host): break
       case .outage(let location): down.append(simulation.shorteningLocations(location))
       case .fault("slow", _, _): slow.append(action)
+      case .fault("gray", let host, _)
+      where faults.count(where: { $0.isActive && $0.action.verb == "gray" }) > 1:
+        gray.append(host)
       default: clauses.append(state(action))
       }
     }
@@ -77,6 +83,10 @@ enum FaultText {
     }
     clauses +=
       slow.count > 1 ? ["\(inHostOrder(slow.compactMap(\.host))) are slow"] : slow.map(state)
+    if !gray.isEmpty {
+      clauses.append(
+        "\(inHostOrder(gray)) \(plural(gray.count, "has a gray failure", "have gray failures"))")
+    }
     if !down.isEmpty {
       clauses.append("\(inHostOrder(down)) \(plural(down.count, "is", "are")) down")
     }

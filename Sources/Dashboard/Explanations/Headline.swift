@@ -68,12 +68,17 @@ struct Headline {
         ? ["Split brain: both sides have a primary", "Split brain"]
         : ["Network partitioned", "Partitioned"]
     }
-    let active = faults.count(where: \.isActive)
-    return FaultText.states(of: faults, simulation).map { state in
+    let states = FaultText.states(of: faults, simulation).map { state in
       // Capitalize the first word, unless it is a host name.
       let name = String(state.prefix { !" ',".contains($0) })
       return simulation.hostID(named: name) == nil ? state.capitalizedFirst : state
-    } + (active > 1 ? ["\(active) faults"] : [])
+    }
+    let active = faults.filter(\.isActive)
+    guard active.count > 1 else { return states }
+    let partition = "Partition, \(counted(active.count - 1, "other fault"))"
+    return states + (active.contains(where: \.action.isPartition) ? [partition] : []) + [
+      "\(active.count) faults"
+    ]
   }
 
   // MARK: What clients get
@@ -83,15 +88,24 @@ struct Headline {
     let (failed, stale) = (percent(diagnosis.failedShare), percent(diagnosis.staleShare))
     let failing = Phrase.bold("\(failed) of requests are failing.", .failed)
     let fail = Phrase.bold("\(failed) of requests fail.", .failed)
-    let staleReads = Phrase.bold("\(stale) of reads are stale.", .stale)
+    let blamed = scene.hidesCause ? [] : diagnosis.blamedFaults
+    // If the named faults didn't cause the stale reads, say where those reads come from.
+    let isUnrelated = !blamed.isEmpty && diagnosis.staleReads.first?.faults.isEmpty == true
+    let source = isUnrelated ? " (\(diagnosis.staleSource!))" : ""
+    let staleReads = Phrase.bold("\(stale) of reads are stale\(source).", .stale)
+    let staleBriefly = Phrase.bold("\(stale) stale\(source).", .stale)
     // Use the past tense if every fault to blame has already been repaired. The numbers cover the
     // last few complete seconds, so they may still include failures from before the repair.
-    let blamed = scene.hidesCause ? [] : diagnosis.blamedFaults
-    if diagnosis.isFailing, !blamed.isEmpty,
+    if !blamed.isEmpty,
       blamed.allSatisfy({ $0.endedAt.map { $0 >= diagnosis.end } ?? false })
     {
+      guard diagnosis.isFailing else {
+        return [
+          Phrase("Until then, ") + .bold("\(stale) of reads were stale.", .stale), staleBriefly,
+        ]
+      }
       let wereStale: Phrase =
-        diagnosis.isStale ? Phrase(" ") + .bold("\(stale) stale.", .stale) : ""
+        diagnosis.isStale ? Phrase(" ") + staleBriefly : ""
       return ["Until then, ", "Before, "].map {
         Phrase($0) + .bold("\(failed) of requests failed.", .failed) + wereStale
       }
@@ -101,11 +115,13 @@ struct Headline {
     case (true, true):
       return [
         failing + " " + staleReads,
-        .bold("\(failed) fail", .failed) + ", " + .bold("\(stale) stale.", .stale),
+        .bold("\(failed) fail", .failed) + ", " + staleBriefly,
       ]
     case (true, false):
       let isFresh = diagnosis.outcomes.reads > 0 && diagnosis.outcomes.stale == 0
-      return (isFresh ? [failing + " Reads that succeed are fresh."] : []) + [failing, fail]
+      return (isFresh ? [failing + " Reads that succeed are fresh."] : []) + [
+        failing, fail, .bold("\(failed) fail.", .failed),
+      ]
     case (false, true): return [staleReads + " " + availability, staleReads]
     case (false, false): return calmImpacts
     }

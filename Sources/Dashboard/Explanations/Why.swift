@@ -116,8 +116,9 @@ struct Why {
     }
     let faults = scene.disruptions
     guard !faults.isEmpty, !scene.isMeasuring, diagnosis.outcomes.total > 0 else { return [] }
-    // Prefer to explain a fault that removed replicas over one that only added load.
-    let fault = faults.last { $0.agreement != nil } ?? faults.last!
+    // Prefer to explain a fault that makes requests slow, and then one that removed replicas.
+    let lossy = faults.last { $0.action.verb == "lossy" && diagnosis.slowShare >= 0.01 }
+    let fault = lossy ?? faults.last { $0.agreement != nil } ?? faults.last!
     switch fault.action {
     case .burst, .hotKey, .coldCache: return load
     case .partition, .outage: return redundancy

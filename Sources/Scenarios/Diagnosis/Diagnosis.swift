@@ -150,7 +150,7 @@ public struct Diagnosis: Sendable {
       let own = noticed.filter {
         [$0.cause.fault, $0.cause.contributingFault].contains(fault.number)
       }
-      return own.total * 5 >= noticed.total
+      return own.total * 7 >= noticed.total
     }
     for fault in separate + involved where !blamed.contains(where: { $0.number == fault.number }) {
       blamed.append(fault)
@@ -172,12 +172,12 @@ public struct Diagnosis: Sendable {
     let rejected = byPartition.filter(\.cause.kind.isRefusal).total
     let diverged = byPartition.filter(\.cause.kind.isStaleInDatabase).total
     let stale = counts.filter(\.cause.kind.isStaleInDatabase).total
-    let rejects = rejected * 100 >= max(1, outcomes.total) && rejected * 2 > outcomes.failed
-    if stale * 100 < max(1, outcomes.reads) { return rejects ? .cp : nil }
     // Count separately the failures for keys whose replicas are all on the other side of the
-    // partition. No quorum setting could serve those keys.
+    // partition. No quorum setting could serve those keys, so they show no trade-off.
     let unreachable = byPartition.filter { $0.cause.kind == .noReplica }.total
-    let rejectsReachable = (rejected - unreachable) * 100 >= outcomes.total
+    let rejectsReachable = (rejected - unreachable) * 100 >= max(1, outcomes.total)
+    let rejects = rejectsReachable && rejected * 2 > outcomes.failed
+    if stale * 100 < max(1, outcomes.reads) { return rejects ? .cp : nil }
     let isAvailable =
       !rejectsReachable && (outcomes.failed - unreachable) * 20 < outcomes.total
       && failedShare < 0.15
@@ -185,7 +185,7 @@ public struct Diagnosis: Sendable {
     // says what the database gives up now.
     let inconsistent = diverged + counts.filter { $0.cause.kind == .clockSkew }.total
     guard isAvailable else {
-      return rejects && rejectsReachable && inconsistent * 20 >= outcomes.reads ? .neither : nil
+      return rejects && inconsistent * 20 >= outcomes.reads ? .neither : nil
     }
     return diverged * 100 >= outcomes.reads ? .ap : nil
   }

@@ -228,7 +228,8 @@ extension Simulation {
     {
       found.append(
         others.first {
-          if case .cold = $0.effect { return true }
+          // After one TTL, the emptied values would have expired anyway.
+          if case .cold = $0.effect { return world.now - $0.timeline.at < world.settings.cache.ttl }
           return $0.down?.contains {
             world.hosts[$0.index].kind == .cache
               && world.hosts[$0.index].location == world.hosts[client.index].location
@@ -242,18 +243,27 @@ extension Simulation {
       found.append(
         others.first { $0.obstacle(from: client, to: host) == .packetLoss }?
           .timeline.number)
+      // If most other replicas are unavailable too, they can't choose a successor.
+      let successors = groups.servers.replicaNodes(of: operation.key, world).filter { $0 != host }
+      let lost = successors.compactMap { obstacle(from: client, to: $0, inquiry) }.filter(
+        \.isBlocking)
+      if lost.count * 2 > successors.count { found.append(inquiry.reshuffled.pick(lost)?.fault) }
     case .unresponsive, .slow, .packetLoss, .overloaded:
       // Check one peer at random, so that the chance of blaming a peer's fault is proportional to
       // the share of peers that are unavailable or also slow.
       if let peer = inquiry.reshuffled.pick(peers(of: host, key: operation.key)),
         let obstacle = obstacle(from: client, to: peer, inquiry),
-        obstacle.isBlocking || obstacle.kind == .slow && cause.kind == .slow
+        obstacle.isBlocking || obstacle.kind == .slow && [.slow, .overloaded].contains(cause.kind)
       {
         found.append(obstacle.fault)
       }
     default: break
     }
-    let irrelevant = [fault] + (cause.kind == .overloaded ? faultsAfterOverloadBegan : [])
+    // A fault that began during an overload didn't cause the overload, unless it slowed a server.
+    let slowdowns = others.filter { $0.timeline.action.record?.cause == .slow }.map(
+      \.timeline.number)
+    let later = cause.kind == .overloaded ? faultsAfterOverloadBegan : []
+    let irrelevant = [fault] + later.filter { !slowdowns.contains($0) }
     return inquiry.pick(found.compactMap { $0 }.filter { !irrelevant.contains($0) })
   }
 
@@ -261,7 +271,8 @@ extension Simulation {
   private mutating func peers(of host: NodeID, key: UInt32) -> [NodeID] {
     let (kind, location) = (world.hosts[host.index].kind, world.hosts[host.index].location)
     let replicas = kind == .storage ? groups.servers.replicaNodes(of: key, world) : []
-    if replicas.contains(host) { return replicas.filter { $0 != host } }
+    let needsQuorum = [.leaderless, .raft].contains(world.settings.storage.engine)
+    if needsQuorum, replicas.contains(host) { return replicas.filter { $0 != host } }
     let servers = kind == .storage ? world.storageNodes : kind == .web ? webServers : []
     return servers.filter {
       $0 != host && world.hosts[$0.index].location == location

@@ -156,7 +156,7 @@ extension Simulation {
     let isPlanned = injected.pastActions.reversed().prefix { world.now - $0.at < .seconds(5) }
       .contains {
         switch $0.action {
-        case .promote, .transfer, .decommission, .remove: true
+        case .promote, .transfer, .decommission, .remove, .resize: true
         default: false
         }
       }

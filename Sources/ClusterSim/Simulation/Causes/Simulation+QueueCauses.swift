@@ -150,6 +150,14 @@ extension Simulation {
         guard fetch.cache == host.rawValue, fetch.coordinator != .max else { return }
         waits.append((NodeID(fetch.coordinator), fetch.key, fetch.kind == .put ? .write : .read))
       }
+      // A coalesced read waits for the node that the key's one real fetch went to.
+      let cache = world.hosts[host.index].cacheIndex
+      for (index, wait) in waits.enumerated() where wait.kind == .read {
+        guard let leader = caches.servers[cache].leader(of: wait.key),
+          caches.fetches.contains(leader)
+        else { continue }
+        waits[index].server = NodeID(caches.fetches[leader].coordinator)
+      }
     case .web:
       var working = webTier.servers[world.hosts[host.index].webIndex].working
       let services = world.tierHosts.last { world.calledTiers.contains(world.hosts[$0.index].tier) }
@@ -204,13 +212,16 @@ extension Simulation {
 
   /// Returns the cause of a host's overload. It prefers a fault that is slowing the host or adding
   /// load to it now. Failing that, it picks a fault that was doing so when the overload began,
-  /// because a retry storm can outlast its trigger.
+  /// because a retry storm can outlast its trigger, or else a later hot key that the host serves.
   mutating func overload(of host: NodeID, _ inquiry: Inquiry) -> Cause {
     let start = overloadStart ?? world.now
     let kind = world.hosts[host.index].kind
     var (current, triggering, shifting) = ([Cause](), [Cause](), [Cause]())
     var burst: Cause?
-    for fault in faults(since: (start - .seconds(2)).nanoseconds) {
+    var hotKey: Cause?
+    // Only retries and a tier's own backlog can sustain an overload after its trigger has ended.
+    let canOutlast = world.settings.client.retries > 0 || kind == .tier
+    for fault in faults(since: ((canOutlast ? start : world.now) - .seconds(2)).nanoseconds) {
       let cause = Cause(.overloaded, host: host, fault: fault.timeline.number)
       let isActive = fault.timeline.isActive
       // A fault counts as the trigger even if it began up to a second after the overload's recorded
@@ -222,10 +233,12 @@ extension Simulation {
         if isActive { current.append(cause) } else if isTrigger { triggering.append(cause) }
       case .load, .cold:
         if case .burst(let factor, _) = fault.timeline.action {
-          guard factor > 1 else { continue }
+          guard factor > 1, fault.timeline.endedAt != fault.timeline.at else { continue }
           if isActive { current.append(cause) } else if isTrigger { burst = cause }
         } else if isTrigger, kind == .storage || kind == .cache {
           if isActive { current.append(cause) } else { triggering.append(cause) }
+        } else if isActive, case .hotKey = fault.timeline.action, servesHotKey(host) {
+          hotKey = cause
         }
       case .down, .outage:
         // When a server is down, its load shifts to the other servers. When a cache is down, its
@@ -235,11 +248,25 @@ extension Simulation {
             || (world.hosts[$0.index].kind == .cache && kind == .storage)
         }
         if shiftsLoad, fault.timeline.at <= start { shifting.append(cause) }
-      case .links: break
+      case .links:
+        // Lost messages are retransmitted in bursts, which can fill a busy host's queue.
+        let client = world.clients[Int(world.hosts[host.index].location)].host
+        if isActive, isTrigger, fault.obstacle(from: client, to: host) == .packetLoss {
+          triggering.append(cause)
+        }
+        // Requests that fail on a faulty link come back as retries.
+        if world.settings.client.retries > 0, fault.timeline.at <= start { shifting.append(cause) }
       }
     }
     let trigger = burst ?? inquiry.pick(triggering)
     return inquiry.pick(current)?.with(contributingFault: trigger?.fault) ?? trigger
-      ?? inquiry.pick(shifting) ?? Cause(.overloaded, host: host)
+      ?? hotKey ?? inquiry.pick(shifting) ?? Cause(.overloaded, host: host)
+  }
+
+  private mutating func servesHotKey(_ host: NodeID) -> Bool {
+    let location = Int(world.hosts[host.index].location)
+    return world.hosts[host.index].kind == .cache
+      ? world.ownerCache(for: Clients.hotKey, location: location) == host
+      : groups.servers.replicaNodes(of: Clients.hotKey, world).contains(host)
   }
 }

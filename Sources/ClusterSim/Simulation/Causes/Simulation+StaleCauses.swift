@@ -9,17 +9,21 @@ extension Simulation {
   mutating func staleCause(of operation: Operation, _ read: StaleRead) -> Cause {
     let faults = faults(since: read.since)
     let cause = staleCause(of: operation, read, faults)
-    guard cause.fault == nil, !read.isLong(at: operation.invoked) else { return cause }
-    // The read raced with a recent write. Blame a traffic burst or hot key if there is one, because
-    // frequent writes make such races more likely.
-    let load = faults.last {
-      switch $0.timeline.action {
-      case .burst(let factor, _): factor > 1
-      case .hotKey: operation.key == Clients.hotKey
-      default: false
+    guard cause.fault == nil else { return cause }
+    // Extra load makes a read more likely to race with a recent write. A hot key is also more likely
+    // to be overwritten while a CDN holds it.
+    let isRace = !read.isLong(at: operation.invoked)
+    var (hotKey, burst): (Int?, Int?)
+    for fault in faults {
+      switch fault.timeline.action {
+      case .burst(let factor, _) where factor > 1 && isRace: burst = fault.timeline.number
+      case .hotKey where operation.key == Clients.hotKey && (isRace || cause.kind == .cdn):
+        hotKey = fault.timeline.number
+      default: break
       }
     }
-    return Cause(cause.kind, host: cause.host, fault: load?.timeline.number)
+    return Cause(cause.kind, host: cause.host, fault: hotKey ?? burst).with(
+      contributingFault: burst)
   }
 
   private mutating func staleCause(
@@ -29,7 +33,8 @@ extension Simulation {
       // A replicated log doesn't order writes by timestamp, so clock skew can't be the cause. The
       // write must have been lost because a deposed primary accepted it.
       let fault = faults.first(where: \.isDetectable)?.timeline
-      return Cause(fault?.isActive == true ? .replica : .lostWrite, fault: fault?.number)
+      let isSplit = fault?.isActive == true && !world.settings.replication.fencing
+      return Cause(isSplit ? .replica : .lostWrite, fault: fault?.number)
     }
     if read.isOvertaken {
       let skews = faults.filter { fault in
@@ -131,10 +136,12 @@ extension Simulation {
     -> Cause
   {
     guard !faults.isEmpty else { return Cause(.replica) }
-    // If only primaries serve reads, a write is missing because its primary failed before any
-    // replica had received the write.
-    if world.settings.storage.engine == .primaryReplica, world.settings.replication.reads != .any,
+    // If only primaries serve reads, a write is missing because its primary died or was fenced off
+    // before any replica had received the write.
+    let replication = world.settings.replication
+    if world.settings.storage.engine == .primaryReplica, replication.reads != .any,
       let fault = faults.first(where: { $0.down?.contains(read.writer) == true })
+        ?? (replication.fencing ? faults.first(where: \.isDetectable) : nil)
     {
       return Cause(.lostWrite, host: read.writer, fault: fault.timeline.number)
     }
