@@ -47,6 +47,19 @@ import Testing
     #expect(simulation.bottleneck == .tier(.database))
   }
 
+  /// A replica replays 200 writes a second with one of its eight workers, and 300 arrive.
+  @Test func replicaThatCantKeepUp_namesTheDatabase() throws {
+    var simulation = try run(rate: 300, servers: 8, nodes: "east: 2", replicas: 2)
+    let settings = [
+      ("host.workers", "8"), ("replication.replay_on_workers", "true"),
+      ("workload.read_share", "0%"),
+    ]
+    for (path, value) in settings { try simulation.inject(.set(path: path, value: value)) }
+    #expect(simulation.bottleneck == nil)
+    simulation.run(until: simulation.now + .seconds(8))
+    #expect(simulation.bottleneck == .tier(.database))
+  }
+
   @Test func usersFarFromTheirData_nameTheDistance() throws {
     let nodes = "east: 3, west: 2"
     #expect(try run(rate: 200, servers: 8, nodes: nodes, replicas: 1).bottleneck == .distance)

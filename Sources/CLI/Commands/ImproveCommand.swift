@@ -126,7 +126,13 @@ private struct ImproveCommand {
   }
 
   private func summary(_ study: ImprovementStudy) -> String {
-    guard study.baseline?.meetsDemand == false else { return "The system carries its load." }
+    func ending(_ change: Improvement) -> String {
+      let lag = Catch.growingLag(isAtDemand: true)
+      return change.catches.contains(lag) ? ", but \(lag.text)." : "."
+    }
+    if let baseline = study.baseline, baseline.meetsDemand {
+      return "The system carries its load" + ending(baseline)
+    }
     var cause = study.bottleneck.map { "The bottleneck is \($0.title). " } ?? ""
     if let baseline = study.baseline, [.replicaLag, .queueBacklog].contains(baseline.limit) {
       cause +=
@@ -136,7 +142,7 @@ private struct ImproveCommand {
     guard let best = study.changes.first, best.helps else { return cause + "No change helps." }
     return cause
       + (best.meetsDemand
-        ? "The cheapest fix is `\(best.action!.text)`."
+        ? "The cheapest fix is `\(best.action!.text)`" + ending(best)
         : "No single change is enough; `\(best.action!.text)` helps most.")
   }
 }

@@ -240,12 +240,12 @@ struct ImprovementList: Dialog {
       return .strong(
         selected.meetsDemand
           ? "No change is needed. Close this list, and give the system time to catch up."
-          : "No change within the budget helps. Remove machines with D, or skip with n.")
+          : "No single affordable change helps. Close this list: i hints, n skips.")
     }
     var lead: Phrase =
       selected.action.map { .strong(":\($0.text)") }
       ?? .strong(selected.meetsDemand ? "The system carries its load." : "As it is:")
-    if selected.helps, !selected.meetsDemand { lead = lead + Phrase(" is not enough alone:") }
+    if selected.helps, !selected.meetsDemand { lead = lead + Phrase(" is not enough alone.") }
     return selected.catches.enumerated().reduce(lead) { phrase, entry in
       phrase + .soft(entry.offset == 0 ? "  " : "; ")
         + Phrase(entry.element.text, entry.element.style)
@@ -298,7 +298,8 @@ struct ImprovementList: Dialog {
 extension Catch {
   fileprivate var style: Style {
     switch self {
-    case .missedObjective, .lostWrites, .downtime, .failedRequests, .staysOverloaded: Style(.failed)
+    case .missedObjective, .lostWrites, .downtime, .failedRequests, .staysOverloaded, .unfinished:
+      Style(.failed)
     case .staleReads, .writeLag, .growingLag: Style(.stale)
     case .assumesStaticFiles, .dependence, .slower, .limited, .nextLimit, .utilization: .text
     }

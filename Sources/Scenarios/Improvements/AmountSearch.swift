@@ -87,7 +87,9 @@ struct AmountSearch {
     let enough = sorted.first { $0.result.reaches(target) }
     let short = sorted.filter { $0.index < enough?.index ?? .max }
     let untried = (short.last?.index ?? -1) + 1..<(enough?.index ?? amounts.count)
-    guard !untried.isEmpty, short.last?.result.isOverBudget != true else { return nil }
+    // If a smaller amount already costs too much or takes too long, a larger one does too.
+    let isDeadEnd = short.last.map { $0.result.isOverBudget || $0.result.isUnfinished } ?? false
+    guard !untried.isEmpty, !isDeadEnd else { return nil }
     let points = [(present, baseline)] + short.map { (amounts[$0.index].size, $0.result) }
     let last = points.last!
     let size: Double

@@ -107,6 +107,8 @@ struct CapacitySearch {
 
   private mutating func beginTest(at rate: Double?, length: SimDuration? = nil) {
     test = rate.map { rate in
+      // Every change is compared with the baseline, so the baseline's tests are longer.
+      let length = length ?? (rateToBeat == nil ? LoadTest.length(at: rate) * 2 : nil)
       let fillTime = SimDuration.seconds(min(20, Double(coldRequests) / rate))
       return LoadTest(
         system, rate: rate, goal: goal, leadIn: max(fillTime, LoadTest.leadIn(at: rate)),

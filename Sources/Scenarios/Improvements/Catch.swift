@@ -27,6 +27,8 @@ public enum Catch: Equatable, Sendable {
   case limited(CapacityLimit)
   /// The system has enough capacity, but doesn't recover from overload while the traffic continues.
   case staysOverloaded
+  /// The change takes longer than the trial waits for it.
+  case unfinished
   /// The system can handle the required request rate. The value is the first limit that it would
   /// reach if the load grew further.
   case nextLimit(CapacityLimit)
@@ -55,6 +57,7 @@ public enum Catch: Equatable, Sendable {
     case .limited(.queueBacklog): "the backlog keeps growing"
     case .limited(.goal(let miss)): miss
     case .staysOverloaded: "recovers only if traffic drops"
+    case .unfinished: "still under way after \(Int(ChangeTrial.maxWait.seconds))s"
     case .nextLimit(.bottleneck(let bottleneck)): "next limit: \(bottleneck.title)"
     case .nextLimit(.replicaLag): "next limit: replica lag"
     case .nextLimit(.queueBacklog): "next limit: the queue's backlog"
@@ -98,7 +101,7 @@ public enum Catch: Equatable, Sendable {
     if let slowdown = slowdown(after.clients, before.clients) { catches.append(slowdown) }
     if !isLagging, outcome.capacity.isLagGrowing { catches.append(.growingLag(isAtDemand: false)) }
     if outcome.staysOverloaded {
-      catches.insert(.staysOverloaded, at: 0)
+      catches.insert(outcome.isUnfinished ? .unfinished : .staysOverloaded, at: 0)
     } else if !outcome.atDemand.holds, let limit = outcome.capacity.limit {
       // If the change doesn't help, list the remaining limit first, because it matters more than
       // the side effects.

@@ -12,6 +12,8 @@ struct ChangeTrial {
     let monthlyPrice: Int
     /// How long the machines took to start or to receive their data, or nil if they never finished.
     let startTime: SimDuration?
+    /// Whether the change was still under way when the trial stopped waiting for it.
+    let isUnfinished: Bool
     /// How long it took until clients were served within the goal; nil if they never were.
     let timeToGoal: SimDuration?
     /// For each second while the change was being made, how many requests finished and how many
@@ -51,7 +53,7 @@ struct ChangeTrial {
   }
 
   /// The trial stops waiting for a change after this long.
-  private static let maxWait = SimDuration.seconds(120)
+  static let maxWait = SimDuration.seconds(120)
   /// The time allowed for health checks and failovers to route around a dead machine.
   private static let failoverTime = SimDuration.seconds(5)
 
@@ -218,6 +220,7 @@ struct ChangeTrial {
   private mutating func record(_ result: LoadTest.Result, of simulation: Simulation) -> Stage {
     outcome = Outcome(
       atDemand: result, monthlyPrice: simulation.monthlyPrice, startTime: startTime,
+      isUnfinished: action != nil && startTime == nil && elapsed >= Self.maxWait,
       timeToGoal: result.holds ? max(timeToGoal, catchUpTime) : nil,
       transition: (0..<Int((startTime ?? elapsed).seconds) + 1).map {
         let clients = second(min($0, readings.count - 2)).clients

@@ -28,6 +28,8 @@ public struct Improvement: Equatable, Sendable {
   public private(set) var catches: [Catch] = []
   public let isOverBudget: Bool
   let missedObjectives: Int
+  /// Whether the change was still under way when its trial stopped waiting for it.
+  let isUnfinished: Bool
   /// The share of requests that keep failing if a machine that the change added dies.
   let dependence: Double
   /// How close the system is to its limits at the required request rate. This is the highest ratio
@@ -51,6 +53,7 @@ public struct Improvement: Equatable, Sendable {
     isOverBudget = price > 0 && outcome.monthlyPrice > budget ?? .max
     meetsDemand = holds && outcome.missedObjectives.allSatisfy(baseline.missedObjectives.contains)
     missedObjectives = outcome.missedObjectives.count
+    isUnfinished = outcome.isUnfinished
     dependence = outcome.dependence?.failedShare ?? 0
     strain = outcome.atDemand.verdict.strain
     let curesOverload = holds && !baseline.atDemand.holds
@@ -114,7 +117,9 @@ extension Improvement {
 
   public var readyText: String {
     guard action != nil else { return "" }
-    return helps ? readyAfter.map { "\(Int($0.seconds))s" } ?? "never" : "no help"
+    guard helps else { return "no help" }
+    return readyAfter.map { "\(Int($0.seconds))s" }
+      ?? (isUnfinished ? "\(Int(ChangeTrial.maxWait.seconds))s+" : "never")
   }
 
   /// All of the change's drawbacks, joined into one line.

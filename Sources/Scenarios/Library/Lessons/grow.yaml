@@ -123,8 +123,8 @@ lesson:
         the biggest database: [{resize: database xlarge}]
 
     - say: >
-        Customers can now log in. A session lives on the web server that created it, so each user is
-        tied to one server. Traffic rises to 600 req/s.
+        Customers can now log in. Without a session store, each user is tied to the web server that
+        holds their session. Traffic rises to 600 req/s.
       stage:
         name: Logins
         load: [{set: path.web.sessions sticky}, {at: 2s, ramp: 600 4s}]
