@@ -47,7 +47,7 @@ public enum PartitionShape: Hashable, Sendable {
         summary: "isolates one node"),
       Form(
         shape: .bridge(node: node), word: "bridge", target: .node,
-        summary: "separates two halves, except for one node that reaches both"),
+        summary: "splits the nodes into two halves; one bridge node still reaches both"),
       Form(
         shape: .majoritiesRing, word: "majorities-ring",
         summary: "each node reaches a different majority of the nodes"),
@@ -88,10 +88,10 @@ public enum PartitionShape: Hashable, Sendable {
     let (half, majority) = ((nodes + 1) / 2, nodes / 2 + 1)
     let halves = [half, nodes - half].map { counted($0, "node") }
     switch self {
-    case .halves: return ("halves", "\(halves[0]) against \(nodes - half).", halves)
+    case .halves: return ("halves", "\(halves[0]) split from \(nodes - half).", halves)
     case .majorityMinority:
       return (
-        "majority ╱ minority", "\(majority) nodes against \(nodes - majority).",
+        "majority ╱ minority", "\(majority) nodes split from \(nodes - majority).",
         ["majority", "minority"]
       )
     case .isolate(let node):

@@ -274,7 +274,8 @@ extension Simulation {
     world.hintsLost += hints
     if hints > 0 {
       world.note(
-        .storage, "\(world.name(node)) loses \(counted(hints, "hint")) that it kept for others")
+        .storage,
+        "\(world.name(node)) loses \(counted(hints, "hint")) that it stored for other nodes")
     }
     world.noteReplicasLost(ContiguousArray(0..<UInt32(world.keys.count)), .wiped)
   }

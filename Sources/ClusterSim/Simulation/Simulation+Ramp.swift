@@ -16,7 +16,8 @@ extension Simulation {
     to rate: Double, over length: SimDuration, _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {
     guard (0...1_000_000).contains(rate), length > .zero else {
-      throw ActionError("ramp: expected 0 to 1,000,000 requests per second, and a duration")
+      throw ActionError(
+        "ramp: expected 0 to 1,000,000 requests per second, and a duration above 0s")
     }
     world.note(source, action.text)
     ramp = TrafficRamp(

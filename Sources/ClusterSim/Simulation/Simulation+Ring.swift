@@ -66,7 +66,7 @@ extension Simulation {
   func checkDecommission(of node: NodeID) throws(ActionError) {
     let name = world.name(node)
     guard world.hosts[node.index].ringRole == .member else {
-      throw ActionError("\(name) is not a member of the database")
+      throw ActionError("\(name) is not a member of the database cluster")
     }
     guard world.hosts[node.index].state == .up else {
       throw ActionError("\(name) is not running, so it can't hand over its keys; restart it first")

@@ -20,7 +20,7 @@ extension Simulation {
       if let trace { world.traces.remember(trace) }
       let text =
         trace.map { $0.isRead ? describeRead($0, values) : describeWrite($0) }
-        ?? "your request finished, but its details are no longer kept"
+        ?? "your request finished, but its trace was discarded"
       world.log.append(
         LogEntry(at: world.now, kind: .client, text: text, operation: number))
     }
@@ -83,7 +83,7 @@ extension Simulation {
       switch trace.failure {
       case .notEnoughReplicas?:
         world.hasGroups
-          ? "rejected, no node that serves the key is reachable"
+          ? "rejected, no reachable node can serve the key"
           : "rejected, too few replicas are reachable"
       case .timeout?:
         world.hasGroups ? "timed out" : "timed out, too few replicas replied"

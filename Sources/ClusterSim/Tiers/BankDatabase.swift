@@ -14,7 +14,8 @@ struct BankDatabase: Tier {
       "money transfers per second in the example bank database; 0: disabled", live: false),
     SettingCatalog.choice(
       "path.bank.synchronous", \.tiers.bank.synchronous,
-      "when transfers are synced to disk. full: each one; normal: periodically; off: never"),
+      "when the database syncs to disk. full: after each transfer; normal: periodically; off: never"
+    ),
     SettingCatalog.flag(
       "path.bank.reorders", \.tiers.bank.reorders,
       "the disk reorders unsynced writes, so an arbitrary subset of them survives a power failure"),
@@ -26,7 +27,7 @@ struct BankDatabase: Tier {
   static let metrics: [MetricDefinition<Self>] = [
     .init(
       "money", .count,
-      "total balance of all accounts; 5,000 unless a transfer was only partly applied"
+      "total balance of all accounts, which stays at 5,000 unless a transfer is partly applied"
     ) {
       $0.money.map(Double.init)
     },

@@ -16,7 +16,8 @@ struct CDN: ScalableTier {
       SettingCatalog.longSpan),
     SettingCatalog.choice(
       "path.cdn.mode", \.tiers.cdn.mode,
-      "pull: edge servers fetch from the origin on a miss; push: every write is also sent to them"),
+      "how edge servers get objects. pull: from the origin on a cache miss; push: every write is "
+        + "also sent to the edge servers"),
     SettingCatalog.share(
       "path.cdn.static", \.tiers.cdn.staticShare,
       "share of requests that are for static files. Above 0%, the CDN caches only static files; "

@@ -5,7 +5,7 @@ struct DNS: Tier {
   static let settings = [
     SettingCatalog.span(
       "path.dns.ttl", \.tiers.dns.ttl,
-      "how long a resolver caches an address; 0s: no DNS in front of the load balancers",
+      "how long a resolver caches a load balancer's address (TTL); 0s disables DNS",
       .zero...(.seconds(86_400)), live: false),
     SettingCatalog.choice(
       "path.dns.policy", \.tiers.dns.policy,

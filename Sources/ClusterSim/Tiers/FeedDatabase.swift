@@ -9,7 +9,7 @@ struct FeedDatabase: Tier {
       "path.feed.rate", \.tiers.feed.rate, 0...2000,
       "requests per second to the example social network database; 0: disabled", live: false),
     SettingCatalog.flag(
-      "path.feed.index", \.tiers.feed.index, "posts are indexed by author"),
+      "path.feed.index", \.tiers.feed.index, "whether posts have an index on their author"),
     SettingCatalog.choice(
       "path.feed.copy", \.tiers.feed.denormalization,
       "when precomputed feeds are updated. with_post: on each post; later: once a second; "

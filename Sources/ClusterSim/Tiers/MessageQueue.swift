@@ -8,7 +8,7 @@ struct MessageQueue: ScalableTier {
   static let settings = [
     SettingCatalog.integer(
       "path.queue.consumers", \.tiers.queue.consumers, 0...1000,
-      "consumers of the message queue; 0: no message queue", live: false),
+      "number of consumers of the message queue; 0 disables the queue", live: false),
     SettingCatalog.number(
       "path.queue.rate", \.tiers.queue.rate, 0...1_000_000, "jobs enqueued per second"),
     SettingCatalog.distribution(
@@ -18,10 +18,10 @@ struct MessageQueue: ScalableTier {
       "visibility timeout: a delivered job that is not finished within this time is redelivered"),
     SettingCatalog.integer(
       "path.queue.attempts", \.tiers.queue.attempts, 1...1000,
-      "maximum deliveries of a job; after that it becomes a dead letter"),
+      "maximum delivery attempts per job before it is dead-lettered"),
     SettingCatalog.integer(
       "path.queue.limit", \.tiers.queue.limit, 1...1_000_000,
-      "maximum jobs in the queue; more are rejected"),
+      "maximum number of jobs in the queue; a full queue rejects new jobs"),
     SettingCatalog.flag(
       "path.queue.durable", \.tiers.queue.durable,
       "jobs are stored on disk; if off, killing the queue loses them"),
@@ -34,7 +34,7 @@ struct MessageQueue: ScalableTier {
       live: false),
     SettingCatalog.distribution(
       "path.queue.write_service", \.tiers.queue.writeService,
-      "service time of a queued write on a consumer, before it goes to the database"),
+      "service time that a consumer spends on a queued write before sending it to the database"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("deliveries", "jobs delivered to consumers, including redeliveries", \.deliveries),

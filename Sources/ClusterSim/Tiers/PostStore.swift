@@ -12,7 +12,8 @@ struct PostStore: Tier {
       "path.posts.shape", \.tiers.posts.shape, "data model of the posts database"),
     SettingCatalog.choice(
       "path.posts.question", \.tiers.posts.question,
-      "which query runs: a user's page, posts with a tag, friends of friends, or average likes"),
+      "what each query asks for: a user's page, the posts with a tag, friends of friends, or the "
+        + "average number of likes"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .init("answer_time", .milliseconds, "mean latency of the last 20 queries", \.queryLatency.mean),

@@ -10,7 +10,7 @@ struct Realtime: Tier {
       live: false),
     SettingCatalog.integer(
       "path.realtime.people", \.tiers.realtime.browserCount, 1...10_000,
-      "browsers waiting for updates",
+      "number of browsers that subscribe to updates",
       live: false),
     SettingCatalog.span(
       "path.realtime.interval", \.tiers.realtime.interval, "polling interval"

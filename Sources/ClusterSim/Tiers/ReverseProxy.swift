@@ -19,7 +19,8 @@ struct ReverseProxy: Tier {
       "how long an idle connection stays open; 0s: a new connection for each request",
       .zero...(.seconds(3600))),
     SettingCatalog.span(
-      "path.proxy.cache", \.tiers.proxy.cache, "how long the proxy caches a response; 0s: never",
+      "path.proxy.cache", \.tiers.proxy.cache,
+      "how long the proxy caches a response; 0s: no caching",
       .zero...(.seconds(3600))),
     SettingCatalog.number(
       "path.proxy.limit", \.tiers.proxy.limit, 0...1_000_000,

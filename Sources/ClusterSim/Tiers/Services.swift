@@ -368,7 +368,7 @@ extension Services {
   static let settings = [
     SettingCatalog.integer(
       "path.services.count", \.tiers.services.count, 0...2000,
-      "microservices that each request calls; 0: the web servers do everything (a monolith)",
+      "number of microservices that each request calls; 0 means none (a monolith)",
       live: false
     ),
     SettingCatalog.choice(
@@ -383,17 +383,17 @@ extension Services {
       "service time of a call on one CPU"),
     SettingCatalog.integer(
       "path.services.processors", \.tiers.services.cpus, 1...1000,
-      "CPUs per pod; they share the work of each call"),
+      "CPUs per pod; the work of each call is divided among them"),
     SettingCatalog.share(
       "path.services.serial", \.tiers.services.serial,
-      "share of the work that can't run in parallel (Amdahl's law)"),
+      "share of a call's work that can't run in parallel (the serial fraction in Amdahl's law)"),
     SettingCatalog.share(
       "path.services.exchange", \.tiers.services.exchange,
       "coordination overhead that each extra CPU adds, as a share of a call's single-CPU time"
     ),
     SettingCatalog.share(
       "path.services.errors", \.tiers.services.errors,
-      "share of calls that fail in one faulty service (the last one in call order)"),
+      "error rate of one faulty service: the service that comes last in a request's call order"),
     SettingCatalog.span(
       "path.services.timeout", \.tiers.services.timeout, "how long a caller waits for a service"),
     SettingCatalog.integer(
@@ -402,14 +402,14 @@ extension Services {
     ),
     SettingCatalog.number(
       "path.services.retry_budget", \.tiers.services.retryBudget, 0...10,
-      "max ratio of retries to original calls; no limit if it is at least "
-        + "path.services.retries"),
+      "maximum ratio of retries to original calls; a value of path.services.retries or more "
+        + "disables this limit"),
     SettingCatalog.flag(
       "path.services.breaker", \.tiers.services.breaker,
       "circuit breaker: a caller stops calling a service if 50% or more of recent calls fail"),
     SettingCatalog.share(
       "path.autoscaler.target", \.tiers.services.target,
-      "target utilization; the autoscaler adds or removes pods to meet it; 0%: no autoscaler"),
+      "utilization that the autoscaler aims for by adding or removing pods; 0% disables it"),
     SettingCatalog.span(
       "path.autoscaler.start_up", \.tiers.services.startUp, "how long a new pod takes to start",
       .zero...(.seconds(3600))),

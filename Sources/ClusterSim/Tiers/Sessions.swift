@@ -6,7 +6,8 @@ struct Sessions: ScalableTier {
   static let settings = [
     SettingCatalog.choice(
       "path.web.sessions", \.tiers.sessions.mode,
-      "sticky: each client stays with one web server; shared: sessions are in a common store")
+      "where user sessions are stored. sticky: on one web server, which the client keeps using; "
+        + "shared: in a session store that all web servers use")
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("kept", "users who are logged in now", \.activeSessions),

@@ -19,7 +19,8 @@ struct TicketDatabase: Tier {
   static let metrics: [MetricDefinition<Self>] = [
     .count("sold", "buyers who got a ticket", \.sold),
     .gauge("counted", "tickets sold, according to the counter in the database", \.row.value),
-    .count("sold_twice", "tickets sold but not counted (lost updates)", \.soldTwice),
+    .count(
+      "sold_twice", "ticket sales missing from the database's counter (lost updates)", \.soldTwice),
     .count(
       "retries", "times the database aborted a purchase and the buyer retried", \.aborts),
   ]

@@ -72,7 +72,7 @@ extension World {
       }
       note(
         .ring,
-        "the largest range is split: \(split.keys) keys of \(name(NodeID(split.from))) go to "
+        "the largest range is split: \(split.keys) keys move from \(name(NodeID(split.from))) to "
           + name(NodeID(split.to)))
       return placement.with(split.ranges, keys: keys)
     }

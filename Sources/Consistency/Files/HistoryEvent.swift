@@ -98,7 +98,7 @@ extension HistoryEvent {
     if value == nil, kind == .ok, function == "read" || function == "get" {
       note(
         SyntaxError(
-          end, "the line ends without the value that was read", expected: "the value, or nil"))
+          end, "this successful read has no value", expected: "the value that was read, or nil"))
     }
   }
 

@@ -8,7 +8,7 @@ public struct HistoryNote: Equatable, Sendable, CustomStringConvertible {
   /// The note to show when the file ends partway through an operation.
   public static func truncated(at position: (line: Int, column: Int)?) -> [HistoryNote] {
     guard let (line, column) = position else { return [] }
-    let text = "the file ends in the middle of this operation, so it is ignored"
+    let text = "the file ends in the middle of this operation, so the operation is ignored"
     return [HistoryNote(line: line, column: column, text: text)]
   }
 

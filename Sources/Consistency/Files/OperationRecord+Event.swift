@@ -129,7 +129,7 @@ extension OperationRecord {
         (from, value, hasValue) = (pair.from, pair.to, true)
       } else if !mayLackValue(item) {
         throw SyntaxError(
-          item.offset, "a `cas` operation does not have two values",
+          item.offset, "this `cas` operation does not have two values",
           expected: "[from to], or [key [from to]]")
       }
     case .read, .get, .write, .put, .append:

@@ -69,7 +69,7 @@ public struct WrittenTypes: Sendable {
         notes.append(HistoryNote(line: line, column: column, text: text))
       }
       func mixed(_ types: String, _ one: String, _ two: String) -> String {
-        "the \(role)s mix \(types); \(one) and \(two) are treated as equal"
+        "the history's \(role)s mix \(types); \(one) and \(two) are treated as equal"
       }
       note(.digitString, and: [.integer, .decimal], mixed("numbers and strings", "7", "\"7\""))
       note(.decimal, and: [.integer], mixed("integers and decimals", "7", "7.0"))

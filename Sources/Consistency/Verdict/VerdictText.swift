@@ -47,7 +47,7 @@ public enum VerdictText {
   }
 
   private static func note(_ answer: Answer) -> String {
-    answer == .unknown ? "the order of the versions is not known" : ""
+    answer == .unknown ? "the order in which values were written is unknown" : ""
   }
 
   private static func name(_ key: String) -> String {
@@ -62,7 +62,7 @@ public enum VerdictText {
       : "what these operations and those before them"
     var text =
       "\(name(violation.key)) is not linearizable: no order explains \(these) returned (of "
-      + "\(violation.outOf) in total):\n"
+      + "\(violation.outOf) operations in total):\n"
     for row in OverlapChart.rows(violation.operations) { text += "  \(row)\n" }
     for note in violation.notes { text += "  \(note)\n" }
     return text

@@ -144,7 +144,7 @@ struct SystemDiagram {
       dotted(id, ["Session store", "Sessions"], isOn ? "now sticky" : "shared logins", "logins")
     case .services: dotted(id, ["Services"], "split the app", "app logic")
     case .cache: dotted(id, ["Cache"], "hot reads")
-    case .queue: dotted(id, ["Queue"], "writes, later", "writes")
+    case .queue: dotted(id, ["Queue"], "async writes", "writes")
     case .database: dotted(id, ["Database", "DB"])
     }
   }

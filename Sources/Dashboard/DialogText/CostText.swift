@@ -15,8 +15,9 @@ enum CostText {
       }
       writer.pair(
         name,
-        "+\(NumberFormat.millisecondDigits(waited / 1e6))ms after the fastest replica; p50 rises "
-          + "from \(pair(0.5))ms, p99 from \(pair(0.99))ms")
+        "+\(NumberFormat.millisecondDigits(waited / 1e6))ms waiting for the quorum after the "
+          + "fastest replica replied; p50 rises from \(pair(0.5))ms, "
+          + "p99 from \(pair(0.99))ms")
     }
   }
 }

@@ -10,7 +10,10 @@ enum Definitions {
 
   private static let screen: [Entry] = [
     ("availability", "the share of requests that succeeded in the last two seconds."),
-    ("stale", "the read returned a value that a completed write had replaced before it began."),
+    (
+      "stale",
+      "the read returned a value that a completed write had overwritten before the read began."
+    ),
     ("fresh", "the share of successful reads that were not stale."),
     (
       "N, R, W",
@@ -24,8 +27,8 @@ enum Definitions {
     ),
     (
       "overwritten",
-      "keys that were written on both sides of a partition. When it heals, one side's last "
-        + "acknowledged write is discarded."
+      "keys that were written on both sides of a partition. When the partition heals, one "
+        + "side's last acknowledged write is discarded."
     ),
     (
       "cost",
@@ -49,7 +52,8 @@ enum Definitions {
     ),
     ("ops/s of a node", "the reads and writes this node serves as a replica."),
     (
-      "hints", "missed writes that other nodes hold for this one until it is back (hinted handoff)."
+      "hints",
+      "writes that this node missed. Other nodes store them until it recovers (hinted handoff)."
     ),
     ("divergent keys", "keys whose replicas have different values."),
     ("detected after", "how long it took until every running node knew about the fault."),
@@ -77,13 +81,13 @@ enum Definitions {
     ),
     (
       "recovered",
-      "all nodes see each other again, all hints are delivered, and all replicas agree."
+      "all nodes see each other as up again, all hints are delivered, and all replicas agree."
     ),
     ("false suspicions", "how often a node was suspected although it was running and reachable."),
     (
       "predicted",
-      "what a published formula expects for these settings. Enter shows the source, and which "
-        + "assumption does not hold here."
+      "the value that a published formula predicts for these settings. Press Enter to see the "
+        + "formula's source and any assumption that does not hold here."
     ),
     ("hit ratio", "the share of reads served from the cache."),
     (
@@ -92,12 +96,12 @@ enum Definitions {
     ),
     (
       "in rotation",
-      "the load balancer sends requests to this web server. It decides from health checks, which "
-        + "can be wrong."
+      "the load balancer sends requests to this web server. The choice is based on health checks, "
+        + "which can be wrong."
     ),
     (
       "workers, busy",
-      "workers that are handling a request, even if they wait for the cache or database."
+      "a worker is busy while it handles a request, even while it waits for the cache or database."
     ),
     (
       "retries, over budget",

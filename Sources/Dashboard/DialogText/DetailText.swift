@@ -148,7 +148,7 @@ enum DetailText {
   private static func faults(_ scene: Scene, _ writer: inout LineWriter) {
     let faults = scene.simulation.faults
     if faults.isEmpty {
-      writer.add("Nothing has been broken yet. K kills the selected node, x shows all faults.")
+      writer.add("No faults yet. Press K to kill the selected node, or x to choose a fault.")
     }
     for fault in faults.reversed() {
       let active = fault.isActive
@@ -208,7 +208,8 @@ enum DetailText {
     let metrics = simulation.siblingMetrics
     writer.pair(
       "siblings",
-      "\(simulation.keysWithSiblings()) keys now, up to \(metrics.maxSiblings) siblings per key; "
+      "\(simulation.keysWithSiblings()) keys have siblings now; "
+        + "the peak was \(metrics.maxSiblings) per key; "
         + "\(NumberFormat.count(metrics.readsWithSiblings)) reads returned siblings")
     writer.pair(
       "merges",
@@ -318,7 +319,7 @@ extension DetailText {
     writer.add("")
     writer.add(
       "With this panel focused, K kills the cache server, S slows it and L makes its link lossy. "
-        + "If it dies, its load goes to the database.", .soft)
+        + "If the cache server dies, its load goes to the database.", .soft)
   }
 
   /// Adds details of a cache server to the dialog's text. They include its write mode, the writes
@@ -331,13 +332,13 @@ extension DetailText {
     if mode == .writeBack || cache.dirty > 0 {
       writer.pair(
         "dirty",
-        "\(cache.dirty) keys would be lost in a crash; "
+        "\(cache.dirty) keys have unflushed writes that a crash would lose; "
           + "\(NumberFormat.count(cache.flushes)) flushed so far",
         Style(cache.dirty > 0 ? .strong : .text))
       writer.pair("lost so far", "\(scene.simulation.writesLostWithCaches) acknowledged writes")
     }
     writer.pair(
-      "coalesced", "\(NumberFormat.count(cache.coalesced)) misses shared another request's fetch")
+      "coalesced", "\(NumberFormat.count(cache.coalesced)) misses joined a fetch already in flight")
     writer.pair(
       "stale fills",
       "\(NumberFormat.count(cache.staleFills)) objects were already stale when cached")

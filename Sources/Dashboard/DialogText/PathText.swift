@@ -119,7 +119,8 @@ enum PathText {
     writer.add("")
     writer.add(
       "In panel 9, K kills the selected machine, S slows it and L makes its link lossy. "
-        + "A dead web server gets requests until its load balancer's health checks fail.", .soft)
+        + "A load balancer keeps sending requests to a dead web server until health checks fail.",
+      .soft)
   }
 
   /// Summarizes in one line what happened to the requests that a tier received.
@@ -159,12 +160,13 @@ enum PathText {
     writer.pair(
       "health checks",
       path.checks
-        ? "every \(path.checkInterval), timeout \(path.checkTimeout); out after "
-          + "\(path.unhealthy), back after \(path.healthy)" : "off (path.health.checks)")
+        ? "every \(path.checkInterval), timeout \(path.checkTimeout); out of rotation after "
+          + "\(path.unhealthy) failed checks, back in after \(path.healthy) passed"
+        : "off (path.health.checks)")
     writer.pair("forwarded", "\(NumberFormat.count(view.forwarded)), \(view.open) in progress")
     writer.pair(
       "no response", "\(view.noResponse)", view.noResponse > 0 ? Style(.failed) : .text)
-    writer.pair("rejected", "\(view.rejected) while no web server was healthy")
+    writer.pair("rejected", "\(view.rejected) requests while no web server was healthy")
     writer.heading("Its view of the web servers")
     for index in scene.simulation.webServers(ofLocation: location) {
       let server = scene.simulation.webServer(index)
@@ -208,7 +210,7 @@ enum PathText {
     )
     writer.pair("requests", "\(view.requests): \(view.succeeded) succeeded, \(view.failed) failed")
     writer.pair(
-      "rejected", "\(view.refused) because the queue was full", style(view.refused))
+      "rejected", "\(view.refused) requests because the queue was full", style(view.refused))
     writer.pair(
       "no response",
       "\(view.noResponse) of \(view.forwarded) requests; \(view.lost) lost when the server died",

@@ -38,16 +38,16 @@ enum RaftText {
       writer.heading("All groups")
       writer.pair(
         "with a leader",
-        "\(metrics.led) of \(metrics.groups), \(counted(metrics.elections, "election"))")
+        "\(metrics.led) of \(metrics.groups); \(counted(metrics.elections, "election")) so far")
       writer.pair("leader transfers", "\(metrics.transfers)")
       writer.pair(
         "member changes",
-        "\(metrics.memberChanges), with \(scene.simulation.keysMoved) keys")
+        "\(metrics.memberChanges); \(scene.simulation.keysMoved) keys moved")
     }
     writer.add("")
     writer.add(
-      "Vote: whom the node voted for in its current term. Lag: entries of the leader's log that it "
-        + "does not have.", .soft)
+      "Vote: the candidate that the node voted for in its current term. Lag: how many of the "
+        + "leader's log entries the node lacks.", .soft)
   }
 
   /// Lists the followers of each leader, which shows how a partition has divided the group.

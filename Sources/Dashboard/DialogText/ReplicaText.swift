@@ -20,8 +20,8 @@ enum ReplicaText {
       writer.pair(
         "a write waits for",
         isMulti
-          ? "no other primary (asynchronous replication after "
-            + "\(scene.settings.replication.shipDelay))"
+          ? "no other primary (writes are replicated asynchronously, "
+            + "\(scene.settings.replication.shipDelay) later)"
           : waits(scene.settings.replication))
     }
     writer.heading("Nodes and their logs")
@@ -45,7 +45,8 @@ enum ReplicaText {
     writer.add("")
     if isMulti {
       let lag =
-        "Lag: entries of the other primaries that this replica lacks, and the age of the oldest. "
+        "Lag: how many of the other primaries' log entries this replica lacks, and the age of the "
+        + "oldest missing entry. "
       if scene.settings.storage.versions == .vector {
         writer.add(
           lag
@@ -55,20 +56,21 @@ enum ReplicaText {
       }
       writer.add(
         lag
-          + "Of two concurrent writes, the one with the later timestamp wins. The other counts as "
-          + "lost once no primary has it, unless a subsequent write replaced it.", .soft)
+          + "Of two concurrent writes, the one with the later timestamp wins. The losing write "
+          + "counts as lost once no primary has it, unless a subsequent write replaced it.", .soft)
       return
     }
     writer.add(
-      "Lag: entries of the current primary's log that this replica lacks, and the age of the "
-        + "oldest. A failover has three steps: detected (a replica asks for promotion), promoted "
+      "Lag: how many of the current primary's log entries this replica lacks, and the age of the "
+        + "oldest missing entry. "
+        + "A failover has three steps: detected (a replica asks for promotion), promoted "
         + "(the new primary accepts requests) and redirected (all reachable nodes route to it).",
       .soft)
   }
 
   private static func waits(_ settings: Settings.Replication) -> String {
     switch settings.mode {
-    case .async: "no replica (asynchronous replication after \(settings.shipDelay))"
+    case .async: "no replica (writes are replicated asynchronously, \(settings.shipDelay) later)"
     case .semiSync: "one replica, with a timeout of \(settings.semiSyncTimeout)"
     case .sync: settings.tracksInSyncSet ? "the in-sync replicas" : "all replicas"
     case .majority: "a majority"
@@ -132,8 +134,8 @@ enum ReplicaText {
     if let metrics = scene.simulation.replicationMetrics {
       writer.pair(
         "not being served",
-        "\(scene.simulation.unservedWrites(ofGroup: index)) writes are in a node's log but "
-          + "missing from the current primary's log")
+        "\(scene.simulation.unservedWrites(ofGroup: index)) acknowledged writes are missing from "
+          + "the current primary but still exist on another node")
       unknown(metrics.auditDropped, &writer)
     } else if let metrics = scene.simulation.multiPrimaryMetrics {
       unknown(metrics.untracked, &writer)

@@ -90,7 +90,8 @@ enum ShardText {
     let moves = scene.simulation.shardMoves.suffix(6)
     writer.heading("Moves")
     if moves.isEmpty {
-      writer.add("none yet: E moves the busiest shard, :split-shard splits it in two", .soft)
+      writer.add(
+        "none yet; press E to move the busiest shard, or type :split-shard to split it", .soft)
     }
     for move in moves.reversed() {
       let style: Style =
@@ -146,7 +147,7 @@ enum ShardText {
       writer.pair(
         "cost per query",
         "\(NumberFormat.compact(Double(metrics.hops) / ok)) messages between hosts, "
-          + "\(NumberFormat.compact(Double(metrics.groups) / ok)) groups")
+          + "\(NumberFormat.compact(Double(metrics.groups) / ok)) replica groups contacted")
     }
   }
 }

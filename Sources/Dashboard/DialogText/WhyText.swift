@@ -136,7 +136,8 @@ enum WhyText {
         ? "Retried \(trace.attempt == 1 ? "once" : "\(trace.attempt) times"); the last attempt "
           + "is shown above" : "Intermediate hops")
     if steps.isEmpty {
-      writer.add("earlier attempts were discarded; raise observe.traces to keep more", .soft)
+      writer.add(
+        "traces of earlier attempts were discarded; raise observe.traces to keep more", .soft)
     }
     for step in steps {
       let to = step.to.map { simulation.host($0).name } ?? "nobody"
@@ -146,7 +147,7 @@ enum WhyText {
         case .failed(let reason): ("the attempt on \(to) fails: \(reason.name)", Style(.strong))
         case .retried: ("the client retries at \(to)", .text)
         case .overBudget: ("no more retries: client.retry_budget is used up", Style(.failed))
-        case .notLeader: ("\(to) tells \(by) that it is not the leader", Style(.strong))
+        case .notLeader: ("\(to) replies 'not the leader' to \(by)", Style(.strong))
         case .shardMoves:
           ("\(to) tells \(by) that the shard is moving or has moved", Style(.strong))
         case .asked: ("\(by) asks \(to)", .text)
@@ -221,7 +222,7 @@ enum WhyText {
     case (_, .timeout?) where simulation.settings.storage.engine != .leaderless:
       return "the key's replica group did not respond to \(coordinator) in time"
     case (_, .timeout?):
-      return "\(coordinator) needed \(trace.needed) replicas and got \(responses) in time"
+      return "\(coordinator) needed \(trace.needed) replica responses but got \(responses) in time"
     case (_, .overloaded?): return "the server's queue was full"
     case (_, .noAnswer?):
       if trace.coordinator == nil {
@@ -231,7 +232,8 @@ enum WhyText {
       }
       return trace.repliedAt > 0
         ? "\(coordinator)'s response did not reach the client in time"
-        : "\(coordinator) had \(counted(responses, "response")) for \(quorum) when the client gave up"
+        : "the client gave up when \(coordinator) had \(counted(responses, "replica response")) "
+          + "(quorum: \(quorum))"
     case (_, nil): break
     }
     if trace.isStale {
@@ -244,8 +246,8 @@ enum WhyText {
         return false
       }
       if late > 0 {
-        return "the read quorum (\(quorum)) was stale; \(counted(late, "newer response")) "
-          + "arrived too late"
+        return "the read quorum (\(quorum)) returned a stale value; "
+          + "\(counted(late, "response")) with a newer value arrived too late"
       }
       return "no replica in the read quorum (\(quorum)) had the latest write"
     }

@@ -21,7 +21,9 @@ extension Simulation {
   // MARK: Adding
 
   mutating func add(_ kind: MachineKind, count: Int, in name: String?) throws(ActionError) {
-    guard (1...64).contains(count) else { throw ActionError("add: expected x1 to x64") }
+    guard (1...64).contains(count) else {
+      throw ActionError("add: expected a count from x1 to x64")
+    }
     if kind == .dataCenter {
       guard count == 1 else { throw ActionError("add one data center at a time") }
       return try addDataCenter(name)

@@ -45,7 +45,7 @@ extension ClientMetrics {
         "stale reads caused by a write still waiting in the message queue", \.staleFromQueue),
       .count(
         "stale_reads.quorum", key: "stale_reads_by.quorum", metric: "stale_reads{source=quorum}",
-        "stale reads that the database caused", \.staleFromQuorum),
+        "stale reads caused by an outdated database replica", \.staleFromQuorum),
     ]
     + MetricDefinition.latencies(
       "staleness.", ["p50", "p99", "max"], key: "staleness_ms",
@@ -92,14 +92,14 @@ extension QueryMetrics {
       .init(
         "queries.availability", .share, key: "availability",
         "share of finished queries that succeeded", \.availability),
-      .count("parts", key: "parts", "subqueries of finished queries", \.parts),
+      .count("parts", key: "parts", "subqueries issued by queries that have finished", \.parts),
       .count("parts.answered", key: "parts_ok", "subqueries that succeeded", \.partsOk),
     ]
     + MetricDefinition.latencies("queries.", key: "latency_ms", "latency of queries", \.latency)
     + MetricDefinition.latencies(
       "parts.", key: "part_latency_ms", "latency of subqueries", \.partLatency)
     + [
-      .init("queries.hops", .count, key: "hops", "messages between hosts per successful query") {
+      .init("queries.hops", .count, key: "hops", "mean network messages per successful query") {
         $0.ok == 0 ? nil : Double($0.hops) / Double($0.ok)
       },
       .init(

@@ -17,7 +17,9 @@ public struct ServerKind: Sendable {
     definitions: [
       .gauge("up", key: "", "running storage nodes") { $0.nodes.count { $0.state == .up } },
       .gauge("keys", "keys on disk") { $0.nodes.sum(\.store.count) },
-      .gauge("hints", "hints kept for other nodes") { $0.nodes.sum(\.hints.count) },
+      .gauge("hints", "hints (missed writes) stored for other nodes") {
+        $0.nodes.sum(\.hints.count)
+      },
       .init(
         "ring_share", .share, metric: "ring_share_ratio",
         "share of the hash ring that the node owns; for a set of nodes, the largest share"
@@ -28,7 +30,7 @@ public struct ServerKind: Sendable {
       .count("messages_out", metric: "messages{direction=out}", "messages sent") {
         $0.nodes.sum(\.messagesOut)
       },
-      .gauge("hints_awaited", "hints that other nodes keep for this node") {
+      .gauge("hints_awaited", "hints on other nodes that await delivery to this node") {
         $0.hosts.map($0.simulation.host).sum(\.hintsAwaited)
       },
       .gauge("weight", "the node's weight on the ring, relative to other nodes") {
@@ -44,7 +46,7 @@ public struct ServerKind: Sendable {
       },
       .count("reads", "reads served as a replica") { $0.nodes.sum(\.readsServed) },
       .count("writes", "writes served as a replica") { $0.nodes.sum(\.writesServed) },
-      .gauge("queue", "requests waiting") {
+      .gauge("queue", "requests waiting in the node's queues") {
         $0.nodes.sum { $0.workers.waiting.count + $0.coordinators.waiting.count }
       },
     ])
@@ -66,7 +68,7 @@ public struct ServerKind: Sendable {
       .count("expired", metric: "expirations", "lookups that found an expired object") {
         $0.caches.sum(\.store.expired)
       },
-      .count("coalesced", "misses that shared another request's fetch") {
+      .count("coalesced", "cache misses that joined a fetch already in flight for the same key") {
         $0.caches.sum(\.coalesced)
       },
       .count(
@@ -96,7 +98,7 @@ public struct ServerKind: Sendable {
     .gauge("used", key: "", "web servers in their load balancer's rotation") {
       $0.web.count(where: \.isUsed)
     },
-    .gauge("in_service", "requests that occupy a worker") { $0.web.sum(\.inService) },
+    .gauge("in_service", "requests now assigned to a worker") { $0.web.sum(\.inService) },
     .gauge(
       "at_work", key: "working", "workers that are processing a request, not waiting for a backend"
     ) {
@@ -116,7 +118,7 @@ public struct ServerKind: Sendable {
   ]
 
   private static let requests: [MetricDefinition<Servers>] = [
-    .count("requests", metric: "", "requests that arrived") { $0.web.sum(\.requests) },
+    .count("requests", metric: "", "requests received by web servers") { $0.web.sum(\.requests) },
     .count(
       "refused", metric: "requests{outcome=refused}",
       "requests rejected because a web server's queue was full"

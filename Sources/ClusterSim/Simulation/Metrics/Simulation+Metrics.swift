@@ -60,16 +60,16 @@ extension Simulation {
       "anti_entropy_ranges", "hash ranges that anti-entropy found to differ",
       \.antiEntropyMetrics.ranges),
     .count(
-      "anti_entropy_keys", "newer versions sent by anti-entropy, in either direction",
+      "anti_entropy_keys", "values that anti-entropy sent to update a stale replica",
       \.antiEntropyMetrics.keysSent),
     .count(
       "anti_entropy_bytes", "bytes sent to compare Merkle trees and repair differences",
       \.antiEntropyMetrics.bytes),
     .count(
       "keys_moved", key: "moved_keys", metric: "moved_keys",
-      "key replicas moved because nodes joined or left", \.keysMoved),
+      "replicas of keys moved because nodes joined or left", \.keysMoved),
     .count("moved_bytes", "bytes moved because nodes joined or left", \.bytesMoved),
-    .count("events", "events processed", \.eventsProcessed),
+    .count("events", "simulation events processed", \.eventsProcessed),
     .count("messages.sent", metric: "messages{state=sent}", "messages sent", \.messageCounts.sent),
     .count(
       "messages.delivered", metric: "messages{state=delivered}", "messages that arrived",
@@ -86,25 +86,25 @@ extension Simulation {
       $0.lostWrites.count(.failover)
     },
     .count(
-      "lost_writes.split_brain", "writes that a deposed primary acknowledged and then lost"
+      "lost_writes.split_brain", "lost writes that a deposed primary had acknowledged"
     ) { $0.lostWrites.count(.splitBrain) },
     .count("lost_writes.conflict", "writes lost to a concurrent write on another primary") {
       $0.lostWrites.count(.conflict)
     },
-    .count("promotions", "primary-replica: replicas promoted to primary") {
+    .count("promotions", "replicas promoted to primary (primary-replica engine)") {
       $0.replicationMetrics?.promotions ?? 0
     },
     .gauge("split_groups", "replica groups in split brain, where several primaries accept writes") {
       $0.replicationMetrics?.split ?? 0
     },
-    .init("replica_lag", .milliseconds, "how far the slowest replica is behind") {
+    .init("replica_lag", .milliseconds, "replication lag of the replica that is furthest behind") {
       ($0.replicationMetrics?.worstLag ?? $0.replicaLag).map { Double($0.nanoseconds) / 1e6 }
     },
-    .count("elections", "raft: elections won") { $0.raftMetrics?.elections ?? 0 },
-    .gauge("term", "raft: the highest term on any server") {
+    .count("elections", "Raft elections that produced a leader") { $0.raftMetrics?.elections ?? 0 },
+    .gauge("term", "highest Raft term on any server") {
       $0.raftGroups.flatMap(\.servers).map(\.term).max() ?? 0
     },
-    .gauge("groups.led", "raft: groups with a running leader") { $0.raftMetrics?.led ?? 0 },
+    .gauge("groups.led", "Raft groups with a running leader") { $0.raftMetrics?.led ?? 0 },
     .gauge("shards", "number of shards", \.shards.count),
     .init(
       "shards.hottest", .share, "share of all requests that go to the busiest shard", \.hottestShard
