@@ -55,7 +55,7 @@ enum Footer {
     case .ring:
       let canPreview = scene.state.isZoomed && !RingZoom.tokenCounts(scene).isEmpty
       if scene.state.previewTokens != nil {
-        return [Item(.right, "tokens", name: "←→"), Item(.enter, "restart with these tokens")]
+        return [Item(.right, "tokens", name: "←→"), Item(.enter, "restart with this token count")]
       }
       return [
         Item(.down, "node", name: "↑↓"), Item("A", "add"), Item("D", "remove"), Item("K", "kill"),

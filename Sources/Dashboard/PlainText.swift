@@ -30,7 +30,7 @@ public enum PlainText {
       }
       lines.append(
         "\(name): \(percent(outcomes.availability)) percent available, \(percent(outcomes.freshShare)) percent "
-          + "fresh, \(percent(scene.usable[index])) percent of keys available.")
+          + "of reads fresh, \(percent(scene.usable[index])) percent of keys available.")
     }
     lines.append(sentence(QuorumPanel.summary(scene).text).capitalizedFirst)
     return lines

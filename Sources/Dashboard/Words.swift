@@ -119,7 +119,7 @@ enum Words {
     if storage.quorum == .sloppy {
       return ("R+W=\(sum) > N=\(storage.n), but a sloppy quorum can still miss a write", false)
     }
-    return ("R+W=\(sum) > N=\(storage.n): a read overlaps the last completed write", true)
+    return ("R+W=\(sum) > N=\(storage.n): read and write quorums overlap", true)
   }
 
   /// Returns a sentence that says whether read and write quorums overlap, for consistency levels
@@ -134,7 +134,7 @@ enum Words {
     case (.localQuorum, .eachQuorum), (.eachQuorum, .localQuorum), (.eachQuorum, .eachQuorum),
       (.all, .localOne), (.all, .localQuorum), (.all, .eachQuorum), (.localOne, .all),
       (.localQuorum, .all), (.eachQuorum, .all):
-      return (pair + ": a read overlaps the last completed write", true)
+      return (pair + ": read and write quorums overlap", true)
     default: return (pair + ": a read may miss the last completed write", false)
     }
   }

@@ -72,7 +72,7 @@ public struct KeyLayout: Sendable {
       if let column, column != "1" {
         throw ColumnError(
           message: "has no columns, so column `\(Sanitized.line(column))` can't be selected; "
-            + "omit the column")
+            + "don't specify a column")
       }
       // Even without a column separator, the file may be a table with a header. The table may have
       // just one column, or no rows.

@@ -59,7 +59,7 @@ public struct KeyReader: ~Copyable {
   /// layout is detected from the first lines. Nil if no line was skipped.
   public var skippedLinesNote: String? {
     pass.skipped.map {
-      "skipped \(counted($0.count, "line")) without a key, starting with line \($0.firstLine)"
+      "skipped \(counted($0.count, "line")) without a key (first at line \($0.firstLine))"
     }
   }
 

@@ -62,7 +62,7 @@ extension Anomaly {
       }
     ),
     Anomaly(
-      name: "G1a", title: "aborted read: reads data that is then rolled back",
+      name: "G1a", title: "aborted read: a transaction reads a write that is rolled back",
       trial: Trial(
         steps: """
           T1 update 1 = 101
@@ -72,7 +72,7 @@ extension Anomaly {
           """
       ) { $0.read(2)[1] == 101 }),
     Anomaly(
-      name: "G1b", title: "intermediate read: reads another transaction's non-final write",
+      name: "G1b", title: "intermediate read: a read sees a value its writer later changes",
       trial: Trial(
         steps: """
           T1 update 1 = 101

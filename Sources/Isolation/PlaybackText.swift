@@ -71,7 +71,7 @@ extension Anomaly {
       }
       text += level.title.leftAligned(first) + cells.joined() + "\n"
     }
-    text += "\n✓ prevented, - can happen, R/O prevented only if the transaction is read-only\n\n"
+    text += "\n✓ = prevented; - = possible; R/O = prevented only in read-only transactions\n\n"
     for anomaly in all { text += anomaly.name.leftAligned(10) + anomaly.title + "\n" }
     return text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
       String(line.reversed().drop { $0 == " " }.reversed())

@@ -63,7 +63,7 @@ extension Schedule {
         throw start.error("`\(word)` is not a row", "ID=VALUE, such as `1=10`")
       }
       guard !rows.contains(where: { $0.id == Int(id) }) else {
-        throw reader.error("row \(id) is given twice", "each row once")
+        throw reader.error("row \(id) is given twice", "unique row ids")
       }
       guard rows.count < 1000 else { throw reader.error("more than 1000 rows", "fewer rows") }
       rows.append(Row(id: Int(id), value: Int(value)))
@@ -95,7 +95,7 @@ extension Schedule {
     case "abort", "rollback": return .abort
     case let word:
       throw reader.error(
-        reader.quoted(word), "read, insert, update, delete, commit or abort")
+        reader.quoted(word), "`read`, `insert`, `update`, `delete`, `commit` or `abort`")
     }
   }
 
@@ -125,7 +125,7 @@ extension Schedule {
       try reader.expect("=")
       return .remainder(divisor, try reader.number("a whole number"))
     default:
-      var ids = [try reader.number("the id of a row, `all` or `where`")]
+      var ids = [try reader.number("a row id, `all` or `where`")]
       while allowsMultiple, reader.peek != nil, reader.peek != "for" {
         ids.append(try reader.number("the id of a row"))
       }

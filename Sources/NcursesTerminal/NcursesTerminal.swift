@@ -33,7 +33,7 @@ public final class NcursesTerminal: Terminal {
     }
     guard FileDescriptor.standardInput.isTerminal else {
       throw TerminalError(
-        "standard input is not a terminal, so keys can't be read; try --plain")
+        "standard input is not a terminal, so key presses can't be read; try --plain")
     }
     environment = try TerminalEnvironment(options)
     glyphs = environment.glyphs

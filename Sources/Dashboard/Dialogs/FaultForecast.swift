@@ -42,7 +42,7 @@ struct FaultForecast {
     if let kill = scene.state.faultCosts.risk("kill", on: nil)?.cost, record.verb != "kill",
       kill.loss.failed > ActionCost.noiseThreshold, cost.harm >= 2 * kill.harm
     {
-      sentence += .strong(" \(Int(cost.harm / kill.harm)) times worse than a kill.")
+      sentence += .strong(" \(Int(cost.harm / kill.harm)) times as harmful as a node crash.")
     }
     return sentence
   }

@@ -37,7 +37,7 @@ struct ForksDialog: Dialog {
     guard let this else { return "" }
     return .soft(
       "forked at \(NumberFormat.clock(this.branchPoint.at)), compared at \(NumberFormat.clock(this.now))"
-        + (this.now > now ? " (no further changes)" : ""))
+        + (this.now > now ? " (if left unchanged)" : ""))
   }
   var width: Int { 112 }
   var keys: [(key: String, does: String)] { (switchKey.map { [$0] } ?? []) + [("Esc", "close")] }

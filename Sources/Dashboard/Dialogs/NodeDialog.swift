@@ -48,7 +48,7 @@ struct NodeDialog: Dialog {
       all[cell] += 1
       if key.isKept { kept[cell] += 1 }
     }
-    canvas.text(1, 1, "Its ranges on the ring", .strong)
+    canvas.text(1, 1, "This node's ranges on the ring", .strong)
     for x in 0..<width {
       let quarters = all[x] == 0 ? 0 : (kept[x] * 4 + all[x] - 1) / all[x]
       canvas.put(

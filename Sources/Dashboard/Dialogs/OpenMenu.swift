@@ -39,7 +39,7 @@ enum OpenMenu {
   /// that says what it demonstrates.
   private static let featured: [(file: String, name: String)] = [
     ("default", "Eight nodes, three replicas"), ("thousand-nodes", "A thousand nodes"),
-    ("global-write", "Three data centers"), ("web-shop", "A shop, from DNS to database"),
+    ("global-write", "Three data centers"), ("web-shop", "Web shop, DNS to database"),
     ("failover-async", "Failover loses writes"), ("split-brain", "Split brain"),
     ("multi-primary-conflict", "Write conflicts"), ("raft-dc-outage", "Raft loses a data center"),
     ("gray-failure", "Gray failure"), ("hot-key", "Hot key"), ("stampede", "Cache stampede"),
@@ -75,7 +75,7 @@ enum OpenMenu {
         "Previous cluster", left, "Resume where you left off (shortcut: b).", .returnToCluster)
     }
     add(
-      "Your clusters", "My own cluster", "Answer five questions to find its weak points.",
+      "Your clusters", "My own cluster", "Answer five questions to find weak points.",
       .showMyClusterForm)
     for own in scene.state.ownClusters {
       add("Your clusters", own.name, own.about, .open(own.name))

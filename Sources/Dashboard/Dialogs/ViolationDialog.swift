@@ -75,7 +75,7 @@ struct ViolationDialog: Dialog {
         Style(.failed))
       y += 1
     }
-    canvas.text(head, y, "ordered by start and end, not to scale", .soft)
+    canvas.text(head, y, "order of events; time is not to scale", .soft)
     guard let last, y + 4 < canvas.height else { return }
     canvas.hline(0, y + 1, canvas.width)
     canvas.phrase(1, y + 2, .strong("The last request, hop by hop"))

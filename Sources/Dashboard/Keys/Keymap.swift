@@ -56,13 +56,13 @@ public enum Keymap {
       "Show what database queries cost, and how an index or a materialized view helps."),
     KeyBinding(
       [character("M")], .show(.details(.shards)), word: "shards",
-      "Show shards: load, rebalancing, key families and multi-key queries."),
+      "Show shard load, rebalancing, key families (such as users) and multi-key queries."),
     KeyBinding(
       [character(":"), .control("p")], .command,
       "Type an action (kill n3), a setting (set storage.r 1) or a command. Tab completes."),
     KeyBinding(
       [character("/")], .search, word: "search",
-      "Find a node by name, or follow a key."),
+      "Find a node by name, or show a database key's replicas."),
     KeyBinding(
       [character("n")], .nextMatch, "Go to the next matching node."),
     KeyBinding(
@@ -77,7 +77,7 @@ public enum Keymap {
       [character(","), .function(2)], .show(.settings), word: "settings",
       "Show all settings with their values and meanings. Enter changes one."),
     KeyBinding(
-      [character("O")], .open, word: nil, "Open another cluster, or this one with another engine."),
+      [character("O")], .open, word: nil, "Open another cluster, or change the database engine."),
     KeyBinding(
       [character("Z")], .reset, word: "reset",
       "Reset the cluster, undoing all faults and changes."),
@@ -111,7 +111,7 @@ public enum Keymap {
     KeyBinding([.end], .live, word: "live", "Jump to the latest simulated time."),
     KeyBinding(
       [character("v")], .switchFork, word: "other-fork",
-      "Switch between the two forks made by rewinding and changing the run."),
+      "Switch to the other fork of this run. To create one, rewind and change something."),
     KeyBinding(
       [character("V")], .compareForks, word: "forks",
       "Compare the two forks side by side."),
@@ -153,10 +153,10 @@ public enum Keymap {
       [character("a")], .toggleQuorum, word: "toggle-quorum",
       "Switch R and W between one replica and a majority."),
     KeyBinding(
-      [character("x")], .show(.faults), word: "faults", "Show all faults and changes."),
+      [character("x")], .show(.faults), word: "faults", "List the faults and changes to apply."),
     KeyBinding(
       [character("I")], .show(.improve), word: "improve",
-      "Measure which change would help most, with its capacity, price and catch."),
+      "Measure which change would help most. Shows the capacity, price and catch of each."),
     KeyBinding(
       [character("u")], .undo, word: "undo", "Undo the last fault or change."),
     KeyBinding(

@@ -32,13 +32,13 @@ extension LearnMenu {
     }
     guard !section.topic.terms.isEmpty else { return lines }
     let terms = section.topic.terms.map(\.name).joined(separator: " · ")
-    return lines + [Line(), Line(text: .strong("Terms") + .soft("   type one for its definition"))]
+    return lines + [Line(), Line(text: .strong("Terms") + .soft("   type a term to look it up"))]
       + TextWrap.lines(terms, width: max(8, width - 6)).map { Line(text: .soft("   " + $0)) }
   }
 
   func lines(_ found: Course.SearchResults, width: Int) -> [Line] {
     guard !found.isEmpty else {
-      return [Line(text: Phrase("Nothing about '\(overlay.filter.text)'. Try another word."))]
+      return [Line(text: Phrase("No results for '\(overlay.filter.text)'. Try another word."))]
     }
     var lines: [Line] = []
     var index = 0

@@ -32,13 +32,13 @@ extension AppReducer {
     switch Keymap.record(for: key, focus: state.focus)?.intent {
     case .quit where !isQuitting:
       state.isQuitting = true
-      say(.note, "Press q again to quit. To leave just the lesson, press X; t resumes it.")
+      say(.note, "Press q again to quit, or X to leave only the lesson (t resumes it).")
       return true
     case .open, .returnToCluster:
-      say(.note, "You are in a lesson. X leaves it, and t resumes it later.")
+      say(.note, "Press X to leave the lesson first. You can resume it later with t.")
       return true
     case .reset:
-      say(.note, "You are in a lesson. R restarts this step.")
+      say(.note, "You can't reset the cluster in a lesson. Press R to restart this step.")
       return true
     case .show(.improve) where context.lesson?.stage == .asking:
       say(.note, "Make your prediction first (Enter).")
@@ -55,7 +55,7 @@ extension AppReducer {
 
   mutating func performLesson(_ intent: Intent) {
     guard let lesson = context.lesson else {
-      return say(.note, "no lesson is running; t lists them")
+      return say(.note, "no lesson is running; press t to list the lessons")
     }
     switch intent {
     case .lessonContinue: advance(lesson)
@@ -156,7 +156,7 @@ extension AppReducer {
       say(
         .note,
         stage == .acting
-          ? "your design is being tested; R restarts the step"
+          ? "your design is being tested; press R to restart the step"
           : "paused: \(stage == .asking ? "make your prediction first (Enter)" : "Enter continues")"
       )
       return true
@@ -204,7 +204,7 @@ extension AppReducer {
       perform(by > 0 ? .faster : .slower)
       say(
         .note,
-        "This step has no setting to adjust. Speed is now \(Self.short(state.speed))x; 0 resets it."
+        "No setting to adjust here. Speed is now \(Self.short(state.speed))x; press 0 to reset it."
       )
       return true
     }

@@ -13,7 +13,7 @@ enum LessonPanel: Panel {
   }
 
   static func note(_ scene: Scene) -> String {
-    guard let lesson = scene.lesson else { return "t lists the lessons" }
+    guard let lesson = scene.lesson else { return "press t for lessons" }
     let count = lesson.lesson.steps.count
     guard let step = lesson.step else { return "done" }
     let position = "\(lesson.stepIndex + 1) of \(count)"

@@ -91,7 +91,7 @@ struct ResilienceReportPage: Dialog {
     y = max(y, 2 + gap) + gap
     drawHeading(
       "What would hurt most",
-      results.isSampled ? "tested on a sample of nodes" : "while each failure lasts",
+      results.isSampled ? "tested on a sample of nodes" : "impact during each failure",
       &canvas, y)
     let product = results.cluster.product
     let caveats = TextWrap.lines(

@@ -12,8 +12,8 @@ struct UserClusterQuestions: Dialog {
   init(_ page: UserClusterForm) { self.page = page }
 
   var title: String { "My own cluster" }
-  var note: Phrase { .soft("nothing leaves this computer") }
-  var subtitle: String { "answer five questions to find its weak points" }
+  var note: Phrase { .soft("no data leaves this computer") }
+  var subtitle: String { "answer five questions to find weak points" }
   var isPage: Bool { true }
   var width: Int { .max }
   func height(width: Int) -> Int { .max }
@@ -287,7 +287,7 @@ struct UserClusterQuestions: Dialog {
   private var observation: String {
     let (replicas, needed) = (cluster.replicationFactor, cluster.replicationFactor / 2 + 1)
     if cluster.product.decider == .nobody {
-      return "If the primary dies, nothing promotes a replica."
+      return "If the primary dies, no replica is promoted automatically."
     }
     for location in cluster.locations where cluster.locations.count > 1 {
       guard let votes = cluster.votes(in: location.name), 2 * votes.there >= votes.all else {
@@ -298,7 +298,7 @@ struct UserClusterQuestions: Dialog {
         + "has \(votes.there). Without that data center, there is no majority."
     }
     if cluster.product.engine == .raft {
-      return "A majority must agree: \(needed) of the \(replicas) replicas of a key."
+      return "A majority of a key's replicas (\(needed) of \(replicas)) must agree."
     }
     if cluster.product.engine == .primaryReplica {
       return "One primary accepts all writes for a key. If it dies, a replica must be promoted."

@@ -32,7 +32,7 @@ enum CacheZoom {
         + " can reach only " + .strong(share) + " of the keys."
     }
     return .strong("Hits never reach the database. ")
-      + "A miss is fetched and cached for \(scene.settings.cache.ttl)."
+      + "On a miss, the value is cached for \(scene.settings.cache.ttl)."
   }
 
   private static func drawLocation(_ scene: Scene, _ location: Int, _ canvas: inout Canvas) {

@@ -71,9 +71,9 @@ enum NodeGridView {
 
   static func note(_ scene: Scene) -> Phrase {
     guard let subject = scene.gossip.subject else {
-      return .soft("a square per node  ") + .key("K") + .soft(" kill one")
+      return .soft("one square per node  ") + .key("K") + .soft(" kill one")
     }
-    return .soft("who knows that ") + .bold(subject.name, .failed) + .soft(" is dead")
+    return .soft("nodes that know ") + .bold(subject.name, .failed) + .soft(" is dead")
   }
 
   // MARK: Panel 6

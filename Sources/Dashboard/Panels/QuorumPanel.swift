@@ -189,7 +189,7 @@ enum QuorumPanel: Panel {
     }
     return storage.quorum == .sloppy
       ? line(.stale, "sloppy quorum: reads can still be stale", "sloppy: may be stale")
-      : line(.soft, "R+W > N: reads overlap the last write", "R+W > N: they overlap")
+      : line(.soft, "R+W > N: read and write quorums overlap", "R+W > N: they overlap")
   }
 
   /// Shows the smallest possible overlap between a write quorum and a read quorum. In this worst

@@ -61,7 +61,7 @@ struct QuorumZoom {
 
   private func drawGrid(_ canvas: inout Canvas) {
     let storage = scene.settings.storage
-    canvas.text(0, 0, "Client outcomes for each R and W", .strong)
+    canvas.text(0, 0, "Request outcomes by R and W", .strong)
     for (setting, frame) in cells {
       let isCurrent = setting.r == storage.r && setting.w == storage.w
       if setting.w == 1 {

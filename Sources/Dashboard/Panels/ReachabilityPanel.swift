@@ -24,7 +24,7 @@ enum ReachabilityPanel: Panel {
       $0.0 * nodes.count <= availableWidth && $0.1 * nodes.count + 2 < canvas.height
     }
     guard let (width, height) = size else {
-      canvas.text(1, 1, "Too many nodes for the matrix to fit.", .soft)
+      canvas.text(1, 1, "Too many nodes to show as a matrix.", .soft)
       return
     }
     let left = 4 + name

@@ -54,7 +54,7 @@ extension AppReducer {
         return say(.note, "No machine is selected. Press ← or → to select one.")
       }
       if record.target == .node, host.kind != .storage {
-        return say(.note, "\(host.name) is not a database node. Select one first.")
+        return say(.note, "\(host.name) is not a database node. Select a database node first.")
       }
       if record.verb == "kill", host.state == .killed { words = ["restart"] }
       words.append(host.name)
@@ -157,7 +157,7 @@ extension AppReducer {
       say(
         .note,
         storage.engine == .leaderless
-          ? "storage.read_level and storage.write_level set the quorum sizes."
+          ? "To change the quorums here, set storage.read_level and storage.write_level."
           : "This engine's quorum size is fixed. Press O to open another cluster.")
       return
     }
@@ -167,7 +167,7 @@ extension AppReducer {
   private mutating func changeQuorum(_ by: Int) {
     let engine = simulation.settings.storage.engine
     guard engine == .leaderless else {
-      say(.note, "N is fixed, and R and W have no effect with storage.engine \(engine.rawValue)")
+      say(.note, "With the \(engine.rawValue) engine, N is fixed, and R and W have no effect.")
       return
     }
     let value = state.quorumField.value(in: simulation.settings.storage) + by
@@ -183,7 +183,7 @@ extension AppReducer {
     for (field, value) in changes {
       state.quorumField = field
       if field == .n, !storage.replicasPerLocation.isEmpty {
-        return say(.note, "N is set per location. Press , for settings and change storage.n.")
+        return say(.note, "N is set per location. Change storage.n in the settings (press ',').")
       }
       guard value != field.value(in: storage) else { continue }
       if let kind = SettingCatalog.find(field.path)?.kind, case .integer(let range) = kind.single,

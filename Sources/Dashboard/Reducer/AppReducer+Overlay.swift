@@ -140,7 +140,7 @@ extension AppReducer {
     commands.append(.seek(instant - simulation.now))
     say(
       .note,
-      "Rewound to \(NumberFormat.clock(instant)). Space resumes from here; End returns to now."
+      "Rewound to \(NumberFormat.clock(instant)). Space resumes here; End goes to the latest time."
     )
   }
 

@@ -149,7 +149,7 @@ extension AppReducer {
       guard line.offer == nil else { return commands.append(.openWith([change])) }
       state.line = line
       state.line?.offer =
-        "This setting needs a cluster restart. Enter restarts; b undoes the restart."
+        "This setting needs a cluster restart. Press Enter to restart (b undoes it)."
       return
     } else if FaultCatalog.find(parts[0]) == nil {
       let known =
@@ -180,7 +180,7 @@ extension AppReducer {
       }
       state.speed = speed
     case "follow":
-      if rest.isEmpty { return "follow needs a key, such as \(state.followedKey)" }
+      if rest.isEmpty { return "'follow' needs a database key, such as \(state.followedKey)" }
       follow(rest)
     case "select", "observe":
       guard let id = simulation.hostID(named: rest), simulation.storageNodes.contains(id) else {

@@ -115,7 +115,7 @@ public struct AppReducer {
     guard let record = Keymap.record(for: key, focus: state.focus) else {
       if let answer = RetiredKeys.keys[key] { return perform(answer) }
       if case .character = key {
-        state.message = Message(.error, "\(key) does nothing here; ? lists the keys")
+        state.message = Message(.error, "\(key) does nothing here; press ? for shortcuts")
       }
       return
     }
@@ -153,7 +153,7 @@ public struct AppReducer {
     case .mouse:
       state.isMouseOn.toggle()
       commands.append(.setMouse(state.isMouseOn))
-      say(.done, state.isMouseOn ? "mouse on" : "mouse off: the terminal selects text")
+      say(.done, state.isMouseOn ? "mouse on" : "mouse off: you can now select text")
     case .command: state.line = LineEntry(.command)
     case .search: state.line = LineEntry(.search)
     case .follow: state.line = LineEntry(.key)
@@ -200,7 +200,7 @@ extension AppReducer {
           .note,
           simulation.canFork
             ? "No other fork yet. Rewind with [ and change something to create one."
-            : "This run is too large to copy for live comparisons. Rewind with [ and change something."
+            : "Run too large to fork automatically. Rewind with [ and make a change."
         )
       }
       commands.append(intent == .switchFork ? .switchFork : .compareForks)

@@ -44,7 +44,7 @@ struct Base16Scheme {
       case ("clustertop", .mapping(let roles)):
         for role in roles {
           if let known = Self.role(role.key) {
-            self.roles.append((known, try Self.value(role, "a color, or a slot like base0B")))
+            self.roles.append((known, try Self.value(role, "a color or a palette entry (base0B)")))
           } else {
             unknown.append(role.key)
           }

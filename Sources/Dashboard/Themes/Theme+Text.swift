@@ -18,9 +18,9 @@ extension Theme {
       text += "  base0\(digits): \"#\(self[role].description)\"\n"
     }
     text += """
-      # The color of each role. Without this section, colors come from the palette. A role can
-      # also name a slot (base0B), or the terminal's own color (terminal). An area has two
-      # colors, bottom and top.
+      # The color of each role (a part of the interface). Without this section, colors come from
+      # the palette. A value is a hex color, a palette entry (base0B), or `terminal` for the
+      # terminal's own color. A chart area takes two colors, bottom and top.
       clustertop:
 
       """

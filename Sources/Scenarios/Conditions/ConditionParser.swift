@@ -241,7 +241,7 @@ extension ConditionParser {
     guard tokens.consume("(") else { return [] }
     var arguments: [ConditionTokens.Token] = []
     while true {
-      arguments.append(try expect("a name in the parentheses of \(definition.form)"))
+      arguments.append(try expect("a name as the argument of \(definition.form)"))
       let separator = try expect("')'")
       if separator.text == ")" { return arguments }
       guard separator.text == ",", arguments.count < 2 else { throw unexpected(separator, "')'") }

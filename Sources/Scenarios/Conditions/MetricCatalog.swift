@@ -184,14 +184,14 @@ public enum MetricCatalog {
   private static let greedy = [
     ConditionMetric(
       name: "availability.greedy", unit: .share,
-      meaning: "success rate of the greedy clients (see workload.greedy_rate)",
+      meaning: "success rate of the greedy clients, which send extra load (workload.greedy_rate)",
       source: .since { now, earlier in
         (earlier.map { now.greedyMetrics.since($0.greedyMetrics) } ?? now.greedyMetrics)
           .availability
       }),
     ConditionMetric(
       name: "availability.others", unit: .share,
-      meaning: "success rate of all clients except the greedy ones",
+      meaning: "success rate of regular clients, excluding the load from workload.greedy_rate",
       source: .since { now, earlier in
         func counts(_ simulation: Simulation) -> SIMD2<Int> {
           let (all, greedy) = (simulation.metrics.total, simulation.greedyMetrics)
@@ -261,7 +261,8 @@ public enum MetricCatalog {
       meaning: "share of the location's writes that can reach a write quorum",
       source: .location { $0.availableShare(location: $1).writes }),
     ConditionMetric(
-      name: "reachable", unit: .yesOrNo, meaning: "no fault separates the two hosts",
+      name: "reachable", unit: .yesOrNo,
+      meaning: "no fault blocks messages between the two hosts, in either direction",
       source: .pair { $0.reachable($1, $2) ? 1 : 0 }),
     ConditionMetric(
       name: "reaches", unit: .yesOrNo, meaning: "messages from the first host reach the second",
@@ -270,7 +271,7 @@ public enum MetricCatalog {
       name: "price", unit: .count, meaning: "price of all machines, in dollars per month",
       source: .cluster { Double($0.monthlyPrice) }),
     ConditionMetric(
-      name: "time", unit: .seconds, meaning: "virtual time since the start",
+      name: "time", unit: .seconds, meaning: "simulated time since the start",
       source: .since { ($0.now - ($1?.now ?? .zero)).seconds }),
   ]
 }

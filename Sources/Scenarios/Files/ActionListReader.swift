@@ -34,7 +34,7 @@ struct ActionListReader {
         Field("do", .anyOf([.text, .list(.text)]), "an action as typed at the `:` prompt"),
         Field(
           "after", .integer(0...Recording.maxEvents),
-          "in a recording: the number of events before this action"),
+          "in a recording, the number of simulation events before this action"),
       ] + verbs
     ) { word in
       switch word {
@@ -42,7 +42,8 @@ struct ActionListReader {
         "a fault lasts until another action ends it, such as `{at: 30s, restart: n1}` or "
           + "`{at: 30s, heal: true}`"
       case "time", "when", "t": "write `at`"
-      case "action", "type", "node", "target": "use the action as the key, such as `kill: n1`"
+      case "action", "type", "node", "target":
+        "use the action's name as the YAML key, such as `kill: n1`"
       case _ where word.last?.isNumber == true:
         "write several nodes as a list, such as `kill: [n1, n2]`"
       default:
@@ -72,7 +73,7 @@ struct ActionListReader {
       if let last = recorded.last, last.after > after || last.done.at > at {
         throw reader.fail(
           try reader.require(try fields(item), "after").position,
-          "the actions of a session must be in the order they happened")
+          "recorded actions must be listed in the order they happened")
       }
       // Don't check the target of a recorded action here, because the target is checked during the
       // replay.
@@ -91,7 +92,7 @@ struct ActionListReader {
       names = Self.names(names, after: actions.suffix(new.count))
     }
     guard actions.count + recorded.count <= Self.actionLimit else {
-      throw reader.fail(node.position, "actions has more than \(Self.actionLimit) entries")
+      throw reader.fail(node.position, "`actions` has more than \(Self.actionLimit) entries")
     }
     return (actions, recorded)
   }
@@ -192,8 +193,8 @@ struct ActionListReader {
       else {
         throw reader.fail(
           list.position,
-          "a partition must have two sides that include every node once; to separate some "
-            + "nodes from the rest, list only those nodes")
+          "a partition must have two sides, with every node on exactly one side; to separate "
+            + "some nodes from the rest, list only those nodes")
       }
     }
     return try parse((["partition"] + sides[0]).joined(separator: " "), names) { _ in list.position

@@ -16,7 +16,7 @@ struct ClusterReader {
         "locations", .list(.anyOf([.text, .record(locationFields)])),
         "the data centers; by default, the ones listed in `nodes`"),
       Field("zones", .map(.list(.text)), "the zones of each location, such as `{east: [a, b]}`"),
-      Field("shards", .list(.list(.text)), "the nodes of each shard, its primary first"),
+      Field("shards", .list(.list(.text)), "the nodes of each shard, with the primary first"),
     ]
   ) { word in
     switch word {
@@ -84,7 +84,7 @@ struct ClusterReader {
       guard Int(text) != nil, cluster.locations.count <= 1 else {
         throw reader.fail(
           nodes.position,
-          "nodes must be counts by location, such as `{east: 3}`, or a list of nodes")
+          "`nodes` must be a node count per location, such as `{east: 3}`, or a list of nodes")
       }
       if mayAddLocations { cluster.locations = [.init(name: "here")] }
       let count = try reader.integer(nodes, "nodes", 1...Self.nodeLimit)
@@ -184,7 +184,7 @@ struct ClusterReader {
       for (zoneIndex, name) in names.enumerated() {
         let zone = try self.zone(name, in: entry.key, cluster)
         guard !seen.contains(zone) else {
-          throw reader.fail(name.position, "zone '\(zone)' is named twice")
+          throw reader.fail(name.position, "zone '\(zone)' is listed twice")
         }
         seen.append(zone)
         for rank in nodeIndices.indices where rank % names.count == zoneIndex {
@@ -206,7 +206,7 @@ struct ClusterReader {
         "zone '\(zone)' is already in \(other.location); a zone belongs to one location")
     }
     guard !cluster.locations.contains(where: { $0.name == zone }) else {
-      throw reader.fail(node.position, "'\(zone)' is a location; give the zone another name")
+      throw reader.fail(node.position, "'\(zone)' is already a location name; rename the zone")
     }
     return zone
   }

@@ -11,7 +11,7 @@ enum FileBytes {
       var bytes: [UInt8] = []
       while try source.append(to: &bytes) {
         guard bytes.count <= YAMLLimits.bytes else {
-          throw ReadError("is larger than \(YAMLLimits.bytes >> 10) KiB, the limit for such a file")
+          throw ReadError("is larger than \(YAMLLimits.bytes >> 10) KiB, the maximum file size")
         }
       }
       return bytes

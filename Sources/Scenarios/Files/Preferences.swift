@@ -42,7 +42,7 @@ public struct Preferences: Equatable, Sendable {
     let table = FieldTable(
       "a configuration",
       [
-        Field("theme", .text, "a theme's name or file"),
+        Field("theme", .text, "a theme name, or the path of a theme file"),
         Field("speed", .number(0.1...100), "simulation speed, as a multiple of real time"),
         Field("seed", .seed, "the random seed"),
         Field("color", .choice(colors), "the terminal color mode"),
@@ -69,15 +69,15 @@ public struct Preferences: Equatable, Sendable {
     # clustertop never writes to it: changes made in the program go to $XDG_STATE_HOME/clustertop/.
     # Options on the command line override it. Every line is optional.
 
-    # A built-in theme, one of your own, or a file; by default, the last one used.
+    # The name of a built-in or custom theme, or a file path. Default: the last theme used.
     theme: \(theme)
     # Simulation speed, from 0.1 to 100 times real time.
     speed: 1
-    # The random seed; by default, the scenario's own.
+    # The random seed; by default, the scenario's seed.
     # seed: 7
-    # \(colors.joined(separator: ", ")); auto follows NO_COLOR, COLORTERM and TERM.
+    # Color mode: \(colors.joined(separator: ", ")); auto follows NO_COLOR, COLORTERM and TERM.
     color: \(colors[0])
-    # \(glyphs.joined(separator: ", ")); auto uses the locale and TERM.
+    # Character set: \(glyphs.joined(separator: ", ")); auto uses the locale and TERM.
     glyphs: \(glyphs[0])
     # Mouse clicks and scrolling; false disables them.
     mouse: true

@@ -36,10 +36,10 @@ struct ScenarioReader {
       Field("objectives", .list(.text), "conditions that must hold, such as availability >= 99%"),
       Field("lesson", LessonReader.type, "steps that guide a learner"),
       Field("review", .record(ReviewReader.topicFields), "design claims to test by simulation"),
-      Field("on_call", .record(OnCallReader.fields), "incidents for on-call shifts"),
-      Field("events", .integer(0...Recording.maxEvents), "in a recording: the number of events"),
-      Field("state_hash", .text, "in a recording: the state hash at the end"),
-      Field("build", .text, "in a recording: the clustertop build that made it"),
+      Field("on_call", .record(OnCallReader.fields), "incidents for the on-call exercise"),
+      Field("events", .integer(0...Recording.maxEvents), "a recording's simulation event count"),
+      Field("state_hash", .text, "a hash of a recording's final simulation state"),
+      Field("build", .text, "the clustertop build that made a recording"),
     ], advice: advice)
 
   /// The top-level YAML sections that hold settings, in the order of `SettingCatalog`.
@@ -61,7 +61,7 @@ struct ScenarioReader {
   @Sendable private static func advice(for word: String) -> String? {
     switch word {
     case "kind", "type", "database", "product":
-      "`clustertop new --kind NAME` writes a file with the settings of a real database"
+      "`clustertop new --kind NAME` generates a scenario modeled on a real database"
     case "description": "write `about`"
     case "faults", "failures", "timeline", "schedule": "write `actions`"
     case "expect", "assert", "assertions", "slo", "slos": "write `objectives`"
@@ -270,7 +270,7 @@ struct ScenarioReader {
     guard let node else { return [] }
     if let mapping = ([node] + (node.items ?? [])).first(where: { $0.entries != nil }) {
       throw reader.fail(
-        mapping.position, "objectives are a list of conditions, such as `[availability >= 99%]`")
+        mapping.position, "`objectives` must list conditions, such as `[availability >= 99%]`")
     }
     var objectives: [Condition] = []
     for item in try reader.list(node, "objectives", limit: 32) {

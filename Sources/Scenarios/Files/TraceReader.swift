@@ -24,7 +24,7 @@ struct TraceReader {
   }
 
   static let fields = [
-    Field("trace", .text, "a file of keys that clients request in order"),
+    Field("trace", .text, "a file of database keys, which clients request in file order"),
     Field("trace_column", .text, "the trace file's key column, by name or number"),
     Field("trace_end", .choice(["repeat", "stop"]), "what clients do at the end of the trace"),
   ]

@@ -60,7 +60,7 @@ extension ActionGrammar {
     case ("join", 3), ("join", 5):
       return words.last == "weight"
         ? [("1", "the default"), ("2", "twice the usual share of the ring")] : []
-    case ("transfer", 2), ("promote", 2): return [("group", "only one replica group")]
+    case ("transfer", 2), ("promote", 2): return [("group", "choose a replica group")]
     case ("transfer", 3), ("promote", 3): return [("1", "the first replica group")]
     case ("set", 1):
       return SettingCatalog.all.filter(\.live).map { ($0.standardPath, $0.meaning) }
@@ -69,7 +69,7 @@ extension ActionGrammar {
     case ("read", 2), ("write", 2): return [("via", "choose a node or client location")]
     case ("read", 3), ("write", 3):
       return names.locations.map { ($0, "a client in this location") }
-        + names.nodes.map { ($0, "this node, bypassing the cache") }
+        + names.nodes.map { ($0, "send to this node, bypassing the cache") }
     case (_, 1): return targets(record.target, names)
     case (_, let count) where count < 2 + record.amounts.count:
       let defaultValue = record.amounts[count - 2].text

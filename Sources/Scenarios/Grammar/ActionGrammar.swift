@@ -155,7 +155,7 @@ extension ActionGrammar {
       guard names.locations.contains(name) || names.zones.contains(name) else { return nil }
       let advice =
         switch verb {
-        case "kill": "write `outage\(colon) \(name)` to kill everything there"
+        case "kill": "write `outage\(colon) \(name)` to kill all of its hosts"
         case "restart", "recover": "write `heal\(colon)` to end an outage"
         case "partition" where names.locations.contains(name):
           "write `partition\(colon) data-center \(name)`"
@@ -218,7 +218,7 @@ extension ActionGrammar {
         else {
           throw LineError(
             column: side[1].column,
-            message: "too many locations; name only the one to partition from the others")
+            message: "too many locations; name just one, to separate it from the rest")
         }
         return .dataCenter(location: side[side.count - 1].text)
       }
@@ -230,7 +230,7 @@ extension ActionGrammar {
           column: first.column,
           message: Nearest.message(
             "partition", Sanitized.line(first.text), among: shapes,
-            otherwise: "name a location, the nodes of one side, or a shape: "
+            otherwise: "name the location or nodes to separate from the rest, or use one of: "
               + shapes.joined(separator: ", ")))
       }
       let nodes = try side.map { word throws(LineError) in

@@ -131,7 +131,7 @@ public struct Design: Equatable, Sendable {
     return [
       "\(NumberFormat.rate(rate.rounded())) at peak",
       "\(text(workPerRequest, 1))ms/request: \(text(busy, 1)) workers busy",
-      "\(text(workers, 0)) workers per server, 75% busy",
+      "\(text(workers, 0)) workers/server, target 75% busy",
       "servers needed: \(text(needed, 0)), plus a spare",
       "\(text(disk, 1)) TB of writes in 5 years",
     ]
@@ -150,25 +150,25 @@ struct DesignReader {
     "`design`",
     [
       Field("budget", .number(0...1e9), "the maximum cost of the cluster"),
-      Field("parts", .list(.record(partFields)), "the design's parameters", isRequired: true),
+      Field("parts", .list(.record(partFields)), "the learner's design choices", isRequired: true),
       Field(
         "for", .duration, "how long the cluster runs before its goals are checked", isRequired: true
       ),
       Field(
-        "passes", .map(.text), "named designs that must meet the goals",
+        "passes", .map(.text), "example designs, by name, that must meet the goals",
         aliases: ["wins"]),
       Field(
-        "fails", .map(.text), "named designs that must fail the goals",
+        "fails", .map(.text), "example designs, by name, that must miss the goals",
         aliases: ["loses"]),
     ])
 
   private static let partFields = FieldTable(
     "a part",
     [
-      Field("name", .text, "the part's label", aliases: ["what"], isRequired: true),
-      Field("set", .text, "the settings that this part controls, or `servers`", isRequired: true),
+      Field("name", .text, "the label of this design choice", aliases: ["what"], isRequired: true),
+      Field("set", .text, "setting paths, or `servers` for the server count", isRequired: true),
       Field("values", .text, "the values to choose from, separated by spaces", isRequired: true),
-      Field("price", .number(0...1e6), "the price of one unit"),
+      Field("price", .number(0...1e6), "the price per unit, such as per server"),
     ])
 
   func design(_ node: YAMLNode) throws(ScenarioError) -> Design {
