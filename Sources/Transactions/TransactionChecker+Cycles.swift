@@ -75,7 +75,7 @@ extension TransactionChecker {
       let verb = isList ? "appended \(written) to it" : "set it to \(written)"
       let state =
         edge.before == NameTable.none
-        ? "in its initial state" : isList ? "up to \(before)" : "= \(before)"
+        ? "in its initial state" : isList ? "when its last element was \(before)" : "= \(before)"
       return "\(first) read \(key) \(state), before \(second) \(verb)"
     }
   }

@@ -53,7 +53,7 @@ extension TransactionChecker {
     // already read or written.
     if history.model == .register, !isFirst, agrees { return }
     if isFirst, let write = write(step.key, last(step)), write.transaction == transaction {
-      find(.futureRead, [transaction]) { "T1 \($0.read(step)) before it wrote that value" }
+      find(.futureRead, [transaction]) { "T1 \($0.read(step)), which T1 itself wrote later" }
     }
     checkSource(step, of: transaction)
     guard let version = version(step) else { return }

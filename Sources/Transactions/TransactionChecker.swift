@@ -126,7 +126,7 @@ public struct TransactionChecker {
           let line = history.transactions[Int(other.transaction)].line
           throw HistoryProblem(
             line: transaction.line, column: 1,
-            "\(history.names.text(step.value)) is written to key \(key) again, after line \(line)",
+            "\(history.names.text(step.value)) was already written to key \(key) on line \(line)",
             expected: "each value only once per key, so that a read shows which write it saw")
         }
         if writer[Int(step.key)] == number { writes[last[Int(step.key)]]!.isLast = false }

@@ -131,7 +131,8 @@ extension TransactionEvents {
     let start = forms.at
     guard let word = try forms.word(), let isWrite = Self.kinds[word] else {
       throw SyntaxError(
-        start, "\(forms.shown(from: start)) in a transaction", expected: "`r`, `w` or `append`")
+        start, "unexpected \(forms.shown(from: start)) in a transaction",
+        expected: "`r`, `w` or `append`")
     }
     if isWrite { try settle(word == "append" ? .listAppend : .register, start) }
     guard try forms.advance(&step) else { throw forms.unexpected(forms.at - 1, "a key") }

@@ -38,7 +38,7 @@ public enum TransactionText {
       text += "  │    │  \(anomaly.reasons[index]) (\(anomaly.steps[index]))\n"
       text += isLast ? "  └────┘\n" : "  │    ▼\n"
     }
-    return text + "  Each transaction must precede the next, so no serial order is possible.\n"
+    return text + "  These dependencies form a cycle, so no serial order is possible.\n"
   }
 }
 

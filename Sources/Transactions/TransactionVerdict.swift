@@ -45,15 +45,15 @@ public struct TransactionVerdict: Sendable {
     public var title: String {
       switch self {
       case .garbageRead: "a read of a value that was never written"
-      case .duplicateElements: "an append that appears twice"
+      case .duplicateElements: "an appended value appears twice in a list"
       case .incompatibleOrder: "reads disagree on the order of writes"
       case .g0: "dirty write"
       case .g1a: "aborted read"
       case .g1b: "intermediate read"
       case .g1c: "circular information flow"
       case .dirtyUpdate: "a committed write builds on an aborted one"
-      case .futureRead: "a transaction read a value before writing it"
-      case .internal: "a read contradicts its own transaction"
+      case .futureRead: "a transaction read its own future write"
+      case .internal: "a read contradicts an earlier operation in its transaction"
       case .lostUpdate: "lost update"
       case .gSingle: "read skew"
       case .gNonadjacent: "long fork"

@@ -33,14 +33,14 @@ public enum LessonDraft {
           predict:
             ask: What share of requests will still succeed?
             number: {metric: availability(recent), tolerance: 10%}
-          # Each goal maps a description to a condition. All must hold for the `for` duration.
+          # Each goal is `DESCRIPTION: CONDITION`. All goals must hold for as long as `for` says.
           goal:
             "one server is dead, {nodes.up} are up": nodes.up = 2
           for: 5s
           hint: K kills the selected server.
           conclude: >
             {availability(recent)} of requests succeed: two replicas make a quorum.
-          # The intended actions: `verify-lessons` runs them, and the goal must be reached.
+          # The intended solution. `verify-lessons` checks that these actions reach the goal.
           act: [{kill: n1}]
           # Actions that must not reach the goal.
           instead:

@@ -196,7 +196,8 @@ public struct LessonProof: Equatable, Sendable {
     }
     guard let winner else { return false }
     if seedIndex == 0, let maxed, let trial = try test(maxed, before), !trial.0.hasFailed {
-      problems.append("\(name): the largest design also passes, so there is no trade-off")
+      problems.append(
+        "\(name): the most expensive design also reaches the goal, so there is no trade-off")
     }
     (runner, simulation) = winner
     recordMeasurements(runner, simulation, name)
@@ -404,8 +405,8 @@ extension LessonProof {
     }
     if let maxDeviation = values.map({ abs($0 - median) }).max(), maxDeviation > margin {
       warnings.append(
-        "\(stepName): the tolerance is \(words(tolerance)), but values differ from the median "
-          + "by up to \(words(maxDeviation))"
+        "\(stepName): the tolerance is \(words(tolerance)), but across seeds the correct answer "
+          + "differs from its median by up to \(words(maxDeviation))"
       )
     }
   }

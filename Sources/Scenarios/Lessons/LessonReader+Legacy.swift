@@ -10,7 +10,8 @@ extension LessonReader {
       Field("topic", .text, "the lesson's section heading in the menu", isRequired: true),
       Field("steps", .list(.record(legacyStepFields)), "the lesson's steps", isRequired: true),
       Field(
-        "proof", .record(proofFields), "legacy format: the actions of all steps", isRequired: true),
+        "proof", .record(proofFields), "the actions that `verify-lessons` runs (legacy format)",
+        isRequired: true),
     ])
 
   private static let legacyStepFields = FieldTable(
@@ -18,7 +19,7 @@ extension LessonReader {
     [
       Field("say", .text, "instructions for the learner", isRequired: true),
       Field(
-        "predict", .record(legacyPredictionFields), "a question that is asked before the action"),
+        "predict", .record(legacyPredictionFields), "a question asked before the learner acts"),
       Field("goal", .text, "the condition that ends the step", isRequired: true),
       Field("hint", .text, "the keys to press, shown on request", isRequired: true),
       Field("conclude", .text, "the conclusion shown after the step", isRequired: true),

@@ -33,7 +33,9 @@ struct LessonReader {
       Field("topic", .text, "the lesson's section heading in the menu", isRequired: true),
       Field("review", .list(.choice(review)), "the review topics that the lesson covers"),
       showField,
-      Field("explain", .map(.text), "why resizing or adding each kind of machine helps"),
+      Field(
+        "explain", .map(.text),
+        "why each change helps; the keys are `resize` or a kind of machine to add"),
       Field("steps", .list(.record(stepFields)), "the lesson's steps", isRequired: true),
     ])
 
@@ -42,9 +44,10 @@ struct LessonReader {
     [
       Field("say", .text, "the instructions; {METRIC} inserts a metric's value", isRequired: true),
       Field(
-        "setup", .record(ScenarioReader.setupFields), "start a new cluster with these changes",
+        "setup", .record(ScenarioReader.setupFields),
+        "starts this step on a new cluster, built from the scenario with these overrides",
         aliases: ["fresh"]),
-      Field("predict", .record(predictionFields), "a question that is asked before the action"),
+      Field("predict", .record(predictionFields), "a question asked before the learner acts"),
       Field("control", .anyOf([.text, .map(.text)]), "a setting that the + and - keys adjust"),
       Field("goal", .map(.text), "goal descriptions mapped to conditions", isRequired: true),
       Field("for", .duration, "how long the goals must hold", aliases: ["duration"]),
@@ -53,10 +56,11 @@ struct LessonReader {
       Field("act", actions, "the actions that reach the goal"),
       Field("instead", .map(actions), "named action lists that must not reach the goal"),
       Field("design", .record(DesignReader.fields), "a cluster for the learner to size"),
-      Field("stage", .record(stageFields), "a rise in load to handle within a budget"),
+      Field("stage", .record(stageFields), "a load increase to handle within a cost budget"),
       showField,
       Field(
-        "unguided", .flag, "the learner has to find what broke, without undo", aliases: ["alone"]),
+        "unguided", .flag, "if true, the learner must diagnose the fault, and undo is disabled",
+        aliases: ["alone"]),
     ])
 
   private static let predictionFields = FieldTable(
@@ -66,7 +70,7 @@ struct LessonReader {
       Field("choices", .map(.text), "answers, each with the condition under which it is correct"),
       Field(
         "bottleneck", .list(.choice(bottlenecks.map(\.id))),
-        "possible bottlenecks; the measured one is the correct answer"),
+        "the bottlenecks offered as choices; the simulation determines which one is correct"),
       Field("number", .record(numberFields), "a numeric answer, chosen on a slider"),
     ])
 
@@ -77,8 +81,8 @@ struct LessonReader {
         "metric", .text, "the metric that decides the answer", aliases: ["figure"], isRequired: true
       ),
       Field(
-        "tolerance", .text, "how far off a correct prediction may be", aliases: ["near"],
-        isRequired: true),
+        "tolerance", .text, "the largest prediction error that still counts as correct",
+        aliases: ["near"], isRequired: true),
       Field("max", .text, "the slider's maximum value", aliases: ["most"]),
       Field("start", .text, "the slider's initial value", aliases: ["first"]),
     ])
@@ -128,7 +132,9 @@ struct LessonReader {
     var cluster: ClusterConfiguration?
     if let node = fields.node("setup") {
       guard !isFirst else {
-        throw reader.fail(node.position, "the first step uses the file's cluster; remove `setup`")
+        throw reader.fail(
+          node.position,
+          "the first step can't have `setup`; it uses the cluster defined at the top level")
       }
       let fresh = try self.cluster(node)
       names = ActionNames(of: fresh)
@@ -217,7 +223,9 @@ struct LessonReader {
         SettingCatalog.message(forUnknown: words.first ?? ""))
     }
     guard words.count > 2 else {
-      throw reader.fail(node.position, "a control needs two or more values: `\(path) VALUE VALUE`")
+      throw reader.fail(
+        node.position,
+        "`control` needs two or more values after the setting: `\(path) VALUE VALUE`")
     }
     for value in words.dropFirst() {
       do { _ = try setting.kind.parse(value) } catch {
@@ -273,7 +281,7 @@ struct LessonReader {
       try reader.scalar(metricNode, "a metric"), names, { reader.inside(metricNode, $0) })
     guard case .measured = metric, metric.unit != .yesOrNo else {
       throw reader.fail(
-        metricNode.position, "a `number` needs a numeric metric, not a setting or flag")
+        metricNode.position, "`metric` must name a numeric metric, not a setting or flag")
     }
     func amount(_ name: String) throws(ScenarioError) -> Double {
       let node = try reader.require(fields, name)
@@ -312,7 +320,8 @@ struct LessonReader {
     while let open = rest.firstIndex(of: "{") {
       guard let close = rest[open...].firstIndex(of: "}") else {
         let column = text.distance(from: text.startIndex, to: open) + 1
-        throw reader.fail(reader.inside(node, column), "'{' opens a metric, but the '}' is missing")
+        throw reader.fail(
+          reader.inside(node, column), "'{' starts a {METRIC} placeholder, but the '}' is missing")
       }
       if open > rest.startIndex { parts.append(.text(String(rest[..<open]))) }
       let inner = rest.index(after: open)

@@ -49,7 +49,7 @@ public struct Shift: Equatable, Sendable {
     return "Night \(number): \(Self.score(you: you, baseline: baseline, best: best)) points. "
       + "\(what) The incident began after \(seconds)s. "
       + "Failed, stale or lost requests: \(words(Double(you))). "
-      + "With no response: \(words(Double(baseline))). "
+      + "With no action: \(words(Double(baseline))). "
       + "With the best known fix (\(move)): \(words(Double(best)))."
   }
 }
@@ -86,7 +86,7 @@ extension Scenario {
           say: .init(parts: [.text(onCall.say)]), cluster: nil, predict: nil, control: nil,
           goals: [Self.shiftEndGoal(at + OnCall.length)], holdDuration: .zero,
           hint:
-            "No hints on call. Press w to see failing requests, or 3 then z to compare servers.",
+            "No hints in a shift. Press w to see failing requests, or 3 then z to compare servers.",
           conclude: .init(parts: []), act: [], bypasses: [], isUnguided: true, shift: shift)
       ])
     return scenario
@@ -145,7 +145,7 @@ struct OnCallReader {
       Field(
         "say", .text, "what the learner is told when the on-call shift begins", isRequired: true),
       Field(
-        "incidents", .list(.record(incidentFields)), "the possible incidents; each shift has one",
+        "incidents", .list(.record(incidentFields)), "the possible incidents; one occurs per shift",
         aliases: ["troubles"], isRequired: true),
     ])
 

@@ -37,7 +37,7 @@ public struct OnCallProof: Equatable, Sendable {
       let best = row.best.reduce(0, +)
       if Double(best) > Double(baseline) * Self.maxImpactShare {
         problems.append(
-          "'\(incident.what)': the fix only reduces failed, stale or lost requests from "
+          "'\(incident.what)': the fix helps too little: failed, stale or lost requests go from "
             + "\(baseline) to \(best)")
       }
       rows.append(row)

@@ -99,7 +99,7 @@ public struct ResilienceReport: Sendable {
     return Sentence(
       verdict:
         "\(NumberFormat.percent(results.healthyFailedShare)) of requests fail even with no fault.",
-      evidence: "A read needs \(cluster.read.meaning(cluster.replicationFactor)), a write "
+      evidence: "Reads need \(cluster.read.meaning(cluster.replicationFactor)); writes need "
         + "\(cluster.write.meaning(cluster.replicationFactor)).", isBad: true)
   }
 

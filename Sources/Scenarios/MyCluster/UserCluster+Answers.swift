@@ -22,7 +22,9 @@ extension UserCluster {
     let previous = product.name
     product = found
     if isPasted {
-      pasteNotes = ["the pasted output is from \(previous), so only its nodes and racks are used"]
+      pasteNotes = [
+        "the paste is from \(previous), not \(found.name), so only its nodes and racks are used"
+      ]
     }
     answeredQuestions.append(.product)
   }
@@ -58,7 +60,8 @@ extension UserCluster {
   public mutating func apply(voters text: String) throws(AnswerError) {
     guard product.voters != nil else {
       let products = Product.all.filter { $0.voters != nil }.map(\.id).joined(separator: ", ")
-      throw AnswerError("\(product.name) has no separate voters; only these do: \(products)")
+      throw AnswerError(
+        "\(product.name) has no separate failover voters; only these products do: \(products)")
     }
     let chosen =
       Int(text) == nil
@@ -231,7 +234,8 @@ extension UserCluster {
         pairs.append(LocationValue(name, try time(value)))
       } else {
         throw AnswerError(
-          "'\(Sanitized.line(name))' is not a pair of data centers; expected input \(example)")
+          "'\(Sanitized.line(name))' does not name two of the cluster's data centers; "
+            + "expected input \(example)")
       }
     }
     pings = pairs

@@ -28,7 +28,7 @@ extension UserCluster {
     }
     let comments =
       [
-        "Change anything, then:  clustertop \(name).yaml        to watch it and break it",
+        "Edit this file, then:   clustertop \(name).yaml        to watch it and break it",
         "                        clustertop risks \(name).yaml  to see what would hurt it most",
         product.evidence, product.differences.replacing(". ", with: ".\n"),
       ] + product.sources.map { "Defaults: \($0)" } + notes.map { "Note: \($0)" }
@@ -103,7 +103,7 @@ extension UserCluster {
         Line(path: "host.coordinators", value: "50000", meaning: "limit on requests in flight"),
         Line(path: "cache.enabled", value: "false", meaning: "true adds a cache tier"),
         Line(path: "workload.rate", value: "600", meaning: "requests per second"),
-        Line(path: "workload.read_share", value: "80%", meaning: "the rest are writes"),
+        Line(path: "workload.read_share", value: "80%", meaning: "other requests are writes"),
       ]
     let distinct = all.indices.filter { index in
       !all[(index + 1)...].contains { $0.path == all[index].path }
@@ -142,7 +142,7 @@ extension UserCluster {
   private var choiceLines: [Line] {
     let lag = Line(
       path: "replication.ship_delay", value: "20ms",
-      meaning: "assumed: replication lag; a failover loses the writes made within this time")
+      meaning: "assumed: replication lag; a failover loses the writes not yet replicated")
     return [(Question.read, "a read", read), (.write, "a write", write)].flatMap {
       question, request, choice in
       let meaning = marked(question, "\(request) waits for \(choice.meaning(replicationFactor))")
@@ -155,7 +155,7 @@ extension UserCluster {
     let meaning =
       voterCount > 0
       ? "\(name)s on dedicated hosts, named v1, v2, …"
-      : product.decider == .members ? "no \(name)s" : "one \(name) runs beside each node"
+      : product.decider == .members ? "no \(name)s" : "one \(name) on each node's host"
     return [
       Line(
         path: "replication.voters", value: voterCount > 0 ? Self.mapping(voters) : "0",

@@ -159,7 +159,8 @@ public struct UserCluster: Equatable, Sendable {
     guard product.engine != .leaderless, problem == nil else { return notes }
     let used = shards.isEmpty ? shardCount * replicationFactor : Set(shards.joined()).count
     if used < nodeCount {
-      notes.append("\(counted(shardCount, "shard")) fill only \(used) of the \(nodeCount) nodes")
+      notes.append(
+        "with \(counted(shardCount, "shard")), only \(used) of the \(nodeCount) nodes store data")
     }
     if product.decider == .masters, shardCount < 3 {
       notes.append("with fewer than 3 masters, no majority remains if one dies")

@@ -42,15 +42,16 @@ enum AvailabilityPrediction {
       let exact = QuorumAvailability.hypergeometric(
         needed, of: n, up: up, among: members.count)
       inputs.append(
-        "exactly \(up) of \(members.count) up (hypergeometric): "
+        "availability with exactly \(up) of \(members.count) nodes up (hypergeometric): "
           + "\(NumberFormat.percent(exact, decimals: 2))")
     }
     return Prediction(
       name: name, title: title, unit: .share,
       measured: ended == 0 ? nil : Double(ok) / Double(ended), predicted: predicted,
       formula: needed == nil && predicted != nil
-        ? "sum(k = n/2+1..n) C(n,k) p^k (1-p)^(n-k), multiplied over the required locations, "
-          + "where n is a location's number of replicas and p is its share of running nodes"
+        ? "A location has a quorum with probability sum(k = n/2+1..n) C(n,k) p^k (1-p)^(n-k), "
+          + "where n is its number of replicas and p is the share of its nodes that are up. "
+          + "Availability is the product over all locations that need a quorum."
         : "sum(k = \(needed.map(String.init) ?? "R")..N) C(N,k) p^k (1-p)^(N-k), "
           + "where N is the replication factor and p is the probability that a node is up",
       source: "binomial model of quorum availability (Naor and Wool, 1998)",
@@ -72,8 +73,8 @@ enum AvailabilityPrediction {
         + rejectionAssumptions(simulation),
       caveat:
         "The formulas assume random failures, but here specific nodes are down. They also weight "
-        + "all keys equally, although popular keys get more requests. The measurement counts "
-        + "full queues and timeouts as failures.")
+        + "all keys equally, although popular keys get more requests. The measurement also "
+        + "counts requests that time out or are rejected by a full queue as failures.")
   }
 
   /// The prediction's assumptions about the web tier, which may reject a request before the request

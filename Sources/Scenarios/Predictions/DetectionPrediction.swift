@@ -42,7 +42,7 @@ enum DetectionPrediction {
     let needed = simulation.neededSuspectAfter
     return [
       .init(
-        "suspect_after is at least \(needed), as the cluster size requires",
+        "suspect_after is at least \(needed), the minimum for a cluster of this size",
         settings.suspectAfter >= needed)
     ]
   }
@@ -81,7 +81,7 @@ enum DetectionPrediction {
         "suspect_after + network delay - I/2 + I/(f+1), where I is the gossip interval and f is "
           + "the fan-out. On average, the last heartbeat is I/2 old when the node fails, and the "
           + "first of its f receivers checks for a timeout after I/(f+1).",
-        "derived from the membership.* settings, averaged over the time of the failure"
+        "derived from the membership.* settings, for a failure at a random moment"
       )
     case .swim:
       let period = settings.swimPeriod.seconds

@@ -27,8 +27,8 @@ enum GossipPrediction {
       source: "logistic model of rumor spreading (Demers et al., 1987), as in Serf's convergence "
         + "curve",
       inputs: [
-        "\(running.count) running nodes, fan-out \(fanout); the lag is the mean number of one "
-          + "node's heartbeats that have not yet reached another node"
+        "\(running.count) running nodes, fan-out \(fanout); gossip lag is how many heartbeats "
+          + "one node's view of another node is behind, on average"
       ],
       assumptions: [
         .init("no message is lost", simulation.settings.network.loss == 0),
@@ -64,13 +64,13 @@ enum GossipPrediction {
       formula:
         "suspicion_mult max(1, log10 n) T + S/2, where T is the protocol period, "
         + "S = T (n-1)/n H(n-1) is the time for a rumor to reach all n nodes, and H is the "
-        + "harmonic number. The result is the time until every node considers the node dead.",
+        + "harmonic number. The result is the time until all nodes consider the suspect dead.",
       source: "SWIM (Das et al., DSN 2002, section 4.1), with rumors spread by pairwise contacts "
         + "at exponentially distributed intervals",
       inputs: [
         "\(nodes) running nodes; a rumor reaches all of them in "
-          + "\(NumberFormat.fixed(spread(nodes: nodes), 2)) protocol periods, and each forwards it "
-          + "at most \(simulation.rumorLimit(members: nodes + 1)) times",
+          + "\(NumberFormat.fixed(spread(nodes: nodes), 2)) protocol periods, and each node "
+          + "forwards it at most \(simulation.rumorLimit(members: nodes + 1)) times",
         times.isEmpty
           ? "no node has stopped yet (press K to kill one)"
           : "mean over \(times.count) node failures",
@@ -86,8 +86,8 @@ enum GossipPrediction {
           simulation.rumorLimit(members: nodes + 1) >= 4),
       ],
       caveat:
-        "The prediction is a mean over random choices of peers. The first node to suspect the "
-        + "failure may itself fail, and acks also carry rumors.")
+        "The prediction is a mean over random choices of peers. The first node to raise a "
+        + "suspicion may itself fail, and acks also carry rumors.")
   }
 
   /// Returns the expected number of protocol periods for a rumor to spread from one node to all n

@@ -78,7 +78,7 @@ enum LatencyPrediction {
       case .localQuorum: "the time to complete a \(leg) to a majority of the local replicas"
       case .eachQuorum: "the time to complete a \(leg) to a majority in every location"
       }
-    return "the mean of the client's round trip plus " + wait
+    return "the mean of the sum of two delays: the client's round trip, and " + wait
       + (writesBack
         ? "; a read with a write-back also waits until W replicas have the value"
         : "")

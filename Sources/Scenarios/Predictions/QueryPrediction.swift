@@ -31,7 +31,7 @@ enum QueryPrediction {
     Prediction(
       name: "query_availability", title: "query availability", unit: .share,
       measured: metrics.availability, predicted: metrics.independentAvailability,
-      formula: "a^K, where K is the number of subqueries and a is the availability of each",
+      formula: "a^K, where a is one subquery's availability and K is the number of subqueries",
       source: "the product rule for independent events",
       inputs: inputs(metrics),
       assumptions: assumptions(

@@ -22,7 +22,8 @@ enum ReplicaPrediction {
       name: "lost_at_failover", title: "writes lost at a failover", unit: .ratio,
       measured: failovers == 0 ? nil : Double(count) / Double(failovers),
       predicted: forecast.lost,
-      formula: "a shard's write rate times ship_delay; 0 with semi-sync or sync replication",
+      formula: "w D, where w is a shard's write rate and D is the replication delay (ship_delay). "
+        + "With semi-sync or sync replication, the prediction is 0.",
       source: "Little's law (Little, 1961), applied to writes that are not yet replicated",
       inputs: [
         "\(NumberFormat.fixed(forecast.writesPerGroup, 1)) writes per second per shard, "
@@ -56,14 +57,14 @@ enum ReplicaPrediction {
         ? nil : Double(steadyPeriod.staleReads) / Double(steadyPeriod.storeReads),
       predicted: forecast.stale,
       formula:
-        "r sum(p (1 - e^(-w p (D - T)))), summed over all keys, where r is the share of reads "
+        "r * sum(p (1 - e^(-w p (D - T)))). The sum is over all keys, r is the share of reads "
         + "that replicas serve, p is a key's share of requests, w is the write rate, D is the "
         + "replication lag (ship_delay + network delay + service time), and T is the time from "
         + "a write on the primary until the client's next read runs on a replica",
       source: "Poisson arrivals: a key with write rate w was written in the last t seconds with "
         + "probability 1 - e^(-w t)",
       inputs: [
-        "reads from \(replication.reads.rawValue); a replica lags by "
+        "replication.reads = \(replication.reads.rawValue); a replica lags by "
           + Prediction.Unit.milliseconds.text(forecast.lag * 1000) + " on average",
         "\(steadyPeriod.staleReads) of \(steadyPeriod.storeReads) reads were stale, "
           + PredictionCatalog.since(simulation),

@@ -32,7 +32,7 @@ enum RingPrediction {
         .init("no keys are being rebalanced", simulation.movement == nil),
       ],
       caveat:
-        "A ring is a single random sample: with n nodes, its imbalance has a relative standard "
+        "The tokens are one random sample: with n nodes, the imbalance has a relative standard "
         + "error of about 1 / sqrt(2 (n-1)). Ring ownership also differs from request load, "
         + "because some keys are more popular.",
       error: predicted.map { 2 * $0 / (2 * Double(members.count - 1)).squareRoot() })

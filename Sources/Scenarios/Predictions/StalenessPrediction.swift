@@ -39,8 +39,9 @@ enum StalenessPrediction {
         ? nil : Double(steadyPeriod.staleReads) / Double(steadyPeriod.storeReads),
       predicted: forecast?.stale,
       formula: "the mean of 1 - e^(-w t), where w is the key's write rate and t is how long reads "
-        + "can miss an acknowledged write. With the one-way delays of the write (W), ack (A) and "
-        + "read (R), t is min(W - R) in the read quorum minus max(W + A) in the write quorum.",
+        + "can miss an acknowledged write. Here t = min(W - R) - max(W + A), where W, A and R are "
+        + "the one-way delays of the write, its ack and the read. The minimum is over the read "
+        + "quorum, and the maximum is over the write quorum.",
       source: "WARS latency model (Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, "
         + "sections 4.1 and 5.1)",
       inputs: inputs,

@@ -53,8 +53,9 @@ enum SuspicionPrediction {
           isFirstGapNegligible(gaps, simulation)),
       ],
       caveat:
-        "The formula averages over the offsets between the nodes' gossip rounds. A run has fixed "
-        + "offsets, so it may differ by 50%. With Akka's defaults, both the measured and predicted "
+        "The formula averages over all time offsets between the nodes' gossip rounds. In one run "
+        + "the offsets are fixed, so the measured rate may differ from the prediction by 50%. "
+        + "With Akka's defaults, both the measured and predicted "
         + "rates are 0. To see false suspicions, set membership.phi_suspect to 1 and phi_pause "
         + "to 0, and add network jitter.")
   }

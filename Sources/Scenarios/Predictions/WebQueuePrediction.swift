@@ -49,7 +49,8 @@ enum WebQueuePrediction {
         PredictionCatalog.noFaults(simulation),
       ],
       caveat:
-        "The wait for the cache or database is not exponentially distributed. A load-aware "
-        + "balancing policy makes the queue shorter than the formula predicts.")
+        "Service time includes waiting for the cache or database, which is not exponentially "
+        + "distributed. A load-aware balancing policy makes the queue shorter than the formula "
+        + "predicts.")
   }
 }

@@ -22,7 +22,7 @@ public enum RecordingText {
     guard configuration.trace == nil else {
       throw ScenarioError(
         file: configuration.name,
-        message: "can't record a session that uses a trace: the recording wouldn't include it")
+        message: "can't record a session that uses a trace, because recordings don't store traces")
     }
     let count = configuration.actions.count + recording.entries.count
     guard count <= maxActions else {

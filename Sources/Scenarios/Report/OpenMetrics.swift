@@ -46,7 +46,7 @@ public enum OpenMetrics {
       text.summary(location + [("operation", "write")], group.writeLatency)
     }
     text.family(
-      "staleness_seconds", .summary, "how long before a stale read its value was overwritten")
+      "staleness_seconds", .summary, "how long the value of a stale read had been out of date")
     for (location, group) in groups { text.summary(location, group.staleness) }
   }
 

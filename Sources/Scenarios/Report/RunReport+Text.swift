@@ -190,7 +190,7 @@ extension RunReport {
       + (simulation.overwrittenWrites > 0
         ? "overwritten after a partition: \(NumberFormat.count(simulation.overwrittenWrites)), "
         : "")
-      + (unknown > 0 ? "\(NumberFormat.count(unknown)) writes not tracked, " : "")
+      + (unknown > 0 ? "\(NumberFormat.count(unknown)) writes not checked for loss, " : "")
       + "conflicts: \(NumberFormat.count(simulation.metrics.total.conflicts)), "
       + "messages sent \(NumberFormat.count(simulation.messageCounts.sent)), delivered \(NumberFormat.count(simulation.messageCounts.delivered)), "
       + "lost \(NumberFormat.count(simulation.messageCounts.lost)), in flight \(NumberFormat.count(simulation.messageCounts.inFlight))"

@@ -107,7 +107,7 @@ extension RunReport {
     var lines =
       [
         "",
-        "Web tier (\(simulation.settings.path.policy.rawValue); held: workers in use, "
+        "Web tier (\(simulation.settings.path.policy.rawValue); 'held' counts workers in use, "
           + "including those waiting for the cache or database)",
       ] + table.lines
     for location in simulation.balancerHosts.indices {

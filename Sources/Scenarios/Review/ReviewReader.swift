@@ -17,11 +17,11 @@ struct ReviewReader {
       Field("topic", .text, "the topic's name in the menu", isRequired: true),
       Field(
         "keywords", .list(.text), "extra terms for the menu's search", aliases: ["also"]),
-      Field("path", .text, "the ID of a learning path, which `clustertop lesson ID` starts"),
+      Field("path", .text, "the learning path's ID; start it with `clustertop lesson ID`"),
       Field("lessons", .map(.record(cardFields)), "the topic's lessons, by name"),
       Field(
         "tour", .anyOf([.list(.text), .map(.text)]),
-        "lessons in order, each optionally with a sentence that leads to the next"),
+        "the lessons in order; each may map to a sentence that introduces the next lesson"),
       Field("summary", .list(.text), "the paragraphs shown at the end of the learning path"),
       Field("statements", .list(.record(statementFields)), "claims that an experiment tests"),
       Field(
@@ -40,7 +40,7 @@ struct ReviewReader {
       Field("takeaway", .text, "the lesson's main point", aliases: ["keep"]),
       Field("advice", .text, "how to apply the lesson at work", aliases: ["work"]),
       Field("try", .text, "an experiment to try after the lesson"),
-      Field("next", .text, "the sentence that leads to the next lesson"),
+      Field("next", .text, "a sentence that introduces the next lesson"),
     ])
 
   private static let termFields = FieldTable(
@@ -66,21 +66,24 @@ struct ReviewReader {
       + [
         Field("why", .text, "the explanation", isRequired: true),
         Field(
-          "setup", .record(ScenarioReader.setupFields), "changes to the file's cluster",
+          "setup", .record(ScenarioReader.setupFields),
+          "overrides of this scenario's cluster and settings, applied to every compared cluster",
           aliases: ["fresh"]),
         Field("do", LessonReader.actions, "actions to run in each of the compared clusters"),
         Field("measure", .map(.text), "the metric to compare, as `label: metric`"),
         Field("compare", .map(.record(sideFields)), "the two to five clusters to compare, by name"),
         Field(
-          "varies", .list(.text), "all differences between the clusters, if there are several"),
-        Field("larger", .text, "the name of the cluster with the larger value, or `neither`"),
+          "varies", .list(.text),
+          "what differs between the first and last cluster; needed if more than one thing does"),
+        Field("larger", .text, "the cluster for which `measure` should be larger, or `neither`"),
         Field(
           "tradeoff", .map(.text), "a second metric that shows the trade-off, as `label: metric`",
           aliases: ["beside"]),
         Field(
-          "warm_up", .duration, "the time before the measurement (default 3s)", aliases: ["after"]),
+          "warm_up", .duration, "how long to run before measuring (default 3s)",
+          aliases: ["after"]),
         Field("for", .duration, "the measurement period (default 10s)", aliases: ["duration"]),
-        Field("assumed", .text, "an assumed input on which the result depends"),
+        Field("assumed", .text, "an assumption on which the result depends"),
         Field("not_simulated", .text, "what the simulation leaves out", aliases: ["missing"]),
         Field("try", .text, "what to try after opening the cluster in the dashboard"),
       ])
@@ -88,7 +91,7 @@ struct ReviewReader {
   private static let sideFields = FieldTable(
     "a side",
     [
-      Field("cluster", .record(ClusterReader.fields), "this cluster's own locations and nodes"),
+      Field("cluster", .record(ClusterReader.fields), "locations and nodes for this cluster only"),
       Field("do", LessonReader.actions, "actions to run when the measurement begins"),
     ] + SettingFields.paths)
 
@@ -148,7 +151,7 @@ struct ReviewReader {
       entry throws(ScenarioError) in
       .init(
         lesson: Sanitized.line(entry.key),
-        next: try reader.line(entry.value, "the sentence that leads to the next lesson", limit: 100)
+        next: try reader.line(entry.value, "the introduction to the next lesson", limit: 100)
       )
     }
   }
@@ -281,7 +284,7 @@ struct ReviewReader {
   ) throws(ScenarioError) -> Statement.Side {
     var cluster = common
     var changes: [String] = []
-    let fields = try reader.entries(entry.value, "a side", example: "cache.enabled")
+    let fields = try reader.entries(entry.value, "a compared cluster", example: "cache.enabled")
     if let nodes = fields.first(where: { $0.key == "cluster" }) {
       let change = YAMLNode(position: entry.value.position, content: .mapping([nodes]))
       cluster = try self.cluster(setup + [change])

@@ -66,7 +66,8 @@ public struct SweepMerge {
         run == index - 1 + offset * count
       else {
         throw Self.problem(
-          file, offset + 1, "expected run \(index - 1 + offset * count) of the sweep on this line")
+          file, offset + 1,
+          "expected the result of sweep run \(index - 1 + offset * count) on this line")
       }
       runs.append(Run(index: run, text: line, file: file, number: offset + 1))
     }

@@ -142,7 +142,7 @@ package struct YAMLParser {
         return entries + inherited.filter { lines.updateValue(0, forKey: $0.key) == nil }
       }
       guard case .scalar(let name, let style) = key.kind else {
-        throw fail(key.position, "the name of a field must be a single word")
+        throw fail(key.position, "a field name must be text, not a list, a mapping or an alias")
       }
       if let line = lines.updateValue(key.position.line, forKey: name) {
         throw fail(key.position, "`\(name)` is given twice; it first appears on line \(line)")

@@ -167,7 +167,7 @@ extension PastedCluster {
       cluster.settings.append(
         .init(
           path: "replication.max_in_sync", value: "\(standbys + 1)",
-          meaning: "the primary and synchronous_node_count standbys"))
+          meaning: "Patroni's synchronous_node_count, plus the primary"))
     }
     if lines.lines.contains(where: { $0.contains("Maintenance mode: on") }) {
       cluster.settings.append(

@@ -92,7 +92,7 @@ extension PastedCluster {
     cluster.noteRepeated(repeated)
     cluster.note(
       rows.count - Set(rows.map(\.address)).count, "node",
-      "listed with another node's address; simulated separately")
+      "listed with a duplicate address; each row is simulated as its own node")
     cluster.addNodes(dataCenters)
     cluster.addTokens(rows)
     let isRaw =
@@ -172,7 +172,7 @@ extension PastedCluster {
     if zip(layout.nodes, tokens).contains(where: { $0.weight * unit != $1 }) {
       notes.append(
         "nodes have \(fewest) to \(most) tokens; each count is rounded to a multiple of \(unit), "
-          + "up to \(16 * unit)")
+          + "and capped at \(16 * unit)")
     }
   }
 
@@ -201,7 +201,7 @@ extension PastedCluster {
       guard let least = shares.min(), let most = shares.max(), most > 1.25 * least else { continue }
       notes.append(
         "nodes in \(location.name) own \(NumberFormat.percent(least)) to "
-          + "\(NumberFormat.percent(most)) of the data; the simulation doesn't copy this imbalance")
+          + "\(NumberFormat.percent(most)) of the data; this imbalance is not simulated")
     }
   }
 }

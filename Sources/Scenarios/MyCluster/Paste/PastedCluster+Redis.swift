@@ -92,7 +92,7 @@ extension PastedCluster {
         shards.reduce(0) { sum, shard in
           sum + shard.dropFirst().count { hosts[$0] == hosts[shard[0]] }
         },
-        "replica", "on the same machine as the master")
+        "replica", "on the same machine as the shard's master")
     }
     let slots = masters.map(\.slots)
     if slots.reduce(0, +) != 16_384 {
@@ -112,7 +112,8 @@ extension PastedCluster {
     let words = lines.lines.flatMap(\.words)
     guard words.contains("role:master") else {
       guard words.contains("role:slave") else { return nil }
-      throw PasteError(message: "this is a replica; run `redis-cli info replication` on its master")
+      throw PasteError(
+        message: "this output is from a replica; run `redis-cli info replication` on its master")
     }
     // If the pasted text has output from several masters, use only the first.
     let section = words.drop { $0 != "role:master" }.dropFirst().prefix { !$0.hasPrefix("role:") }
@@ -130,7 +131,9 @@ extension PastedCluster {
     }
     cluster.note(
       max(0, stated ?? 0) - replicas.count, "replica", "connected but not listed; left out")
-    cluster.note(words.count { $0.hasPrefix("role:") } - 1, "other server's section", "not used")
+    cluster.note(
+      words.count { $0.hasPrefix("role:") } - 1, "extra INFO section",
+      "ignored; only the first master's is used")
     cluster.notes.append(
       "Sentinels are not in the paste, so one per server is assumed; set the number with --voters")
     return cluster
