@@ -33,7 +33,7 @@ enum HelpText {
     (["scenarios"], "Lists the built-in scenarios"),
     (["explain", "[WORD]"], "Prints a page of the manual, or defines a term"),
     (["new"], "Creates a scenario file for your own cluster"),
-    (["risks", "SCENARIO"], "Measures what each single failure would cost"),
+    (["risks", "SCENARIO"], "Measures how each single failure affects clients"),
     (["run", "SCENARIO"], "Runs a scenario headless and prints a report"),
   ]
 

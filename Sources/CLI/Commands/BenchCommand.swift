@@ -4,7 +4,7 @@ import Platform
 
 extension Option {
   static let size = Option(
-    "size", value: "N", "benchmark only this input size, in pending events, nodes or screen cells")
+    "size", value: "N", "run only this input size (a number of events, nodes or screen cells)")
   static let operations = Option(
     "operations", value: "N", "how many operations to run, instead of the default")
 }

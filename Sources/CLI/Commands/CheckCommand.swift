@@ -14,10 +14,12 @@ extension Option {
     "initial value of every key, or `any` if the initial values are unknown (default nil)")
   static let failedCas = Option(
     "failed-cas", choices: CheckOptions.FailedCas.allCases.map(\.rawValue),
-    "ignore a failed cas, as Knossos does (`drop`, the default), or count it as a mismatch")
+    "a failed compare-and-set is ignored (`drop`, the default, as in Knossos) or proves "
+      + "that the value differed (`observed`)")
   static let nilRead = Option(
     "nil-read", choices: CheckOptions.NilRead.allCases.map(\.rawValue),
-    "a read of nil matches only nil (`value`, the default), or anything, as in Knossos (`any`)")
+    "a read of nil means that the value was nil (`value`, the default) or is unknown "
+      + "(`any`, as in Knossos)")
   static let limit = Option(
     "limit", value: "STATES",
     "maximum states to search per key before giving up (default \(CheckOptions().limit))")
@@ -26,7 +28,7 @@ extension Option {
 extension Command {
   static let check = Command(
     "check", operands: "HISTORY", count: 1...1,
-    "Checks the consistency of a history recorded by a database or by `run`",
+    "Checks the consistency of a history from a database test or `clustertop run`",
     options: [.model, .initial, .failedCas, .nilRead, .limit, .level, .textOrJSON],
     notes: """
       HISTORY is a file, or - for standard input: history.edn, history.txt or jepsen.log from Jepsen

@@ -19,7 +19,7 @@ extension Option {
   static let printConfig = Option(
     "print-config", "print a commented configuration file and exit")
   static let printTheme = Option(
-    "print-theme", "print the theme as a template for your own, and exit")
+    "print-theme", "print the current theme as a file that you can edit, and exit")
   static let probe = Option(
     "probe", "show the terminal's capabilities, with samples, and exit")
   static let plain = Option(
@@ -38,7 +38,7 @@ extension Command {
 
   static let dashboard = Command(
     "", operands: "[SCENARIO]", count: 0...1,
-    "Simulates a cluster live on your terminal, for you to break",
+    "Simulates a cluster in your terminal and lets you inject faults",
     options: screenOptions + [.printConfig, .printTheme, .probe],
     notes: "SCENARIO is a file or a built-in name. On screen, ? lists the keys and q quits.",
     run: { arguments throws(Failure) in
@@ -199,7 +199,7 @@ extension Command {
     guard let file = arguments.text(option) else { return }
     guard try !OutputTarget(file).isStandardOutput else {
       throw Failure(
-        "--\(option.name): \(file) is standard output, which the dashboard needs; name a file"
+        "--\(option.name): \(file) is standard output, which the dashboard uses; give a file name"
           + (file == "-" ? " (write ./- for a file named '-')" : ""))
     }
     try OutputFile.check(file)

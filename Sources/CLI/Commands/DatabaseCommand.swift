@@ -25,7 +25,7 @@ extension Command {
       durability  bank transfers lost in a power failure, for each journal and sync setting
       storage     B-tree size and depth, cache and index costs, and a comparison with an LSM tree
       shapes      query costs in relational, key-value, document, column and graph data models
-      SQL         the same as `queries`, for your own query on these tables:
+      SQL         your own SQL query, measured like `queries`; it can use these tables:
       \(Workbench.tables.map { "  " + $0 }.joined(separator: "\n"))
       """,
     run: { arguments throws(Failure) in

@@ -26,7 +26,7 @@ extension Command {
         T1 insert 3 = 30        also: delete 2, delete where value = 20
         T1 commit               or abort; transactions still open at the end are rolled back
 
-      If a transaction has to wait, its steps run as soon as it can continue. Levels:
+      A blocked transaction runs its remaining steps once it is unblocked. Isolation levels:
       \(Level.allCases.map { "  " + $0.rawValue }.joined(separator: "\n"))
       """,
     run: { arguments throws(Failure) in try IsolationCommand(arguments).run() })

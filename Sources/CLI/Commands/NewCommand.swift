@@ -8,7 +8,7 @@ extension Option {
     "nodes", value: "DC=COUNT,…", "nodes per data center, such as frankfurt=3,paris=3")
   static let replicationFactor = Option(
     "replicas", aliases: ["copies"], value: "COUNT",
-    "replication factor, or one per data center, such as frankfurt=3,paris=2")
+    "replication factor, in total or per data center, such as frankfurt=3,paris=2")
   static let read = Option(
     "read", value: "LEVEL", "read consistency level, such as quorum or local_one")
   static let write = Option("write", value: "LEVEL", "write consistency level; for Kafka, acks")
@@ -37,8 +37,8 @@ extension Command {
       \(productLists.map { "  \($0)" }.joined(separator: "\n"))
       To answer the first two questions automatically, pipe in your database's status output:
       \(PastedCluster.commands.map { "  \($0) | clustertop new" }.joined(separator: "\n"))
-      Save the file, then `clustertop FILE` opens the cluster. On the dashboard, `O` asks the same
-      questions and shows what would hurt the cluster most.
+      Save the output as FILE and run `clustertop FILE`. You can also press `O` on the dashboard to
+      answer the same questions and see which failures would hurt the cluster most.
       """,
     run: { arguments throws(Failure) in
       var cluster = UserCluster()

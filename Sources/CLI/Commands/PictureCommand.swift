@@ -25,8 +25,8 @@ extension Command {
     ],
     notes: """
       The picture goes to standard output: clustertop picture --keys "+15 P Enter +15" > split.svg
-      Name a lesson to start it: clustertop picture reload --keys "Enter B +25"
-      If --keys has no +N wait, the keys are pressed at half the --at time, so their effect shows.
+      SCENARIO can also be a lesson: clustertop picture reload --keys "Enter B +25"
+      If --keys has no +N wait, the keys are pressed halfway between the start and the --at time.
       An animation: clustertop picture --every 500ms --keys "+4 P Enter +8 U +6" > split.svg
       """,
     run: { arguments throws(Failure) in try takePicture(arguments) })
@@ -132,7 +132,7 @@ extension Command {
       } else {
         guard let key = Key(word) else {
           throw Failure(
-            "--keys: '\(word)' is not a key; expected one such as K, ^P, F1, Enter, Esc or Space")
+            "--keys: '\(word)' is not a key name such as K, ^P, F1, Enter, Esc or Space")
         }
         steps.append(.press(key))
       }

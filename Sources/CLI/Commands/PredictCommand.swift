@@ -32,9 +32,9 @@ extension Command {
       one write followed by one read, each sent to all N replicas by a coordinator that is not a
       replica. Each replica has four independent one-way delays: write, acknowledgment, read and
       response. Read repair, hinted handoff and failures are not modeled.
-      Measured delays:
+      --latency accepts one of these models, which are based on production measurements:
       \(PublishedFit.allCases.map { "  \($0.rawValue): \($0.about)" }.joined(separator: "\n"))
-      Or one distribution for all four delays:
+      It also accepts a distribution, which is then used for all four delays:
         \(Distribution.forms.joined(separator: ", "))
       """,
     run: { arguments throws(Failure) in try PredictCommand(arguments).run() })

@@ -37,7 +37,8 @@ extension Command {
     notes: """
       Schemes:
       \(PlacementScheme.allCases.map { "  \($0): \($0.meaning)" }.joined(separator: "\n"))
-      A token is the first 8 bytes of the SHA-1 of the key, or of NODE#i for virtual nodes.
+      A key's token (its position on the ring) is the first 8 bytes of its SHA-1 hash. For
+      virtual node i of NODE, the string NODE#i is hashed instead.
       Nodes can also be written as in twemproxy (host:port:weight) or come from a file: either
       nutcracker.yml, which also sets how keys are placed, or a list with one node per line.
       Keys are UTF-8 and compared by their bytes. Empty lines and spaces around keys are ignored.

@@ -153,8 +153,8 @@ private struct RisksCommand {
           + [detection ?? (risk.isDetectable ? "never" : "-"), cost.recovery])
     }
     var lines = [
-      "\(scenario.name), seed \(scenario.configuration.seed): one failure at \(at), and what clients "
-        + "lose in the next \(span) vs. a run without it"
+      "\(scenario.name), seed \(scenario.configuration.seed): each failure starts at \(at); "
+        + "impact over the next \(span) vs. a run without the failure"
     ]
     if let healthy, 1 - healthy >= RiskStudy.notableFailedShare {
       lines.insert(
@@ -165,7 +165,7 @@ private struct RisksCommand {
         "The cluster has more than \(RiskStudy.maxNodesTried) nodes, so failures are tested on "
           + "only a sample of its nodes and zones.")
     }
-    for (before, heading) in [(true, "Both runs include"), (false, "Neither run includes")] {
+    for (before, heading) in [(true, "Every run includes"), (false, "No run includes")] {
       let actions = plannedActions(before: before).map {
         "\($0.action.text) at \($0.at - Instant.zero)"
       }

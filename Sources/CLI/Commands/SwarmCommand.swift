@@ -47,7 +47,7 @@ package struct SwarmRun: Sendable {
 extension Command {
   static func swarm(_ play: @escaping @Sendable (UInt64) -> SwarmRun) -> Command {
     Command(
-      "swarm", "Runs random settings and faults, heals everything, and checks the invariants",
+      "swarm", "Simulates random settings and faults, heals the faults, and checks invariants",
       options: [.seeds, .jobs],
       notes: """
         Each seed produces one run. A run that violates an invariant is printed with its settings
@@ -102,8 +102,8 @@ private struct SwarmTally {
     return """
       \(runs.count) runs, \(failed) failed
       \(sum(\.operations)) operations, \(sum(\.events)) events, state \(hash.hex)
-      no lost writes expected in \(runs.count(where: \.claimsNoLoss)) runs, \
-      linearizability expected in \(runs.count(where: \.claimsLinearizable))
+      \(runs.count(where: \.claimsNoLoss)) runs must lose no writes, \
+      \(runs.count(where: \.claimsLinearizable)) must be linearizable
       \(sum(\.lostWrites)) acknowledged writes lost in \(runs.count { $0.lostWrites > 0 }) runs \
       whose settings allow data loss
 

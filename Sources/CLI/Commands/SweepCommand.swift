@@ -11,7 +11,7 @@ extension Option {
   static let jobs = Option(
     "jobs", value: "J", "parallel runs (default: the number of cores)")
   static let shard = Option(
-    "shard", value: "I/N", "run only shard I of N, to split a sweep across machines")
+    "shard", value: "I/N", "run only part I of N, to split a sweep across machines")
 }
 
 extension Command {

@@ -68,7 +68,8 @@ struct TerminalProbe {
     pair(
       "mouse",
       environment.hasXtermModes
-        ? "clicks and wheel; m or --no-mouse turns the mouse off" : "probably not supported")
+        ? "clicks and scrolling; press m or use --no-mouse to turn them off"
+        : "probably not supported")
     pair(
       "theme",
       "\(theme.name)\(theme.path.map { " (\($0))" } ?? ""), \(theme.theme.variant.rawValue)")
@@ -77,7 +78,7 @@ struct TerminalProbe {
   private mutating func describeColors(_ options: TerminalOptions) {
     let meaning =
       switch environment.effectiveDepth {
-      case .mono: "none: because of NO_COLOR, --color mono or the terminal"
+      case .mono: "none, because of NO_COLOR, --color mono or a terminal without color"
       case .eight: "8, according to TERM; set another TERM if the terminal supports more"
       case .sixteen: "16, because of --color 16 or TERM"
       case .indexed: "256; try --color rgb if the terminal supports more"
@@ -116,7 +117,7 @@ struct TerminalProbe {
     guard environment.isUTF8, options.glyphs != .ascii else { return }
     pair("block", "● alive  ? suspect  ✗ dead  ├─────┤  ▁▂▃▄▅▆▇█")
     pair("braille", "⠁⠃⠇⡇⡏⡟⡿⣿ should rise without gaps; if not, use --glyphs block")
-    pair("widths", "日本|  this bar should line up with the one below")
+    pair("widths", "日本|  this vertical bar should line up with the one below")
     pair("", "1234|")
   }
 }

@@ -9,12 +9,13 @@ extension Command {
     notes: """
       Without an ID, all built-in lessons and review statements are tested. Measurements over
       several seeds are printed as median [lowest .. highest].
-      In each lesson step, the solution must reach the goal and wrong actions must not. Each key
-      shown in the dashboard's footer is tried both before the solution and instead of it. The
-      solution is also tried after a 40s wait. A prediction question gets a warning if it is trivial
-      or can't be answered reliably.
-      The two runs that a review statement compares may have only one difference, unless `varies`
-      lists more. The exit code is 1 if a lesson or review statement fails.
+      In each lesson step, the solution must reach the goal and wrong actions must not. Each
+      shortcut in the dashboard's footer is pressed before the solution, and also instead of it.
+      The solution is also tried after a 40s wait. A prediction question gets a warning if it is
+      trivial or can't be answered reliably.
+      The two runs that a review statement compares must differ in at most one way, unless its
+      `varies` field lists the differences. The exit code is 1 if a lesson or review statement
+      fails.
       """,
     run: { arguments throws(Failure) in
       var scenarios: [(id: String, scenario: Scenario)] = []

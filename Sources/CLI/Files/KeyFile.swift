@@ -64,7 +64,7 @@ struct KeyFile: ~Copyable {
     try forEachKey { key throws(Failure) in
       let count = trace.requests.count
       guard count < CacheTrace.limit, trace.peakBytes < memory else {
-        let reason = count < CacheTrace.limit ? "which is all that fits in memory" : "the limit"
+        let reason = count < CacheTrace.limit ? "the most that fit in memory" : "the maximum"
         throw Failure(
           "\(name): has more than \(counted(count, "request")), \(reason); shorten the file "
             + "with `head`")
@@ -109,7 +109,7 @@ struct KeyFile: ~Copyable {
     }
     let digits = String(key[offset], radix: 16, uppercase: true)
     throw Failure(
-      "\(name):\(line):\(column): the byte 0x\(digits) is not UTF-8 text; expected a key in UTF-8, "
-        + "because keys are printed")
+      "\(name):\(line):\(column): the byte 0x\(digits) is not UTF-8 text; keys must be UTF-8 "
+        + "so that they can be printed")
   }
 }

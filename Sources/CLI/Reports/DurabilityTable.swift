@@ -83,9 +83,9 @@ struct DurabilityTable {
       lost: share of acknowledged transfers that were lost.
       max lost: the most transfers lost in one power failure.
       partial: how many of \(failures) power failures left a transfer partly applied.
-      corrupt: how many left a database file that SQLite can't read.
-      disk: "forgets" loses all writes since the last sync; "reorders" persists them out of order,
-      with some torn writes.
+      corrupt: how many power failures left a database file that SQLite can't read.
+      disk: what a power failure does to unsynced writes. A disk that "forgets" loses them all; one
+      that "reorders" persists them out of order, with some torn writes.
 
       In WAL mode, synchronous=NORMAL syncs only at checkpoints, here about every 33 transfers.
       Transfers after the last checkpoint are lost. The power fails after 170 transfers on average;

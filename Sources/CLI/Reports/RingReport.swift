@@ -63,7 +63,8 @@ struct RingReport {
     }
     return """
       \(hash.function.rawValue) has only \(hash.valueCount) values in twemproxy, but the ketama \
-      ring has 2^32, so nearly all keys go to one node; use --hash crc32a or --scheme modulo
+      ring has 2^32 positions, so nearly all keys go to one node; use --hash crc32a or \
+      --scheme modulo
 
       """
   }

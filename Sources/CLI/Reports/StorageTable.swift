@@ -23,7 +23,7 @@ struct StorageTable {
   private static let growth = Section(
     title: "A table of 125-byte rows on 4 kB pages",
     keys: ["rows", "pages", "levels", "scan_cost", "scan_cost_with_filter"],
-    headings: ["rows", "pages", "levels", "scan cost", "filtered scan cost"],
+    headings: ["rows", "pages", "B-tree levels", "scan cost", "filtered scan cost"],
     rows: [1_000_000, 100_000, 10_000, 1000, 100].reversed().map { rows in
       {
         let table = try TableStudy(rows: rows)
@@ -72,7 +72,8 @@ struct StorageTable {
     ])
 
   private static let filters = Section(
-    title: "A Bloom filter: false positives for missing keys", keys: ["filter_bits", "false_yes"],
+    title: "Bloom filter false positives when looking up keys that do not exist",
+    keys: ["filter_bits", "false_yes"],
     headings: ["bits per key", "false positive rate"],
     rows: [5, 10, 15].map { bits in
       {

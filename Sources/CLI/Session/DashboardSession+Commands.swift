@@ -65,6 +65,6 @@ extension DashboardSession {
       return
     }
     state.pendingOperation = nil
-    state.message = Message(.done, answer + ". Enter shows the hops.", operation: asked)
+    state.message = Message(.done, answer + ". Enter shows its trace.", operation: asked)
   }
 }

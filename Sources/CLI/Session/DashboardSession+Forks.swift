@@ -12,7 +12,7 @@ extension DashboardSession {
       guard isNew else { return }
     } catch { return AppReducer.refused(&state, action, error) }
     didFork(
-      (state.isPaused ? "Space runs a new fork from here." : "The run forks here.")
+      (state.isPaused ? "Space starts a new fork here." : "The run forks here.")
         + " v switches to the original, V compares them.")
   }
 

@@ -64,7 +64,8 @@ extension DashboardSession {
       state.message = Message(
         .note,
         failure.text
-          + " at \(StepText.clock(ResilienceTrial.faultTime)). To return: O, then My own cluster."
+          + " at \(StepText.clock(ResilienceTrial.faultTime)). "
+          + "To go back, press O and choose My own cluster."
       )
     } catch { state.message = Message(.error, error.message) }
   }

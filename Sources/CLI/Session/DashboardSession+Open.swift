@@ -70,7 +70,7 @@ extension DashboardSession {
     var configuration = timeline.simulation.configuration
     configuration.settings.storage.engine = engine
     open(configuration, scenarioName, nil, .zero)
-    state.message = Message(.done, "\(engine.title): b returns to the previous cluster")
+    state.message = Message(.done, "Engine: \(engine.title); b returns to the previous cluster")
   }
 
   mutating func open(with changes: [String]) {

@@ -153,7 +153,7 @@ struct DashboardSession {
     let wasTimeStopped = isTimeStopped
     var count = 0
     while let next = key, exitCode == nil {
-      if trapsOnF12, next == .function(12) { fatalError("asked to break by CLUSTERTOP_TEST_TRAP") }
+      if trapsOnF12, next == .function(12) { fatalError("test crash (CLUSTERTOP_TEST_TRAP)") }
       undoBefore = state.undo
       handle(next)
       count += 1

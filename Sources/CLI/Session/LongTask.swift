@@ -34,7 +34,7 @@ extension DashboardSession {
     case .switchFork:
       guard timeline.continueSeekingOtherFork(while: mayContinue) else {
         return wait(
-          longTask, "Catching up the other fork", timeline.savedForks[0].timeline)
+          longTask, "Advancing the other fork", timeline.savedForks[0].timeline)
       }
       switchFork()
     case .compare(var forks):

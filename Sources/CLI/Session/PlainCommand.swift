@@ -30,7 +30,7 @@ enum PlainCommand: String, CaseIterable {
     case .answer: "your prediction, if the lesson asks for a number"
     case .skip: "continue without a prediction"
     case .help: "this list"
-    case .quit: "exit the program, as does end of input (Ctrl-D)"
+    case .quit: "exit the program; Ctrl-D (end of input) also exits"
     }
   }
 

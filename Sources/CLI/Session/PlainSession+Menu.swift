@@ -50,7 +50,7 @@ extension PlainSession {
 
   private func printMenu(_ entries: [String]) throws(Failure) {
     try printLines(entries.enumerated().map { "\($0 + 1): \($1)" })
-    try printLines(["Type a number, or Enter to leave the list."])
+    try printLines(["Type a number, or press Enter to close the list."])
   }
 
   /// Handles a number that the user typed. The number selects an entry of the open list, or answers
@@ -60,7 +60,7 @@ extension PlainSession {
     case .none:
       if activeLesson?.runner.stage == .asking { return try answer("\(number)") }
       try printLines([
-        "There is no list to choose \(number) from; type `faults` or `lessons` to open one."
+        "Can't choose \(number): no list is open. Type `faults` or `lessons` to open one."
       ])
     case .actions(let starts):
       guard let start = try entry(number, of: starts) else { return }

@@ -23,6 +23,6 @@ struct ReplayOutcome {
     guard let recorded else { return "end of the recording; it has no state hash" }
     return matches
       ? "end of the recording: state hash \(reached) matches"
-      : "the replay differs from the recording: state hash \(reached), recorded \(recorded)"
+      : "the replay differs from the recording: state hash \(reached), expected \(recorded)"
   }
 }

@@ -23,7 +23,7 @@ struct SessionRecording {
   func save(at path: String, orAs name: String) throws(Failure) {
     do throws(Failure) { try OutputFile.replace(path, with: text) } catch {
       guard let other = try? StateFolder.write(name, text) else { throw error }
-      throw Failure("\(error.message); the recording is in \(other) instead")
+      throw Failure("\(error.message); the recording was saved to \(other) instead")
     }
     if let note { Descriptor.printError("clustertop: note: \(path): \(note)\n") }
   }

@@ -185,7 +185,7 @@ public enum FaultCatalog {
     ),
     FaultDefinition(
       verb: "outage", group: .network, name: "data center outage",
-      summary: "all of its hosts die at once", target: .location, undo: "heal"),
+      summary: "all hosts in the data center die", target: .location, undo: "heal"),
     FaultDefinition(
       verb: "burst", key: "B", group: .load, name: "burst", summary: "clients send more requests",
       extraSyntax: "[xFACTOR] [SPAN]", choices: ["x2 10s", "x5 10s", "x10 10s", "x20 10s"],
@@ -211,17 +211,17 @@ public enum FaultCatalog {
       summary: "the node hands over its keys and leaves", target: .node),
     FaultDefinition(
       verb: "reshard", group: .cluster, name: "split a range",
-      summary: "half of the largest key range moves to the emptiest node",
+      summary: "move half of the largest range to the node with the fewest keys",
       isApplicable: { $0.storage.engine == .leaderless && $0.ring.scheme == .range },
       prerequisite: "key ranges"),
     FaultDefinition(
-      verb: "transfer", group: .cluster, name: "make it leader",
+      verb: "transfer", group: .cluster, name: "make leader",
       summary: "the node becomes leader of its Raft groups", target: .node,
       extraSyntax: "[group NUMBER]",
       isApplicable: { $0.storage.engine == .raft }, prerequisite: "Raft leader"),
     FaultDefinition(
-      verb: "promote", group: .cluster, name: "make it the primary",
-      summary: "promote a replica to primary", target: .node, extraSyntax: "[group NUMBER]",
+      verb: "promote", group: .cluster, name: "promote to primary",
+      summary: "a replica becomes the primary", target: .node, extraSyntax: "[group NUMBER]",
       isApplicable: { $0.storage.engine == .primaryReplica }, prerequisite: "single primary"),
     FaultDefinition(
       verb: "split-shard", group: .cluster, name: "split a shard",
@@ -246,7 +246,7 @@ public enum FaultCatalog {
       verb: "recover", name: "recover", summary: "end every fault on the host", target: .host),
     FaultDefinition(
       verb: "heal", name: "heal links",
-      summary: "end one fault by its number, or all link faults and outages",
+      summary: "end all link faults and outages, or only the fault NUMBER",
       extraSyntax: "[NUMBER]"),
     FaultDefinition(
       verb: "duplicate", name: "duplicating link",

@@ -121,7 +121,8 @@ extension GroupEngine {
       let added = hosts.count { servers.server(of: group, on: $0) == nil } + extra
       guard added > 0, servers.groups[group].count + added > limit else { continue }
       guard Self.reusesSlots else {
-        return "a \(Self.record.name) group can have at most \(limit) servers, counting former ones"
+        return "a \(Self.record.name) group can have at most \(limit) servers, "
+          + "including servers that have been removed"
       }
       // Keep two slots in reserve. Members may refer to up to two former leaders indefinitely,
       // which prevents those leaders' slots from being reused.

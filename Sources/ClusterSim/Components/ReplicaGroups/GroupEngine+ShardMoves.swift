@@ -41,7 +41,7 @@ extension GroupEngine {
     guard Self.maxShardMoves > 0 else {
       throw ActionError(
         "shards can't be moved with storage.engine \(world.settings.storage.engine.rawValue); "
-          + "split them, or add a node")
+          + "split a shard or add a node instead")
     }
     if let current = servers.moves.current {
       throw ActionError(

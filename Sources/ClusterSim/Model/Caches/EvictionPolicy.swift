@@ -120,8 +120,9 @@ extension Settings.Policy {
     case .sieve:
       "scans from oldest to newest, and evicts objects that had no hit since the last scan"
     case .s3fifo: "new objects enter a small queue; only those requested again reach the main one"
-    case .s3fifoLib: "S3-FIFO as in libCacheSim: the main queue fills while the cache warms up"
-    case .arc: "adapts how much space recently used and frequently used objects get"
+    case .s3fifoLib:
+      "libCacheSim's S3-FIFO: until the first eviction, new objects also fill the main queue"
+    case .arc: "adaptively divides the cache between recently and frequently used objects"
     }
   }
 }

@@ -60,7 +60,7 @@ extension MessageKind {
     case .swimNack: ("nack: indirect ping failed", false)
     case .gossip: ("heartbeats", false)
     case .confirmRequest: ("confirm suspicion", false)
-    case .confirmReply: ("last known status", false)
+    case .confirmReply: ("suspect's status", false)
     case .log, .logAppend, .logShip, .logAnnounce, .logReplay: ("log entries", false)
     case .transfer, .snapshotChunk, .shardCopy: ("key transfer", false)
     case .transferAck, .snapshotAck: ("transfer ack", false)

@@ -12,7 +12,7 @@ extension ClusterConfiguration {
         (
           ["storage.n"],
           "storage.n is \(storage.n), but there are only \(nodes.count) nodes: every key has only "
-            + "\(nodes.count) replicas, and quorums are still sized for \(storage.n)"
+            + "\(nodes.count) replicas, but quorum sizes still assume N=\(storage.n)"
         ))
     }
     if storage.engine == .leaderless {

@@ -127,7 +127,7 @@ extension ClusterConfiguration {
         return Nearest.message("node", unknown, among: names)
       }
       guard (1...16).contains(shard.count), Set(shard).count == shard.count else {
-        return "a shard needs 1 to 16 different nodes"
+        return "each shard must list 1 to 16 nodes, with no duplicates"
       }
     }
     if storage.engine == .leaderless { return "storage.engine leaderless has no shards" }

@@ -62,7 +62,8 @@ public enum SettingCatalog {
     integer("storage.w", \.storage.w, 1...16, "acknowledgments a write waits for (W)"),
     choice(
       "storage.quorum", \.storage.quorum,
-      "strict: only a key's own replicas count; sloppy: other nodes can stand in for them"),
+      "strict: only a key's own replicas count toward a quorum; sloppy: other nodes can stand in "
+        + "for unavailable replicas"),
     choice(
       "storage.read_targets", \.storage.readTargets,
       "all: a read asks every replica; quorum: only R of them, chosen at random"),
@@ -83,7 +84,7 @@ public enum SettingCatalog {
         + "return all siblings until the next write"),
     integer(
       "storage.vector_limit", \.storage.vectorLimit, 1...64,
-      "max entries in a vector clock; beyond that, the oldest is dropped"),
+      "max entries in a vector clock; beyond that, the least recently updated entry is dropped"),
     flag(
       "storage.fsync", \.storage.fsync,
       "sync each write to disk before acknowledging it; if off, a crash loses unsynced writes"),
@@ -96,13 +97,13 @@ public enum SettingCatalog {
         + "the coordinator's location; each_quorum: a majority in every location"),
     choice(
       "storage.write_level", \.storage.writeLevel,
-      "write consistency level. count: any W replicas; local_one, local_quorum and each_quorum "
-        + "never use a sloppy quorum"),
+      "write consistency level. count: any W replicas. The per-location levels (local_one, "
+        + "local_quorum, each_quorum) never use a sloppy quorum"),
     span("storage.timeout", \.storage.timeout, "how long a coordinator waits for replicas"),
     flag("storage.read_repair", \.storage.readRepair, "a read repairs the stale replicas it finds"),
     flag(
       "storage.hints", \.storage.hints,
-      "keep writes for a replica that missed them (hinted handoff)"),
+      "hinted handoff: store the writes that a replica misses, and deliver them when it returns"),
     span(
       "storage.hint_window", \.storage.hintWindow,
       "how long a hint is kept; older ones are dropped",
@@ -114,7 +115,7 @@ public enum SettingCatalog {
       "replicas compare Merkle trees of the keys they share, and exchange newer versions"),
     span(
       "storage.anti_entropy_interval", \.storage.antiEntropyInterval,
-      "time between a node's anti-entropy rounds, each with the next peer"),
+      "time between a node's anti-entropy rounds; each round compares data with one peer, in turn"),
     integer(
       "storage.anti_entropy_rate", \.storage.antiEntropyRate, 1...100_000,
       "keys per second that anti-entropy checks once it has found a difference"),
@@ -141,8 +142,8 @@ public enum SettingCatalog {
       live: false),
     choice(
       "raft.reads", \.raft.reads,
-      "how a leader avoids stale reads. log: logs each read; index: asks a majority (ReadIndex); "
-        + "lease: relies on a leader lease"
+      "how a leader avoids stale reads. log: commits each read to the log; index: confirms its "
+        + "leadership with a majority (ReadIndex); lease: relies on a lease"
     ),
     integer(
       "raft.snapshot_after", \.raft.snapshotAfter, 1...1_000_000,
@@ -150,7 +151,7 @@ public enum SettingCatalog {
   ]
 
   private static let cache: [SettingDefinition] = [
-    flag("cache.enabled", \.cache.enabled, "reads go through the location's cache server"),
+    flag("cache.enabled", \.cache.enabled, "reads go through a cache in the client's location"),
     choice("cache.policy", \.cache.policy, "which object a full cache evicts"),
     integer("cache.capacity", \.cache.capacity, 1...1_000_000, "objects a cache server holds"),
     span("cache.ttl", \.cache.ttl, "age at which a cached object expires", longSpan),
@@ -162,7 +163,8 @@ public enum SettingCatalog {
       "cache.workers", \.cache.workers, 1...10_000, "requests a cache server handles at once"),
     choice(
       "cache.mode", \.cache.mode,
-      "the caching pattern: who reads the database on a miss, and when writes reach it"),
+      "the caching pattern: whether the client or the cache reads the database on a miss, and "
+        + "when writes reach the database"),
     integer(
       "cache.servers", \.cache.servers, 1...16,
       "cache servers per location; consistent hashing divides the keys among them",
@@ -170,8 +172,8 @@ public enum SettingCatalog {
     ),
     number(
       "cache.bound", \.cache.bound, 0...16,
-      "max requests in flight per cache server, as a multiple of the average; 0: no limit; "
-        + "ignored with write-back"),
+      "max requests in flight per cache server, as a multiple of the average across its "
+        + "location (0 means no limit). Ignored by write-back caches"),
     share(
       "cache.ttl_jitter", \.cache.ttlJitter,
       "max fraction by which each TTL is randomly shortened"),
@@ -179,29 +181,30 @@ public enum SettingCatalog {
       "cache.coalesce", \.cache.coalesce,
       "concurrent misses for a key share one database read; ignored with cache-aside"),
     span(
-      "cache.flush_interval", \.cache.flushInterval, "write-back: time between a server's flushes"),
+      "cache.flush_interval", \.cache.flushInterval,
+      "how often a write-back cache flushes dirty keys to the database"),
     integer(
       "cache.dirty_limit", \.cache.dirtyLimit, 0...1_000_000,
-      "write-back: max dirty keys per server; beyond that, writes go through to the database"),
+      "max dirty keys per write-back cache server; beyond that, writes go through to the database"),
   ]
 
   private static let membership: [SettingDefinition] = [
     choice(
       "membership.detector", \.membership.detector,
-      "the failure detector; switching it keeps each node's membership list"),
+      "the failure detection algorithm; nodes keep their membership lists if you change it"),
     span("membership.gossip_interval", \.membership.gossipInterval, "time between gossip rounds"),
     integer(
       "membership.fanout", \.membership.fanout, 1...16, "peers that a node gossips to in each round"
     ),
     span(
       "membership.suspect_after", \.membership.suspectAfter,
-      "time without a heartbeat before a node is suspected; the default grows with the cluster"),
+      "time without a heartbeat before a node is suspected; the default grows with cluster size"),
     integer(
       "membership.confirmers", \.membership.confirmers, 0...16,
       "peers that are asked to confirm a suspected failure"),
     span(
       "membership.dead_after", \.membership.deadAfter,
-      "a node suspected for this long counts as dead"),
+      "how long a node stays suspected before it is declared dead"),
     integer(
       "membership.packet", \.membership.packet, 8...20_000,
       "max membership entries in one gossip message"),
@@ -219,12 +222,12 @@ public enum SettingCatalog {
       "swim: the order in which a node pings its peers, either shuffled round robin or random"),
     integer(
       "membership.rumour_mult", \.membership.rumorMult, 1...32,
-      "swim: multiplier for how many times a membership update is sent. With n nodes, the base "
-        + "count is ceil(log10(n + 1))"),
+      "swim: retransmission multiplier (m). In a cluster of n nodes, each membership update is "
+        + "sent `m * ceil(log10(n + 1))` times"),
     integer(
       "membership.suspicion_mult", \.membership.suspicionMult, 1...64,
-      "swim: multiplier for the suspicion timeout. With n nodes, the base timeout is "
-        + "max(1, log10(n)) protocol periods"),
+      "swim: suspicion timeout multiplier (m). In a cluster of n nodes, the timeout is "
+        + "`m * max(1, log10(n))` protocol periods"),
     integer(
       "membership.suspicion_max_mult", \.membership.suspicionMaxMult, 1...64,
       "with Lifeguard: the longest suspicion timeout, as a multiple of the shortest"),
@@ -248,8 +251,8 @@ public enum SettingCatalog {
       "phi accrual: how many recent heartbeat intervals the detector's statistics cover"),
     span(
       "membership.phi_first", \.membership.phiFirst,
-      "phi accrual: initial estimate of the heartbeat interval; longer intervals are left out of "
-        + "the detector's statistics"),
+      "phi accrual: initial estimate of the heartbeat interval. The detector also ignores any "
+        + "measured interval that is longer than this"),
     span(
       "membership.phi_min_deviation", \.membership.phiMinDeviation,
       "phi accrual with a normal distribution: minimum standard deviation of heartbeat intervals"),
@@ -259,19 +262,19 @@ public enum SettingCatalog {
       anySpan),
     span(
       "membership.phi_local_pause", \.membership.phiLocalPause,
-      "phi accrual: a node that was itself paused for longer than this suspends failure "
-        + "detection for the same period"),
+      "phi accrual: after a local pause longer than this duration, a node suspends failure "
+        + "detection for this duration"),
   ]
 
   private static let ring: [SettingDefinition] = [
     integer(
       "ring.vnodes", \.ring.vnodes, 1...4096,
-      "virtual nodes per node, multiplied by the node's weight", live: false),
+      "virtual nodes for a node of weight 1; other nodes get a proportional number", live: false),
     integer(
       "ring.move_rate", \.ring.moveRate, 1...1_000_000,
       "keys transferred per second while a node joins or leaves"),
     choice(
-      "ring.scheme", \.ring.scheme, "how keys are placed on nodes; a change moves the data"),
+      "ring.scheme", \.ring.scheme, "how keys are placed on nodes; changing it moves the data"),
     choice(
       "ring.spread", \.ring.spread,
       "spread a key's replicas over different zones or locations, where possible"),
@@ -281,7 +284,7 @@ public enum SettingCatalog {
       live: false),
     integer(
       "ring.range_limit", \.ring.rangeLimit, 1...1_000_000,
-      "with range placement: `reshard` splits a range that has more keys than this"),
+      "with range placement: the `reshard` action only splits a range with more keys than this"),
   ]
 
   private static let network: [SettingDefinition] = [
@@ -297,8 +300,8 @@ public enum SettingCatalog {
     share("network.loss", \.network.loss, "share of all messages that are lost"),
     choice(
       "network.transport", \.network.transport,
-      "tcp: lost messages are retransmitted in order; udp: messages may be lost, duplicated or "
-        + "reordered"),
+      "tcp: messages arrive in order, and lost ones are retransmitted; udp: messages may be "
+        + "lost, duplicated or reordered"),
     choice(
       "network.replica_delays", \.network.replicaDelays,
       "latency between coordinators and replicas. links: use the network settings; the other "
@@ -309,7 +312,7 @@ public enum SettingCatalog {
       "tcp: retransmission timeout; it doubles with each retransmission"),
     span(
       "network.stream_timeout", \.network.streamTimeout,
-      "tcp: a connection that makes no progress for this long breaks"),
+      "tcp: a connection is dropped if it can't deliver a message for this long"),
   ]
 
   private static let host: [SettingDefinition] = [
@@ -318,7 +321,7 @@ public enum SettingCatalog {
       "reads and writes that a node serves at once as a replica"),
     integer(
       "host.coordinators", \.host.coordinators, 1...100_000,
-      "max requests that a node coordinates at once, while it waits for their replicas"),
+      "max requests that a node handles at once as a coordinator"),
     integer(
       "host.queue", \.host.queue, 0...1_000_000,
       "requests that may queue at a node; more are rejected"),
@@ -340,7 +343,7 @@ public enum SettingCatalog {
       live: false),
     integer(
       "observe.notable", \.observe.notable, 16...100_000,
-      "number of older traces that are kept because the operation failed, was slow or was stale",
+      "number of older traces of failed, slow or stale operations that are also kept",
       live: false),
     span("observe.slow", \.observe.slow, "a request that takes longer than this counts as slow"),
   ]
@@ -440,7 +443,8 @@ extension SettingCatalog {
       "clients stop using a server that hasn't responded for this long"),
     choice(
       "client.routing", \.client.routing,
-      "round-robin: any node forwards a request; direct: clients connect to the key's leader"),
+      "round-robin: clients use each node in turn as coordinator; direct: clients connect to the "
+        + "key's leader, if the engine has leaders"),
     span("client.timeout", \.client.timeout, "how long a client waits for a response"),
     integer(
       "client.retries", \.client.retries, 0...10,
@@ -456,7 +460,7 @@ extension SettingCatalog {
       "max fraction by which each retry backoff is randomly shortened"),
     number(
       "client.retry_budget", \.client.retryBudget, 0...10,
-      "max ratio of retries to original requests; no limit if it is at least client.retries"),
+      "max ratio of retries to original requests; unlimited if set to client.retries or higher"),
     integer(
       "client.retry_burst", \.client.retryBurst, 0...100_000,
       "max retries that can accumulate in each location's retry budget"),
@@ -467,7 +471,8 @@ extension SettingCatalog {
     share("workload.read_share", \.workload.readShare, "share of operations that are reads"),
     share(
       "workload.remote_share", \.workload.remoteShare,
-      "share of operations that come from remote locations (those whose traffic weight is 0)"),
+      "share of operations that come from remote locations, which a scenario marks with a "
+        + "weight of 0"),
     integer(
       "workload.keys", \.workload.keys, 1...1_000_000, "number of distinct keys", live: false),
     choice("workload.distribution", \.workload.distribution, "how clients choose a key"),
@@ -475,7 +480,8 @@ extension SettingCatalog {
       "workload.zipf_theta", \.workload.zipfTheta, 0.01...5, "skew of the Zipf key distribution"),
     number(
       "workload.greedy_rate", \.workload.greedyRate, 0...1_000_000,
-      "total extra operations per second from misbehaving clients (one per location)"),
+      "total extra operations per second from misbehaving clients; each location has one such "
+        + "client"),
     share("workload.hot_share", \.workload.hotShare, "share of operations on the hot key"),
     bytes("workload.value_size", \.workload.valueSize, 0...1_048_576, "size of a value"),
     flag(
@@ -489,11 +495,11 @@ extension SettingCatalog {
       "with workload.families: share of requests for order keys; product keys get the rest"),
     share(
       "workload.query_share", \.workload.queryShare,
-      "share of requests that are queries, which read several keys in parallel"),
+      "share of requests that are multi-key queries, which read their keys in parallel"),
     integer(
       "workload.fan_out", \.workload.fanOut, 1...128,
-      "keys that a query reads; with workload.families, one is a user key, one is an order key, "
-        + "and the rest are product keys"),
+      "number of keys that a multi-key query reads; with workload.families, one is a user key, "
+        + "one is an order key, and the rest are product keys"),
     flag(
       "workload.query_all_groups", \.workload.queryAllGroups,
       "scatter-gather: a query reads one key per replica group and ignores workload.fan_out"),
@@ -505,15 +511,15 @@ extension SettingCatalog {
   static let replication: [SettingDefinition] = [
     choice(
       "replication.mode", \.replication.mode,
-      "replicas a write waits for. async: none; semi-sync: one, with a timeout; sync: all "
-        + "in-sync replicas; majority: more than half"
+      "how many replicas a write waits for. async: none; semi-sync: one, with a timeout; sync: "
+        + "all in-sync replicas; majority: more than half"
     ),
     choice(
       "replication.reads", \.replication.reads,
       "where reads go. primary: to the primary; any: to any replica, which may be stale"),
     span(
       "replication.ship_delay", \.replication.shipDelay,
-      "async: delay before a log entry is sent to the replicas", anySpan),
+      "with async replication: delay before a log entry is sent to the replicas", anySpan),
     span(
       "replication.semi_sync_timeout", \.replication.semiSyncTimeout,
       "semi-sync: how long a write waits for a replica; after a timeout, replication is "
@@ -532,7 +538,8 @@ extension SettingCatalog {
       live: false),
     voters(
       "replication.voters",
-      "dedicated hosts that vote on failovers, in total or per location; 0: the database nodes vote"
+      "number of dedicated hosts that vote on failovers, in total or per location. If it is 0, "
+        + "the database nodes vote"
     ),
     span(
       "replication.step_down", \.replication.stepDown,
@@ -540,44 +547,45 @@ extension SettingCatalog {
         + "the failover voters"),
     flag(
       "replication.full_coverage", \.replication.fullCoverage,
-      "all shards stop serving while any shard has no primary, as in Redis Cluster"),
+      "if any shard has no primary, all shards stop serving requests, as in Redis Cluster"),
     integer(
       "replication.min_in_sync", \.replication.minInSync, 1...16,
-      "sync: min in-sync replicas needed to accept a write, like Kafka's min.insync.replicas"),
+      "with sync replication: min in-sync replicas needed to accept a write, like Kafka's "
+        + "min.insync.replicas"),
     integer(
       "replication.max_in_sync", \.replication.maxInSync, 1...16,
-      "sync: the most replicas that a write waits for, the primary included"),
+      "with sync replication: max replicas that a write waits for, including the primary"),
     span(
       "replication.in_sync_timeout", \.replication.inSyncTimeout,
-      "a replica that is silent for this long leaves the in-sync set"),
+      "a replica that doesn't respond for this long is removed from the in-sync set"),
     flag(
       "replication.unclean_election", \.replication.uncleanElection,
       "if no in-sync replica is left, promote an out-of-sync one, which can lose writes"),
     flag(
       "replication.fencing", \.replication.fencing,
-      "prevent split brain: a promotion needs a majority, and a primary without one stops serving "
-        + "when its lease expires"),
+      "prevent split brain: a promotion needs a majority, and a primary that can't reach a "
+        + "majority stops serving when its lease expires"),
     span(
       "replication.lease", \.replication.lease,
       "how long a primary can go without reaching a majority before it may be replaced"),
     flag(
       "replication.fail_back", \.replication.failBack,
-      "the original primary takes over again once it has caught up"),
+      "after a failover, the original primary takes over again once it has caught up"),
     span(
       "replication.heartbeat", \.replication.heartbeat, "time between a primary's heartbeats"),
     span(
       "replication.canvass", \.replication.canvass,
-      "how long a promotion waits for the replicas' log positions"),
+      "how long a failover waits for replicas to report their log positions"),
     span(
       "replication.redirect", \.replication.redirect,
-      "delay before a node sends requests to a new primary", anySpan),
+      "delay between a node learning of a new primary and sending requests to it", anySpan),
     integer(
       "replication.log_limit", \.replication.logLimit, 10...1_000_000,
-      "log entries kept for lagging replicas; one that is further behind needs a full snapshot"),
+      "log entries kept for lagging replicas; a replica that lags by more needs a full snapshot"),
     flag(
       "replication.replay_on_workers", \.replication.replayOnWorkers,
-      "applying a replicated write occupies one of the replica's workers; `add replica` and "
-        + "`add shard` turn this on"),
+      "a replica uses one of its workers to apply each replicated write. The `add replica` and "
+        + "`add shard` actions turn this setting on"),
   ]
 }
 
@@ -586,7 +594,7 @@ extension SettingCatalog {
   static let shards: [SettingDefinition] = [
     integer(
       "storage.shards", \.storage.shards, 1...Settings.Storage.maxShards,
-      "replica groups that the keys are divided into", live: false),
+      "number of shards, each stored by a replica group", live: false),
     choice(
       "storage.sharding", \.storage.sharding,
       "how keys are sharded: by hash, by key range, or by function (users, orders and products "

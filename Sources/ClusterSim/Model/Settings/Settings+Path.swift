@@ -49,10 +49,11 @@ extension SettingCatalog {
   static let path: [SettingDefinition] = [
     integer(
       "path.web.servers", \.path.servers, 0...256,
-      "web servers per location, behind a load balancer; 0: no web tier", live: false),
+      "web servers per location, behind a load balancer (0 means no web tier)", live: false),
     integer(
       "path.data_centers", \.path.dataCenters, 0...64,
-      "how many locations start with servers; the others have only clients; 0: every location",
+      "number of locations that have a data center at the start (0 means all). The other "
+        + "locations have only clients",
       live: false),
     integer(
       "path.web.workers", \.path.workers, 1...10_000,
@@ -73,7 +74,8 @@ extension SettingCatalog {
       "the load balancer probes its web servers and stops using those that fail"),
     choice(
       "path.health.probe", \.path.probe,
-      "what a health check tests. process: the server is running; worker: it also has a free worker"
+      "what a health check tests. process: that the web server is running; worker: that it also "
+        + "has a free worker"
     ),
     span("path.health.interval", \.path.checkInterval, "time between two probes of a web server"),
     span(

@@ -279,7 +279,7 @@ extension Simulation {
         + "set storage.shards before the run starts"
     }
     if storage.sharding == .function {
-      return "functional sharding gives each key family a fixed shard; "
+      return "functional sharding keeps each kind of key (such as users) in a fixed shard; "
         + "use `move-shard`, or set storage.sharding to hash"
     }
     if let owner = world.directoryOwner, !world.hosts[owner.index].isRunning {
@@ -288,7 +288,7 @@ extension Simulation {
     // A shard can move only a limited number of times. Stop at half of that limit, because moves
     // that are already planned may need the rest.
     guard sharded.directory.shards.indices.allSatisfy({ sharded.generation(of: $0) < maxMoves / 2 })
-    else { return "a shard has reached the simulator's limit on moves; start a new run" }
+    else { return "a shard has moved as many times as the simulator allows; start a new run" }
     return nil
   }
 

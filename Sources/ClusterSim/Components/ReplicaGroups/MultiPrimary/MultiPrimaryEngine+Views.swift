@@ -9,7 +9,7 @@ extension MultiPrimaryEngine {
       concurrently, the later timestamp wins and the other write is lost. With
       storage.versions=vector, both are kept as siblings.
       """,
-    who: "every replica", does: "accepts writes", then: "and ships them later",
+    who: "every replica", does: "accepts writes", then: "and replicates later",
     allowsStaleReads: { _ in true }, bothSidesWrite: { _ in true },
     settings: [
       "replication.ship_delay", "replication.heartbeat", "replication.log_limit", "storage.fsync",

@@ -180,7 +180,7 @@ extension PrimaryReplicaEngine {
     }
     if fenced {
       throw ActionError(
-        "fencing: the primary's lease (replication.lease) has not expired yet; try again later")
+        "can't promote until the old primary's lease (replication.lease) expires; try again later")
     }
     world.note(who, action.text)
     for server in chosen {

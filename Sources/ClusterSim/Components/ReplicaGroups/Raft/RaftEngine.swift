@@ -2,7 +2,7 @@
 struct RaftEngine: LeaderEngine {
   static let record = EngineRecord(
     name: "raft", title: "Raft",
-    about: "The nodes elect a leader, and a majority commits every write.",
+    about: "The nodes elect a leader. Every write needs a majority.",
     examples: "etcd, Consul",
     details: """
       Each group elects a leader. A write is committed when a majority has it in
