@@ -85,7 +85,7 @@ import Testing
       (Self.scheme + "clustertop:\n  newest: \"base0A base0B\"\n", 22, 11, "one color"),
       (Self.scheme + "clustertop:\n  oldArea: base0A\n", 22, 12, "bottom and top"),
       ("name: a\u{1B}b\n", 1, 8, "control character"),
-      (String(repeating: "# x\n", count: 20_000), 1, 1, "at most 65536"),
+      (String(repeating: "# x\n", count: 20_000), 1, 1, "is 65536 bytes"),
     ]
     for bad in cases {
       do {

@@ -40,7 +40,7 @@ import Testing
     #expect(refusal.contains("it had no effect"))
     let (late, timeout) = try why(cluster) { $0.failure == .timeout && !$0.isRead }
     let answers = late.targets.count { $0.reply == .acknowledged }
-    #expect(timeout.contains(" needed 2 replicas and got \(answers) in time"))
+    #expect(timeout.contains(" needed 2 replica responses but got \(answers) in time"))
     #expect(timeout.contains("it may still be applied"))
     #expect(
       timeout.split(separator: "\n").count { $0.contains("no response") }
@@ -93,7 +93,7 @@ import Testing
     let (stale, text) = try why(loose) { $0.isStale }
     #expect(
       text.hasPrefix("no replica in the read quorum (R=1) had the latest write")
-        || text.hasPrefix("the read quorum (R=1) was stale"))
+        || text.hasPrefix("the read quorum (R=1) returned a stale value"))
     #expect(text.contains("stale by") && text.contains("\(stale.versionsBehind) version"))
     let (repaired, repair) = try why(loose) { $0.repairs > 0 }
     #expect(repair.contains("\(counted(Int(repaired.repairs), "stale replica")) repaired"))

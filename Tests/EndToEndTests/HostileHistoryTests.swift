@@ -87,7 +87,8 @@ struct HostileHistoryTests {
     #expect(outcome.code == 0 && outcome.output.contains("linearizable         yes"))
     #expect(
       outcome.errors
-        == "clustertop: note: f:2:1: the file ends in the middle of this operation, so it is ignored\n"
+        == "clustertop: note: f:2:1: the file ends in the middle of this operation, "
+        + "so the operation is ignored\n"
     )
   }
 

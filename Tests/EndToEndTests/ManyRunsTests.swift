@@ -54,7 +54,7 @@ struct ManyRunsTests {
     screen.wait("n1 is down")
     screen.type(":set storage.r 1\n")
     screen.type("RP\n")
-    screen.wait("Network partitioned.")
+    screen.wait("partitioned for")
     screen.type("q")
     screen.wait("READY.")
     let folder = screen.folder.path

@@ -59,7 +59,7 @@ struct OutputFileTests {
         "--events and --trace can't both write to standard output"
       ),
       ("run default --history h --metrics h", "--history and --metrics can't both write to h"),
-      ("default --record -", "--record: - is standard output, which the dashboard needs"),
+      ("default --record -", "--record: - is standard output, which the dashboard uses"),
       (
         "run default --history - --trace /dev/stdout",
         "--history and --trace can't both write to standard output"
@@ -72,7 +72,7 @@ struct OutputFileTests {
       ("run default --history $PWD/x --trace x", "--history and --trace can't both write to x"),
       (
         "default --plain --record /dev/stdout",
-        "--record: /dev/stdout is standard output, which the dashboard needs; name a file\n"
+        "--record: /dev/stdout is standard output, which the dashboard uses; give a file name\n"
       ),
     ] {
       let outcome = Program.shell("\"$CT\" \(arguments); code=$?; ls; exit $code")

@@ -34,7 +34,7 @@ struct PlainTests {
     #expect(
       output.suffix(3) == [
         "List closed.",
-        "There is no list to choose 7 from; type `faults` or `lessons` to open one.",
+        "Can't choose 7: no list is open. Type `faults` or `lessons` to open one.",
         "unknown command 'kil'; did you mean 'kill'? Type help.",
       ], "\(output.suffix(4))")
   }

@@ -57,7 +57,7 @@ struct TerminalRestoredTests {
     #endif
     Self.check("trap", code: code, variables: "CLUSTERTOP_TEST_TRAP=1") {
       $0.key("F12")
-      $0.wait("asked to break by CLUSTERTOP_TEST_TRAP")
+      $0.wait("test crash (CLUSTERTOP_TEST_TRAP)")
     }
   }
 

@@ -79,7 +79,7 @@ struct WholeInputTests {
       END
       """)
     #expect(outcome.code == 0)
-    #expect(outcome.errors.contains(":2:1: the keys mix numbers and strings"))
+    #expect(outcome.errors.contains(":2:1: the history's keys mix numbers and strings"))
   }
 
   @Test(arguments: [
@@ -116,7 +116,7 @@ struct WholeInputTests {
       echo 'workload: {trace: t.csv}' > s.yaml
       "$CT" cache t.csv --size 1 && "$CT" run s.yaml --for 10ms
       """)
-    let note = "clustertop: note: t.csv: skipped 2 lines without a key, starting with line 1102\n"
+    let note = "clustertop: note: t.csv: skipped 2 lines without a key (first at line 1102)\n"
     #expect(outcome.code == 0 && outcome.errors == note + note, "\(outcome.errors)")
   }
 
@@ -138,7 +138,7 @@ struct WholeInputTests {
 
   @Test func traceThatOutgrowsTheMemory_isRefused() {
     let outcome = Program.shell(#"seq 50000000 | (ulimit -v 500000; "$CT" cache -)"#)
-    #expect(outcome.code == 2 && outcome.errors.contains("all that fits in memory"), "\(outcome)")
+    #expect(outcome.code == 2 && outcome.errors.contains("most that fit in memory"), "\(outcome)")
   }
 
   @Test func highlyCompressedFile_isRefusedWithAWayOut() {

@@ -4,7 +4,10 @@ import Testing
 
 @Suite struct ScheduleTests {
   @Test(arguments: [
-    ("T1 reed 1", "1:4: `reed`; expected read, insert, update, delete, commit or abort"),
+    (
+      "T1 reed 1",
+      "1:4: `reed`; expected `read`, `insert`, `update`, `delete`, `commit` or `abort`"
+    ),
     ("rows 1=10\nT1 read where price = 3", "2:15: there is no column `price`; expected `value`"),
     ("T1 update 1 11", "1:13: `11`; expected `= 11`, `+ 10` or `- 10`"),
     ("T1 update 1 =", "1:14: unexpected end of line; expected a whole number"),

@@ -70,7 +70,7 @@ import Testing
     ("actions: [{at: 1s, kill: n1, n2}]", "`kill: [n1, n2]`"),
     ("actions: [{at: 1s, kill: n3 n4}]", "`kill: [n3, n4]`"),
     ("actions: [{at: 1s, kill: n12}]", "known: n1, n2"),
-    ("actions: [{at: 1s, partition: [[n1], [n2]]}]", "include every node once"),
+    ("actions: [{at: 1s, partition: [[n1], [n2]]}]", "every node on exactly one side"),
     ("actions: [{at: 1s, split: [n1, n2]}]", "must be a single value"),
     ("actions: [{at: 1s, kill: leader}]", "a leaderless cluster has no leader"),
     ("storage: {engine: raft}\nactions: [{at: 1s, kill: leader}]", "put `shards: 1` in `storage`"),

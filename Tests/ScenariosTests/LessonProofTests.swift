@@ -70,6 +70,6 @@ import Testing
 
       """)
     #expect(
-      problems.map { $0.contains("the largest design also passes") } == (isFound ? [true] : []))
+      problems.map { $0.contains("the most expensive design") } == (isFound ? [true] : []))
   }
 }

@@ -120,7 +120,7 @@ import Testing
     #expect(errorMessage("events: -1").hasPrefix("r.yaml:1:9: "))
     let disorder = "actions:\n- {at: 2s, after: 9, heal: }\n- {at: 2s, after: 8, heal: }\n"
     #expect(
-      errorMessage(disorder).hasPrefix("r.yaml:3:19: the actions of a session must be in the order")
+      errorMessage(disorder).hasPrefix("r.yaml:3:19: recorded actions must be listed in the order")
     )
   }
 }

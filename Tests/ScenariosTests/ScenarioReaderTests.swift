@@ -48,7 +48,7 @@ import Testing
         == "s.yaml:1:64: zone 'a' is already in east; a zone belongs to one location")
     #expect(
       errorMessage("cluster: {nodes: {east: 2}, zones: {east: [a, a]}}")
-        == "s.yaml:1:47: zone 'a' is named twice")
+        == "s.yaml:1:47: zone 'a' is listed twice")
     #expect(
       errorMessage("cluster: {nodes: [{name: a, location: e}], zones: {e: [a]}}")
         == "s.yaml:1:51: `zones` can't be used when `nodes` is a list; set `zone` on each node instead"
@@ -165,7 +165,7 @@ import Testing
       ),
       (
         "cluster: {nodes: a}",
-        "s.yaml:1:18: nodes must be counts by location, such as `{east: 3}`, or a list of nodes"
+        "s.yaml:1:18: `nodes` must be a node count per location, such as `{east: 3}`, or a list of nodes"
       ),
       (
         "cluster: {nodes: {east: x}}",

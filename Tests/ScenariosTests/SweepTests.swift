@@ -1,6 +1,7 @@
 import ClusterSim
 import Consistency
 import FileFormats
+import Formatting
 import Testing
 
 @testable import Scenarios
@@ -103,7 +104,8 @@ import Testing
     #expect(errorMessage(shards.map { $0.replacing("\n", with: "\r\n") }) == "merged")
     #expect(errorMessage([lines.dropLast().joined(separator: "\n")]).contains("is truncated"))
     #expect(
-      errorMessage([lines.dropFirst().joined(separator: "\n")]).contains("f0:1:1: expected run 1 "))
+      errorMessage([lines.dropFirst().joined(separator: "\n")]).contains(
+        "f0:1:1: expected the result of sweep run 1 "))
     #expect(errorMessage(["{\"run\": "]).contains("f0:1:9: invalid JSON in sweep output"))
     #expect(errorMessage([""]).contains("is empty"))
     #expect(errorMessage([try Self.text(plan)]).contains("not a sweep shard"))
@@ -216,7 +218,7 @@ import Testing
         Issue.record("a metric is missing for \(Self.engines[column])")
         continue
       }
-      #expect(rows["stale reads"]?[column] == "\(stale)")
+      #expect(rows["stale reads"]?[column] == NumberFormat.count(stale))
       #expect(rows["acked writes lost"]?[column] == "\(lost)")
       #expect(rows["linearizable"]?[column] == verdict)
       let tenths = Int((share * 1000).rounded())

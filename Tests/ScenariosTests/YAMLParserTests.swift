@@ -69,7 +69,7 @@ import Testing
       ("a: !!int 1\n", "f.yaml:1:4: tags (`!name`) are not supported; leave the tag out"),
       ("a: 1\n---\nb: 2\n", "f.yaml:3:1: a second YAML document starts here; only one is allowed"),
       ("a:\n  \(deep)\n", "f.yaml:2:34: nesting exceeds the limit of 32 levels"),
-      ("[a]: 1\n", "f.yaml:1:1: the name of a field must be a single word"),
+      ("[a]: 1\n", "f.yaml:1:1: a field name must be text, not a list, a mapping or an alias"),
       (
         "a: b: c\n",
         "f.yaml:1:5: invalid YAML: mapping values are not allowed in this context"
@@ -151,7 +151,7 @@ import Testing
     )
     #expect(errorMessage("/") == "/: is a folder, not a file")
     #expect(
-      errorMessage("/dev/zero") == "/dev/zero: is larger than 1024 KiB, the limit for such a file")
+      errorMessage("/dev/zero") == "/dev/zero: is larger than 1024 KiB, the maximum file size")
     #expect(errorMessage("a\nb") == "a␊b: can't be read: No such file or directory")
   }
 

@@ -131,14 +131,14 @@ import Testing
   }
 
   @Test(arguments: [
-    ("{:type :ok :value [[:append x 1] [:bad x 2]]}", "1:35: `:bad` in a transaction"),
+    ("{:type :ok :value [[:append x 1] [:bad x 2]]}", "1:35: unexpected `:bad` in a transaction"),
     (
       "{:type :ok :value [[:append x 1]]}\n{:type :ok :value [[:w x 2]]}",
       "2:21: the history mixes lists and registers"
     ),
     (
       "{:type :ok :value [[:w x 1]]}\n{:type :ok :value [[:w x 1]]}",
-      "2:1: 1 is written to key x again"
+      "2:1: 1 was already written to key x on line 1"
     ),
     ("{:type :ok :value [[:w x 1]]", "1:1: the file ends inside the operation"),
     ("{:type :odd :value [[:w x 1]]}", "1:8: unexpected `:odd`; expected :invoke"),

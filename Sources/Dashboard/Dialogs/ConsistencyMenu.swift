@@ -67,7 +67,7 @@ enum ConsistencyMenu {
         ? "no stale reads"
         : counted(stale, "stale read")
       return ListRow(
-        group: "Were all reads fresh so far?",
+        group: "Has every read been fresh?",
         name: "\(name): \(text)",
         values: [
           .soft("of \(NumberFormat.count(reads))"),

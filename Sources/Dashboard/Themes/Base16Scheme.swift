@@ -24,7 +24,7 @@ struct Base16Scheme {
     do { root = try YAMLParser.parse(bytes, file: "theme", isForeign: true) } catch {
       // The file isn't valid YAML, and may be a theme for a terminal such as kitty or Alacritty. In
       // that case, report the expected format instead of a YAML syntax error.
-      if error.message.hasPrefix("broken"),
+      if error.isYAMLSyntaxError,
         !String(decoding: bytes, as: UTF8.self).contains("base0")
       {
         throw ThemeError(.start, Self.expected)

@@ -126,7 +126,7 @@ package struct YAMLParser {
     case .mappingStart:
       return YAMLNode(position: event.position, content: .mapping(try entries(depth: depth)))
     case .start, .end, .sequenceEnd, .mappingEnd:
-      throw fail(event.position, "invalid YAML: expected a value here")
+      throw fail(event.position, ScenarioError.syntaxPrefix + "expected a value here")
     }
   }
 
@@ -275,7 +275,7 @@ extension YAMLParser {
     let space = noBreakSpace.map {
       "; line \($0.line) has a no-break space in column \($0.column); use a regular space"
     }
-    return fail(cause(of: what), "invalid YAML: \(what)\(context)\(space ?? advice)")
+    return fail(cause(of: what), ScenarioError.syntaxPrefix + "\(what)\(context)\(space ?? advice)")
   }
 
   /// Returns the position of the mistake that caused a syntax error. libyaml itself often points to
@@ -304,4 +304,11 @@ extension YAMLParser {
     let start = position(parser.pointee.context_mark)
     return isOpen && start.line < errorPosition.line ? start : errorPosition
   }
+}
+
+extension ScenarioError {
+  fileprivate static let syntaxPrefix = "invalid YAML: "
+
+  /// Whether the file is not YAML at all, as opposed to YAML with wrong contents.
+  public var isYAMLSyntaxError: Bool { message.hasPrefix(Self.syntaxPrefix) }
 }
