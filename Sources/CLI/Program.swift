@@ -36,7 +36,8 @@ package enum Program {
     }
   }
 
-  /// Returns the command that the first word names, and the remaining words.
+  /// Returns the command named by the first word, together with the remaining words. If that word
+  /// names no command, returns the default command and all of the words.
   private static func command(
     _ words: some Collection<String>, among all: [Command]
   ) -> (Command, [String]) {

@@ -11,8 +11,8 @@ public struct Canvas {
   /// Whether the cursor should be visible, as in an input line.
   public private(set) var cursorVisible = false
 
-  /// The current drawing area in grid coordinates, which sets the origin and the clip. It may
-  /// extend beyond the visible area.
+  /// The current drawing area, in grid coordinates. Drawing is relative to its top left corner and
+  /// is clipped to it. The area may extend beyond what is visible.
   private var frame: Rect
   private var visible: Rect
 
@@ -89,7 +89,8 @@ public struct Canvas {
     _ x: Int, _ y: Int, _ string: String, _ style: Style, width: Int? = nil
   ) -> Int {
     let limit = max(0, width ?? Int.max)
-    // Count the text's columns only if the text may be too long to fit.
+    // Measuring the display width is slow, so skip it if the byte count already shows that the text
+    // fits.
     let isTruncated = string.utf8.count > limit && string.columns > limit
     let available = isTruncated ? max(0, limit - 1) : limit
     var used = 0
@@ -132,7 +133,8 @@ public struct Canvas {
     guard !area.isEmpty else { return }
     let cell = Cell(shown, style)
     for y in area.y..<area.maxY {
-      // Only the left and right edges of the filled area can cut a wide character in half.
+      // The fill can cut a wide character in half only at its left and right edges. Write those two
+      // cells with `store`, which handles that case, and fill the rest in bulk.
       store(area.x, y, cell)
       store(area.maxX - 1, y, cell)
       let row = y * grid.width
@@ -205,7 +207,8 @@ public struct Canvas {
     cursorVisible = shown
   }
 
-  /// Stores printable ASCII characters, clipped to the visible part.
+  /// Writes printable ASCII characters into the cells starting at (`x`, `y`). Characters outside
+  /// the visible area are skipped.
   private mutating func store(
     _ x: Int, _ y: Int, _ characters: Substring.UTF8View, _ style: Style
   ) {

@@ -1,6 +1,6 @@
 /// How many colors a terminal supports.
 public enum ColorDepth: Int, Comparable, Sendable {
-  /// No color, only attributes.
+  /// No color. Only text attributes such as bold are available.
   case mono
   case eight
   case sixteen

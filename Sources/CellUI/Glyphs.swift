@@ -23,7 +23,7 @@ public enum Glyphs: String, CaseIterable, Sendable {
   public var left: Unicode.Scalar { pick("○", "-") }
   public var unknown: Unicode.Scalar { pick("·", ".") }
 
-  // The symbols used within text, such as the ellipsis.
+  // Symbols that appear inline in text, such as the failure mark and the ellipsis.
   public var failed: Unicode.Scalar { pick("✗", "x") }
   public var warning: Unicode.Scalar { pick("▲", "!") }
   public var partition: Unicode.Scalar { pick("╳", "X") }

@@ -32,8 +32,8 @@ public enum Key: Equatable, Hashable, Sendable {
   case paste(String)
   /// The terminal has been resized.
   case resize
-  /// The terminal has reported whether its background is light. The reply is delivered as a key
-  /// only if it arrives late.
+  /// The terminal's late reply to the query about its background color. A reply within 50ms is
+  /// handled by `pageVariant()` and never becomes a `Key`.
   case background(isLight: Bool)
 }
 

@@ -10,8 +10,8 @@ public enum Role: UInt8, CaseIterable, Sendable {
   case page, bar, pop, chip
   /// `rule` is for lines, and `track` is for the empty part of a bar.
   case rule, track
-  /// `text` is for sentences and numbers, `strong` for titles and keys, and `soft` for labels and
-  /// units.
+  /// `text` is for sentences and numbers, `strong` for titles and keyboard shortcuts, and `soft`
+  /// for labels and units.
   case text, strong, soft
   /// The colors for the three request outcomes.
   case fresh, stale, failed

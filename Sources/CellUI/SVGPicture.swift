@@ -208,7 +208,8 @@ public struct SVGPicture {
   }
 
   private static func escaped(_ text: String) -> String {
-    // Iterate over scalars, because `<` followed by a combining mark is a different `Character`.
+    // Iterate over scalars rather than characters. A `<` followed by a combining mark forms a
+    // single `Character` that doesn't equal `<`, so it would not be escaped.
     text.unicodeScalars.reduce(into: "") { result, scalar in
       switch scalar {
       case "&": result += "&amp;"

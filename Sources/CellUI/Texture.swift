@@ -5,7 +5,8 @@ extension Style {
   /// or nil if `scalar` is clear enough.
   public func texture(_ scalar: Unicode.Scalar, ascii: Bool) -> Unicode.Scalar? {
     if isOnFreshArea { return nil }
-    // Don't add texture to a bar's label, because texture would fill the spaces between its words.
+    // Don't add texture to a label that is drawn on a bar. The texture would fill the spaces
+    // between the words.
     if role == .strong, background.isArea, attributes.contains(.bold) { return nil }
     if let dots = dots(scalar) { return ascii ? Style.texture(role, true) : dots }
     let isEdge = scalar.value > 0x2580 && scalar.value < 0x2588
@@ -26,9 +27,8 @@ extension Style {
     return ink >= 3 ? Style.texture(role, ascii) : " "
   }
 
-  /// Whether this style is for text drawn over the "fresh" segment of a bar, which shows the
-  /// responses that were not stale. On a terminal without color, such text is drawn in reverse
-  /// video.
+  /// Whether this style is for text on the segment of an outcome bar that shows fresh responses. A
+  /// terminal without color draws such text in reverse video.
   var isOnFreshArea: Bool { role == .strong && background == .freshArea }
 
   /// Removes dots from a braille character so that request outcomes can be told apart without
@@ -43,7 +43,7 @@ extension Style {
     }
   }
 
-  /// Whether the cell's background carries meaning. The plain page background does not.
+  /// Whether the cell has a colored background that represents data, such as a chart area.
   private var isPainted: Bool { background.isArea || background >= .text }
 
   /// Returns the style for a chart's fill pattern. The pattern stands in for a colored area, so it

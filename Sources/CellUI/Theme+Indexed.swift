@@ -1,6 +1,6 @@
-/// Maps each color role to one or two fixed entries of the 256-color palette. If each step of a
-/// gradient used its nearest palette entry instead, the fresh, stale and failed colors would each
-/// break up into several hues.
+/// Maps each color role to one or two fixed entries of the 256-color palette. Picking the nearest
+/// entry for each shade would look wrong, because the shades of one color, such as the color for
+/// stale reads, would map to different hues.
 extension Theme {
   /// The palette entries for a style's foreground and background.
   func indexed(_ style: Style) -> (ink: Int, ground: Int) {
@@ -23,8 +23,8 @@ extension Theme {
       quantized = quantized.on(.chip)
     }
     let background = Self.entry(quantized.background, quantized.backgroundShade)
-    // For readability, text on yellow is drawn in the dark color of the page background. Text on
-    // green or red is white.
+    // For contrast, text on yellow uses the page's dark background color. Text on green or red
+    // stays white.
     let isDark = quantized.role == .strong && quantized.background == .staleArea
     return (isDark ? 233 : Self.entry(quantized.role, quantized.shade), background)
   }

@@ -5,8 +5,8 @@ extension Theme {
     /// ``ColorDepth/direct``, or -1 for the terminal's default.
     public var foreground: Int
     public var background: Int
-    /// The text attributes to send to the terminal. They never include `.selected` or `.veiled`,
-    /// which have already been replaced with colors, `.reverse` or `.dim`.
+    /// The text attributes to send to the terminal. `.selected` and `.veiled` never appear here,
+    /// because they have already been converted to colors, `.reverse` or `.dim`.
     public var attributes: Attributes
   }
 
@@ -16,8 +16,8 @@ extension Theme {
     if style.attributes.contains(.selected) && style.background <= .pop { background = self[.chip] }
     var foreground = self[style.role, style.shade]
     if style.role == .strong, style.background.isArea {
-      // Draw the text in the page color if that is more readable than the text's own color. Then
-      // adjust the background until the contrast is sufficient.
+      // Use the page's background color for the text if that gives more contrast than the text's
+      // own color. Then lighten or darken the cell's background until the contrast is sufficient.
       let page = self[.page]
       let isPage = page.contrast(with: background) > foreground.contrast(with: background)
       let other = isPage ? foreground : page
@@ -33,7 +33,8 @@ extension Theme {
     return (foreground, background)
   }
 
-  /// The colors and attributes of a style at a color depth.
+  /// Returns the colors and attributes with which to draw `style` on a terminal of the given color
+  /// depth.
   public func look(_ style: Style, _ depth: ColorDepth) -> Look {
     var attributes = style.attributes.subtracting([.selected, .veiled])
     switch depth {
@@ -87,8 +88,8 @@ extension Theme {
   private func usesTerminalColor(ofBackground style: Style) -> Bool {
     let isMarked = style.attributes.contains(.selected) && style.background <= .pop
     return usesTerminalColor(style.background) && style.backgroundShade == 0 && !isMarked
-      // Cells behind a dialog are dimmed, so their background can't use the terminal's default
-      // color. The page background is the exception.
+      // A cell behind a dialog is dimmed, so it needs an explicit background color rather than the
+      // terminal's default. Cells with the page background keep the default.
       && (style.background == .page || !style.attributes.contains(.veiled))
   }
 

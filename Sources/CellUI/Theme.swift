@@ -5,8 +5,9 @@ public struct Theme: Equatable, Sendable {
   /// The theme's name, as shown to the user.
   public var name: String
   public var variant: Variant
-  /// The color of each role, indexed by `Role.rawValue`. The array ends with one extra color per
-  /// chart area, for the top of that area's gradient.
+  /// The color of each role, indexed by `Role.rawValue`. A role that fills an area of a chart is
+  /// drawn as a gradient, so it has a second color for the top. These second colors are at the end
+  /// of the array.
   private var colors: [RGB]
   /// A bit set of the roles that use the terminal's default color. For those roles, `colors` holds
   /// a guess at that color, which is used for blending.
@@ -139,7 +140,8 @@ extension Theme {
 }
 
 extension RGB {
-  /// Fades this color toward `page` until the contrast between the two is at most `ratio`.
+  /// Blends this color into the background color `page` until their contrast ratio is at most
+  /// `ratio`.
   fileprivate func muted(on page: RGB, ratio: Double) -> RGB {
     let steps = (0...16).lazy.map { self.mixed(with: page, Double($0) / 16) }
     return steps.first { $0.contrast(with: page) <= ratio } ?? page

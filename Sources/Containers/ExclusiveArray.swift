@@ -37,7 +37,8 @@ public struct ExclusiveArray<Element>: RandomAccessCollection, MutableCollection
     table.count = endIndex
   }
 
-  /// Copies the storage if it is shared. After making a copy, call this before the first mutation.
+  /// Gives this array its own storage if the storage is shared. After copying the array, call this
+  /// before mutating it.
   public mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&table) { move(to: table.capacity) }
   }
@@ -70,6 +71,7 @@ public final class ArrayTable<Element> {
   }
 }
 
-/// Sharing an array between threads is safe. Copies only read their shared memory until
-/// `makeUnique()` is called, and that method checks for uniqueness atomically.
+/// Sharing an array between threads is safe. Copies of the array never write to the memory that
+/// they share. A copy must call `makeUnique()` before it writes, and that method checks for
+/// uniqueness atomically.
 extension ExclusiveArray: @unchecked Sendable where Element: Sendable {}

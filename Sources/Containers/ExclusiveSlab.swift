@@ -108,9 +108,9 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
     }
   }
 
-  /// Shrinks the slab if most of its slots are free, as after a traffic burst. The result depends
-  /// only on what was inserted and removed. A simulation run therefore stays reproducible if this
-  /// method is always called at the same points.
+  /// Shrinks the slab if most of its slots are free, as after a traffic burst. Shrinking is
+  /// deterministic, so a run stays reproducible as long as it always calls this method at the same
+  /// points.
   public mutating func trim() {
     assert(isKnownUniquelyReferenced(&table), "makeUnique() was forgotten")
     guard size >= 1024, count < size / 8 else { return }
@@ -169,6 +169,6 @@ public final class SlabTable<Element: BitwiseCopyable> {
   }
 }
 
-/// Sharing a slab between threads is safe. Copies only read their shared memory until
-/// `makeUnique()` is called, and that method checks for uniqueness atomically.
+/// Sharing a slab between threads is safe. A copy of the slab never writes to shared memory: it
+/// first calls `makeUnique()`, whose uniqueness check is atomic.
 extension ExclusiveSlab: @unchecked Sendable {}

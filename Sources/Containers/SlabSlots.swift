@@ -72,7 +72,7 @@ public struct SlabSlots: Sendable {
     UInt64(truncatingIfNeeded: index) | UInt64(slots[index].generation) << 32
   }
 
-  /// The index of a handle. Traps on an invalid handle.
+  /// Returns the slot index that a handle refers to. Traps on an invalid handle.
   @inline(__always)
   public func checkedIndex(_ handle: UInt64) -> Int {
     let index = Self.index(of: handle)

@@ -5,8 +5,8 @@ import Scenarios
 /// A cache of values that are slow to compute and seldom change. The drawing loop keeps the cache
 /// between frames. Every value can be recomputed, so the cache can be dropped at any time.
 public struct DrawCache {
-  /// The inputs that determine `access`, which records the keys that each location's clients can
-  /// read and write. `access` is recomputed when any of these inputs changes.
+  /// The inputs from which `access` is computed. When any of them changes, the cache recomputes
+  /// which keys each location's clients can read and write.
   private struct AccessInputs: Equatable {
     var availability: Simulation.AvailabilityInputs
     var settings: Settings

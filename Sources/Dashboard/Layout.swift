@@ -16,8 +16,8 @@ struct Layout: Equatable {
   struct Content {
     /// The panel that the lesson focuses on, or nil if the lesson names no panel.
     var instrument: PanelID?
-    /// Whether the cache panel (panel 5) has something to show. If the cluster has no cache, that
-    /// panel can show the leaders of the replica groups or another kind of server.
+    /// Whether the cache panel (panel 5) has anything to show. In a cluster without a cache, the
+    /// panel may instead show the replica groups' leaders or some other kind of server.
     var hasCachePanel = true
     var hasWebTier = false
     /// Whether the lesson is about servers other than the storage nodes. If so, those servers are
@@ -107,8 +107,9 @@ struct Layout: Equatable {
   func tile(at point: Point) -> Tile? { visibleTiles.first { $0.frame.contains(point) } }
   func tile(of panel: PanelID) -> Tile? { visibleTiles.first { $0.panel == panel } }
 
-  /// Lays out the clients panel, the system diagram and another panel of `rows` rows, each at full
-  /// width. The clients panel is left out if the diagram would get fewer than nine rows.
+  /// Stacks three full-width panels: the clients panel, the system diagram, and the panel `below`,
+  /// which is `rows` rows tall. The clients panel is left out if the diagram would get fewer than
+  /// nine rows.
   private static func system(_ area: Rect, below: PanelID?, rows: Int) -> Tiles {
     let (upper, lower) = area.splitBottom(below == nil ? 0 : rows)
     let top =
@@ -134,8 +135,8 @@ struct Layout: Equatable {
       case ..<37: (7, 6)
       default: (9, 8)
       }
-    // At this width, the hash ring panel may not be able to use all of its height. Give the spare
-    // rows to the panels above and below it.
+    // The hash ring panel's useful height is limited by its width. Give any spare rows to the
+    // panels above and below it.
     let spare = max(0, area.height - top - bottom - max(21, area.width / 8))
     top += spare / 3
     bottom += spare - spare / 3
@@ -157,8 +158,8 @@ struct Layout: Equatable {
   private static func instruments(_ area: Rect, _ content: Content) -> Tiles {
     let (ring, right) = area.splitLeft(max(30, min(area.height * 2 + 5, area.width * 39 / 100)))
     let (gossip, below) = right.splitBottom(area.height >= 20 ? 8 : area.height >= 16 ? 7 : 5)
-    // Without a cache, the cache panel's space goes to the web tier if there is one, or else to the
-    // quorum panel.
+    // If the cluster has no cache, show the web tier in place of the cache panel. If it has no web
+    // tier either, widen the quorum panel.
     let last: PanelID? = content.hasCachePanel ? .cache : content.hasWebTier ? .path : nil
     let width = below.width >= 70 ? max(43, below.width / 2) : max(25, below.width * 11 / 20 - 2)
     let (quorum, rest) = below.splitLeft(last == nil ? below.width : width)

@@ -41,7 +41,7 @@ struct LineWriter {
     }
   }
 
-  /// Adds a table row, with `strips` drawn as bars in it.
+  /// Adds a table row that contains small bar charts, given by `strips`.
   mutating func add(_ text: String, _ style: Style = .text, strips: [Strip]) {
     lines.append(Line(text: text, style: style, mark: nil, isChosen: false, strips: strips))
   }

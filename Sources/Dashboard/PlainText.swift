@@ -74,7 +74,8 @@ public enum PlainText {
       + "99th percentile \(NumberFormat.millisecondDigits(recent.p99.latest)) ms."
   }
 
-  /// What the lesson asks for now: the question with numbered choices, or the goal.
+  /// Returns the text of the lesson's current step, including its question with numbered choices,
+  /// or its goal.
   public static func lesson(_ lesson: LessonRunner) -> [String] {
     guard let step = lesson.step else {
       return ["The lesson is done. You can keep experimenting with this cluster."]
@@ -126,7 +127,8 @@ public enum PlainText {
     return lines + [result.conclusion]
   }
 
-  /// Describes the system that the learner has built, and the failure that would hurt it most.
+  /// Describes the system that the learner has built, and the failure that would hurt that system
+  /// most.
   public static func grownSystem(_ simulation: Simulation, risks: [Risk]) -> [String] {
     let architecture = Architecture(simulation)
     return [architecture.summary(of: simulation)]

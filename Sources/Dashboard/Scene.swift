@@ -3,7 +3,8 @@ import ClusterSim
 import Scenarios
 
 /// Everything that one frame shows. A new scene is computed for every frame and shared by the
-/// panels. It is a class because copying a simulation takes longer than drawing a panel.
+/// panels. It is a class to avoid copying the `Simulation` that it holds, which would take longer
+/// than drawing a panel.
 public final class Scene {
   public let simulation: Simulation
   public let state: AppState
@@ -24,8 +25,9 @@ public final class Scene {
   }
   var up: Int { record.up }
   var present: Int { record.present }
-  /// `keyAccess[location][key]` says whether that location's clients get fresh data, stale data or
-  /// no response for the key. `usable[location]` is the share of keys that those clients can use.
+  /// `keyAccess[location][key]` says what a client in that location gets when it requests the key:
+  /// fresh data, stale data or no response. `usable[location]` is the share of keys that are
+  /// available in that location.
   let keyAccess: [[KeyAccess]]
   let usable: [Double]
   let pictures: PictureCache
@@ -98,9 +100,9 @@ public final class Scene {
 
   /// Returns the index of the node whose view of cluster membership is shown.
   ///
-  /// The user's choice comes first. Otherwise this picks the first running node, or the first node
-  /// if none is running. It avoids nodes that can't reach most others, and nodes that just
-  /// restarted and so missed heartbeats.
+  /// This is the node that the user chose, if any. Otherwise it is the first running node,
+  /// preferring one that can reach most of the others and has not just restarted. (A restarted node
+  /// has missed heartbeats.) If no node is running, it is the first node.
   private static func observer(
     _ state: AppState, _ nodes: [HostView], _ simulation: Simulation
   ) -> Int? {

@@ -46,7 +46,8 @@ public enum Screen {
       FrameLines(layout).draw(&$0)
     }
     for tile in layout.visibleTiles {
-      // If a lesson is about a queue or a bank, show that system instead of the idle database.
+      // If the lesson is about another system, such as a queue or a bank, show that system's panels
+      // in place of the idle database's.
       let subject =
         tile.panel == .clients
         ? SubjectPanel.of(scene) : tile.panel == .cache ? SubjectHosts.of(scene) : nil
@@ -73,7 +74,7 @@ public enum Screen {
     }
   }
 
-  /// Draws the lesson on its own background color.
+  /// Draws the lesson panel, with a background color that sets it apart from the dashboard.
   private static func drawLesson(_ scene: Scene, _ area: Rect, _ canvas: inout Canvas) {
     canvas.inside(area) { part in
       part.fill()

@@ -122,8 +122,8 @@ enum Words {
     return ("R+W=\(sum) > N=\(storage.n): read and write quorums overlap", true)
   }
 
-  /// Returns a sentence that says whether read and write quorums overlap, for consistency levels
-  /// that count replicas per location.
+  /// Returns a sentence that says whether read and write quorums overlap. It is used for
+  /// per-location consistency levels, such as a local quorum.
   private static func levels(
     _ read: Settings.Level, _ write: Settings.Level
   ) -> (text: String, holds: Bool) {

@@ -5,7 +5,7 @@
 public struct Bank: Sendable {
   public static let accounts = 50
   private static let balance = 100
-  /// The total of all accounts, which must never change.
+  /// The sum of all account balances, which must never change.
   public static let money = accounts * balance
 
   public struct Transfer: Equatable, Sendable {
@@ -88,9 +88,8 @@ public struct Bank: Sendable {
     return database.disk.usage - before
   }
 
-  /// Reruns the last transfer with a power failure in the middle. `disk` is the disk as it was
-  /// before that transfer. The power fails after `steps` writes and syncs, so the transfer does not
-  /// count as acknowledged.
+  /// Runs the last transfer again, but fails the power after `steps` disk writes and syncs. `disk`
+  /// is the disk as it was before that transfer. The transfer no longer counts as acknowledged.
   public mutating func interrupt(_ transfer: Transfer, on disk: Disk, after steps: Int) {
     acknowledged -= 1
     database.replace(disk)

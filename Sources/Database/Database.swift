@@ -72,8 +72,8 @@ public struct Database: Sendable {
     try transaction { session throws(DatabaseError) in try session.run(sql, values) }
   }
 
-  /// Checkpoints the log if it is too large. The transaction has already committed, so errors are
-  /// ignored.
+  /// Checkpoints SQLite's write-ahead log if it has grown too large. Errors are ignored, because
+  /// the caller's transaction has already committed.
   private func checkpointIfNeeded(_ session: borrowing Session, _ disk: Disk) {
     guard let log = disk.file(Self.name + "-wal"), disk.size(of: log) > Self.logLimit else {
       return
@@ -141,7 +141,7 @@ extension Database {
 
     deinit {
       // Give the driver an empty disk, so that anything SQLite writes while closing is discarded.
-      // The `Database` value already has the real disk.
+      // No data is lost, because `Database` keeps its own copy of the disk.
       driver.disk = Disk()
       driver.disk.stepsUntilFailure = 0
       statements.finalizeAll()

@@ -8,7 +8,8 @@ public struct Disk: Sendable {
   public enum Failure: Sendable {
     /// Every unsynced write is lost.
     case loses
-    /// A crash randomly keeps, loses or tears each unsynced write, because disks reorder writes.
+    /// Each unsynced write is randomly kept, lost or partly written (torn). This models a disk that
+    /// reorders writes.
     case reorders
   }
 
@@ -21,8 +22,8 @@ public struct Disk: Sendable {
     /// The number of reads served from the page cache.
     public var hits = 0
     public var writes = 0
-    /// The number of whole blocks written. This excludes the short header that SQLite writes to its
-    /// log for each block.
+    /// The number of whole blocks written. The short headers that SQLite writes to its log, one per
+    /// block, are not counted.
     public var blocksWritten = 0
     public var bytesWritten = 0
     public var syncs = 0
@@ -48,7 +49,8 @@ public struct Disk: Sendable {
 
   private struct Write: Sendable {
     var offset: Int
-    /// The data written, or nil if the file was truncated at the offset.
+    /// The data written at `offset`. Nil means that the operation truncated the file at `offset`
+    /// instead.
     var bytes: [UInt8]?
   }
 
@@ -251,8 +253,8 @@ extension Disk {
     stepsUntilFailure = nil
   }
 
-  /// Hashes the contents of the named file and the sizes of all files. It applies FNV to 64-bit
-  /// words.
+  /// Returns a hash of the named file's contents and of every file's size. The hash is FNV,
+  /// computed over 64-bit words instead of bytes.
   func fingerprint(of name: String) -> UInt64 {
     var hash: UInt64 = 0xcbf2_9ce4_8422_2325
     for file in files {

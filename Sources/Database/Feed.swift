@@ -3,8 +3,8 @@
 /// A feed page shows the latest posts by the users whom the reader follows. The page is either
 /// built by joining three tables, or read from a denormalized copy that is stored for each reader.
 public struct Feed: Sendable {
-  /// Controls when a new post is fanned out, that is, copied to its readers' precomputed feed
-  /// pages.
+  /// Controls when a new post is copied (fanned out) to the precomputed feeds of the author's
+  /// followers.
   public enum FanOut: String, CaseIterable, Sendable {
     case none
     case withPost = "with_post"

@@ -20,7 +20,7 @@ public struct LSMTree: Sendable {
   /// The number of rows written so far, including every rewrite by a compaction.
   private var written = 0
 
-  /// Fills the tree with `rows` rows, and then updates random rows, three times per row on average.
+  /// Inserts `rows` rows, and then applies `3 * rows` updates to random rows.
   public init(rows: Int) {
     self.rows = rows
     for key in 0..<rows { write(key) }
@@ -34,7 +34,8 @@ public struct LSMTree: Sendable {
   /// including by compactions.
   public var writeAmplification: Double { Double(written) / Double(changes) }
 
-  /// The number of rows on disk per live row.
+  /// The number of row versions on disk, including obsolete ones, divided by the number of live
+  /// rows.
   public var spaceAmplification: Double {
     Double(levels.reduce(0) { $0 + $1.keys.count }) / Double(rows)
   }

@@ -6,7 +6,7 @@ public struct PowerFailureTrial: Sendable {
     public var acknowledged = 0
     /// The number of acknowledged transfers that were lost.
     public var lost = 0
-    /// The most transfers lost in one failure.
+    /// The largest number of acknowledged transfers lost in a single power failure.
     public var maxLost = 0
     /// The number of power failures after which the account balances did not add up.
     public var unbalanced = 0
@@ -26,8 +26,8 @@ public struct PowerFailureTrial: Sendable {
   }
 
   private let bank: Bank
-  /// The approximate upper limit on the random number of disk writes and syncs before the power
-  /// fails. With a write-ahead log, this allows about 330 bank transfers.
+  /// The power fails after a random number of disk writes and syncs, up to about this many. With a
+  /// write-ahead log, that is enough for about 330 bank transfers.
   private static let maxSteps = 2000
 
   public init(

@@ -88,8 +88,8 @@ public struct TableStudy: Sendable {
     return (Double(log) / logicalBytes, Double(table) / logicalBytes)
   }
 
-  /// The mean number of pages written by one autocommitted insert into a table with this many
-  /// indexes.
+  /// Returns the mean number of pages that one insert writes when it commits on its own. `indexes`
+  /// is the number of indexes on the table.
   public static func writes(indexes: Int, rows: Int = 1000) throws(DatabaseError) -> Double {
     var database = Database(synchronous: .normal)
     let columns = ["a", "b", "c", "d"]

@@ -30,7 +30,7 @@ public struct Workbench: Sendable {
   public static let userCount = 1000
   static let posts = 10_000
   private static let followed = 10
-  /// The number of posts on a reader's feed page.
+  /// The number of posts on one page of a user's feed.
   private static let pageRows = 20
 
   /// Creates a database with generated users, follows and posts.
@@ -184,7 +184,7 @@ extension Workbench {
     return cost
   }
 
-  /// Adds a new post to the precomputed feed page of every user who follows the post's author.
+  /// Fans out a new post: adds it to the precomputed feed of each of the author's followers.
   static func fanOut(
     _ post: Int, by author: Int, _ session: borrowing Session, _ counters: inout Session.Counters
   ) throws(DatabaseError) {

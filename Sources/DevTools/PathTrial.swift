@@ -8,7 +8,8 @@ struct PathTrial: Sendable {
   private let within: Double
   private let measure: @Sendable () throws -> Double
 
-  /// Describes how the measured result differs from the known one, or returns nil if they agree.
+  /// Describes how the measured result differs from the expected one, or returns nil if they agree
+  /// within the tolerance.
   func difference() -> String? {
     guard let measured = try? measure() else { return "\(name): the trial's settings are invalid" }
     return abs(measured - expected) <= within ? nil : "\(name): \(measured) instead of \(expected)"

@@ -104,8 +104,8 @@ struct ScreenClaims {
     // Stale reads don't count if the headline attributes them to a source instead of the faults.
     let blamesStale =
       diagnosis.isStale && !headline.contains("stale (\(diagnosis.staleSource ?? "")).")
-    // Measure harm as a share of requests, not as a count. A traffic burst would inflate the count
-    // even if another fault causes the harm.
+    // Measure harm as a share of requests, not as a count. A traffic burst raises the count even
+    // when another fault causes the harm, so the burst would wrongly get the blame.
     func loss(_ outcomes: Outcomes) -> Double {
       let lost =
         (diagnosis.isFailing ? outcomes.failed : 0) + (blamesStale ? outcomes.stale : 0)
@@ -134,8 +134,8 @@ struct ScreenClaims {
     for past in simulation.pastActions where !faults.contains(where: { begins($0, past) }) {
       other.run(until: past.at)
       var action = past.action
-      // The rerun omits some faults, so its fault numbers differ. Look up this fault's number in
-      // the rerun.
+      // Translate the ID of the fault to heal. The rerun omits some faults, so the same fault may
+      // have a different ID there.
       if case .heal(let number?) = action {
         let healed = simulation.faults.first { $0.number == number }
         guard let same = other.activeFaultTimelines.first(where: { $0.action == healed?.action })
@@ -148,8 +148,9 @@ struct ScreenClaims {
     return other.metrics.outcomes.outcomes(in: window)
   }
 
-  /// Whether a past action started the fault. A resize can't be matched by time, because it may
-  /// restart several machines long after it was requested.
+  /// Whether the action `past` started the fault. Most actions match a fault by time. A resize
+  /// matches by machine and size instead, because it may restart machines long after it was
+  /// requested.
   private func begins(_ fault: FaultTimeline, _ past: PastAction) -> Bool {
     guard case .resize(let host, let size) = fault.action,
       case .resize(let target, size) = past.action
@@ -193,8 +194,8 @@ struct ScreenClaims {
     .map { "\($0.actions[0].text) cost \($0.loss), but the run lost \(lost)" }
   }
 
-  /// Checks the numbers in a phrase such as "30 failed with it, 20 without". Both must measure the
-  /// named outcome over the same period.
+  /// Checks a phrase such as "30 failed with it, 20 without". Both numbers must count the same
+  /// outcome (here, failed requests) over the same period.
   private var comparesLikeWithLike: String? {
     let metrics: [(noun: String, count: (Loss) -> Int)] = [
       ("failed", \.failed), ("stale", \.stale), ("write lost", \.writes), ("writes lost", \.writes),

@@ -42,7 +42,8 @@ struct ScreenTrial {
     var changes =
       random.below(3) == 0
       ? ["storage.engine=\(random.pick(Settings.Engine.allCases).rawValue)"] : []
-    // Opening the dashboard may fail, because not every scenario works with every engine.
+    // Not every scenario works with every engine. If this combination fails to open, use the
+    // scenario's own engine.
     if (try? HeadlessDashboard(name, changes, size: size)) == nil { changes = [] }
     dashboard = try HeadlessDashboard(name, changes, size: size)
     story = [

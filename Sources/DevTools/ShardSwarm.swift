@@ -60,8 +60,8 @@ public struct ShardSwarm {
   /// Whether shards move during the run. Set it to false to run the same faults without moves, and
   /// so find out whether the moves cause a violation.
   public var movesShards = true
-  /// Whether the run adds and removes replicas and shards. If false, it moves individual shards
-  /// instead.
+  /// If true, the run scales the cluster by adding and removing replicas and shards. If false, it
+  /// moves individual shards instead.
   public var scales = false
   public var harm: ExtraFault?
   private var harmStream: RandomStream
@@ -97,8 +97,8 @@ public struct ShardSwarm {
     }
     try? sim.inject(.set(path: "workload.rate", value: "0"))
     if harm == .datagrams { try? sim.inject(.set(path: "network.loss", value: "0")) }
-    // Wait for the stream timeout, because until then connections may still hold messages that were
-    // sent during a partition.
+    // Connections may still deliver messages that were sent during a partition, until
+    // `streamTimeout` has passed. Wait that long before checking.
     sim.run(until: sim.now + sim.settings.network.streamTimeout + .seconds(5))
     checkClaims(&sim, &outcome)
     if !outcome.violations.isEmpty {
@@ -131,8 +131,8 @@ public struct ShardSwarm {
   private func attempt(_ action: Action, _ sim: inout Simulation, _ outcome: inout Outcome) {
     guard (try? sim.inject(action)) != nil else { return }
     if case .promote = action { outcome.isPromotedByHand = true }
-    // Adding a replica also routes reads to replicas, which would violate linearizability. Route
-    // them back to the primary.
+    // The `add` action also turns on reads from replicas, which would violate linearizability. Send
+    // reads back to the primary.
     if case .add = action, promise.readsPrimary {
       try? sim.inject(.set(path: "replication.reads", value: "primary"))
     }

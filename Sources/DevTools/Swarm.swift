@@ -15,8 +15,7 @@ import Consistency
 public struct Swarm {
   public let seed: UInt64
   private var stream: RandomStream
-  /// Separate random number streams, for the choices about the web tier and about the clients'
-  /// retries.
+  /// The random choices for the web tier and for client retries each use their own stream.
   private var pathStream: RandomStream
   private var retryStream: RandomStream
   /// The number of random actions in the run's first phase, in which faults are injected.
@@ -50,8 +49,8 @@ public struct Swarm {
     /// The number of acknowledged writes that were lost. If the run's settings promise that none
     /// are lost, `violations` also has an entry for this.
     public var lostWrites = 0
-    /// Whether the run was required to keep every acknowledged write, and whether its history was
-    /// required to be linearizable.
+    /// The guarantees that this run must meet. `claimsNoLoss` means that no acknowledged write may
+    /// be lost. `claimsLinearizable` means that the history must be linearizable.
     public var claimsNoLoss = false
     public var claimsLinearizable = false
     /// A log of the settings and actions.
@@ -233,13 +232,14 @@ public struct Swarm {
     }
   }
 
-  /// Runs until everything has converged or the time limit is reached. A coordinator that is killed
-  /// during a write leaves no hint. The replicas that missed such a write are repaired by
-  /// anti-entropy, or else by reading every key.
+  /// Runs until the cluster has converged or the time limit is reached. Hinted handoff alone may
+  /// not be enough, because a coordinator that is killed during a write stores no hint.
+  /// Anti-entropy repairs the replicas that missed such a write. If it is off, this method reads
+  /// every key to trigger read repair.
   private mutating func converge(_ sim: inout Simulation) {
     var waited = 0.0
-    // TCP connections may still hold messages that were sent during a partition, so wait until the
-    // connections time out.
+    // TCP connections may still be retransmitting messages that were sent during a partition. Wait
+    // at least as long as the connection timeout, so that none remain.
     let streams = sim.settings.network.streamTimeout.seconds + 2
     while waited < streams || (waited < Self.livenessTimeout && !isQuiet(sim)) {
       sim.run(until: sim.now + .seconds(2))
@@ -262,13 +262,13 @@ public struct Swarm {
     while waited < Self.livenessTimeout, !(isQuiet(sim) && sim.divergentKeys() == 0) {
       sim.run(until: sim.now + .seconds(1))
       waited += 1
-      // Read every key again at intervals. After a vector clock has been truncated, a single read
-      // may not find every version.
+      // Without anti-entropy, read every key again every five seconds. After a vector clock has
+      // been truncated, a single read may not find every version.
       if !sim.configuration.settings.storage.antiEntropy, Int(waited) % 5 == 0 {
         readEveryKey(&sim, sim.storageNodes.filter { sim.host($0).ringRole == .member })
       }
     }
-    // Let all work in progress finish.
+    // Turn off anti-entropy so that it starts no new work, and let the work in progress finish.
     set("storage.anti_entropy", "false", &sim)
     sim.run(until: sim.now + .seconds(3))
   }

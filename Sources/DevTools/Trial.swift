@@ -16,7 +16,7 @@ struct Trial: Sendable {
 
   let name: String
   let about: String
-  /// How many seeds run by default.
+  /// The default number of seeds with which to run the trial.
   let seeds: UInt64
   let run: @Sendable (_ seed: UInt64) -> Outcome
 

@@ -40,9 +40,10 @@ public struct VerdictTrial {
       ?? Self.difference(own, fromText: lines)
   }
 
-  /// Compares the dashboard's verdict with the final one. The dashboard does not know the outcome
-  /// of operations in progress, so the final verdict may turn a `yes` into `unknown` or add a
-  /// violation. It must never remove a violation.
+  /// Compares the dashboard's live verdict with the verdict at the end of the run, and describes
+  /// any difference that is not allowed. The dashboard doesn't know how operations in progress will
+  /// end, so the final verdict may turn a `yes` into `unknown` or add a violation. It must never
+  /// remove a violation.
   private static func difference(onScreen live: LiveChecker, _ own: Verdict) -> String? {
     for guarantee in SessionGuarantee.allCases where live.answer(guarantee) != own[guarantee] {
       return "\(guarantee.title): dashboard \(live.answer(guarantee)), run \(own[guarantee])"

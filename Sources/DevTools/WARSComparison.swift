@@ -4,8 +4,9 @@ import Consistency
 /// Runs the whole simulation under the assumptions of the WARS staleness model (Bailis et al.), and
 /// compares the results with that model's prediction.
 public enum WARSComparison {
-  /// A result may differ from the prediction by this many standard errors. A benchmark run makes
-  /// about a hundred comparisons, so one run in a thousand fails by chance.
+  /// The tolerance for the difference between a result and its prediction, in standard errors. A
+  /// benchmark run makes about a hundred comparisons, so with this tolerance about one run in a
+  /// thousand fails by chance.
   private static let errors = 4.5
 
   /// Compares the simulation with the prediction. Returns a description of the first difference
@@ -32,8 +33,8 @@ public enum WARSComparison {
     let write = QuorumLatency(writeOf: fit.model, n: 3, w: w)
     let count = Double(run.reads.reduce(0, +))
     for (probability, most) in [(0.5, median), (0.999, tail)] {
-      // Allow for sampling error. The true quantile lies between the measured quantiles at
-      // `probability - chance` and `probability + chance`.
+      // Allow for sampling error. The true quantile should lie between the measured quantiles at
+      // `probability - chance` and `probability + chance`, where `chance` is the margin of error.
       let chance = errors * (probability * (1 - probability) / count).squareRoot()
       for (name, found, right) in [
         ("read", run.readQuantile, read.quantile(probability)),

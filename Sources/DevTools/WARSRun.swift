@@ -10,8 +10,8 @@
 /// the client receives the write's acknowledgment.
 public struct WARSRun {
   public let delays: ReplicaDelays
-  /// The number of reads for each tested write-to-read delay. `stale` counts how many of those
-  /// reads were stale.
+  /// The number of reads for each tested delay between a write and the following read. `stale`
+  /// counts the stale reads for each delay.
   public private(set) var reads: [Int]
   public private(set) var stale: [Int]
   /// The latency of each operation, in nanoseconds.
@@ -50,10 +50,10 @@ public struct WARSRun {
     stateHash = simulation.stateHash
   }
 
-  /// The share of reads that were consistent, for each tested delay after the commit.
+  /// The share of reads that were fresh, for each tested delay between the write and the read.
   public var consistent: [Double] { zip(reads, stale).map { Double($0 - $1) / Double($0) } }
 
-  /// The read latency at this quantile, in milliseconds.
+  /// Returns the read latency at quantile `share` (0 to 1), in milliseconds.
   public func readQuantile(_ share: Double) -> Double { Self.quantile(readLatencies, share) }
   public func writeQuantile(_ share: Double) -> Double { Self.quantile(writeLatencies, share) }
 
@@ -71,7 +71,7 @@ public struct WARSRun {
     settings.storage.w = w
     settings.storage.readRepair = false
     settings.storage.hints = false
-    // The timeout is longer than any delay drawn in practice, so that nothing times out.
+    // Make the timeouts far longer than any sampled message delay, so that no request times out.
     settings.storage.timeout = .seconds(600)
     settings.client.timeout = .seconds(600)
     settings.cache.enabled = false

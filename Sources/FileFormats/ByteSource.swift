@@ -108,8 +108,9 @@ public struct ByteSource: ~Copyable {
 
   /// Appends the file's next bytes to the input buffer. Returns false at the end of the file.
   private mutating func fill() throws(ReadError) -> Bool {
-    // Check for a stop signal here. Padding and skippable frames in a compressed file produce no
-    // output, so the caller can't check for a signal while they are being read.
+    // Check for a stop signal here as well as in the caller. Padding and skippable frames in a
+    // compressed file produce no output, so control doesn't return to the caller while they are
+    // read.
     if StopSignal.pending != nil { throw ReadError(.interrupted) }
     state.input.removeFirst(state.used)
     state.used = 0

@@ -3,7 +3,7 @@ import CCompression
 /// Incrementally decompresses a gzip, xz or zstd file, one compressed stream (member) at a time.
 final class Decompressor {
   private enum Stream {
-    // zlib stores the stream's address, so the stream must not move.
+    // The stream is allocated on the heap, because zlib stores its address and so it must not move.
     case gzip(UnsafeMutablePointer<z_stream>)
     case xz(UnsafeMutablePointer<lzma_stream>)
     case zstd(OpaquePointer)

@@ -189,8 +189,8 @@ extension KeyLayout {
     return (numbers[0]..<numbers[0] + numbers[1], numbers[3])
   }
 
-  /// Returns whether the lines look like a disk block trace. Every line must be a range of blocks.
-  /// The request numbers must be either consecutive or all 0.
+  /// Returns whether the lines look like a trace of disk block accesses. Each line must give a
+  /// range of blocks and a request number. Those numbers must be consecutive or all 0.
   static func isBlockTrace(_ lines: [ArraySlice<UInt8>]) -> Bool {
     let requests = lines.compactMap { blockRun($0)?.request }
     guard requests.count == lines.count, lines.count > 1 else { return false }

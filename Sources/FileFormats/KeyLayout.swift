@@ -1,7 +1,7 @@
 /// Describes where the keys are in a text file: one per line, or in a table column.
 ///
-/// A table is recognized by a separator that occurs equally often on every line. The output of
-/// psql, MySQL and redis-cli, access logs and JSON Lines logs are also recognized.
+/// A file counts as a table if every line has the same number of separators. Also recognized are
+/// access logs, JSON Lines, and the output of psql, MySQL and redis-cli.
 public struct KeyLayout: Sendable {
   /// The error thrown when the key column can't be determined.
   public struct ColumnError: Error {
@@ -74,8 +74,8 @@ public struct KeyLayout: Sendable {
           message: "has no columns, so column `\(Sanitized.line(column))` can't be selected; "
             + "don't specify a column")
       }
-      // Even without a column separator, the file may be a table with a header. The table may have
-      // just one column, or no rows.
+      // A file without a column separator may still start with a header. It could be a table with a
+      // single column, or a table with no rows.
       (form, headerLines) = (
         .lines, isRuled ? filled[1] + 1 : Self.isHeader(sample) ? numbers[0] + 1 : 0
       )
@@ -163,8 +163,8 @@ extension KeyLayout {
       }
     }
     if let best { return best.separator }
-    // Keys may contain spaces, so treat a space as the column separator only with extra evidence.
-    // At least two columns must have varying values, and one of those columns must be numeric.
+    // Keys may contain spaces, so a space needs extra evidence to count as the column separator. At
+    // least two columns must differ from row to row, and one of those columns must be numeric.
     let blank = UInt8(ascii: " ")
     let rows = lines.map { fields($0, blank) }
     guard rows[0].count > 1, rows.allSatisfy({ $0.count == rows[0].count }) else { return nil }
@@ -191,8 +191,8 @@ extension KeyLayout {
     }
   }
 
-  /// Returns whether the first line is a header, in a file where no column separator was detected.
-  /// Such a file is a table with a single column or with no rows.
+  /// Returns whether the first line is a header. Used when no column separator was detected, which
+  /// means that the file has only one column or no data rows.
   private static func isHeader(_ lines: [ArraySlice<UInt8>]) -> Bool {
     let key = Array("key".utf8)
     func isKey(_ text: some Collection<UInt8>) -> Bool { text.map { $0 | 0x20 } == key }

@@ -91,8 +91,8 @@ public struct KeyReader: ~Copyable {
     pass.lines.removeAll(keepingCapacity: true)
     var end = pass.rest.count
     memmove(buffer.baseAddress!, buffer.baseAddress! + pass.rest.lowerBound, end)
-    // Keep reading until the batch of lines is large enough. The file's layout is detected from the
-    // first batch, so that batch must be complete even if one read returns only a few bytes.
+    // A read may return only a few bytes. The file's layout is detected from the first batch of
+    // lines, so keep reading until that batch is full.
     repeat {
       let count = try source.read(into: .init(rebasing: buffer[end...]))
       pass.isAtEnd = count == 0
@@ -137,8 +137,8 @@ public struct KeyReader: ~Copyable {
     } catch { throw ReadError("\(error.message) (\(columnOption))") }
   }
 
-  /// Calls `body` with each key of the current batch and its line number. The key's bytes are valid
-  /// during the call.
+  /// Calls `body` with each key of the current batch and the key's line number. The key's bytes are
+  /// valid only during that call.
   public mutating func visitKeys<Failure: Error>(
     _ body: (UnsafeRawBufferPointer, Int) throws(Failure) -> Void
   ) throws(Failure) {

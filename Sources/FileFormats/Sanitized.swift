@@ -27,7 +27,8 @@ public enum Sanitized {
     return String(result)
   }
 
-  /// The replacement for a character that is unsafe in a terminal, XML or YAML; otherwise nil.
+  /// Returns a safe replacement if the character is unsafe in a terminal, XML or YAML. Returns nil
+  /// if it is already safe.
   private static func symbol(for scalar: Unicode.Scalar) -> Unicode.Scalar? {
     switch scalar.value {
     case 0..<0x20: Unicode.Scalar(0x2400 + scalar.value)

@@ -76,8 +76,8 @@ public enum NumberFormat {
     return fixed(min(max(value, step), 100 - step), decimals)
   }
 
-  /// Rounds a share to a whole percentage. The result is 0 or 100 only if the share is within 0.05
-  /// percentage points of it, so 99.7% gives 99.
+  /// Rounds a share to a whole percentage, but avoids a misleading 0 or 100. For example, 99.7%
+  /// gives 99. Only a share below 0.05% gives 0, and only one above 99.95% gives 100.
   public static func wholePercent(_ share: Double) -> Int {
     guard share.isFinite else { return 0 }
     let percent = share * 100

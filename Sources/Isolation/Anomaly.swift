@@ -19,7 +19,8 @@ public struct Anomaly: Sendable {
   public let name: String
   public let title: String
   let trial: Trial
-  /// A variant of the test schedule in which the affected transaction writes as well as reads.
+  /// A variant of `trial` in which the transaction that could observe the anomaly also writes. Some
+  /// isolation levels prevent the anomaly only for read-only transactions.
   var writing: Trial?
 
   public func protection(at level: Level) -> Protection {

@@ -52,8 +52,8 @@ struct InnoDB: Engine {
 
   var committedRows: [Schedule.Row] { rows(.all, at: commits, by: nil) }
 
-  /// Chooses the transaction to abort in a deadlock, which is the one with the fewest changes and
-  /// locks. Ties go to the last transaction in the cycle.
+  /// Chooses the transaction to abort in a deadlock: the one with the lowest total of row changes
+  /// and locks. In a tie, the one that comes last in the cycle is aborted.
   func victim(of cycle: [Int]) -> Int {
     cycle.reversed().min { weight($0) < weight($1) }!
   }
@@ -169,8 +169,8 @@ extension InnoDB {
 
 // MARK: Writes and locking reads
 extension InnoDB {
-  /// Locks the next row. If the row matches the condition, applies `change` to it, or just reads it
-  /// if `change` is nil.
+  /// Locks the next row. If the row matches the condition, this method applies `change` to it. If
+  /// `change` is nil, a matching row is only read.
   private mutating func scan(
     _ condition: Schedule.Condition, isExclusive: Bool, by current: Int,
     _ change: ((Int) -> Int?)? = nil

@@ -119,8 +119,8 @@ private struct Player<Database: Engine> {
       waiting.append(entry)
       return true
     }
-    // The step that was just started doesn't count as having waited, because another transaction's
-    // abort unblocked it immediately.
+    // Don't report the most recently started step as having waited. If it resumes here, another
+    // transaction aborted and unblocked it right away.
     finish(step, progress, waited: step != latest)
     return true
   }
@@ -180,7 +180,8 @@ private struct Player<Database: Engine> {
     return true
   }
 
-  /// A cycle in the wait-for graph that ends with `last`, or nil if there is none.
+  /// Returns a cycle in the wait-for graph that passes through transaction `last`, or nil if there
+  /// is none. `last` is the cycle's final element.
   private func findCycle(from last: Int) -> [Int]? {
     var seen: Set<Int> = []
     func path(_ from: Int) -> [Int]? {

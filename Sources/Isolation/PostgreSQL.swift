@@ -17,7 +17,7 @@ struct PostgreSQL: Engine {
     var remover: Int?
     /// The index of the version that replaced this one.
     var next: Int?
-    /// The transaction that locked this version without changing it.
+    /// The transaction that locked this row version without changing the row.
     var locker: Int?
   }
 
@@ -34,7 +34,8 @@ struct PostgreSQL: Engine {
 
   let level: Level
   var versions: [Version] = []
-  /// The state of each transaction. The last entry is the creator of the initial rows.
+  /// The state of each transaction. The last entry is for the transaction that created the initial
+  /// rows.
   var states: [State]
   private var snapshots: [Int?]
   private var statements: [Statement?]
@@ -165,15 +166,15 @@ extension PostgreSQL {
         return .waits(for: [holder])
       }
       if let remover = versions[target].remover, states[remover] != .aborted {
-        // Another transaction changed the row after the snapshot.
+        // Another transaction changed the row after this statement's snapshot was taken.
         guard level == .postgresqlReadCommitted else {
           let change = versions[target].next == nil ? "delete" : "update"
           return .failed("could not serialize access due to concurrent \(change)")
         }
         if remover != current, let next = versions[target].next {
           statements[current]!.targets[0] = next
-          // Lock the row's newest version first, and only then test it against the statement's
-          // condition.
+          // If no other transaction holds the row's newest version, lock it. Only then check
+          // whether it still matches the statement's condition.
           if versions[next].remover.map({ states[$0] == .aborted }) ?? true,
             holder(of: versions[next], besides: current) == nil
           {

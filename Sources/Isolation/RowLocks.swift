@@ -1,6 +1,6 @@
-/// InnoDB's locks on rows and on the gaps before them. A transaction does not queue behind other
-/// transactions that are themselves waiting for it (since MySQL 8.0.29). A released lock goes to
-/// the waiting transaction that blocks the most others, and ties go to the one that has waited
+/// InnoDB's locks on rows and on the gaps before them. If transaction B is waiting for transaction
+/// A, A's lock requests don't queue behind B's (since MySQL 8.0.29). A released lock goes to the
+/// waiting transaction that blocks the most other transactions. Ties go to the one that has waited
 /// longest (since MySQL 8.0.20).
 struct RowLocks {
   enum Scope {
@@ -119,7 +119,8 @@ struct RowLocks {
     remove { $0.owner == owner }
   }
 
-  /// Removes the matching locks, and grants any locks that were waiting only for them.
+  /// Removes the locks that satisfy `isFree`, and grants the waiting lock requests that are no
+  /// longer blocked.
   private mutating func remove(_ isFree: (Lock) -> Bool) {
     let freed = locks.filter(isFree).map(\.id)
     // Compute the waiters' weights before releasing any locks. The weights decide which waiter gets
@@ -156,8 +157,8 @@ struct RowLocks {
     return members.count
   }
 
-  /// Releases the lock that a statement has just taken on a row, because the row did not match the
-  /// statement's condition.
+  /// Releases the row lock that a statement has just taken. Called when the row turns out not to
+  /// match the statement's condition.
   mutating func releaseLast(_ id: Int, by owner: Int) {
     guard let last = locks.last, last.owner == owner, last.id == id else { return }
     remove { $0 == last }

@@ -152,7 +152,8 @@ private struct LineTokenizer {
     var words: [(text: String, column: Int)] = []
     for character in line.prefix(while: { $0 != "#" }) + " " {
       column += 1
-      // A minus sign after a number is subtraction. Anywhere else, it is part of a negative number.
+      // A `-` that follows a number is the subtraction operator. Any other `-` is the sign of a
+      // negative number.
       let isMinus = character == "-" && Int(word.isEmpty ? words.last?.text ?? "" : word) != nil
       let isSign = "=%+".contains(character) || isMinus
       guard isSign || character.isWhitespace || ",;:".contains(character) else {

@@ -14,8 +14,8 @@ struct SerializableConflicts {
     var commit: Int?
     /// The number of transactions that had committed when this transaction took its snapshot.
     var snapshot = 0
-    /// The earliest commit sequence number among the transactions that changed data that this
-    /// transaction read (`out`). It is set when this transaction commits.
+    /// When this transaction commits, this is set to the lowest commit sequence number among the
+    /// transactions in `out`. Those transactions changed data that this one read.
     var earliestOut: Int?
     /// The read-write conflicts. `out` lists the transactions that changed data that this
     /// transaction read. `in` lists the transactions that read data that this transaction changed.
@@ -63,8 +63,8 @@ extension SerializableConflicts {
     }
   }
 
-  /// Returns the transactions that overlap `current` and that read this row version or the whole
-  /// table. Pass nil as the version for a newly inserted row.
+  /// Returns the transactions that are concurrent with `current` and have read this row version or
+  /// the whole table. For a newly inserted row, pass nil as the version.
   func readers(of version: Int?, besides current: Int) -> [Int] {
     transactions.indices.filter {
       let it = transactions[$0]
@@ -171,7 +171,8 @@ extension SerializableConflicts {
   }
 }
 
-// These methods report the engine's reads and writes to the conflict tracker.
+// The methods below record the engine's reads and writes in `conflicts`, which detects
+// serialization failures.
 extension PostgreSQL {
   /// Records what a statement read, and which concurrent transactions have changed that data.
   /// Returns an error message if the statement must fail, or nil otherwise.
@@ -206,8 +207,9 @@ extension PostgreSQL {
     return nil
   }
 
-  /// Returns the transaction that created or removed this row version without the reader seeing the
-  /// change. The array is empty if there is no such transaction.
+  /// Returns the transaction whose change to this row version is invisible to the reader. That is
+  /// the version's creator if the reader can't see the version, and otherwise the transaction that
+  /// removed it. The array is empty if there is none.
   private func writer(of index: Int, isSeen: Bool) -> [Int] {
     let version = versions[index]
     guard states[version.creator] != .aborted else { return [] }

@@ -192,8 +192,9 @@ public final class NcursesTerminal: Terminal {
 }
 
 extension NcursesTerminal {
-  /// The maximum number of Unicode scalars kept from a paste. It exceeds every parser's own limit,
-  /// so a parser rejects a truncated paste as too long instead of reading part of it.
+  /// The maximum number of Unicode scalars kept from pasted text. This is more than any parser
+  /// accepts. If a paste is truncated, the parser therefore still rejects it as too long, rather
+  /// than accepting incomplete input.
   private static let pasteLimit = 1 << 21
 
   /// The next key that has already arrived; nil if there is none.

@@ -70,7 +70,8 @@ public struct TerminalEnvironment: Equatable, Sendable {
     }
   }
 
-  /// The color depth that the screen will have once it is open, as limited by the terminfo entry.
+  /// The color depth that the dashboard will use. It is `depth`, capped at what the terminfo entry
+  /// supports.
   public var effectiveDepth: ColorDepth {
     min(depth, NcursesTerminal.depth(colors: Int(ct_entry_colors(entry))))
   }
@@ -96,8 +97,9 @@ public struct TerminalEnvironment: Equatable, Sendable {
     Environment.variable("STY") != nil && Environment.variable("TERM")?.hasPrefix("screen") == true
   }
 
-  /// Finds a terminfo entry for `name`. For a new terminal without an entry, such as
-  /// `xterm-ghostty`, it falls back to a prefix of the name.
+  /// Returns the name of the terminfo entry to use for the terminal `name`. If the terminal has no
+  /// entry, drops its last suffix and tries again. For example, `xterm-ghostty` falls back to
+  /// `xterm-256color` or `xterm`.
   private static func known(_ name: String) -> String? {
     var candidate = name[...]
     while true {

@@ -1,4 +1,4 @@
-// This is the package's only import of the C library. Other modules use the C library directly for
-// math functions and signal numbers. They access the operating system through this module's types.
-// clustertop has been run on Linux only.
+// This is the package's only import of the C library, and it is re-exported. Other modules call the
+// C library directly only for math functions and signal numbers. For everything else, they use this
+// module's types. clustertop has been run only on Linux.
 @_exported import Glibc

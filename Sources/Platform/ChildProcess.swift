@@ -5,11 +5,11 @@ public final class ChildProcess {
     case signal(Int32)
   }
 
-  /// What the child's standard streams are connected to.
+  /// The file or terminal that the child process uses for its standard streams.
   public enum Streams {
     /// Standard output and standard error go to a new file at this path.
     case file(String)
-    /// The child starts a new session and uses the terminal device at this path.
+    /// The child uses the terminal device at this path, in a new POSIX session.
     case terminal(String)
   }
 

@@ -52,7 +52,7 @@ public enum FileSystem {
     return bytes
   }
 
-  /// The start of a small text file; empty if it can't be read.
+  /// Returns up to the first 64 KiB of a text file, or an empty string if the file can't be read.
   public static func text(_ path: String) -> String {
     String(decoding: (try? read(path, limit: 1 << 16)) ?? [], as: UTF8.self)
   }
@@ -112,7 +112,7 @@ public enum FileSystem {
     return String(cString: resolved)
   }
 
-  /// The folder part of `path`, with its final slash.
+  /// The folder part of `path`, including the trailing slash.
   public static func folder(of path: String) -> String {
     path.lastIndex(of: "/").map { String(path[...$0]) } ?? "./"
   }

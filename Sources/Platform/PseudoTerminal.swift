@@ -1,6 +1,6 @@
 /// A terminal that this process controls, for a child process to run on.
 public final class PseudoTerminal {
-  /// The device that the child opens.
+  /// The path of the terminal device that the child process opens.
   public let path: String
   /// The controlling side of the terminal. Reading it returns the child's output, and writing to it
   /// sends the child keystrokes.

@@ -1,17 +1,17 @@
-/// Describes the dependency cycles that an isolation level forbids. The description is a small
-/// state machine whose input is the kind of each edge in a cycle.
+/// A pattern for the dependency cycles that an isolation level forbids. It is a small state machine
+/// that reads the kind of each edge in a cycle, and accepts the cycle if it is forbidden.
 struct CyclePattern {
   typealias Kind = DependencyGraph.Kind
 
   /// The kind of dependency edge that a matching cycle must start with.
   let first: Kind?
-  /// The state of the state machine after the cycle's first edge.
+  /// The state that the pattern's state machine enters after the cycle's first edge.
   let start: Int
   /// The state that the state machine must be in after the cycle's last edge.
   let accept: Int
-  /// The state machine's transition table. For each state, it gives the next state for each kind of
-  /// dependency edge, in the order ww, wr, rw, time, on, seen (see `DependencyGraph`). The value -1
-  /// means that the edge is not allowed.
+  /// The state machine's transition table. `next[state][kind]` is the state after following a
+  /// dependency edge of that kind, or -1 if the edge is not allowed. The kinds are in the order
+  /// `ww`, `wr`, `rw`, `time`, `on`, `seen` (see `DependencyGraph.Kind`).
   let next: [[Int]]
 
   /// A cycle of transactions that overwrote each other's writes.
@@ -29,9 +29,10 @@ struct CyclePattern {
   /// cycles (Fekete et al., "Making Snapshot Isolation Serializable", TODS 2005).
   static let apart = CyclePattern(
     first: .rw, start: 1, accept: 0, next: [[0, 0, 1, -1, 0, 0], [0, 0, -1, -1, 1, 0]])
-  /// Matches a cycle that starts with a `seen` dependency, which is inferred from a third
-  /// transaction's reads. As in `apart`, no two read-write dependencies are consecutive. Such a
-  /// cycle proves that one of those reads was stale, but not which one.
+  /// Matches a cycle that starts with a `seen` dependency, which is an order between two
+  /// transactions that is inferred from a third transaction's reads. The cycle never has two
+  /// read-write dependencies in a row. It proves that one of the third transaction's reads was
+  /// stale, but not which one.
   static let torn = CyclePattern(first: .seen, start: 0, accept: 0, next: apart.next)
   /// A cycle with two consecutive read-write dependencies, as in write skew.
   static let adjacent = CyclePattern(
@@ -52,8 +53,9 @@ struct CyclicGroups {
 
   var isEmpty: Bool { !sizes.contains { $0 > 1 } }
 
-  /// The strongly connected component of a vertex, or nil if the vertex is not on a cycle. `state`
-  /// is ignored if the pattern has only one state.
+  /// Returns the strongly connected component of a vertex when the pattern's state machine is in
+  /// `state`, or nil if the vertex is not on a cycle. `state` is ignored if the machine has only
+  /// one state.
   func group(_ vertex: Int32, _ state: Int) -> Int32? {
     let number = group[Int(vertex) * states + (states == 1 ? 0 : state)]
     return sizes[Int(number)] > 1 ? number : nil

@@ -12,16 +12,16 @@ struct DependencyGraph {
     case wr
     /// A read-write dependency: the transaction `from` read a value that `to` then replaced.
     case rw
-    /// A real-time dependency: the transaction `from` ended before `to` began. This edge is also
-    /// added if a third transaction, `witness`, began after `from` ended and read the value that
-    /// `to` wrote.
+    /// A real-time dependency: the transaction `from` ended before `to` began. The order can also
+    /// be inferred from a third transaction, `witness`, that began after `from` ended and read the
+    /// value that `to` wrote.
     case time
-    /// An edge out of a junction, which is a helper vertex rather than a transaction. It takes on
-    /// the kind of the edge that entered the junction.
+    /// An edge that leaves a junction (a helper vertex that is not a transaction). In a path, this
+    /// edge counts as the same kind as the edge that led into the junction.
     case on
-    /// A dependency inferred from a third transaction's reads. That reader saw some write by
-    /// `from`, but for a key that both `from` and `to` wrote, it saw the value from `to`. Under
-    /// snapshot isolation, this proves that `to` came after `from`.
+    /// A dependency inferred from what a third transaction read. That reader saw a write by `from`.
+    /// But on a key that both `from` and `to` wrote, it saw the value from `to`. Under snapshot
+    /// isolation, this proves that `to` came after `from`.
     case seen
   }
 
@@ -81,8 +81,9 @@ struct DependencyGraph {
       }
       return
     }
-    // Build two chains of helper vertices: `up[i]` leads to writer i and all earlier writers, and
-    // `down[i]` leads to writer i and all later ones.
+    // Build two chains of helper vertices, so that a single edge can reach many writers. From
+    // `up[i]`, writer i and all earlier writers are reachable. From `down[i]`, writer i and all
+    // later ones are.
     let up = writers.map { _ in junction() }
     let down = writers.map { _ in junction() }
     for (index, writer) in writers.enumerated() {

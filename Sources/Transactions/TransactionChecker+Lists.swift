@@ -19,8 +19,8 @@ extension TransactionChecker {
         reads.append(Read(transaction: number, step: step))
       }
     }
-    // For each key, the index of the first list element that an aborted transaction appended. The
-    // elements before it are sound.
+    // For each key, the index of the first list element that an aborted transaction appended. Only
+    // the elements before that index can be trusted.
     var sound = [Int](repeating: .max, count: history.keys.count)
     for key in longest.indices {
       if let index = longest[key] { sound[key] = addOrder(reads[index]) }
@@ -38,8 +38,9 @@ extension TransactionChecker {
     }
   }
 
-  /// Records one version of the key for each element of the list that `read` returned. Returns the
-  /// length of the list up to the first element appended by an aborted transaction.
+  /// Derives the key's version order from the list that `read` returned, with one version per
+  /// element. Returns the number of elements before the first one that an aborted transaction
+  /// appended. Returns `.max` if there is no such element.
   private mutating func addOrder(_ read: Read) -> Int {
     var sound = Int.max
     var aborted: Int32?
@@ -83,8 +84,8 @@ extension TransactionChecker {
     }
   }
 
-  /// Orders the appends to each list. An append that no read saw must come after all the appends
-  /// that were seen.
+  /// Adds the dependencies between transactions that appended to the same list. An append that no
+  /// read saw must come after all the appends that were seen.
   mutating func linkLists() {
     var followers = writersByKey { self.write($0.key, $0.value)!.version < 0 }
     successors = Array(repeating: [], count: versions.count)

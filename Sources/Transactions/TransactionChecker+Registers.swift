@@ -1,6 +1,7 @@
 /// Checks histories whose keys are registers. Reading a register reveals only the latest write, so
-/// the order of writes must be inferred. If a transaction reads a key and then writes it, its write
-/// follows the one that it read. Every write follows the initial state.
+/// the order of writes must be inferred from two rules. If a transaction reads a version of a key
+/// and then writes the key, the new version comes after the one that was read. Every written
+/// version comes after the key's initial value.
 extension TransactionChecker {
   mutating func listRegisterVersions() {
     for transaction in history.transactions {
@@ -25,9 +26,9 @@ extension TransactionChecker {
     linkWhatReadersSaw()
   }
 
-  /// Infers the order of two writers of a key from what a third transaction read. Suppose that the
-  /// reader saw a write by A, or began after A had ended. If it still read B's value for the key,
-  /// then B came after A.
+  /// Uses reads to infer the order in which two transactions, A and B, wrote the same key. Suppose
+  /// that a third transaction saw any write by A, or began after A ended. If that transaction read
+  /// B's value for the key, then B wrote the key after A did.
   private mutating func linkWhatReadersSaw() {
     // For each key, the committed writers, sorted by when they ended.
     var ended = [[(end: Int, writer: Int32)]](repeating: [], count: history.keys.count)
@@ -65,8 +66,9 @@ extension TransactionChecker {
     history.steps(of: Int(writer)).prefix(32).contains { $0.isWrite && $0.key == key }
   }
 
-  /// Adds the real-time dependencies for a reader. Of the writers that ended before the reader
-  /// began, only the last few need an edge, because the rest ended before those did.
+  /// Adds the real-time dependencies for a reader. Among the writers that ended before the reader
+  /// began, only the latest eight get an edge. The earlier writers already precede those in real
+  /// time.
   private mutating func linkTime(
     _ version: Version, _ reader: Int32, _ ended: [(end: Int, writer: Int32)]
   ) {

@@ -1,5 +1,5 @@
-/// Finds the anomalies that involve only one transaction, or only one read and the write that it
-/// observed.
+/// The methods below find the anomalies that are visible within one transaction, or from one read
+/// and the write that it observed.
 extension TransactionChecker {
   /// The reads and writes that one transaction has made to one key so far.
   private struct Access {
@@ -78,8 +78,9 @@ extension TransactionChecker {
     return before < 0 || rest == history.list(history.steps[before])
   }
 
-  /// Checks that the newest value that a read observed has a valid source. Some transaction must
-  /// have written the value, and must not have aborted (G1a) or overwritten it later (G1b).
+  /// Checks the value that a read returned or, for a list, its last element. Some transaction must
+  /// have written that value. The writer must not have aborted (anomaly G1a) or overwritten the
+  /// value itself (G1b).
   private mutating func checkSource(_ step: TransactionHistory.Step, of transaction: Int) {
     let value = last(step)
     guard value != NameTable.none else { return }

@@ -1,8 +1,8 @@
 import Consistency
 
-/// Checks a history of transactions: infers which of them must have come before which others, and
-/// looks for anomalies that no order can explain (Kingsbury and Alvaro, "Elle: Inferring Isolation
-/// Anomalies from Experimental Observations", VLDB 2020).
+/// Checks a history of transactions for isolation anomalies. It infers the dependencies between
+/// transactions, and looks for results that no serial order could produce (Kingsbury and Alvaro,
+/// "Elle: Inferring Isolation Anomalies from Experimental Observations", VLDB 2020).
 public struct TransactionChecker {
   typealias Outcome = TransactionHistory.Outcome
   typealias Anomaly = TransactionVerdict.Anomaly
@@ -12,23 +12,23 @@ public struct TransactionChecker {
     /// Whether this is the transaction's last write to the key. Its earlier writes to the key must
     /// never be visible to other transactions.
     var isLast: Bool
-    /// The write's index in `versions`; -1 for an append that no read saw.
+    /// The index in `versions` of the version that this write created, or -1 for an append that no
+    /// read observed.
     var version: Int32 = -1
   }
 
   /// One version of a key, which transactions may have read.
   struct Version {
     var key: Int32
-    /// The most recently written value in this version of the key, or `NameTable.none` for the
-    /// initial state.
+    /// The value whose write created this version, or `NameTable.none` for the key's initial state.
     var value: Name = NameTable.none
     /// The transaction that wrote this version. It is -1 if this is the initial state, if the
     /// writer aborted, or if the writer is not in the history.
     var writer: Int32 = -1
   }
 
-  /// A record that a transaction read a version of a key. The transaction may also have written the
-  /// key afterward. The records sort by version.
+  /// Records that a transaction read one version of a key, whether or not it later wrote that key.
+  /// Visits sort by version.
   struct Visit: Comparable {
     var version: Int32
     var transaction: Int32
@@ -40,13 +40,13 @@ public struct TransactionChecker {
   let history: TransactionHistory
   var graph: DependencyGraph
   var writes: [UInt64: Write] = [:]
-  /// All versions. The list starts with the initial state of every key, in key order.
+  /// Every version of every key. The first elements are the keys' initial versions, in key order.
   var versions: [Version]
   /// For each version, the transactions that definitely or possibly overwrote it.
   var successors: [[DependencyGraph.Writer]] = []
   var reads: [Visit] = []
-  /// Non-repeatable reads: each returned a different register value from the one that its
-  /// transaction had seen earlier.
+  /// The non-repeatable reads. Each one returned a value that differs from what the same
+  /// transaction had seen earlier for that key.
   var laterReads: [Visit] = []
   var updates: [Visit] = []
   /// For each kind of anomaly, the first example that was found and a count of all occurrences.
@@ -99,8 +99,8 @@ public struct TransactionChecker {
 
   func write(_ key: Int32, _ value: Name) -> Write? { writes[Self.code(key, value)] }
 
-  /// Appends a version to `versions` for the write of `value` to `key`. The version has no writer
-  /// if its transaction is unknown or aborted.
+  /// Adds the version that results from writing `value` to `key`. Its `writer` is -1 if the writing
+  /// transaction is unknown or aborted.
   mutating func addVersion(_ key: Int32, _ value: Name) {
     let code = Self.code(key, value)
     let writer = writes[code]?.transaction ?? -1
@@ -115,7 +115,8 @@ public struct TransactionChecker {
 
   private mutating func indexWrites() throws(HistoryProblem) {
     writes.reserveCapacity(history.steps.count / 2)
-    // For each key, its most recent write and the transaction that made that write.
+    // For each key, `last` holds the most recent write, and `writer` holds the transaction that
+    // made it.
     var last = [UInt64](repeating: 0, count: history.keys.count)
     var writer = [Int](repeating: -1, count: history.keys.count)
     for (number, transaction) in history.transactions.enumerated() {
@@ -137,8 +138,8 @@ public struct TransactionChecker {
     }
   }
 
-  /// Adds real-time edges: a transaction comes before every transaction that began after it ended.
-  /// The edges pass through helper vertices, each of which represents a point in time.
+  /// Adds real-time edges, so that each transaction precedes every transaction that began after it
+  /// ended. The edges pass through helper vertices, each of which represents a point in time.
   private mutating func linkTime() {
     var events: [(position: Int, transaction: Int32, isEnd: Bool)] = []
     for (number, transaction) in history.transactions.enumerated() {

@@ -42,7 +42,8 @@ struct TransactionEvents {
     return try orders.map { order throws(HistoryProblem) in
       let sorted = order.sorted(events)
       let history = try history(sorted)
-      // Every completion needs a matching invocation, unless the history records only completions.
+      // Return the history if every completion has a matching invocation, or if the file records
+      // only completions. Otherwise fix the order of the events and try again.
       let isWhole = history.transactions.allSatisfy { $0.begin != nil }
       if isWhole || !events.contains(where: \.isInvocation) { return history }
       return try self.history(EventOrder.untangled(sorted))

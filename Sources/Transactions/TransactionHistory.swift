@@ -60,9 +60,9 @@ public struct TransactionHistory: Sendable {
 /// whole number n. Every other key or value has a negative code.
 typealias Name = Int32
 
-/// Assigns an integer code to each key and value. Small whole numbers are encoded directly, and
-/// everything else is stored in this table. Most values in a history are small numbers, so long
-/// lists are read quickly, without table lookups.
+/// Assigns an integer code to each key and value. A small whole number is converted to its code
+/// arithmetically. Everything else is stored in this table. Most values in a history are small
+/// numbers, so parsing a long list rarely needs a table lookup.
 struct NameTable: Sendable {
   static let none: Name = 0
   private static let smallLimit = 1_000_000_000

@@ -21,8 +21,8 @@ public struct TransactionReader {
     var reader = HistoryReader()
     let decide: HistoryReader.EventHandler = { (event, forms) throws(SyntaxError) in
       answer = try TransactionEvents.isTransaction(event, &forms)
-      // One operation is enough to tell whether this is a transaction history. Throw an error only
-      // to stop the reader.
+      // The first operation shows whether this is a transaction history, so stop reading. The error
+      // is only a way to stop the reader, and is discarded below.
       throw forms.unexpected("the end")
     }
     do throws(HistoryProblem) {

@@ -71,8 +71,8 @@ public struct TransactionVerdict: Sendable {
     /// The transactions involved, as indices into the history. If they form a cycle, each must
     /// precede the next, and the last must precede the first.
     public var transactions: [Int]
-    /// For a cycle, the reason why each transaction precedes the next. The reasons refer to the
-    /// first transaction as T1.
+    /// For a cycle, a sentence for each transaction that explains why it precedes the next. The
+    /// sentences call the cycle's first transaction T1.
     public var reasons: [String]
     /// For a cycle, the kind of each dependency: `ww`, `wr`, `rw`, `realtime` or `seen`.
     /// `DependencyGraph.Kind` explains them.

@@ -47,8 +47,8 @@ extension Bench {
   /// The number of slices of background work to time after each key press.
   private static let slicesPerKey = 40
 
-  /// Measures input latency. Plays each sequence of key presses from the same initial dashboard
-  /// state. For each press, returns the sequence so far and how long the user would wait, in
+  /// Measures input latency by playing each sequence of key presses, always from the same initial
+  /// dashboard state. Returns one result per press: the keys pressed so far, and the latency in
   /// milliseconds.
   private static func waits(
     for sequences: [[Key]], in scenario: String, _ size: Size

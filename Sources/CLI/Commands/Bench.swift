@@ -118,9 +118,9 @@ package struct Bench: Sendable {
       metrics: [("start_ms", Double(starting) / 1e6 / Double(operations!))])
   }
 
-  /// Draws dashboard frames and diffs each against the previous one. The size is the number of
-  /// cells, on a screen four times as wide as it is tall. The 0.1s of simulation between frames is
-  /// not measured.
+  /// Measures the time to draw a dashboard frame and diff it against the previous one. The
+  /// benchmark's size is the number of cells on the screen, which is four times as wide as it is
+  /// tall. The simulation advances 0.1s between frames, and that work is not timed.
   private static let frame = Bench(
     name: "frame", sizes: [10_000], range: 16...1_000_000, operations: 1000
   ) { size, operations, seed throws(Failure) in
@@ -200,13 +200,13 @@ extension Bench {
 
 extension Bench {
   /// Measures the memory of idle clusters of `size` nodes after ten simulated seconds, once for
-  /// each failure detector. Reports final and peak resident bytes per node, after subtracting a
-  /// ten-node cluster. All clusters stay in memory until the end, so that no cluster reuses memory
-  /// that another one freed. Each simulation event counts as one operation.
+  /// each failure detector. Reports final and peak resident bytes per node, after subtracting the
+  /// memory of a ten-node cluster. All clusters stay in memory until the end, so that no cluster
+  /// reuses memory that another one freed. Each simulation event counts as one operation.
   ///
-  /// The heartbeat-based detectors keep n x n tables, and `phi` also stores the mean and variance
-  /// of the intervals. With `--size 10000` they take 0.7 and 1.7 GB, which is too much for a
-  /// default.
+  /// The default size is small because the heartbeat-based detectors keep n x n tables. With
+  /// `--size 10000`, `heartbeat` takes 0.7 GB. `phi` takes 1.7 GB, because it also stores the mean
+  /// and variance of the intervals.
   static let memory = Bench(
     name: "memory", sizes: [1000], range: 100...19_000, operations: nil
   ) { size, _, seed throws(Failure) in

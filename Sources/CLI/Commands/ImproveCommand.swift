@@ -100,8 +100,8 @@ private struct ImproveCommand {
         change.action?.text ?? "no change", change.capacityText, change.priceText, change.readyText,
       ])
     }
-    // Append the drawbacks ("the catch") outside the table, because `TextTable` would right-align
-    // them.
+    // Add the last column, which lists each change's drawbacks, by hand. `TextTable` would
+    // right-align it.
     let width = table.lines[0].columns
     let rows = zip(table.lines, ["the catch"] + study.ranking.map(\.catchText)).map {
       $0.leftAligned(width) + "  " + $1

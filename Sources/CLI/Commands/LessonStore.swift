@@ -116,7 +116,7 @@ enum LessonStore {
   }
 
   /// Returns the ID of the next lesson to play on the learning path `name`. Returns nil if there is
-  /// no such path, or if a lesson has the same name.
+  /// no such path, or if `name` is also the name of a lesson, which takes precedence.
   static func lesson(onPath name: String, _ progress: LessonProgress) -> String? {
     guard !Catalog.lessonNames.contains(name) else { return nil }
     let entries = entries(progress)

@@ -14,7 +14,7 @@ extension Command {
       if let name = arguments.text(.newLesson) { return try createLesson(name) }
       _ = try LessonStore.all()
       for (_, lesson) in LessonStore.userLessons() {
-        // One broken file must not hide the other lessons.
+        // Report a broken lesson file and continue, so that the other lessons are still listed.
         do throws(Failure) { _ = try lesson.get() } catch {
           Descriptor.printError("clustertop: \(error.message)\n")
         }

@@ -76,8 +76,8 @@ extension Command {
 
   typealias Answer = @Sendable (inout UserCluster, String) throws(AnswerError) -> Void
 
-  /// The options that describe the user's cluster. Most also have a question to ask interactively.
-  /// Keep this order, because later answers depend on earlier ones.
+  /// The options that describe the user's cluster. Most have a matching question for interactive
+  /// mode. The order matters, because later answers depend on earlier ones.
   fileprivate static let answers:
     [(option: Option, question: UserCluster.Question?, apply: Answer)] = [
       (.kind, .product, { cluster, text throws(AnswerError) in try cluster.apply(product: text) }),

@@ -61,8 +61,8 @@ extension Command {
     if let file = arguments.text(.metrics) {
       try OutputFile.replace(file, with: OpenMetrics.text(run.simulation))
       if isReportReplaced, outcome(run) == ExitCode.checkFailed {
-        // Standard output holds the metrics instead of the report, so explain exit code 1 with an
-        // error message.
+        // The report would normally explain exit code 1, but the metrics have replaced it on
+        // standard output. Explain the failure in an error message instead.
         throw .checkFailed(
           "the replay differs from the recording: state hash \(run.simulation.stateHash)")
       }

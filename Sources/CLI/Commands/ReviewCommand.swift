@@ -41,8 +41,8 @@ extension Command {
 struct MeasuredStatement: Sendable {
   let statement: Statement
   let values: [Double?]
-  /// The cost side of the claim's trade-off, measured by a second metric. There is one value per
-  /// simulated cluster.
+  /// The values of a second metric that shows the trade-off's downside, one for each simulated
+  /// cluster.
   let tradeoffs: [Double?]
   /// Whether the measured values support the claim. Nil if the claim has no experiment.
   let holds: Bool?

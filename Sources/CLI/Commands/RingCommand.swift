@@ -182,8 +182,8 @@ struct RingCommand {
     } catch { throw Failure("--\(option.name): \(error)") }
   }
 
-  /// Assigns a key to its nodes and writes its output line. `number` is the key's index among the
-  /// distinct keys, or nil without `--bound`.
+  /// Assigns a key to nodes and prints the result on one line. With `--bound`, `number` is the
+  /// key's index among the distinct keys. Otherwise it is nil.
   private mutating func assign(_ key: KeyBytes, _ number: Int?, _ tally: inout RingTally) {
     if let number { tally.assignWithinBounds(key, number: number) } else { tally.assign(key) }
     if isJSON { tally.writeJSON(key, to: &output) } else { tally.writeText(key, to: &output) }
@@ -210,8 +210,8 @@ struct RingCommand {
     var tally = try self.tally(keys: nil, count: 0)
     if nodesAfter != nil {
       for index in 0..<UInt64(Self.sampleSize) {
-        // Derive the sample keys from multiples of the golden ratio, which are evenly spread for
-        // any number of keys.
+        // Use multiples of the golden ratio as sample keys. They cover the key space evenly,
+        // whatever the sample size.
         var key = (index &* 0x9e37_79b9_7f4a_7c15).bigEndian
         withUnsafeBytes(of: &key) { tally.assign($0) }
       }

@@ -96,8 +96,9 @@ private struct RisksCommand {
     return RiskStudy(simulation, simultaneous: actions, for: span, objectives: scenario.objectives)
   }
 
-  /// Returns the scenario's actions that are scheduled before the injected failure or, if `before`
-  /// is false, all the others. Only the actions before the failure are simulated.
+  /// Splits the scenario's scheduled actions at the time of the injected failure. If `before` is
+  /// true, returns the earlier actions, which are simulated. Otherwise returns the rest, which are
+  /// skipped.
   private func plannedActions(before: Bool) -> [TimedAction] {
     scenario.configuration.actions.filter { ($0.at < .zero + at) == before }
   }
@@ -143,8 +144,8 @@ private struct RisksCommand {
     ])
     for risk in risks {
       let cost = risk.cost!
-      // Each loss is the difference between two runs, so random variation can make a loss negative.
-      // Don't show negative losses.
+      // A loss is the harm in the run with the failure minus the harm in the baseline. Random
+      // variation can make it negative, so clamp it to zero.
       let counts = [cost.loss.failed, cost.loss.stale, cost.loss.writes].map { max(0, $0) }
       let detection = cost.detectionTime.map { NumberFormat.duration(seconds: $0.seconds) }
       table.append(

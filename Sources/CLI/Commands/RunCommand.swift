@@ -76,8 +76,8 @@ private struct RunCommand {
       ScenarioLoader.warnOfLateActions(scenario, for: length)
     }
     guard run.holds == false else { return ExitCode.success }
-    // No report is printed when standard output carries an output file. In that case, list the
-    // missed objectives in an error message.
+    // If an output file was sent to standard output, the report was not printed. List the missed
+    // objectives in an error message instead.
     if streamed != nil { throw .checkFailed(missed(run)) }
     return ExitCode.checkFailed
   }
@@ -104,9 +104,8 @@ private struct RunFiles: ~Copyable {
 
   private static let options = [Option.history, .events, .metrics, .trace]
 
-  /// Returns the option that writes to standard output, if any. Throws `Failure` if two options
-  /// name the same file, because their output would be interleaved or the second would replace the
-  /// first.
+  /// Returns the command-line option whose output goes to standard output, if any. Throws `Failure`
+  /// if two options name the same file, because their output would be mixed or overwritten.
   static func streamed(_ arguments: Arguments) throws(Failure) -> Option? {
     var taken: [(option: Option, target: OutputTarget)] = []
     for option in options {

@@ -30,9 +30,9 @@ enum ScenarioLoader {
     }
   }
 
-  /// Warns on standard error about each `PATH=VALUE` override that is ignored or has a surprising
-  /// effect in any of the scenarios. For a scenario that the user wrote (`isUserDefined`), also
-  /// warns about its own settings.
+  /// Warns on standard error about each `PATH=VALUE` override that is ignored, or has a surprising
+  /// effect, in any of the scenarios. If the user wrote the scenario (`isUserDefined`), the
+  /// settings in the scenario file get the same warnings.
   static func noteIgnored(_ changes: [String], _ scenarios: [Scenario], isUserDefined: Bool = false)
   {
     var messages: [String] = []
@@ -55,8 +55,8 @@ enum ScenarioLoader {
     for note in messages { Descriptor.printError(note) }
   }
 
-  /// Warns on standard error about actions that are scheduled after the end of the run. It doesn't
-  /// warn if the only reason is that the user shortened the run with `--for`.
+  /// Warns on standard error about actions that are scheduled after the end of the run. There is no
+  /// warning if the actions are late only because the user shortened the run with `--for`.
   static func warnOfLateActions(_ scenario: Scenario, for length: SimDuration?) {
     guard scenario.lateActionsWarning(for: nil) != nil,
       let warning = scenario.lateActionsWarning(for: length)
@@ -64,8 +64,8 @@ enum ScenarioLoader {
     Descriptor.printError("clustertop: warning: \(warning)\n")
   }
 
-  /// Loads a scenario for the dashboard. Unlike `load`, this function checks whether an unknown
-  /// scenario name is a misspelled command.
+  /// Loads a scenario for the dashboard. Works like `load`, but if `name` is not a scenario and
+  /// resembles a command, the error suggests that command.
   static func loadOrCommand(_ name: String, _ arguments: Arguments) throws(Failure) -> Scenario {
     do throws(Failure) {
       return try load(name, arguments)

@@ -92,8 +92,8 @@ extension Command {
         start = bytes.count + last - chunk.startIndex + 1
       }
       bytes += chunk
-      // Validate while reading, because the user may have passed an endless file by mistake, such
-      // as a device.
+      // Validate each chunk as it arrives, in case the user passed a file that never ends, such as
+      // `/dev/zero`.
       guard bytes[0] == UInt8(ascii: "{"), bytes.count - start <= lineLimit else {
         throw Failure(
           "\(file):\(bytes[0] == UInt8(ascii: "{") ? line : 1):1: not sweep output; "

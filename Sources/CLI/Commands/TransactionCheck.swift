@@ -13,7 +13,7 @@ extension Option {
 /// Implements `clustertop check` for transactional histories.
 struct TransactionCheck {
   let level: TransactionVerdict.Level
-  /// The value of `--initial`, if given.
+  /// The initial value of every key, if the user gave one with `--initial`.
   let initial: String?
   let isJSON: Bool
 

@@ -34,8 +34,8 @@ extension InputFile {
       .first(where: FileSystem.isFile)
   }
 
-  /// Passes the whole file to `handle` and shows progress. `start` holds the bytes that were
-  /// already read.
+  /// Passes the whole file to `handle`, piece by piece, and shows a progress bar. `start` holds the
+  /// first bytes of the file, which the caller has already read.
   mutating func feed<Result>(
     _ start: [UInt8], _ handle: (ArraySlice<UInt8>) throws(HistoryProblem) -> Void,
     finish: () throws(HistoryProblem) -> Result

@@ -56,8 +56,8 @@ struct KeyFile: ~Copyable {
     if let note = reader.skippedLinesNote { Descriptor.note("\(name): \(note)") }
   }
 
-  /// Reads all keys into memory. Throws `Failure` in the same cases as `forEachKey`, and also if
-  /// the trace would exceed the process's memory limit.
+  /// Reads all keys into memory as a cache trace. Throws `Failure` if `forEachKey` does, or if the
+  /// trace would exceed the process's memory limit.
   mutating func trace() throws(Failure) -> CacheTrace {
     let (name, memory) = (name, Heap.limit)
     var trace = CacheTrace()

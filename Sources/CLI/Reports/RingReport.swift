@@ -55,8 +55,8 @@ struct RingReport {
     return text + hashText + movesText
   }
 
-  /// A warning to show if the hash function's range is too small for ketama, or an empty string.
-  /// With such a hash, nearly all keys land on one server.
+  /// A warning that the hash function has too few distinct values for ketama, which puts nearly all
+  /// keys on one server. Empty if the warning doesn't apply.
   private var hashText: String {
     guard before.scheme == .ketama, let hash = before.hash, hash.valueCount < 1 << 32 else {
       return ""
@@ -69,8 +69,8 @@ struct RingReport {
       """
   }
 
-  /// The key count for the report's heading. In consistent hashing with bounded loads, a repeated
-  /// key counts only once.
+  /// The number of keys, as text for the report's heading. In consistent hashing with bounded
+  /// loads, a repeated key counts only once.
   private var keysText: String {
     guard tally.bounded != nil else { return counted(tally.count, "key") }
     return counted(tally.count, "distinct key")

@@ -55,9 +55,9 @@ extension DashboardSession {
   }
 
   /// Shows the CAP trade-off by comparing the real run with a fork, from the latest fault onward.
-  /// The fork makes the opposite choice between consistency and availability. If the cluster has no
-  /// settings for that choice, the fork omits the fault instead. Call this only after the
-  /// background forks have caught up with the real run.
+  /// If the real run favors consistency, the fork favors availability, and vice versa. If no
+  /// settings can reverse that choice, the fork runs without the fault instead. Call this only
+  /// after the background forks have caught up with the real run.
   mutating func compareCAPSettings() {
     let (simulation, counterfactuals) = (timeline.simulation, timeline.counterfactuals)
     guard let fault = counterfactuals.latestFaultBaseline?.cost,

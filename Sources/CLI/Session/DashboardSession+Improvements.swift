@@ -2,9 +2,10 @@ import ClusterSim
 import Dashboard
 import Scenarios
 
-// Measures the changes in the list "What would help most?", and previews the selected one.
+// Measures each improvement in the "What would help most?" list, and previews the selected one.
 extension DashboardSession {
-  /// Runs one slice of the improvement study. Closing the list of improvements cancels the study.
+  /// Does a little more work on the improvement study, and returns whether work remains. Cancels
+  /// the study if the user has closed the list of improvements.
   mutating func advanceImprovementStudy() -> Bool {
     guard state.showsImprovements else {
       improvementStudy = nil
@@ -36,8 +37,8 @@ extension DashboardSession {
     } catch { state.message = Message(.error, error.message) }
   }
 
-  /// Runs the forks of a preview until `mayContinue` returns false, and shows them once both have
-  /// reached `end`.
+  /// Runs the preview's two forks up to time `end`, and then shows them. Pauses early if
+  /// `mayContinue` returns false.
   mutating func continuePreview(_ forks: [Fork], until end: Instant, while mayContinue: () -> Bool)
   {
     var forks = forks

@@ -19,8 +19,8 @@ extension DashboardSession {
     statementTrials = statementTrials ?? OnHeap(wrappedValue: StatementTrials())
   }
 
-  /// Runs one short slice of the simulations that test the system design claims on the open review
-  /// page. Returns false if none are scheduled.
+  /// Does a little more work on the simulations that test the claims on the open review page.
+  /// Returns false if there are none to run.
   mutating func advanceStatementTrials() -> Bool {
     guard var trials = statementTrials.take()?.wrappedValue else { return false }
     let (menu, progress) = (menu, progress)
@@ -46,7 +46,8 @@ extension DashboardSession {
     if let incident { state.overlays = [.details(.why(incident.number))] }
   }
 
-  /// Saves the values that were measured for the system design claim on the open review page.
+  /// Saves the measurements shown on the open review page, which tests one claim about system
+  /// design.
   private mutating func saveSeenStatement() {
     guard let (sentence, metrics) = state.shownValues, state.learn.seen[sentence] != metrics else {
       return
@@ -59,12 +60,13 @@ extension DashboardSession {
   }
 }
 
-/// Remembers which system design claims the learner has viewed on the review pages, and the values
-/// measured for each. They are saved in a file in the state folder.
+/// Tracks the claims about system design that the learner has viewed on the review pages, with the
+/// values measured for each claim. The list is saved in the state folder.
 enum SeenStatements {
   private static let file = "statements"
 
-  /// Loads the saved values and ignores malformed lines.
+  /// Loads the measured values for each claim that the learner has viewed. Malformed lines in the
+  /// file are ignored.
   static func load() -> [String: StatementValues] {
     var seen: [String: StatementValues] = [:]
     for line in (StateFolder.read(file) ?? "").split(separator: "\n") {

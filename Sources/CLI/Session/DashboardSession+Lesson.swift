@@ -13,8 +13,8 @@ struct ActiveLesson {
   private var solutionStart = Instant.zero
   /// The actions of the step's solution that have not been played yet.
   private var pendingActions: ArraySlice<TimedAction> = []
-  /// A study that finds the single failure most harmful to the learner's system. It begins when the
-  /// lesson is done.
+  /// The search for the single failure that would hurt the learner's system most. It starts when
+  /// the lesson is finished.
   @OnHeap var weakestPointStudy: RiskStudy? = nil
 
   /// Loads the lesson and builds its cluster. Throws `Failure` if the lesson doesn't exist or its
@@ -22,7 +22,8 @@ struct ActiveLesson {
   init(_ id: String, seed: UInt64?) throws(Failure) {
     let entry = try LessonStore.find(id)
     var configuration = entry.scenario.configuration
-    // An on-call exercise keeps its own seed, so override the seed only for other lessons.
+    // Use the requested seed, unless the lesson is an on-call exercise. Those always run with their
+    // own seed.
     if let seed, entry.scenario.onCall == nil { configuration.seed = seed }
     do {
       let simulation = try Lesson.begin(configuration)
@@ -177,8 +178,9 @@ extension DashboardSession {
     }
     while activeLesson.playSolution(&timeline, while: mayContinue) {
       guard activeLesson.runner.stage == .concluding else {
-        // In a lesson where the learner builds up a system, a step's solution may not work on the
-        // learner's design. If so, restart the lesson and play every solution up to this step.
+        // In some lessons, the learner builds up a system step by step. This step's solution may
+        // then fail on the system that the learner built. If so, restart the lesson and play every
+        // solution up to this step.
         if steps == nil, activeLesson.runner.lesson.isGrowth,
           var fresh = try? ActiveLesson(activeLesson.id, seed: seed), fresh.startSolution(&timeline)
         {
@@ -225,7 +227,8 @@ extension DashboardSession {
     }
   }
 
-  /// Checks the lesson's goals against the cluster, unless the timeline is rewound.
+  /// Checks the lesson's goals against the cluster. Does nothing while the user has rewound to an
+  /// earlier time.
   mutating func updateLesson() {
     guard !timeline.isBehind else { return }
     let wasWatching = activeLesson?.runner.stage == .watching

@@ -30,8 +30,8 @@ extension DashboardSession {
     engineTrials = OnHeap(wrappedValue: EngineComparison(timeline.simulation.configuration))
   }
 
-  /// Briefly advances the simulations that compare storage engines. Closing the list of clusters
-  /// cancels the comparison.
+  /// Runs one short slice of the simulations that compare storage engines. Closing the list of
+  /// clusters cancels the comparison.
   mutating func advanceEngineTrials() -> Bool {
     guard engineTrials != nil else { return false }
     let hasMore = state.overlays.last?.kind == .open && engineTrials!.wrappedValue.advance()

@@ -16,15 +16,15 @@ extension DashboardSession {
       show(next)
       if keepsProgress { try StateFolder.write(ThemeStore.stateFile, name + "\n") }
     } catch {
-      // Switch to the broken theme's name but keep the old colors. The next key press then moves
-      // past the broken theme instead of trying it again.
+      // Mark the theme that failed to load as the current one, but keep the old colors. The next
+      // key press then selects the following theme instead of retrying this one.
       if theme.name != name { show(ThemeStore.Entry(name: name, path: nil, theme: theme.theme)) }
       state.message = Message(.error, error.message)
     }
   }
 
-  /// Switches to the default theme for a light or dark background. The terminal reports its
-  /// background only after the first frame.
+  /// Switches to the default light or dark theme, to match the terminal's background. This can't be
+  /// done at startup, because the terminal reports its background only after the first frame.
   mutating func follow(isLight: Bool) {
     let name = isLight ? "light" : ThemeStore.bundledNames[0]
     guard followsBackground, name != theme.name, let other = try? ThemeStore.find(name) else {

@@ -27,7 +27,8 @@ struct DashboardSession {
   /// Whether `state.learn` has been loaded with the learner's saved results and custom review
   /// topics.
   var hasLoadedCourse = false
-  /// Tests the user's own cluster against failures while the page with the results is open.
+  /// The test of how the user's own cluster copes with failures. The test runs while its results
+  /// page is open.
   var myClusterTrial: OnHeap<ResilienceTrial>?
   /// The lessons that the user switched away from, by ID, each saved with its cluster.
   var suspendedLessons: [String: (activeLesson: ActiveLesson, timeline: Timeline)] = [:]

@@ -8,8 +8,8 @@ import Scenarios
 package struct HeadlessDashboard {
   private let terminal: HeadlessTerminal
   private var session: DashboardSession
-  /// Limits the simulation work for one call of `press` or `advance`, counted in batches of events.
-  /// The call returns early when it reaches the limit.
+  /// The maximum number of batches of simulation events that one call of `press` or `advance` may
+  /// process. The call returns early when it reaches this limit.
   package var maxChunks = Int.max
 
   init(
@@ -51,7 +51,8 @@ package struct HeadlessDashboard {
     return remaining > 0
   }
 
-  /// Finishes the background work that a live session does between frames.
+  /// Runs all pending background work to completion. A live session does this work a little at a
+  /// time, between frames.
   package mutating func settle() {
     while session.doBackgroundWork() {}
   }
@@ -87,7 +88,8 @@ package struct HeadlessDashboard {
     return terminal.shown
   }
 
-  /// Returns the first cell at which a panel has drawn over an adjacent border, if any.
+  /// Returns the first cell where a panel's content has overwritten the border next to the panel,
+  /// or nil if there is none.
   package func firstGap(_ grid: CellGrid) -> Point? {
     Screen.firstGap(
       grid, session.state, session.timeline.simulation, session.activeLesson?.runner)

@@ -11,8 +11,8 @@ enum LongTask {
   /// Waits for the background simulations to catch up, and then compares the run with a fork that
   /// makes the opposite CAP trade-off.
   case compareCAP
-  /// Previews a change by running two copies of the simulation, one without the change and one with
-  /// it, until the given time.
+  /// Previews a change by running two forks until the given time: one with the change and one
+  /// without it.
   case preview([Fork], until: Instant)
   /// Plays the solution of the current lesson step. If `until` is set, keeps playing solutions
   /// until that many steps are done.

@@ -45,8 +45,8 @@ enum PlainCommand: String, CaseIterable {
 /// The most recently printed list. The user can choose an entry by its number.
 enum PlainMenu {
   case none
-  /// A list of actions. An action may lack arguments, such as `kill` without a node. The user picks
-  /// an action and then chooses its missing arguments.
+  /// A list of actions for the user to pick from. If the picked action is incomplete, such as
+  /// `kill` without a node, the user then picks the missing arguments.
   case actions([String])
   /// A list of lessons, given by their IDs.
   case lessons([String])

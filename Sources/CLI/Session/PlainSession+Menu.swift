@@ -78,8 +78,8 @@ extension PlainSession {
     return nil
   }
 
-  /// Performs the action that `start` names. If `start` is only the beginning of an action, lists
-  /// the ways to complete it.
+  /// Performs the action if `start` is a complete action. Otherwise shows a menu of the ways to
+  /// complete it.
   private mutating func complete(with start: String) throws(Failure) {
     menu = .none
     if (try? ActionGrammar.parse(start, names: names)) != nil { return try act(start) }
@@ -93,7 +93,7 @@ extension PlainSession {
   }
 }
 
-// Runs the current lesson.
+// These methods run the current lesson.
 extension PlainSession {
   /// Begins a lesson. If that fails, prints the error and keeps the current cluster.
   mutating func startLesson(_ id: String) throws(Failure) {
@@ -136,9 +136,9 @@ extension PlainSession {
     try printLesson()
   }
 
-  /// Checks the lesson's goals against the cluster, unless the timeline is rewound. When a step is
-  /// done, prints its result and starts the next step. There is no need to pause first, because
-  /// simulated time is stopped between commands.
+  /// Checks the lesson's goals against the cluster, unless the timeline is rewound. If the step is
+  /// done, prints its result and starts the next step immediately. The learner still has time to
+  /// read the result, because the simulation doesn't run between commands.
   mutating func updateLesson() throws(Failure) {
     guard !timeline.isBehind, var activeLesson else { return }
     activeLesson.update(&timeline)

@@ -142,7 +142,7 @@ struct PlainSession {
   }
 }
 
-// Runs the simulation and prints what happens.
+// These methods run the simulation and print what happens.
 extension PlainSession {
   private mutating func scene() -> Scene {
     Scene(timeline.simulation, state, lesson: activeLesson?.runner, cache: &drawCache)
@@ -152,8 +152,8 @@ extension PlainSession {
     try Descriptor.print(lines.map { $0 + "\n" }.joined())
   }
 
-  /// Lets time pass and prints events as they happen. Stops early when a step of the lesson is
-  /// done.
+  /// Runs the simulation for `span` and prints events as they happen. Stops early if the current
+  /// lesson step is completed.
   private mutating func advance(_ span: SimDuration) throws(Failure) {
     if activeLesson?.runner.stage == .asking {
       return try printLines(["The simulation is paused until you make a prediction."])

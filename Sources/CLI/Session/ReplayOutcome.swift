@@ -1,4 +1,5 @@
-/// How a replayed recording ended.
+/// The result of replaying a recording. It shows whether the replay reached the recorded final
+/// state.
 struct ReplayOutcome {
   /// The hash of the final simulation state that was saved in the recording, or nil if none was
   /// saved.

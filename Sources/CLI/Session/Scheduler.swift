@@ -35,7 +35,8 @@ extension DashboardSession {
     }
   }
 
-  /// Measures the impact of each fault while the fault menu is open.
+  /// Advances the background study that measures each fault's impact. The study runs only while the
+  /// fault menu is open.
   private mutating func advanceFaultStudy() -> Bool {
     guard state.overlays.last?.kind == .faults else {
       faultStudy = nil

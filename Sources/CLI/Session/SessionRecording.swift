@@ -18,8 +18,8 @@ struct SessionRecording {
     note = isComplete ? nil : "truncated after \(maxActions) actions, the limit for one recording"
   }
 
-  /// Writes the recording to `path`. If that fails, saves it in the state folder as `name` instead,
-  /// and throws `Failure` even if this fallback succeeds.
+  /// Writes the recording to `path`. If that fails, tries to save it in the state folder as `name`,
+  /// and then throws a `Failure` that says where the recording ended up.
   func save(at path: String, orAs name: String) throws(Failure) {
     do throws(Failure) { try OutputFile.replace(path, with: text) } catch {
       guard let other = try? StateFolder.write(name, text) else { throw error }

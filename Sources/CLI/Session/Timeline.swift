@@ -23,8 +23,8 @@ struct Timeline {
   /// The checkpoints in time order. The first is the start of the run and is never dropped.
   private var checkpoints: [Checkpoint]
 
-  /// The fork that keeps the original run when the user rewinds and then takes an action. At most
-  /// one fork is saved.
+  /// The original run, saved as a fork when the user rewinds and then takes an action. At most one
+  /// fork is saved.
   struct SavedFork {
     @OnHeap var timeline: Timeline
     var undo: [UndoRecord] = []
@@ -43,7 +43,7 @@ struct Timeline {
   static let maxBytes = 4 << 20
 
   /// A recording that is being replayed. The replay lasts until the recording ends or the user
-  /// takes an action that departs from it.
+  /// takes an action that isn't in the recording.
   private struct Replay {
     let recording: Recording
     var rejected: String?
@@ -81,8 +81,8 @@ struct Timeline {
     position < log.count || simulation.eventsProcessed < edge.events || simulation.now < edge.now
   }
 
-  /// Injects an action at the current time. If the timeline is rewound, forks the run and returns
-  /// true.
+  /// Injects an action at the current time. If the user has rewound, this forks the run. Returns
+  /// whether it forked.
   ///
   /// Throws `ActionError` and changes nothing if the action is rejected.
   @discardableResult
@@ -189,9 +189,9 @@ struct Timeline {
 
   var actionCount: Int { log.count }
 
-  /// Returns a recording of all actions in the run, and the time at which the recording ends. If
-  /// there are more than `maxActions` actions, the recording ends just before the first one over
-  /// the limit.
+  /// Returns a recording of the run, and the time at which the recording ends. If the run has more
+  /// than `maxActions` actions, the recording is cut off just before the first action that doesn't
+  /// fit.
   func recording(build: String, maxActions: Int = .max) -> (recording: Recording, end: Instant) {
     var last = self
     if log.count > maxActions {
@@ -211,7 +211,8 @@ struct Timeline {
     )
   }
 
-  /// Returns the outcome of the replay after it has ended. Later calls return nil.
+  /// Returns the outcome of the replay, or nil if the replay has not ended. The outcome is returned
+  /// only once.
   mutating func consumeReplayOutcome() -> ReplayOutcome? {
     defer { replayOutcome = nil }
     return replayOutcome
@@ -238,8 +239,8 @@ struct Timeline {
   private mutating func run(to entry: Recording.Entry, while mayContinue: () -> Bool) -> Bool {
     guard run(to: entry.moment, while: mayContinue) else { return false }
     do { try counterfactuals.inject(entry.done.action, &simulation) } catch {
-      // A replayed action can be rejected, because the recording may come from another build or may
-      // have been edited.
+      // Only the replay of a recording can have a rejected action. The recording may come from
+      // another build, or may have been edited.
       guard replay != nil else {
         preconditionFailure("a logged action was rejected on replay: \(error.message)")
       }
@@ -265,8 +266,8 @@ struct Timeline {
     return true
   }
 
-  /// Briefly advances the baselines, which are forks of the run without the user's actions. Returns
-  /// false if they have nothing to do.
+  /// Does a little more work on the baselines, which are forks of the run without the user's
+  /// actions. Returns false if there is no work to do.
   mutating func advanceCounterfactuals() -> Bool { counterfactuals.advance(simulation) }
 
   /// Returns a fork that starts at the last checkpoint before `moment` and replays the run up to
@@ -358,7 +359,7 @@ extension Timeline {
     return true
   }
 
-  /// Continues fast-forwarding or rewinding the saved fork to this run's current time. Returns true
+  /// Moves the saved fork forward or backward in time, toward this run's current time. Returns true
   /// once the fork has reached that time.
   mutating func continueSeekingOtherFork(while mayContinue: () -> Bool) -> Bool {
     savedForks[0].timeline.continueSeek(while: mayContinue)
@@ -374,11 +375,12 @@ extension Timeline {
     undo = other.undo
   }
 
-  /// How long two forks must run before they are compared. Any earlier, they would hardly differ.
+  /// The minimum time that two forks run before they are compared. After a shorter time they would
+  /// hardly differ.
   private static let minComparisonDelay = SimDuration.seconds(20)
 
-  /// Returns the two forks of the run, the current one first. Each is set to seek to the time at
-  /// which the two will be compared. Call `continueSeek` on each fork to run it to that time.
+  /// Returns the current fork of the run and the saved one, in that order. Each has begun seeking
+  /// to the time at which they will be compared. Call `continueSeek` on each to get there.
   func forksToCompare() -> [Timeline] {
     guard let other = savedForks.first else { return [] }
     let moment = max(simulation.now, other.branchPoint.at + Self.minComparisonDelay)

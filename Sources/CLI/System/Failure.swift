@@ -50,7 +50,8 @@ extension StopSignal {
 
 package enum ExitCode {
   static let success: Int32 = 0
-  /// A check failed, such as a lesson or an objective.
+  /// Something that the command checks did not pass. For example, a lesson failed or an objective
+  /// was missed.
   static let checkFailed: Int32 = 1
   /// The input or the arguments are invalid.
   package static let invalidInput: Int32 = 2

@@ -19,11 +19,11 @@ struct OutputTarget {
   /// Whether the target is standard output, whichever path was used to name it.
   var isStandardOutput: Bool { kind == .open(.standardOutput) }
 
-  /// Returns true if writing to both targets would interleave their output, or would make one
-  /// output replace the other.
+  /// Returns true if the two targets are the same destination, so that their output would be
+  /// interleaved or overwritten.
   ///
-  /// Hard links don't collide, because renaming a file over one link leaves the other link
-  /// unchanged.
+  /// Two hard links to one file don't collide. Output is written by renaming a new file over the
+  /// path, which leaves the other link unchanged.
   func collides(with other: OutputTarget) -> Bool {
     if case .open = kind { return other.kind == kind }
     if case .open = other.kind { return false }
@@ -31,7 +31,8 @@ struct OutputTarget {
     return name == Self.canonical(other.path) && name != "/dev/null"
   }
 
-  /// Returns a canonical path, made of the resolved folder and the last component.
+  /// Returns `path` with the symbolic links in its folder resolved. The last path component is left
+  /// as it is.
   private static func canonical(_ path: String) -> String {
     guard let parent = FileSystem.resolved(FileSystem.folder(of: path)) else { return path }
     let last = path.lastIndex(of: "/").map { path[path.index(after: $0)...] } ?? path[...]

@@ -2,7 +2,8 @@ import Formatting
 import Platform
 
 /// Reads lines from standard input or the terminal. Unlike the standard library's `readLine`, it
-/// returns after a signal, so that the session can still be saved.
+/// stops waiting for input when a signal arrives, so that the session can be saved before the
+/// program exits.
 struct TypedLines {
   private let file: FileDescriptor
   private var buffer: [UInt8] = []

@@ -45,8 +45,8 @@ enum WorkerPool {
     }
     private let state = Mutex(State())
     private let count: Int
-    /// Limits the number of buffered results. Workers may run at most this many jobs past the
-    /// oldest result that the caller has not consumed.
+    /// The number of jobs by which workers may run ahead of the oldest result that the caller
+    /// hasn't consumed. This bounds the number of buffered results.
     private let ahead: Int
     private let job: @Sendable (Int) -> Result
 

@@ -32,8 +32,9 @@ struct DeadlineQueue {
     if index < entries.count - 1 { entries[index] = Entry(due: due, handle: handle) }
   }
 
-  /// Drops entries at the front whose request has completed. Nearly every request completes long
-  /// before its timeout, so this keeps the queue short and avoids a wake-up per request.
+  /// Drops entries from the front of the queue as long as their requests have completed. Nearly
+  /// every request completes long before its timeout, so this keeps the queue short and avoids a
+  /// timer event per request.
   @inline(__always)
   mutating func dropCompleted<Element>(of slab: ExclusiveSlab<Element>) {
     while let entry = entries.first, !slab.contains(entry.handle) { entries.removeFirst() }

@@ -99,7 +99,8 @@ extension Distribution.Shape {
       return span.nanoseconds
     case .uniform(let low, let high):
       let width = high.nanoseconds &- low.nanoseconds
-      // Both bounds are inclusive. The multiplication introduces a bias of less than width / 2^64.
+      // Scale a random 64-bit number to `0...width`, including both ends. The result is almost
+      // uniform: its bias is less than width / 2^64.
       let part = stream.next().multipliedFullWidth(by: UInt64(bitPattern: width) &+ 1).high
       return low.nanoseconds &+ Int64(bitPattern: part)
     case .exponential(let mean):
@@ -174,9 +175,9 @@ extension Distribution: CustomStringConvertible {
     "lognormal MEDIAN SIGMA", "pareto LOWEST ALPHA", "SPAN", "mix SHARE FORM else FORM",
   ]
 
-  /// The allowed ranges of the parameters. Values outside them are unrealistic for a cluster. With
-  /// a smaller alpha or a larger sigma, one sample in a thousand would be a million times the
-  /// median.
+  /// The allowed ranges of the distributions' parameters. Values outside them are unrealistic for a
+  /// cluster. For example, with an alpha below its range or a sigma above its range, one sample in
+  /// a thousand would be a million times the median.
   public static let spans: ClosedRange<SimDuration> = .zero...(.seconds(60))
   public static let sigmas = 0.0...5.0
   public static let alphas = 0.5...1000.0

@@ -34,10 +34,10 @@ enum EventKind: UInt8, CaseIterable {
   /// The timer of a server in a replica group fires. `a` is the host's epoch, which changes on
   /// restart, and `b` is the server's index.
   case serverTimer
-  /// A coordinator retries a request to a replica group. `a` is the coordinator's epoch, and `b` is
-  /// the handle of the coordinated request.
+  /// A coordinator retries a request to a replica group. `a` is the coordinator's epoch, which
+  /// changes on restart, and `b` is the request's handle.
   case groupRetry
-  /// The next step of moving data to its new replicas is due.
+  /// A rebalance is due to move more data to the new replicas.
   case movement
   /// Nodes drop the keys for which they are no longer replicas.
   case cleanup
@@ -46,12 +46,12 @@ enum EventKind: UInt8, CaseIterable {
   /// A node's heartbeat is due in the `bench gossip` benchmark.
   case benchHeartbeat
   /// A timer of the SWIM failure detector fires. `a` is the node's epoch, which changes on restart.
-  /// `b` holds the detector's generation and identifies the timer.
+  /// `b` packs two values: the detector's generation, and which timer fired.
   case swim
   /// A cache server flushes its dirty keys. `a` is the server's epoch, which changes on restart.
   case cacheFlush
-  /// A replica has replayed a log entry. `a` is the host's epoch, which changes on restart, and `b`
-  /// is the index of the replica's server.
+  /// A replica has finished replaying a log entry. `a` is the host's epoch, which changes on
+  /// restart. `b` is the replica's server index.
   case replay
   /// A primary announces itself to all nodes. `a` is the epoch of the primary's host, which changes
   /// on restart. `b` holds the primary's server index and timeline number.
@@ -65,8 +65,8 @@ enum EventKind: UInt8, CaseIterable {
   /// The next chunk of a snapshot is due. `a` is the sender's epoch, which changes on restart, and
   /// `b` identifies the transfer.
   case snapshotStep
-  /// The node that owns the shard directory continues a shard move. `a` is the node's epoch, which
-  /// changes on restart.
+  /// The next step of a shard move is due on the node that owns the shard directory. `a` is that
+  /// node's epoch, which changes on restart.
   case shardMove
   /// A load balancer probes its web servers. `a` is the load balancer's epoch, which changes on
   /// restart.
@@ -74,8 +74,8 @@ enum EventKind: UInt8, CaseIterable {
   /// A load balancer's round of health checks has timed out. `a` is the load balancer's epoch,
   /// which changes on restart, and `b` is the round's number.
   case healthDue
-  /// A web server's call to the cache or database times out. This event is for a timeout that was
-  /// postponed because the server was frozen. `b` is the call's handle.
+  /// A web server's call to the cache or database times out. This event is used only if the timeout
+  /// was postponed while the server was frozen. `b` is the call's handle.
   case webDue
   /// A timer of a `Tier` (such as the CDN) fires. `a` packs three values: the tier's index, the
   /// kind of timer, and the host's epoch, which changes on restart. The tier may use `b` for any

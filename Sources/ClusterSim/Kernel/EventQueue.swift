@@ -19,9 +19,9 @@ struct EventQueue {
     var kind: EventKind
   }
 
-  /// The number of bits for an event's payload index, which shares 64 bits with the sequence
-  /// number. This allows 16.7 million pending events, and 1.1 x 10^12 events over the life of a
-  /// queue.
+  /// The number of bits that hold an event's payload index. The rest of the 64-bit word holds the
+  /// event's sequence number. This split allows 16.7 million pending events, and 1.1 x 10^12 events
+  /// over the life of a queue.
   static var slotBits: UInt64 { 24 }
   static var slotMask: UInt64 { (1 << slotBits) - 1 }
   static var maxSequence: UInt64 { (1 << (64 - slotBits)) - 1 }
@@ -276,8 +276,8 @@ extension EventQueue {
   @inline(never)
   private mutating func move(to newCapacity: Int) {
     precondition(newCapacity <= Int(Self.slotMask) + 1, "more than 16.7 million pending events")
-    // If the last pop left the heap's root empty, the root's key is invalid. Its payload slot must
-    // still be kept, because the next push reuses it.
+    // The copy below moves each payload to the slot with the same index as its key. So if the last
+    // pop left the root empty, the slot reserved for the next push becomes slot 0.
     if holeSlot >= 0 { holeSlot = 0 }
     let target = EventTables(capacity: newCapacity)
     for position in 0..<used {
@@ -299,21 +299,22 @@ extension EventQueue {
   }
 }
 
-/// Sharing a queue between threads is safe. Copies only read their shared tables until
-/// `makeUnique()` is called, and that method checks for uniqueness atomically.
+/// Sharing a queue between threads is safe. Copies of a queue share storage, but a copy writes to
+/// it only after `makeUnique()`, which checks atomically that the storage is no longer shared.
 extension EventQueue: @unchecked Sendable {}
 
-// A fast path for events that are scheduled in time order. This happens when the delay is fixed, as
-// for a message from a host to itself. Such events wait in a ring buffer, `lane`, instead of the
-// heap. The buffer adds one comparison per pop, whereas the heap would move a dozen keys per event.
+// A fast path for events that are scheduled in time order. Events with a fixed delay, such as a
+// host's messages to itself, are always in order. They wait in a ring buffer, `lane`, instead of
+// the heap. This costs one extra comparison per pop, but avoids moving about a dozen heap entries
+// per event.
 extension EventQueue {
   struct LaneEntry {
     var key: Key
     var payload: Payload
   }
 
-  /// The capacity of the ring buffer for in-order events, which is a power of two. Events that do
-  /// not fit or are out of order go to the heap.
+  /// The capacity of the ring buffer that holds events added in time order. It must be a power of
+  /// two. Events that don't fit or are out of order go to the heap.
   static var laneSize: Int { 64 }
 
   /// Adds an event, with a fast path for events that are added in time order. Such events go into a
@@ -339,9 +340,10 @@ extension EventQueue {
   @inline(__always)
   var laneKey: Key { laneCount == 0 ? Self.never : lane[laneHead].key }
 
-  /// Whether the next event is in the ring buffer of in-order events rather than in the heap. A pop
-  /// may leave the heap's root empty, so call `fillHole()` before reading this. If the heap is
-  /// empty, its root holds the sentinel `never`, which sorts last.
+  /// Whether the next event is in the lane (a ring buffer of events that were pushed in time order)
+  /// rather than in the heap. Call `fillHole()` first, because a pop may leave the heap's root
+  /// unset. An empty heap needs no special case: its root holds the sentinel `never`, which sorts
+  /// last.
   @inline(__always)
   var laneComesFirst: Bool { laneCount > 0 && lane[laneHead].key < keys[0] }
 

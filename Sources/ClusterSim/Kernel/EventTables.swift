@@ -1,10 +1,12 @@
-/// The memory of an `EventQueue`, freed with the last copy of the queue.
+/// The storage of an `EventQueue`. Copies of the queue share it, and it is freed when the last copy
+/// is destroyed.
 ///
-/// The queue uses unsafe pointers because array subscripts would halve its speed. The other tables
-/// that use them are listed in `makeTablesUnique`.
+/// The queue uses unsafe pointers because array subscripts would halve its speed.
+/// `makeTablesUnique` lists the simulator's other tables that use unsafe pointers.
 final class EventTables {
-  /// The heap's keys, with the root at position 0. The children of each position are aligned to 64
-  /// bytes. The queue initializes keys as it grows, so unused memory is never touched.
+  /// The sort keys of the event heap, with the root at index 0. Each node's children start on a
+  /// 64-byte boundary. Keys are initialized only as the queue grows, so unused memory is never
+  /// touched.
   let keys: UnsafeMutablePointer<EventQueue.Key>
   let payloads: UnsafeMutablePointer<EventQueue.Payload>
   let lane: UnsafeMutablePointer<EventQueue.LaneEntry>
@@ -39,7 +41,8 @@ final class EventTables {
     memory.deallocate()
   }
 
-  /// Returns the bytes to allocate for `capacity` events, which is 32 per event plus about 2 KiB.
+  /// Returns the number of bytes to allocate for `capacity` events: 32 bytes per event, plus about
+  /// 2 KiB.
   static func bytes(capacity: Int) -> Int {
     let keyBytes = (before + capacity + after) * MemoryLayout<EventQueue.Key>.stride
     return keyBytes + capacity * MemoryLayout<EventQueue.Payload>.stride

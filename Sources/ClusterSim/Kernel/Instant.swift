@@ -23,7 +23,7 @@ public struct Instant: Comparable, Hashable, Sendable {
   }
   public var nextSecond: Instant { .second(second + 1) }
 
-  /// Milliseconds since the start of the run, rounded to a `Double`.
+  /// Milliseconds since the start of the run, including the fractional part.
   public var milliseconds: Double { Double(nanoseconds) / 1e6 }
 
   public static func < (left: Instant, right: Instant) -> Bool {

@@ -1,10 +1,11 @@
-/// A permutation of 0..<count determined by a key. Elements are computed on demand, so unlike a
-/// shuffled list it needs no memory.
+/// A pseudo-random permutation of 0..<count, determined by `key`. Elements are computed on demand,
+/// so unlike a shuffled list it needs no storage.
 ///
-/// It is a Feistel network over two digits in base ceil(sqrt(count)), which is applied again as
-/// long as the result is out of range (Black and Rogaway, "Ciphers with Arbitrary Finite Domains",
-/// CT-RSA 2002, sections 4 and 5). It is a bijection for every key. At most 2^64 of the possible
-/// orders can occur, which does not matter in practice.
+/// An index is written as two digits in base ceil(sqrt(count)) and passed through a Feistel
+/// network. This is repeated until the result is in range (cycle walking; Black and Rogaway,
+/// "Ciphers with Arbitrary Finite Domains", CT-RSA 2002, sections 4 and 5). The mapping is a
+/// bijection for every key. A 64-bit key allows at most 2^64 different orders, which is enough in
+/// practice.
 struct KeyedPermutation {
   let count: Int
   private let radix: UInt64

@@ -29,8 +29,8 @@ public struct RandomStream: Hashable, Sendable {
   private var s3: UInt64
 
   /// Creates the random stream for one purpose. Use `index` to get several independent streams for
-  /// the same purpose. Given a seed and a purpose, each index yields a different state, because
-  /// every seeding step is a bijection.
+  /// the same purpose. Two indexes never give the same initial state for one seed and purpose,
+  /// because every seeding step is a bijection.
   public init(seed: UInt64, purpose: UInt64, index: UInt64 = 0) {
     var bySeed = SplitMix64(seed: seed)
     var byPurpose = SplitMix64(seed: bySeed.next() ^ purpose)

@@ -1,5 +1,6 @@
-/// The latencies recorded since metrics were last sampled. In a 1,000-node cluster most nodes serve
-/// only a few requests per interval, so the 8 kB histogram is allocated only when needed.
+/// The latencies recorded since metrics were last sampled. The first few go in an array, and the 8
+/// kB histogram is allocated only if there are more. This saves memory in a 1,000-node cluster,
+/// where most nodes serve only a few requests per interval.
 struct RecentLatencies {
   private var samples: ContiguousArray<Int64> = []
   private var histogram = LatencyHistogram()

@@ -100,7 +100,8 @@ extension SimDuration {
     return .success(SimDuration(nanoseconds: total))
   }
 
-  /// Parses the number that precedes one unit. `text` is the whole duration, for error messages.
+  /// Parses the number in one part of a duration, such as the `30` in `1m30s`. `text` is the whole
+  /// duration, for error messages.
   private static func parse(
     _ number: Substring, scale: Int64, in text: String
   ) -> Result<SimDuration, ParseError> {

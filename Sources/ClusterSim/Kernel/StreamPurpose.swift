@@ -7,11 +7,12 @@ enum StreamPurpose: UInt64 {
   case targets = 301
   /// The random stream that picks which subkey to read after a hot key has been split.
   case split = 601
-  /// Chooses when multi-key queries arrive and which keys they read.
+  /// The random stream that decides when multi-key queries arrive and which keys they read.
   case queries = 602
-  /// Draws the election timeouts of Raft servers.
+  /// The random stream for the election timeouts of Raft servers.
   case raft = 401
-  /// `raftTrial` and `raftElection` are for randomized tests of Raft outside a cluster.
+  /// The streams `raftTrial` and `raftElection` are for randomized tests that run Raft on its own,
+  /// without a simulated cluster.
   case raftTrial = 33
   case raftElection = 402
   /// Chooses the targets of SWIM's pings and indirect pings. Each node has its own stream.
@@ -21,8 +22,8 @@ enum StreamPurpose: UInt64 {
   case retries = 701
   /// The random stream for the times at which jobs arrive at the message queue.
   case jobs = 901
-  /// Draws the times at which real-time updates are published, and the time of each browser's first
-  /// poll.
+  /// The random stream for the times at which real-time updates are published, and for the time of
+  /// each browser's first poll.
   case deferred = 902
   case replicaDelays = 41
   /// The random stream that picks a web server for each request. It also draws the two candidates

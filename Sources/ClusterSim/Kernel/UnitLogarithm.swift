@@ -1,21 +1,21 @@
-/// The logarithm used to draw exponential delays. A table of 128 reciprocals avoids division, so it
-/// takes half the time of `PortableMath.log`.
+/// A fast natural logarithm for drawing exponential delays. It replaces division with a table of
+/// 128 reciprocals, and takes half the time of `PortableMath.log`.
 ///
-/// With x = 2^k m and c the midpoint of the interval that contains m, ln x = k ln 2 + ln c + ln(1 +
-/// r) for r = m / c - 1. Since |r| < 1/255, six terms of the series leave an error below 10^-17.
-/// The method is Tang's (ACM TOMS 16, 1990). It uses only additions and multiplications, so the
-/// result is the same on every CPU.
+/// Write x as 2^k * m, and let c be the midpoint of the table interval that contains m. Then ln x =
+/// k ln 2 + ln c + ln(1 + r), where r = m / c - 1. Since |r| < 1/255, six terms of the series for
+/// ln(1 + r) leave an error below 10^-17. The method is Tang's (ACM TOMS 16, 1990). It uses only
+/// additions and multiplications, so the result is the same on every CPU.
 enum UnitLogarithm {
   /// The lookup table divides each power of two into 2^7 intervals.
   static var intervalBits: UInt64 { 7 }
   static var width: UInt64 { 1 << (52 - intervalBits) }
-  /// The bit pattern of the number at which the table's first interval starts. That number is
-  /// 0.6875 plus half an interval, which makes 1 the midpoint of one of the intervals. There, `r =
-  /// m / c - 1` is exact because the midpoint c is 1, so rounding can't make a result negative.
+  /// The bit pattern of the lower bound of the table's first interval. The bound is 0.6875 plus
+  /// half an interval, so that one interval has the midpoint c = 1. In that interval, `r = m / c -
+  /// 1` has no rounding error. This keeps results near zero from turning negative.
   static var first: UInt64 { 0.6875.bitPattern + width / 2 }
 
-  /// Returns -ln(n / 2^53) for n in 1...2^53. The result is accurate to 2 x 10^-15 and one unit in
-  /// the last place.
+  /// Returns -ln(n / 2^53) for n in 1...2^53. The error is within 2 x 10^-15 plus one unit in the
+  /// last place.
   @inline(__always)
   static func negative(_ n: Int64) -> Double {
     let bits = Double(n).bitPattern

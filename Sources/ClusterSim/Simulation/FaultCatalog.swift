@@ -2,7 +2,7 @@
 public enum FaultTarget: Sendable {
   /// The argument is the name of a storage node.
   case node
-  /// The action targets any kind of server, given by name.
+  /// The argument is the name of a server of any kind.
   case host
   case location
   /// The argument is the shape of a network partition.
@@ -28,11 +28,11 @@ public enum FaultTarget: Sendable {
   }
 }
 
-/// What a fault does to its host. The fault's parameters are passed as numbers without units, with
-/// times in nanoseconds.
+/// What a fault does to its host. The closures receive the fault's parameters as an array of
+/// `Double`, in which durations are in nanoseconds.
 enum HostEffect: Sendable {
-  /// The fault changes the host's state until it ends. `refusal` returns the reason why the fault
-  /// can't be applied now, or nil if it can.
+  /// The fault changes the host's state for as long as the fault is active. `refusal` returns the
+  /// reason why the fault can't be applied now, or nil if it can.
   case host(
     refusal: @Sendable (Host, [Double]) -> String? = { host, _ in host.whyUnavailable },
     begin: @Sendable (inout Host, [Double], _ now: Int64) -> Void,
@@ -69,18 +69,19 @@ public struct FaultDefinition: Sendable {
   public var undo: String?
   /// Whether the action has any effect in a cluster with these settings.
   public var isApplicable: @Sendable (Settings) -> Bool = { _ in true }
-  /// What a cluster lacks if the action doesn't apply to it, such as "cache".
+  /// The component that the action needs, such as "cache". It completes the message "this cluster
+  /// has no …".
   public var prerequisite = ""
   /// What the fault does to its target host. It is set only for faults that use the generic
   /// `Action.fault` case.
   var effect: HostEffect?
-  /// `label` describes the fault, and `state` describes the state that it leaves the host in. Both
-  /// take the host's name and the fault's first numeric argument. If they are nil, the dashboard
-  /// shows the action's text.
+  /// `label` returns a description of the fault, and `state` returns a description of the host's
+  /// resulting state. Both closures take the host's name and the fault's first numeric argument. If
+  /// they are nil, the dashboard shows the action's text instead.
   public var label: (@Sendable (String, Double) -> String)?
   public var state: (@Sendable (String, Double) -> String)?
-  /// Returns a description of a host that has this fault, phrased to complete the sentence "The
-  /// host is …". Returns nil if the host doesn't have the fault.
+  /// Describes this fault's effect on a host, in words that complete the sentence "The host is …".
+  /// Returns nil if the host doesn't have the fault.
   public var hostFault: (@Sendable (HostView) -> String?)?
   /// The cause to report when this fault harms a request. It is used only for faults that affect a
   /// host.
@@ -234,8 +235,8 @@ public enum FaultCatalog {
       isApplicable: { $0.storage.engine.type.map { $0.maxShardMoves > 0 } ?? false },
       prerequisite: "movable shards"),
 
-    // The remaining actions are not in the menu. They have dedicated keys or are only for scenarios
-    // and the prompt.
+    // The remaining actions are not in the menu. Some have their own keyboard shortcuts. The others
+    // are available only in scenario files and at the prompt.
     FaultDefinition(
       verb: "restart", name: "restart", summary: "a dead host restarts from its disk",
       target: .host),

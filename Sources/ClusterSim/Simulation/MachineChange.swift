@@ -10,7 +10,8 @@ struct MachineChange {
     /// The resize waits for the previous resize in the same tier, so that only one machine is down
     /// at a time.
     case awaitingTurn(MachineSize)
-    /// A database node passes the leadership of its groups to other nodes.
+    /// Before a database node restarts with the new size, it hands the leadership of its replica
+    /// groups to other nodes.
     case steppingDown(MachineSize)
     /// The machine finishes its requests, and then reboots with the new size.
     case stopping(MachineSize)

@@ -32,9 +32,9 @@ public enum PartitionShape: Hashable, Sendable {
     }
   }
 
-  /// Returns every kind of network partition, in the order in which the help lists them. Kinds that
-  /// take an argument are given `node` or `location`. `node` may name several nodes, separated by
-  /// spaces.
+  /// Returns every kind of network partition, in the order in which the help lists them. Some kinds
+  /// apply to a specific node or location, which they take from the `node` or `location` argument.
+  /// `node` may name several nodes, separated by spaces.
   public static func forms(node: String = "", location: String = "") -> [Form] {
     [
       Form(
@@ -125,7 +125,8 @@ public enum PartitionShape: Hashable, Sendable {
 }
 
 extension Simulation {
-  /// The one-way links that a partition of this shape blocks, as sets of senders and receivers.
+  /// Returns the links that a network partition of this shape blocks. Each element blocks messages
+  /// from the nodes in `from` to the nodes in `to`, in that direction only.
   public func blockedLinks(of shape: PartitionShape) throws(ActionError) -> [(
     from: NodeSet, to: NodeSet
   )] {

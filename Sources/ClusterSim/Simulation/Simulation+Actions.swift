@@ -111,8 +111,8 @@ extension Simulation {
     configuration.nodes = world.storageNodes.map { world.hosts[$0.index] }.filter {
       $0.ringRole != .left
     }.map { .init(name: $0.name, location: world.locationNames[Int($0.location)]) }
-    // A location may already have fewer nodes than `storage.n` requires. That existing problem must
-    // not block changes to other settings.
+    // Reject the change only if it causes a new problem. A location may already have fewer nodes
+    // than `storage.n` requires, and that must not block changes to other settings.
     let known = configuration.locationProblem?.text
     configuration.settings = changed
     if let problem = configuration.locationProblem, problem.text != known {

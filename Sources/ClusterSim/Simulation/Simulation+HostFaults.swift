@@ -1,4 +1,4 @@
-// Faults on one host.
+// These methods inject faults that affect a single host.
 extension Simulation {
   mutating func kill(
     _ host: String, _ action: Action, _ source: LogEntry.Kind
@@ -64,8 +64,7 @@ extension Simulation {
     beginFault(action, .down(id))
   }
 
-  /// Starts a host fault or link fault that has no dedicated code. The fault's `FaultDefinition`
-  /// specifies its effect.
+  /// Starts a generic host fault or link fault, whose effect is specified by its `FaultDefinition`.
   mutating func begin(
     _ host: String, _ amounts: [Amount], _ action: Action, _ source: LogEntry.Kind
   ) throws(ActionError) {

@@ -23,9 +23,9 @@ extension Simulation {
     }
   }
 
-  /// Whether a job skips the queue of waiting requests. Replication jobs skip it. Otherwise a
-  /// saturated replica would respond so late that its primary would lose its lease, making it
-  /// impossible to scale out an overloaded database.
+  /// Whether a job goes ahead of the requests in the queue. Replication jobs do, because a
+  /// saturated replica would otherwise respond so late that its primary would lose its lease. An
+  /// overloaded database could then never be scaled out.
   @inline(__always)
   private mutating func isUrgent(_ kind: MessageKind) -> Bool {
     (kind == .logShip || kind == .snapshotChunk || kind == .shardCopy)
@@ -59,8 +59,8 @@ extension Simulation {
       service = world.settings.host.readService.sampleInPlace(&world.hosts[host.index].stream)
     case .raftRequest where world.messages[handle].isReadRequest:
       service = world.settings.host.readService.sampleInPlace(&world.hosts[host.index].stream)
-    // Receiving log entries takes no service time. The entries are replayed one by one later, and
-    // their time is charged then.
+    // Receiving log entries costs no service time here. That cost is paid later, as each entry is
+    // replayed.
     case .logShip, .snapshotChunk: service = 0
     default:
       service = world.settings.host.writeService.sampleInPlace(&world.hosts[host.index].stream)
@@ -126,8 +126,8 @@ extension Simulation {
     groups.release(message.payload, of: message.kind)
   }
 
-  /// Rejects a message because the queue is full, and tells the sender if it is waiting for a
-  /// response.
+  /// Rejects a message because the host's queue is full. If the sender is waiting for a response,
+  /// sends it a refusal.
   private mutating func refuse(_ message: Message) {
     switch message.kind {
     case .replicaRead, .replicaWrite:

@@ -1,8 +1,8 @@
 // Resolves the word `leader` in an action to the node that is the leader when the action is
 // applied.
 extension Action {
-  /// The words that users can type instead of a host name to mean the cluster's only leader. A host
-  /// that really has such a name takes precedence.
+  /// The aliases that users can type in place of the leader's host name, if the cluster has exactly
+  /// one leader. If a host is actually named `leader` or `primary`, the word refers to that host.
   public static let leaderWords = ["leader", "primary"]
 
   fileprivate func renamingHosts(
@@ -45,8 +45,9 @@ extension Settings {
 }
 
 extension Simulation {
-  /// Returns the action with `leader` replaced by a node's name. For an action that ends a fault,
-  /// such as `restart leader`, the node is the most recent leader that has a fault.
+  /// Returns the action with the word `leader` replaced by the name of the leader's node. If the
+  /// action ends a fault, as `restart leader` does, this picks the most recent leader that has an
+  /// active fault.
   public func resolvingLeader(in action: Action) throws(ActionError) -> Action {
     try action.renamingHosts { name throws(ActionError) in
       guard Action.leaderWords.contains(name), world.hostID(named: name) == nil else { return name }

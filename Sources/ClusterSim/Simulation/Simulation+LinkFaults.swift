@@ -1,4 +1,5 @@
-// Link faults and load faults, and the code that begins and ends every fault.
+// This extension implements link faults and load faults. It also has the shared code for beginning
+// and ending any fault.
 extension Simulation {
   mutating func partition(
     _ shape: PartitionShape, _ action: Action, _ source: LogEntry.Kind
@@ -221,7 +222,8 @@ extension Simulation {
         if world.hosts[holder.index].hints.count(for: replica) > 0 { return false }
       }
     }
-    // Only nodes that some peer suspects or considers dead need a pairwise check.
+    // To save time, check each observer's belief only about the nodes that at least one peer
+    // suspects or considers dead.
     let suspected = world.storageNodes.filter {
       world.hosts[$0.index].state == .up && world.isMember($0)
         && world.census.suspecting($0) + world.census.believingDead($0) > 0

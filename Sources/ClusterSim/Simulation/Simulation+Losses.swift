@@ -10,7 +10,7 @@ extension Simulation {
   /// acknowledged write is discarded.
   public var overwrittenWrites: Int { world.divergentWrites.overwritten }
 
-  /// Returns the number of keys that had a write overwritten as a result of the partitions that
+  /// Returns the number of keys that lost a write to a conflicting one when network partitions
   /// healed at `time`.
   public func overwrittenWrites(healedAt time: Instant) -> Int {
     injected.endedFaults.reduce(0) {
@@ -18,8 +18,8 @@ extension Simulation {
     }
   }
 
-  /// Records the acknowledged writes whose last replica was destroyed during the current simulation
-  /// event.
+  /// Records an acknowledged write as lost if the current simulation event destroyed its last
+  /// replica.
   mutating func settleLosses() {
     for write in world.deferred.writtenBack
     where !caches.keepsWrite(write.key, write.version, &world) {
@@ -31,9 +31,9 @@ extension Simulation {
     for loss in losses { noteLosses(of: loss.keys, loss.cause) }
   }
 
-  /// Records lost writes after replicas of these keys were destroyed. An acknowledged write is lost
-  /// if neither it nor a newer version remains anywhere. Writes that exist only in messages are
-  /// rechecked later.
+  /// Records the writes that were lost when replicas of these keys were destroyed. An acknowledged
+  /// write is lost if no copy of it or of a newer version remains. If the only copy is in a message
+  /// in flight, the key is checked again later.
   mutating func noteLosses(of affected: ContiguousArray<UInt32>, _ cause: LostWrite.Cause) {
     // Skip the check if the storage engine detects lost writes itself, as the log-based engines
     // can.
@@ -62,8 +62,8 @@ extension Simulation {
     }
   }
 
-  /// Whether a client's retry may have overwritten the key's latest acknowledged write. This is
-  /// assumed whenever any write was ever retried and some disk holds a version of the key newer
+  /// Guesses whether a client's retry overwrote the key's latest acknowledged write. Returns true
+  /// if any write to any key was retried, and some disk holds a version of this key that is newer
   /// than `frontier`.
   private func isOverwritten(_ key: UInt32, beyond frontier: Version) -> Bool {
     !world.retriedWrites.isEmpty
@@ -163,8 +163,8 @@ extension Simulation {
   }
 
   /// Returns the number of acknowledged writes that are permanently lost or currently missing. A
-  /// write is missing if no disk, hint or dirty cache entry has its version or a newer one. Missing
-  /// writes count only while `AcknowledgedWrites` still tracks them.
+  /// write is missing if no disk, hint or dirty cache entry has its version or a newer one. An old
+  /// missing write is no longer counted once `AcknowledgedWrites` has dropped its record of it.
   public func lostAcknowledgedWrites() -> Int {
     if groups.engine?.detectsLostWrites(world.settings.storage.versions) == true {
       return world.lostWrites.count + unservedWrites

@@ -1,9 +1,10 @@
-// Limits the number of requests and messages in flight. The event queue and the message tables can
-// hold 16.7 million entries each, but an extreme overload would exhaust the machine's memory before
-// filling them.
+// Stops a run that has too many requests and messages in flight. The event queue and the message
+// tables can hold 16.7 million entries each, but the computer running the simulation would run out
+// of memory first.
 extension Simulation {
-  /// An error message with advice for the user if too much work is in flight, or nil otherwise. An
-  /// overloaded run stops processing events, although its time still advances.
+  /// An error message with advice for the user if the simulation has stopped because too many
+  /// requests and messages are in flight. Nil otherwise. A stopped simulation processes no events,
+  /// but its clock still advances.
   public var overload: String? {
     guard isOverloaded else { return nil }
     return "stopped at \(world.now): more than a million requests and messages are waiting; "

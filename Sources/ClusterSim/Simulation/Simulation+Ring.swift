@@ -1,4 +1,4 @@
-// Adding and removing nodes.
+// This extension adds nodes to the cluster and removes them.
 extension Simulation {
   public var movement: MovementView? {
     if let reshuffle = groups.servers.reshuffle {
@@ -117,8 +117,8 @@ extension Simulation {
   /// and no keys. Even a drained node can hold a key, if a late write arrived after its cleanup.
   mutating func retire(_ node: NodeID) {
     let host = world.hosts[node.index]
-    // If `remove` has taken a dead node out of its replica groups, the node has no data to hand
-    // over, so it can leave immediately.
+    // A dead node that the `remove` action took out of its replica groups has no data to hand over,
+    // so it can leave immediately.
     if host.state == .killed, groups.servers.isScaled {
       world.hosts[node.index].store = ReplicaStore()
       leave(node)

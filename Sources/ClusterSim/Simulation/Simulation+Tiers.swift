@@ -1,7 +1,8 @@
 // Dispatches messages and events to the tiers generically, without referring to any particular
 // tier.
 extension Simulation {
-  /// Adds the tiers last, so that enabling a tier doesn't change the IDs of other hosts.
+  /// Creates the enabled tiers. Call this after creating all other hosts, so that enabling a tier
+  /// doesn't change their IDs.
   mutating func addTiers() {
     tiers = TierCatalog.types.map { _ in nil }
     for index in tiers.indices where TierCatalog.isOn(TierCatalog.types[index], world.settings) {
@@ -51,8 +52,8 @@ extension Simulation {
   }
 
   /// Sends a web server's request to the next backend tier, such as the session store or the
-  /// services. Returns false if there are no more tiers to call. `request.slot` is the index in
-  /// `TierCatalog` at which to look for the next tier.
+  /// services. The search for that tier starts at index `request.slot` in `TierCatalog`. Returns
+  /// false if there are no more tiers to call.
   @inline(never)
   mutating func callNextTier(_ request: Message, of operation: UInt64) -> Bool {
     guard request.failure == 0, let tier = world.calledTiers.first(where: { $0 >= request.slot })
@@ -68,7 +69,7 @@ extension Simulation {
     return true
   }
 
-  /// Tells each tier that is called by web servers that this web server has been killed.
+  /// Reports a killed web server to every tier that web servers call.
   mutating func notifyCalledTiers(of web: NodeID) {
     for tier in world.calledTiers {
       switchTier(to: tier)
@@ -76,7 +77,8 @@ extension Simulation {
     }
   }
 
-  /// Handles a client's request on its way to the load balancer, or a response on its way back.
+  /// Handles a message at a tier in front of the load balancer, such as the CDN. The message is a
+  /// client's request or the response to one.
   @inline(never)
   mutating func receiveAtEntry(_ message: Message) {
     let host = NodeID(message.to)
@@ -90,8 +92,9 @@ extension Simulation {
     }
   }
 
-  /// Handles a message at a tier that accepts writes in place of the database. The message is
-  /// either a web server's write or the response to a write that the tier forwarded.
+  /// Handles a message at a tier that sits between the web servers and the database and accepts
+  /// writes. The message is either a write from a web server, or the response to a write that the
+  /// tier forwarded.
   @inline(never)
   mutating func receiveBehindWebTier(_ message: Message) {
     let host = NodeID(message.to)

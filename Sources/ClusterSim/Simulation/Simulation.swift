@@ -63,16 +63,17 @@ public struct Simulation {
   }
 
   /// Whether the simulation must stop because too much work is in flight. To keep the cost
-  /// negligible, this checks only once every 65,536 events. The method is `mutating` because
-  /// calling a getter may copy the whole simulation.
+  /// negligible, this checks only once every 65,536 events. The method changes nothing. It is
+  /// marked `mutating` because the compiler may copy the whole simulation to call a nonmutating
+  /// getter.
   @inline(__always)
   private mutating func mustStop() -> Bool {
     guard world.eventsProcessed & 0xFFFF == 0 else { return false }
     return isOverloaded
   }
 
-  /// Gives this simulation its own copy of the tables that it shares with other copies. Call this
-  /// before mutating a copied simulation, because those tables skip the usual copy-on-write check.
+  /// Copies the tables that this simulation still shares with other forks. Call this before
+  /// mutating a copied simulation, because those tables skip the usual copy-on-write check.
   mutating func makeTablesUnique() {
     if !world.deferred.isEmpty { runDeferred() }
     world.queue.makeUnique()

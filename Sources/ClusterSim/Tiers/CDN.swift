@@ -53,11 +53,11 @@ struct CDN: ScalableTier {
     let host: NodeID
     /// The cached responses and their expiry times, by object.
     var cached: [UInt32: (reply: Message, expires: Int64)] = [:]
-    /// The client requests that are waiting for the origin to respond, keyed by the operation that
-    /// was forwarded to the origin.
+    /// The client requests that are waiting for a response from the origin. The dictionary key is
+    /// the ID of the operation that the CDN forwarded to the origin.
     var open: [UInt64: [Message]] = [:]
     var waiting = 0
-    /// For each object, the operation that is fetching it.
+    /// For each object that the edge is fetching, the ID of that fetch.
     var fetching: [UInt32: UInt64] = [:]
   }
 
@@ -88,8 +88,8 @@ struct CDN: ScalableTier {
   /// The default share of requests that are for static files, used when a CDN is added to a running
   /// system.
   private static let usualStaticShare = 0.4
-  /// The CPU time needed to serve a static file, in nanoseconds. An edge server of size `small` can
-  /// therefore serve 20,000 files per second, and rejects any requests beyond that.
+  /// The CPU time needed to serve a static file, in nanoseconds. At this cost, an edge server of
+  /// size `small` can serve 20,000 files per second. It rejects any requests beyond that.
   private static let workPerFile: Int64 = 100_000
 
   func workers(of host: Host) -> Int { host.workerCount }
@@ -172,8 +172,8 @@ struct CDN: ScalableTier {
   /// The number of different static files: a site's scripts, style sheets and images.
   private static let staticFiles: UInt32 = 100
 
-  /// Returns the cache key under which an edge stores the response to a read. Static files are
-  /// numbered downward from the largest value, so that they don't collide with database keys.
+  /// Returns the key under which a CDN edge caches the response to a read. Keys of static files
+  /// count down from `UInt32.max`, so that they don't collide with database keys.
   private static func object(of request: Message) -> UInt32 {
     request.isStatic ? .max - request.key % staticFiles : request.key
   }

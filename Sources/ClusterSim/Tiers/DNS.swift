@@ -1,5 +1,6 @@
-/// DNS with one name for all load balancers. Each location's resolver caches the address for `ttl`,
-/// so a changed record reaches clients only as the cached entries expire.
+/// A DNS service that resolves one domain name to any of the load balancers. Each location's
+/// resolver caches the address for `ttl`, so clients see a changed record only after their cached
+/// entry expires.
 struct DNS: Tier {
   static let name = "dns"
   static let settings = [
@@ -162,8 +163,8 @@ struct DNS: Tier {
   private mutating func choose(for location: Int, _ world: World) -> NodeID {
     let all = Array(world.balancerHosts.indices)
     let used = all.filter { world.isOpen($0) && failures[$0] < Self.failureThreshold }
-    // If no load balancer is healthy, use all of them, because a stale address is better than no
-    // address.
+    // If no load balancer is healthy, choose among all of them, because an address that might work
+    // is better than none.
     let candidates = used.isEmpty ? all : used
     switch world.settings.tiers.dns.policy {
     case .latency:
@@ -177,8 +178,8 @@ struct DNS: Tier {
       // Rotate through the load balancers in proportion to their locations' client weights.
       let weights = candidates.map { world.clients[$0].weight }
       turn += 1
-      // Pick a point from 0 to 1 by stepping by the golden ratio. Successive points are spread
-      // evenly, so the choices follow any set of weights closely.
+      // Generate a number from 0 to 1 by repeatedly adding the golden ratio, modulo 1. These
+      // numbers are spread evenly, so each location is chosen in close proportion to its weight.
       var point = (Double(turn) * 0.618_033_988_749_895).truncatingRemainder(dividingBy: 1)
       point *= weights.reduce(0, +)
       for (index, weight) in zip(candidates, weights) {

@@ -7,8 +7,9 @@ enum Handshake: String, CaseIterable, Sendable {
   case quic
   case quicEarly = "quic-0rtt"
 
-  /// Round trips until the first request can be sent (RFC 5246, 8446, 9001). TCP alone needs one. A
-  /// 0-RTT client has connected before, and sends its request with its first message.
+  /// The number of round trips before the client can send its first request (RFC 5246, 8446, 9001).
+  /// The TCP handshake accounts for one of them. With 0-RTT, a returning client sends its request
+  /// in its first TLS or QUIC message.
   var roundTrips: Int {
     switch self {
     case .quicEarly: 0

@@ -1,6 +1,7 @@
-// With `path.queue.writes`, web servers send every write to the message queue, which acknowledges
-// it at once. Each worker of a consumer stores one write at a time, which limits the load on the
-// database and turns a burst into a backlog. Writes to the same key keep their order.
+// When `path.queue.writes` is on, web servers send every write to the message queue, which
+// acknowledges it at once. Consumers then write to the database, one write per worker at a time.
+// This limits the load on the database and turns a burst into a backlog. Writes to the same key
+// keep their order.
 extension MessageQueue {
   struct Write {
     let key: UInt32
@@ -31,7 +32,8 @@ extension MessageQueue {
     return oldest
   }
 
-  /// Queues a web server's write and acknowledges it, or rejects it if the queue is full.
+  /// Handles a write from a web server. The write is queued and acknowledged, or rejected if the
+  /// queue is full.
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World) {
     let write = Write(
       key: request.key, value: request.entry.value,

@@ -127,8 +127,8 @@ struct MessageQueue: ScalableTier {
   private(set) var doneTwice = 0
   private(set) var deadLetters = 0
   private(set) var unsent = 0
-  /// The jobs that the queue has lost. Nil if the queue carries client writes, because those losses
-  /// are reported as lost writes instead.
+  /// The jobs that the queue has lost. It is nil if the queue carries client writes, because a lost
+  /// job is then reported as a lost write.
   var lostWork: LostWork? {
     carriesWrites ? nil : LostWork(flow.lost, "job is lost", "jobs are lost")
   }
@@ -139,8 +139,8 @@ struct MessageQueue: ScalableTier {
 
   init(_ world: inout World) {
     let count = world.settings.tiers.queue.consumers
-    // A queue that starts without consumers is being added to a running system. Its purpose is then
-    // to carry that system's writes.
+    // A consumer count of 0 means that the queue is being added during the run. In that case, route
+    // the system's writes through the queue.
     if count == 0 { world.settings.tiers.queue.writes = true }
     queue = world.addHost("queue", .tier, location: 0)
     producer = world.clientHosts[0]
@@ -186,8 +186,9 @@ struct MessageQueue: ScalableTier {
     }
   }
 
-  /// An in-memory queue loses its jobs when it is killed. A durable queue makes all its jobs
-  /// visible again on restart.
+  /// Handles a change in a host's state, such as a kill or a restart. An in-memory queue loses its
+  /// jobs when it is killed. A durable queue keeps them, and delivers unfinished jobs again after a
+  /// restart.
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World) {
     switch (host == queue, change) {
     case (true, .killed):
@@ -213,8 +214,8 @@ struct MessageQueue: ScalableTier {
   func workers(of host: Host) -> Int { host.workerCount }
 
   mutating func add(_ host: NodeID, _ world: inout World) {
-    // The initial consumers get the default size, and so does a new consumer if it is the only one.
-    // Any other new consumer has already inherited the size of the newest existing one.
+    // Use the default machine size for the initial consumers, and for a consumer that is added when
+    // there are none. Any other consumer was already given the size of the most recently added one.
     if world.hosts[host.index].phase == .serving || world.machines(.consumer) == [host] {
       world.hosts[host.index].workerCount = carriesWrites ? MachineSize.medium.workers : 1
     }
@@ -239,8 +240,8 @@ struct MessageQueue: ScalableTier {
       && (jobs.isEmpty || world.settings.tiers.queue.consumers > 0)
   }
 
-  /// Whether a consumer still gets new jobs. A consumer that is leaving gets none, unless all
-  /// consumers are leaving and must first drain the backlog.
+  /// Whether a consumer still gets new jobs. A consumer that is being removed normally gets none.
+  /// If all consumers are being removed, they keep taking jobs to drain the backlog.
   private func takesJobs(_ host: NodeID, _ world: inout World) -> Bool {
     world.hosts[host.index].phase == .serving
       || world.hosts[host.index].phase == .draining && world.settings.tiers.queue.consumers == 0
@@ -301,8 +302,8 @@ struct MessageQueue: ScalableTier {
     let job = jobs.remove(handle)
     if let successor = job.successor { unblocked.append(successor) }
     if let key = job.write?.key, latestWrites[key] == handle { latestWrites[key] = nil }
-    // Keep tracking the removed job only if it was delivered more than once. Only such a job can
-    // take effect twice.
+    // A job that was delivered more than once may be processed twice, so keep a record of it after
+    // removal. Other jobs need no record.
     if job.deliveries > 1 {
       removed[handle] = RemovedJob(open: job.deliveries - effects, effects: effects)
     }

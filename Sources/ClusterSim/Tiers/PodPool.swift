@@ -33,8 +33,8 @@ struct PodPool {
 
   mutating func end() { busy -= 1 }
 
-  /// Runs the autoscaler, which aims for the utilization `target`. Returns the change in the number
-  /// of pods (negative to remove pods) and the new total.
+  /// Runs the autoscaler, which tries to keep utilization at `target`. Returns the number of pods
+  /// to add (negative to remove pods) and the new total.
   mutating func scale(to target: Double) -> (more: Int, size: Int) {
     let period = Double(Autoscaler.period.nanoseconds)
     let load = min(1, Double(worked) / Double(pods) / period)

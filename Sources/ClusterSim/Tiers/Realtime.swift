@@ -78,7 +78,7 @@ struct Realtime: Tier {
     connect(&world)
   }
 
-  /// Starts every browser at a random time within one polling interval.
+  /// Schedules each browser's first request at a random time within the next polling interval.
   private mutating func connect(_ world: inout World) {
     let time = Double(world.settings.tiers.realtime.interval.nanoseconds)
     for browser in seen.indices {
@@ -166,7 +166,8 @@ struct Realtime: Tier {
     bytes += size
   }
 
-  /// Killing the server closes all connections. When it restarts, all browsers reconnect.
+  /// Closes all connections when the server is killed, and reconnects the browsers when it
+  /// restarts.
   mutating func host(_ host: NodeID, _ change: HostChange, _ world: inout World) {
     switch change {
     case .killed:

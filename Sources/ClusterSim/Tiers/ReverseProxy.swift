@@ -141,7 +141,8 @@ struct ReverseProxy: Tier {
     for request: Message, at index: Int, _ world: World
   ) -> Int {
     let now = world.now.nanoseconds
-    // A CDN edge shares one connection among all its clients.
+    // Each client has its own connection, but a CDN edge shares one connection among all its
+    // clients.
     let isClient = world.hosts[Int(request.from)].kind == .clients
     let peer = UInt32(request.from) << 16 | UInt32(isClient ? request.other : 0)
     let used = proxies[index].connections.updateValue(now, forKey: peer)

@@ -1,8 +1,8 @@
 /// A tier whose machines can be added, removed and resized while the system runs.
 ///
-/// `init` must work without machines. When the first machine is added at run time, the tier is
-/// created first and enabled afterward. A tier without machines keeps its counters and passes
-/// requests through.
+/// `init` must work with no machines, because adding the first machine at run time creates the tier
+/// before enabling it. While a tier has no machines, requests pass straight through it and its
+/// counters keep their values.
 protocol ScalableTier: Tier {
   static var machineKind: MachineKind { get }
   /// Whether only web servers call this tier, so that it gets no requests without them.
@@ -10,8 +10,9 @@ protocol ScalableTier: Tier {
 
   /// Registers a new machine, which is still starting.
   mutating func add(_ host: NodeID, _ world: inout World)
-  /// Called after a machine's phase or size has changed. The tier routes new requests only to
-  /// serving machines, and updates its settings to match the installed machines.
+  /// Called after a machine is resized or changes phase, such as from serving to draining. The tier
+  /// must route new requests only to serving machines, and update its settings to match the
+  /// machines that it now has.
   mutating func machinesChanged(_ world: inout World)
   /// Whether a draining machine has finished all of its requests.
   func isIdle(_ host: NodeID, _ world: World) -> Bool

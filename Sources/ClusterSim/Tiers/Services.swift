@@ -10,8 +10,8 @@ struct Services: ScalableTier {
   enum TierMessage: UInt8 { case call, done, failed }
   enum Timer: UInt8 { case worked, timeout, scale, podsStarted }
 
-  /// A caller that is waiting for its calls to services to finish. The caller is a web server or,
-  /// if services call each other in a chain, another service.
+  /// The state of a caller that is waiting for responses from services. The caller is a web server,
+  /// or another service if services call each other in a chain.
   private struct Wait {
     let caller: NodeID
     let request: Message
@@ -36,7 +36,7 @@ struct Services: ScalableTier {
     /// The service that this instance runs, identified by its position in the call chain.
     let role: Int
     var pool: PodPool
-    /// The circuit breakers and retry budgets, by caller.
+    /// Each calling host's circuit breaker and retry budget for this service, keyed by host ID.
     var breakers: [UInt16: CircuitBreaker] = [:]
     var budgets: [UInt16: Double] = [:]
     var received = 0
@@ -44,7 +44,8 @@ struct Services: ScalableTier {
   }
 
   private var services: [Service] = []
-  /// The services that every request must call, as indices into the call chain, in ascending order.
+  /// The services that every request must call, in ascending order. Each is identified by its index
+  /// in the call chain.
   private var roles: [Int] = []
   /// The round-robin state for choosing a service instance, indexed by the caller's location and
   /// then by service.
@@ -438,9 +439,9 @@ extension Services {
     var target = 0.0
     var startUp = SimDuration.seconds(20)
 
-    /// Returns how long a job takes on a pod with several CPUs, if it takes `work` on one CPU. The
-    /// serial part takes the same time, and the parallel part is divided among the CPUs. Each extra
-    /// CPU also adds a coherency cost.
+    /// Returns how long a job takes on a pod with several CPUs, given that it takes `work` on one
+    /// CPU. The job's serial part is not sped up, and its parallel part is divided among the CPUs.
+    /// Each extra CPU also adds some time for coordinating with the others (the coherency cost).
     func time(for work: Int64) -> Int64 {
       if cpus == 1 { return work }
       let count = Double(cpus)

@@ -81,8 +81,8 @@ struct Sessions: ScalableTier {
     stores = serving.indices.map { location in
       world.nearest(to: location) { !serving[$0].isEmpty }.map { serving[$0] } ?? []
     }
-    // Move the sessions on running hosts to their new stores, so that those users don't have to log
-    // in again.
+    // Reassign each session to the store that now serves its user, so that the user stays logged
+    // in. A session on a host that is down can't be moved.
     guard activeSessions > 0 else { return }
     for user in holders.indices {
       guard let holder = holders[user], world.hosts[holder.index].isRunning,
@@ -120,15 +120,16 @@ struct Sessions: ScalableTier {
   }
 
   private static let lookupTimeout = SimDuration.milliseconds(200).nanoseconds
-  /// The CPU time that a lookup takes, in nanoseconds. A session store of size `small` can
-  /// therefore serve 50,000 lookups per second, and any lookups beyond that time out.
+  /// The CPU time that a lookup takes, in nanoseconds. At this cost, a session store of size
+  /// `small` can serve 50,000 lookups per second. Lookups beyond that rate time out.
   private static let workPerLookup: Int64 = 40_000
 
   /// Looks up a user's session, and starts a new one if this host doesn't have it.
   private mutating func find(_ user: UInt16, at host: NodeID) {
     let holder = holders[Int(user)]
     if holder == host { return }
-    // If another server holds the session, the user has to log in again here.
+    // If the user's session is on another server, count a logout, because the user has to log in
+    // again on this one.
     if holder == nil { activeSessions += 1 } else { loggedOut += 1 }
     holders[Int(user)] = host
   }

@@ -13,8 +13,8 @@ protocol Tier: SendableMetatype {
 
   /// The name under which the tier appears in a report's `tiers` section.
   static var name: String { get }
-  /// The tier's settings. The first setting enables the tier: the tier is off while that setting
-  /// has its default value.
+  /// The tier's settings. The first one switches the tier on and off: the tier is off as long as
+  /// that setting has its default value.
   static var settings: [SettingDefinition] { get }
   static var metrics: [MetricDefinition<Self>] { get }
   static var verbs: [Verb<Self>] { get }
@@ -40,8 +40,8 @@ protocol Tier: SendableMetatype {
   /// Handles a request that arrives at one of the tier's hosts. It is either a client's request to
   /// a host in `world.entryPoints`, or a web server's write to the host in `world.writeQueue`.
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World)
-  /// Handles the response to a request that this tier forwarded. The tier gets the response only if
-  /// it set itself as the request's sender.
+  /// Handles the response to a request that this tier forwarded. This is called only if the tier
+  /// replaced the request's sender with its own host when forwarding.
   mutating func reply(_ reply: Message, at host: NodeID, _ world: inout World)
   /// Handles a call from a web server. The web server's request waits until the tier calls
   /// `world.resume`.
@@ -104,7 +104,7 @@ extension Tier {
   }
 }
 
-/// Acknowledged work that was lost.
+/// A count of the acknowledged operations that a tier lost, with the text that describes them.
 public struct LostWork: Sendable, Equatable {
   public let count: Int
   /// The text that follows the count, such as "acknowledged transfers are lost".
@@ -183,7 +183,7 @@ public struct Flow: Sendable, Equatable {
 
 /// An action that only this tier supports, as opposed to a fault that can affect any host.
 struct Verb<Owner>: Sendable {
-  /// The word that the user types, such as `purge-queue`.
+  /// The command word that the user types to perform the action, such as `purge-queue`.
   let verb: String
   let name: String
   let summary: String
@@ -212,8 +212,9 @@ extension World {
       a: UInt32(currentTier) << 24 | UInt32(timer.rawValue) << 16 | epoch, b: value)
   }
 
-  /// Forwards a client's request to the next tier in front of the load balancer, or to the load
-  /// balancer itself. If DNS has resolved the request, it goes to the data center that DNS chose.
+  /// Forwards a client's request one hop toward the load balancer. The next hop is either another
+  /// tier, such as a proxy, or the load balancer itself. If DNS has chosen a data center for the
+  /// request, the request goes there.
   mutating func forward(_ request: Message, from entryPoint: NodeID) {
     let location = Int(hosts[entryPoint.index].location)
     let next = nextHop(
@@ -249,7 +250,8 @@ extension World {
         key: request.key, entry: .rejected(by: request.to)))
   }
 
-  /// Resumes or fails a web server's request that was waiting for a tier.
+  /// Resumes a request at its web server once the tier that it was waiting for has responded. If
+  /// `failure` is given, the request fails instead.
   mutating func resume(_ request: Message, failure: FailureReason? = nil) {
     var onward = request
     onward.slot += 1

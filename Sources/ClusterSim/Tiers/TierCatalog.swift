@@ -13,12 +13,12 @@ struct TierOptions: Equatable, Sendable {
   var posts = PostStore.Options()
 }
 
-/// The list of tiers, for other modules.
+/// Lists the tiers for code outside this module.
 public enum TierCatalog {
   public struct Record: Sendable {
     public let name: String
-    /// The tier's metrics, other than the request counts in `flow`. These metrics have no value
-    /// while the tier is off.
+    /// The tier's metrics, except for the request counts, which `flow` provides. The metrics have
+    /// no value while the tier is turned off.
     public let definitions: [MetricDefinition<Simulation>]
     /// Returns the tier's request counts by outcome, or nil if the tier is off.
     public let flow: @Sendable (Simulation) -> Flow?
@@ -32,7 +32,8 @@ public enum TierCatalog {
 
   static let settings: [SettingDefinition] = types.flatMap { $0.settings }
 
-  /// For each tier, the setting that enables it and the paths of the settings that depend on it.
+  /// One entry per tier. `first` is the setting that enables the tier, and `others` holds the paths
+  /// of the tier's remaining settings.
   static let switches: [(first: SettingDefinition, others: [String])] = types.map {
     ($0.settings[0], $0.settings.dropFirst().map(\.path))
   }

@@ -39,13 +39,13 @@ enum Symptom {
 
 struct StaleRead {
   let returned: Versioned
-  /// The host that accepted the missed write.
+  /// The host that accepted the write that this read missed.
   let writer: NodeID
-  /// The time in nanoseconds at which the write that this read missed was acknowledged.
+  /// When the missed write was acknowledged, in nanoseconds.
   let since: Int64
   let isFromCache: Bool
-  /// True if the read missed a write because of last-write-wins: the write had a lower timestamp
-  /// than the version that the read returned.
+  /// Whether last-write-wins caused the stale read. That is the case if the missed write had a
+  /// lower timestamp than the version that the read returned.
   var isOvertaken = false
 }
 
@@ -108,8 +108,8 @@ extension World {
   }
 }
 
-/// A note that the network duplicated or lost a message. It is needed when another component owns
-/// the message's payload.
+/// A record that the network duplicated or lost a message. It tells the component that owns the
+/// message's payload to retain or release that payload.
 struct MessageFate {
   var message: Message
   var isDuplicated: Bool

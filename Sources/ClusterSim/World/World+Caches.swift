@@ -85,7 +85,8 @@ extension World {
     preconditionFailure("all cache servers of a location are over the average")
   }
 
-  /// Counts the operation as in flight to a cache server, for the per-server load limit.
+  /// Adds the operation to a cache server's count of requests in flight. The count is used to
+  /// enforce the server's load limit.
   @inline(never)
   mutating func openCacheRequest(_ operation: inout Operation, at server: NodeID) {
     operation.openAt = server.rawValue
@@ -98,8 +99,8 @@ extension World {
       isOverflow: server != cacheServer(for: key, location: location))
   }
 
-  /// Stops counting the operation as in flight to a cache server. Does nothing if it was not being
-  /// counted.
+  /// Removes the operation from its cache server's count of requests in flight. Does nothing if the
+  /// operation is not in that count.
   @inline(__always)
   mutating func closeCacheRequest(_ operation: Operation) {
     guard operation.openAt != .max else { return }

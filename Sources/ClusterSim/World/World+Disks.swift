@@ -1,7 +1,7 @@
 // The methods below model disk writes and the effect of a crash on them.
 extension World {
-  /// Stores a version on a node's disk. The newer version wins or, with vector clocks, all
-  /// concurrent versions are kept.
+  /// Stores a version on a node's disk. With last write wins, the node keeps only the newer
+  /// version. With vector clocks, it keeps all concurrent versions.
   @inline(__always)
   mutating func storeVersion(_ entry: Versioned, key: UInt32, at node: NodeID) {
     if plantedBugRejects(entry, key: key, at: node) { return }
@@ -26,8 +26,8 @@ extension World {
     }
   }
 
-  /// Returns the index of a node's current sync interval. The index increases each time the node's
-  /// disk syncs. Different nodes sync at different times.
+  /// Returns a counter that goes up by one at each of the node's periodic disk syncs. The nodes'
+  /// syncs are staggered.
   func syncInterval(of node: NodeID) -> Int64 {
     let length = settings.storage.syncInterval.nanoseconds
     return (now.nanoseconds + Self.phase(of: node, length)) / length
@@ -51,8 +51,9 @@ extension World {
     }
   }
 
-  /// Returns the version by which `found` should be ordered. A retried write gets a new version on
-  /// each attempt, so this returns the version of the acknowledged attempt.
+  /// Returns the version to use when comparing `found` with other writes. This is normally
+  /// `found.version`. However, each attempt of a retried write has its own version, and for such a
+  /// write this returns the version of the acknowledged attempt.
   @inline(__always)
   func effectiveVersion(_ found: Versioned, _ key: UInt32) -> Version {
     !retriedWrites.isEmpty ? acknowledged.acknowledgedVersion(found, key: key) : found.version

@@ -10,7 +10,8 @@ extension World {
     }
   }
 
-  /// Counts a server that has just started as up, without waiting for its response to a ping.
+  /// Tells the location's clients that a newly started server is up, so that they don't wait for it
+  /// to answer a ping.
   mutating func trustServer(_ server: NodeID, location: Int) {
     guard hosts[server.index].isRunning, reachable(clients[location].host, server) else { return }
     clients[location].lastPong[server.index] = now.nanoseconds

@@ -41,7 +41,8 @@ extension World {
     return isKept
   }
 
-  /// Call this when a node may have become able to deliver hints that it could not deliver before.
+  /// Resumes hinted handoff from `holder`. Call this when hints that were blocked may have become
+  /// deliverable.
   mutating func wakeHints(_ holder: NodeID) {
     hosts[holder.index].hints.unblock()
     armHintDrain(holder)
@@ -81,7 +82,8 @@ extension World {
     placement.slot(of: key, token: keys.tokens[Int(key)])
   }
 
-  /// Visits each member once, in the key's preference order, until the visitor returns false.
+  /// Calls `visit` with each member in the order of the key's preference list, until `visit`
+  /// returns false.
   func walk(key: UInt32, into visit: (NodeID) -> Bool) {
     let token = keys.tokens[Int(key)]
     if placement.scheme == .ring {

@@ -70,7 +70,7 @@ extension World {
 
 /// A tier's hosts in one location, any of which can accept that location's requests.
 struct EntryPoint {
-  /// The tier's index in the catalog.
+  /// The tier's index in `TierCatalog`.
   let tier: UInt16
   var hosts: [NodeID]
   /// The host that currently holds the tier's shared virtual IP address, or nil if the tier has no
@@ -91,8 +91,8 @@ extension World {
       at: entryPoints[location].count { $0.tier < currentTier })
   }
 
-  /// Updates the list of hosts that accept requests for the machine's tier, so that the machine is
-  /// listed only while it is serving. Does nothing if the tier has no such list.
+  /// Adds the machine to its tier's list of hosts that accept requests if it is serving, and
+  /// removes it otherwise. Does nothing if the tier has no such list.
   mutating func updateEntryPoint(of id: NodeID) {
     let (location, tier) = (Int(hosts[id.index].location), hosts[id.index].tier)
     guard let index = entryPoints[location].firstIndex(where: { $0.tier == tier }) else { return }
@@ -100,9 +100,9 @@ extension World {
     if hosts[id.index].phase == .serving { entryPoints[location][index].hosts.append(id) }
   }
 
-  /// Returns the next host on a request's path. The path leads through the DNS resolvers and CDN
-  /// edges near the users, and then through the reverse proxy and load balancer of the data center
-  /// that serves `origin`.
+  /// Returns the next host on a request's path. A request first passes the DNS resolvers and CDN
+  /// edges near the users, and then the reverse proxy and load balancer of the data center at
+  /// `origin`.
   ///
   /// `location` is where the request is now. `tier` is the `TierCatalog` index of the last tier
   /// that it passed.
@@ -110,8 +110,8 @@ extension World {
   {
     for entryPoint in entryPoints[location]
     where entryPoint.tier > tier && entryPoint.holder == nil && !entryPoint.hosts.isEmpty {
-      // Pick the host by hashing, so that requests reach each host at random times. Round robin
-      // would space them too evenly.
+      // Pick the host by a hash of the request, so that arrivals at each host are random. Round
+      // robin would make the arrivals unrealistically regular.
       var hash = StateHash()
       hash.mix(UInt64(request))
       let host = entryPoint.hosts[Int(hash.value % UInt64(entryPoint.hosts.count))]

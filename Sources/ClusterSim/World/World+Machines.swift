@@ -1,7 +1,7 @@
 // Looks up machines by kind and location.
 extension World {
-  /// Adds a host to a tier such as the CDN. The host is marked as a machine, so that the user can
-  /// remove or resize it.
+  /// Adds a host to a tier such as the CDN. Setting the host's `machineKind` lets the user remove
+  /// or resize it.
   mutating func addMachine(_ name: String, _ kind: MachineKind, location: Int) -> NodeID {
     let id = addHost(name, .tier, location: location)
     hosts[id.index].machineKind = kind
@@ -55,8 +55,8 @@ extension World {
   /// The location's own load balancer or, if the location has no web servers, the closest one.
   func balancer(for location: Int) -> NodeID { balancerHosts[servingLocations[location]] }
 
-  /// Charges `work` nanoseconds of a host's CPU time for a request that is too short to need its
-  /// own event. Returns false and charges nothing if the host already has a backlog of 100ms.
+  /// Uses up `work` nanoseconds of a host's CPU time without scheduling an event, which suits very
+  /// short requests. Returns false and does nothing if the host already has a backlog of 100ms.
   mutating func spend(_ work: Int64, at host: NodeID) -> Bool {
     let start = max(hosts[host.index].busyUntil, now.nanoseconds)
     guard start - now.nanoseconds < SimDuration.milliseconds(100).nanoseconds else { return false }

@@ -15,9 +15,9 @@ extension World {
     dispatch(handle, message.kind, from: NodeID(message.from), to: NodeID(message.to))
   }
 
-  /// Routes a stored message over the simulated network. This function is not inlined, so that all
-  /// senders share one copy of its code. It runs for every message and should stay in the
-  /// instruction cache.
+  /// Sends the message with this handle over the simulated network. This function runs for every
+  /// message. It is not inlined, so that all senders share one copy of the code and that copy stays
+  /// in the instruction cache.
   @inline(never)
   private mutating func dispatch(
     _ handle: UInt64, _ kind: MessageKind, from: NodeID, to: NodeID
@@ -26,9 +26,9 @@ extension World {
     messageCount.inFlight += 1
     hosts[from.index].messagesOut += 1
     if from == to {
-      // Published delay measurements follow the WARS model (write, ack, read, response), in which
-      // every replica is remote. To match that model, delay the message even though this replica is
-      // on the coordinator's host.
+      // With published delay measurements, even a message to the sender's own host gets a network
+      // delay. Those measurements follow the WARS model (write, ack, read, response), in which
+      // every replica is remote.
       if let measured = settings.network.replicaDelays.sample(kind, &replicaDelayStream) {
         depart(handle, to: to, latency: measured)
       } else {
@@ -122,9 +122,9 @@ extension World {
     return arrival - now.nanoseconds
   }
 
-  /// Retransmits a message that a partition blocked. Returns false if the message is a datagram or
-  /// its connection has timed out. The backoff stops growing sooner than TCP's does, because a
-  /// database reconnects as soon as it hears from the peer again.
+  /// Retransmits a message that a network partition blocked. Returns false if the message is a
+  /// datagram or its connection has timed out. The delay between attempts doubles only once, unlike
+  /// in TCP. This models a database that reconnects as soon as it hears from the peer again.
   mutating func retransmit(_ handle: UInt64) -> Bool {
     let message = messages[handle]
     if isDatagram(message.kind) { return false }

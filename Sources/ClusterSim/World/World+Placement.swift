@@ -38,8 +38,8 @@ extension World {
 
   // MARK: Changes
 
-  /// Resolves a location or zone name for a new node. A nil name means the first location. Zones
-  /// are numbered from 1.
+  /// Returns the location and zone for a new node, given the name of either one. A nil name means
+  /// the first location. Zones are numbered from 1, and 0 means no zone.
   func site(_ name: String?) throws(ActionError) -> (location: Int, zone: UInt16) {
     guard let name else { return (0, 0) }
     if let locationIndex = locationNames.firstIndex(of: name) { return (locationIndex, 0) }
@@ -84,7 +84,8 @@ extension World {
     pendingPlacement.map { replicas(of: key, in: $0) } ?? []
   }
 
-  /// Precomputes N replicas for each key. Call this after raising N.
+  /// Extends each key's precomputed preference list to N nodes. Call this after raising the
+  /// replication factor N.
   mutating func deepenPlacement() {
     let depth = settings.storage.n
     placement = placement.deepened(to: depth, keys: keys)
@@ -92,8 +93,8 @@ extension World {
     placementRevision += 1
   }
 
-  /// Sends a key's freshest version, taken from a running replica, to each replica that lacks the
-  /// key. Call this after changing N.
+  /// Copies each key to the replicas that lack it, using the freshest version on any running
+  /// replica. Call this after changing the replication factor (N).
   mutating func backfillReplicas() {
     for key in 0..<UInt32(keys.count) {
       let replicas = ringReplicas(of: key)

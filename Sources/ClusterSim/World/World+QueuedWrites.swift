@@ -6,11 +6,11 @@ struct WriteQueue {
   var isOpen: Bool
 }
 
-// Follows each write that goes through the message queue until the database has it.
+// Tracks each write that goes through the message queue, until the database has stored the write.
 extension World {
-  /// Returns the host of the message queue that a write to this key must go through, or nil to
-  /// bypass the queue. A closed queue still takes writes for any key that has writes waiting in it,
-  /// so that new writes cannot overtake queued ones.
+  /// Returns the host of the message queue that a write to `key` must go through, or nil if the
+  /// write bypasses the queue. Even a closed queue takes the write if it still holds earlier writes
+  /// to the key, so that the new write cannot overtake them.
   mutating func queueHost(forWriteTo key: UInt32) -> NodeID? {
     guard let writeQueue, writeQueue.isOpen || queuedWrites.isPending(key) else { return nil }
     return writeQueue.host

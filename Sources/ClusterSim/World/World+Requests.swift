@@ -26,8 +26,8 @@ extension World {
     hosts[node.index].coordinationTimes.record(
       now.nanoseconds - coordinations[handle].began)
     // Tell the requester how long the coordinator waited for the other replicas after the first one
-    // responded. The value is the wait plus 1, so that 0 can mean unknown. The wait is unknown if
-    // the request failed or the engine doesn't wait for several replicas.
+    // responded. The wait is encoded as its length plus 1, so that 0 can mean unknown. It is
+    // unknown if the request failed or the engine doesn't wait for several replicas.
     let firstAnswer = coordinations[handle].firstReplyAt
     let waited =
       failure == nil && firstAnswer > 0
@@ -60,8 +60,7 @@ extension World {
   // MARK: Traces and samples
 
   /// Records the coordinator in the request's trace, and returns the trace's ID. If the client has
-  /// already given up, the request is traced only when the history is being exported. Otherwise the
-  /// result is 0.
+  /// already given up, this records nothing and returns 0, unless the history is being exported.
   @inline(__always)
   mutating func traceCoordination(_ request: Message, by node: NodeID, needed: Int) -> UInt64 {
     guard !traces.hasEnded(request.trace) else {
@@ -114,9 +113,8 @@ extension World {
   @inline(__always)
   private var isSampled: Bool { hash.value & 3 == 0 }
 
-  /// Records how long it took from the start of a request until a replica finished its work on it.
-  /// A read's write-back phase is not sampled, because that phase starts later than the request
-  /// does.
+  /// Records the time from the start of a request until a replica finished serving it. Skips the
+  /// write-back phase of a read, whose time would also include the read phase before it.
   @inline(__always)
   mutating func sampleWork(_ leg: DelaySamples.Leg, _ message: Message) {
     guard isSampled, coordinations.contains(message.coordination),

@@ -47,9 +47,10 @@ extension World {
     let isOrdered =
       storage.engine == .raft
       || storage.engine == .leaderless && storage.quorum == .strict && quorums > storage.n
-    // Check whether other nodes could learn of the write through the replicas. They can't if a
-    // write-back cache acknowledged the write before any replica had it. They also can't in
-    // multi-primary replication, because primaries don't forward each other's writes.
+    // Work out how other nodes could learn of this write. Normally they learn of it through its
+    // replicas. That is not so if a write-back cache acknowledged the write before any replica had
+    // it. Nor is it so in multi-primary replication, where primaries don't forward each other's
+    // writes.
     let isInDatabase = hosts[Int(version.node)].kind != .cache
     divergentWrites.acknowledge(
       DivergentWrites.Write(

@@ -1,8 +1,8 @@
 /// The state that all components share: the clock, the event queue, the hosts, the network, key
 /// placement and the run's records.
 ///
-/// State belongs here if several components read it, but only one of them may write it. State that
-/// only one component needs stays in that component.
+/// Put state here if several components read it. Even then, only one component may write it. State
+/// that only one component needs stays in that component.
 struct World {
   let configuration: ClusterConfiguration
   var settings: Settings
@@ -18,11 +18,13 @@ struct World {
   var hosts = ExclusiveArray<Host>()
   var members: ContiguousArray<Member?> = []
   var census = BeliefCensus()
-  /// For each location, the working storage nodes that its clients can reach through their best
-  /// available coordinator.
+  /// For each location, the working storage nodes that its clients can reach through a coordinator.
+  /// If the clients have a choice of coordinators, this assumes the one that reaches the most
+  /// nodes.
   var reach: [NodeSet] = []
-  /// Maps each client location to the location of the best coordinator that those clients can
-  /// reach.
+  /// For each client location, the location of its best coordinator. Among the coordinators that
+  /// those clients can reach, the best is the one that can reach the most nodes. Coordinators in
+  /// the clients' own location are preferred.
   var coordinatorLocations: [Int] = []
   var storageNodes: [NodeID] = []
   var cacheServers: [NodeID] = []
@@ -73,7 +75,8 @@ struct World {
   var operationDeadlines = DeadlineQueue()
   var coordinations = ExclusiveSlab<Coordination>()
   var coordinationDeadlines = DeadlineQueue()
-  /// The values of retried writes. Replicas may store such a value under different versions.
+  /// The values of writes that clients retried. Each attempt may create a new version, so replicas
+  /// may hold one of these values under different versions.
   var retriedWrites = RecentValues()
 
   // The assignment of keys to shards and replica groups. It is nil with the leaderless engine.

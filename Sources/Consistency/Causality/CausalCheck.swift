@@ -28,10 +28,10 @@ struct CausalCheck {
   private let initial: [ValueTable.ID]
   private let options: CheckOptions
   private var order: CausalOrder
-  /// Values written by operations that did not fail.
+  /// The values of all writes that succeeded or may have succeeded.
   private var written: Set<Written> = []
-  /// Maps each written value to the ID that `order`, the causal order checker, gave its write. A
-  /// value is added when its write is passed to `order`.
+  /// Maps each written value to the ID of its write in `order`, the causal order checker. A value
+  /// is added when its write is passed to `order`.
   private var fedWrites: [Written: Int32] = [:]
   /// Maps each session's number in the history to its number in `order`.
   private var sessions: [Int32: Int32] = [:]
@@ -102,8 +102,8 @@ struct CausalCheck {
   }
 
   /// Passes a session's events to the causal order checker. If an event depends on a write that the
-  /// checker hasn't seen, the session's remaining events are queued. Each processed write resumes
-  /// the sessions that were waiting for it.
+  /// checker hasn't seen yet, the session pauses and its remaining events are queued. The session
+  /// resumes once that write has been processed.
   private mutating func feed(_ events: [Event], of session: Int32) {
     var ready = [(session, events)]
     while let (session, events) = ready.popLast() {
@@ -123,8 +123,9 @@ struct CausalCheck {
     }
   }
 
-  /// Passes one event to the causal order checker, and normally returns nil. If the event read a
-  /// value whose write hasn't been processed yet, returns the key and value that it must wait for.
+  /// Passes one event to the causal order checker and returns nil. If the event is a read whose
+  /// write hasn't been processed yet, returns that write's key and value instead. The event must
+  /// then wait for that write.
   private mutating func feed(_ event: Event) -> Written? {
     let operation = operations[Int(event.number)]
     let value = Written(key: operation.key, value: operation.value)
@@ -136,8 +137,8 @@ struct CausalCheck {
       return feedRead(event.number, of: operation.value)
     case (.write, true), (.append, true): beginWrite(event.number)
     case (.cas, true):
-      // A failed compare-and-set shows only that the register did not hold the expected value, so
-      // skip it.
+      // Skip a failed compare-and-set. It shows only that the register did not hold the expected
+      // value.
       if operation.outcome == .fail { return nil }
       if operation.outcome == .ok, let missing = feedRead(event.number, of: operation.from) {
         return missing

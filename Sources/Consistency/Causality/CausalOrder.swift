@@ -5,13 +5,14 @@ import Containers
 /// definition of CC and table 2).
 ///
 /// The causal order is the order within each session, plus an edge from every write to the reads
-/// that returned its value. Pass in a write before those reads, so that its vector clock is already
-/// known. For each session, the clock counts the writes that causally precede this write. The live
-/// checker and the `check` command both pass events in history order, so they give the same answer
-/// and reach the memory limit at the same event.
+/// that returned its value. Each write has a vector clock, which counts the writes of each session
+/// that causally precede it. Add a write before the reads that returned its value, because they
+/// need its clock. The live checker and the `check` command both add events in history order, so
+/// they give the same answer and reach the memory limit at the same event.
 ///
-/// A session gets an entry in the vector clocks only after one of its writes is acknowledged or
-/// read. This saves the entry for most sessions that end with a write of unknown outcome.
+/// To keep the clocks small, a session gets an entry in them only after one of its writes is
+/// acknowledged or read. Most sessions that end with a write of unknown outcome therefore need no
+/// entry.
 struct CausalOrder: Sendable {
   enum Pattern: String, Sendable {
     /// A read of a value that nobody wrote.
@@ -55,8 +56,8 @@ struct CausalOrder: Sendable {
     var index: Int32
     var isPublished = false
     var isPending = true
-    /// The first read that returned this write's value, or -1 if there is none. That read is
-    /// reported if the write turns out to have failed.
+    /// The first read that returned this write's value, or -1 if there is none. If the write later
+    /// turns out to have failed, the checker reports that read as a violation.
     var reader: Int32 = -1
     /// A vector clock of the writes that causally precede this write. The write itself is not
     /// included.
@@ -150,8 +151,9 @@ struct CausalOrder: Sendable {
     if writes[Int(write)].reader >= 0 { stop(.thinAirRead, [writes[Int(write)].reader]) }
   }
 
-  /// Whether the caller must remember the next read that returns this write's value. If the write
-  /// later fails, that read is reported as a violation.
+  /// Whether the caller must remember the next read of this write's value. This is true while the
+  /// write is in progress and has no reader yet. If the write then fails, that read is reported as
+  /// a violation.
   func wantsReader(_ write: Int32) -> Bool {
     !isFinished && write >= 0 && writes[Int(write)].isPending && writes[Int(write)].reader < 0
   }
@@ -175,9 +177,9 @@ struct CausalOrder: Sendable {
       know(session, source.slot, source.index)
       return
     }
-    // The session has seen this write before, so the read is stale only if the session has also
-    // seen a causally later write to the key. Writes become visible in causal order. If this is the
-    // key's newest visible write, no later one exists.
+    // The session has already seen this write, so the read is stale only if the session has also
+    // seen a causally later write to the key. Writes become visible in causal order, so that is
+    // impossible if this write is the key's newest visible one.
     if keys[Int(key)].newest == write { return }
     let other = newestKnown(session, key) { other in
       other != write && clocks.entry(writes[Int(other)].clock, source.slot) >= source.index
@@ -232,9 +234,9 @@ struct CausalOrder: Sendable {
     words += more
   }
 
-  /// Returns a write to the key that this session has seen and that satisfies `fits`. It checks
-  /// only the last write seen from each writer, because that write causally follows the writer's
-  /// earlier ones.
+  /// Finds a write to the key that causally precedes the session's current state and satisfies
+  /// `fits`. Only the latest such write of each writer is tested, because it causally follows that
+  /// writer's earlier ones.
   private func newestKnown(
     _ session: Int32, _ key: Int32, where fits: (Int32) -> Bool
   ) -> Int32? {

@@ -1,6 +1,6 @@
 /// The reason why the checker could not decide whether the history is causally consistent.
 public enum CausalUnknownReason: String, Sendable {
-  /// Causality was not checked.
+  /// The check for causal consistency was not run.
   case notChecked = "not judged"
   /// A value is written twice, so a read cannot be matched to one write.
   case writtenTwice = "a value is written twice"

@@ -1,7 +1,7 @@
 /// Stores immutable vector clocks. A clock has one entry per session, which counts the writes seen
 /// from that session. Missing trailing entries count as 0.
 struct ClockLog: Sendable {
-  /// The position of a stored vector clock.
+  /// Identifies where a vector clock is stored in the log's chunks.
   struct Handle: Sendable {
     var chunk: Int32
     var offset: Int32

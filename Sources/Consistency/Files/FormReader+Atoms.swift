@@ -64,7 +64,7 @@ extension FormReader {
     switch try scalar() {
     case .keyword(let word): word
     case .text(let text):
-      // Compare bytes, which is ten times as fast as comparing characters.
+      // Check the first and last bytes rather than characters, because that is ten times as fast.
       ": ".utf8.contains(text.utf8.first ?? 0) || text.utf8.last == UInt8(ascii: " ")
         ? String(text.drop { $0 == ":" || $0 == " " }.prefix { $0 != " " }) : text
     default: nil

@@ -1,8 +1,8 @@
 /// Reads JSON (RFC 8259) and EDN (edn-format/edn) from bytes in memory. A form is one complete
 /// value in either format.
 ///
-/// JSON and EDN have the same structure: brackets, words, numbers and strings. In EDN commas are
-/// white space, and comments, tags and discarded forms are skipped.
+/// One reader handles both, because both consist of brackets, words, numbers and strings. In EDN,
+/// it treats commas as whitespace, and skips comments, tags and forms discarded with `#_`.
 public struct FormReader {
   public let bytes: UnsafeBufferPointer<UInt8>
   public let isJSON: Bool
@@ -77,7 +77,7 @@ public struct FormReader {
   }
 }
 
-// These methods read collections.
+// Reads collections: vectors, lists, sets and maps.
 extension FormReader {
   /// Steps into the next value if it is a vector, list, set or map. Otherwise returns nil.
   public mutating func open() throws(SyntaxError) -> Items? {

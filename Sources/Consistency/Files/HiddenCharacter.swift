@@ -1,6 +1,6 @@
-/// A character that is invisible or looks like a different one, as often found in text from a web
-/// page or a word processor. The parser treats such a character as a letter, so its usual error
-/// message would be confusing.
+/// A character that is invisible or looks like another one, such as a no-break space pasted from a
+/// web page. It gets its own error message, because the parser would otherwise take it for a letter
+/// and report a confusing error.
 struct HiddenCharacter {
   let offset: Int
   private let name: String
@@ -15,7 +15,8 @@ struct HiddenCharacter {
     ("\u{201d}", "a curly quote", "a straight double quote"),
   ].map { (Array($0.0.utf8), $0.1, $0.2) }
 
-  /// Finds the first hidden character outside quoted strings; nil if there is none.
+  /// Finds the first invisible or look-alike character outside quoted strings. Returns nil if there
+  /// is none.
   init?(in bytes: Slice<UnsafeBufferPointer<UInt8>>) {
     var isInText = false
     var cursor = bytes.startIndex

@@ -47,8 +47,8 @@ public struct HistoryEvent {
       expected: "\(forms.spelled(field)) followed by \(value)")
   }
 
-  /// Throws the first syntax error in the event's fields, if any. Errors are reported only for
-  /// client events.
+  /// Throws the first syntax error in the event's fields, if any. Call this only for client events,
+  /// because Jepsen's fault injector may log anything.
   public func check() throws(SyntaxError) {
     if let fault { throw fault }
   }

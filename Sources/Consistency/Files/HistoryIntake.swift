@@ -97,7 +97,7 @@ extension HistoryReader {
     public var column: Int
     /// The record's index among all events of the run, or nil if the file doesn't give one.
     var index: Int64?
-    /// Whether the file ends right after the record's value, so that the value may be cut short.
+    /// Whether the record's value may be truncated, because the file ends immediately after it.
     var mayBeTruncated = false
 
     public init(record: OperationRecord, line: Int, column: Int) {

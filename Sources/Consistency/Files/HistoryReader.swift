@@ -14,8 +14,8 @@ public struct HistoryReader: Sendable {
     public var keepsOrder: Bool { self == .edn || self == .log }
   }
 
-  /// A callback for each parsed event. It also gets a reader for the text that contains the event,
-  /// so that it can parse the event's value.
+  /// A callback for each parsed event. Its second argument is a reader over the source text, which
+  /// the callback can use to parse the event's value.
   public typealias EventHandler = (HistoryEvent, inout FormReader) throws(SyntaxError) -> Void
 
   /// The detected format; nil until enough has been read to tell.
@@ -61,8 +61,8 @@ public struct HistoryReader: Sendable {
       if pending.count > limits.operationBytes { throw tooLong() }
       return
     }
-    // Move the bytes to a local variable, so that this reader can be changed while their events are
-    // handled.
+    // Move the bytes to a local variable, so that the code below can mutate this reader while it
+    // borrows them.
     let bytes = pending
     pending = []
     let rest = try bytes.withUnsafeBufferPointer { buffer throws(HistoryProblem) -> Int in
@@ -171,9 +171,9 @@ extension HistoryReader {
     forms.at = end
   }
 
-  /// Records that the file is truncated inside the operation that begins at `start`. Throws instead
-  /// if that is the file's first operation. Also throws if more operations follow, because the real
-  /// problem is then a missing bracket.
+  /// Records that the file is truncated inside the operation that begins at `start`. Throws if that
+  /// is the file's first operation. Also throws if more operations follow it, because the file is
+  /// then not truncated but lacks a closing bracket.
   private mutating func endEarly(_ forms: FormReader, _ start: Int) throws(HistoryProblem) {
     let here = position.moved(to: min(start, forms.bytes.count), in: forms.bytes)
     guard events > 0, !hasLineLike(start, forms.bytes) else {
@@ -266,12 +266,13 @@ extension HistoryReader {
       }
       return
     }
-    // Tell a log from EDN by what follows a leading `#`. In a log it starts a comment, whereas in
-    // EDN it is followed by a tag or a bracket.
+    // Both a log file and an EDN file can start with `#`. In a log, the `#` starts a comment and is
+    // followed by whitespace. In EDN, it is followed by a tag or a bracket.
     let index = pending.firstIndex(of: first)! + 1
     let isComment = first == UInt8(ascii: "#") && index < pending.count && pending[index] <= 0x20
     if "{[(;#".utf8.contains(first), !isComment {
-      // Distinguish JSON from EDN by the first key or string, which JSON puts in quotes.
+      // Tell JSON from EDN by the first key or word in the file. JSON puts it in quotes, and EDN
+      // starts it with a colon.
       let inside = start.first { !"{[(,-".utf8.contains($0) && !FormReader.isDigit($0) }
       guard isEnd || inside != nil || start.count == 64 else { return }
       let isJSON =

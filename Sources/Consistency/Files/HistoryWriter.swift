@@ -33,8 +33,8 @@ public enum HistoryWriter {
     return line + "}"
   }
 
-  /// Writes an operation's retries and leader lookups, each as a map with four fields. `names`
-  /// holds the field names in the syntax of the output format, including separators.
+  /// Appends an operation's retries and leader lookups to `line`, each as a map with four fields.
+  /// `names` holds the four field names, already formatted as JSON or EDN with their separators.
   private static func steps(
     _ steps: [OperationRecord.Step], _ names: [String], _ start: String, _ between: String,
     _ line: inout String

@@ -7,7 +7,8 @@ struct LogLines {
   private static let logger = Array("jepsen.util".utf8)
   private static let kinds = ["invoke", "ok", "fail", "info"].map { Array(":\($0)".utf8) }
 
-  /// The offset of the operation's process field; nil if the line has no operation.
+  /// Returns the offset at which the line's operation starts, which is the offset of its process
+  /// field. Returns nil if the line has no operation.
   mutating func operation(in line: Slice<UnsafeBufferPointer<UInt8>>) -> Int? {
     guard let start = Self.process(in: line) else { return nil }
     let before = line[..<start]
@@ -36,8 +37,8 @@ struct LogLines {
       expected: "an operation such as `0 :invoke :read nil`")
   }
 
-  /// Returns an error if this line looks like part of a spreadsheet export. The error is reported
-  /// only if the file turns out to have no operations.
+  /// Returns an error if this line looks like part of a spreadsheet export. The caller reports the
+  /// error only if no operations are found in the whole file.
   static func columnFault(in line: Slice<UnsafeBufferPointer<UInt8>>) -> SyntaxError? {
     guard line.contains(where: { "\";".utf8.contains($0) }),
       kinds.contains(where: { has($0, line) })
@@ -68,8 +69,8 @@ struct LogLines {
     return nil
   }
 
-  /// Commas count as white space, as they do in EDN, because a spreadsheet uses commas to separate
-  /// the columns of `history.txt`.
+  /// Whether the byte is a space, a tab or a comma. EDN treats commas as white space too, and a
+  /// `history.txt` exported from a spreadsheet has commas between its columns.
   private static func isBlank(_ byte: UInt8) -> Bool {
     byte == 0x20 || byte == 0x09 || byte == UInt8(ascii: ",")
   }

@@ -16,7 +16,8 @@ extension OperationRecord {
     }
   }
 
-  /// A parsed part of an operation's value, and its offset in the source text.
+  /// One parsed element of an operation's value, such as a list item, with its offset in the source
+  /// text.
   private struct Item {
     enum Form {
       case null
@@ -108,7 +109,8 @@ extension OperationRecord {
     hasSiblings = event.hasSiblings && self.function == .read && kind == .ok
     isUnordered = event.isUnordered && kind == .ok
     try take(item, word, forms)
-    // A failed operation often has an error message in place of its key and value.
+    // Stop here unless the event is an invocation or a success. A failed operation often has an
+    // error message in place of its key and value.
     guard kind == .invoke || kind == .ok else { return }
     if let keyOffset { types.record(.key, at: keyOffset, event, forms) }
     // Skip the value in a read's invocation, because it is only a placeholder.
@@ -151,8 +153,8 @@ extension OperationRecord {
     }
   }
 
-  /// Whether `item` is allowed to be something other than the operation's value. A completion may
-  /// hold null instead, and a `fail` or `info` event often holds an error reason.
+  /// Whether `item` may stand where the operation's value would normally be. Any completion may
+  /// hold null there, and a `fail` or `info` event may hold anything, such as an error message.
   private func mayLackValue(_ item: Item) -> Bool {
     if case .null = item.form { return kind != .invoke }
     return kind == .fail || kind == .info

@@ -15,7 +15,8 @@ public enum UncheckedHistory: String, Sendable {
     "dequeue": .queue, "transfer": .bank,
   ]
 
-  /// Recognizes an unsupported kind of history from the first bytes of a file that failed to parse.
+  /// Identifies which unsupported kind of history a file contains. `start` holds the first bytes of
+  /// the file, which failed to parse. Returns nil if the kind is not recognized.
   public init?(_ start: [UInt8]) {
     var kind: UncheckedHistory?
     var reader = HistoryReader()
@@ -32,8 +33,8 @@ public enum UncheckedHistory: String, Sendable {
     of event: HistoryEvent, _ forms: inout FormReader
   ) throws(SyntaxError) -> UncheckedHistory? {
     guard let function = event.function else {
-      // etcd's tests write two files: operations.json has the operations for the Porcupine checker,
-      // and watch.json has the watch events.
+      // Recognize the two files that etcd's tests write: operations.json, which is the input to the
+      // Porcupine checker, and watch.json, which lists watch events.
       forms.at = event.start
       guard forms.next == UInt8(ascii: "{"), var fields = try forms.open() else { return nil }
       var names: Set<String> = []
@@ -46,8 +47,8 @@ public enum UncheckedHistory: String, Sendable {
       }
       return isReport ? .etcdReport : nil
     }
-    // A transaction's `:f` field can be anything, so it doesn't identify the workload. Use the
-    // first step in the event's value instead.
+    // In a transaction history, the `:f` field can be anything, so it doesn't identify the
+    // workload. Use the name of the transaction's first step, which is in the event's value.
     if let value = event.value {
       forms.at = value
       if var steps = try forms.open(), try forms.advance(&steps), var step = try forms.open(),

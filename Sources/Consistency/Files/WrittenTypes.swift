@@ -1,6 +1,6 @@
 /// Records the data types of a history's keys and values, so that the user can be warned if types
-/// are mixed. Mixing matters because the checkers treat `7` and `"7"` as equal, since many stores
-/// return every value as a string.
+/// are mixed. Many stores return every value as a string, so the checkers treat `7` and `"7"` as
+/// equal. That could hide a real difference in a history that uses both.
 public struct WrittenTypes: Sendable {
   public enum Role: Int, CaseIterable, Sendable { case key, value }
 
@@ -17,7 +17,8 @@ public struct WrittenTypes: Sendable {
 
   public init() {}
 
-  /// Records the type of the key or value at `offset` in the text of `event`.
+  /// Records the data type (such as integer or string) of the key or value at `offset` in `event`.
+  /// Only the first occurrence of each type is kept.
   public mutating func record(
     _ role: Role, at offset: Int, _ event: HistoryEvent, _ forms: FormReader
   ) {
@@ -55,8 +56,8 @@ public struct WrittenTypes: Sendable {
     }
   }
 
-  /// Returns notes that warn the user when the history mixes two value types that the checker
-  /// treats as equal.
+  /// Returns warnings about distinct values that the checker treats as equal, such as `7` and
+  /// `"7"`, if the history contains such values.
   public func notes(ofTransactions: Bool) -> [HistoryNote] {
     var notes: [HistoryNote] = []
     for role in Role.allCases {

@@ -19,7 +19,8 @@ public enum SessionGuarantee: String, CaseIterable, Sendable {
   case monotonicReads = "monotonic_reads"
   /// Each write by a process creates a newer version than that process's earlier writes.
   case monotonicWrites = "monotonic_writes"
-  /// A process's write creates a newer version than any version that the process read before.
+  /// When a process writes, the new version is ordered after every version that the process has
+  /// read.
   case writesFollowReads = "writes_follow_reads"
 
   public var title: String { String(rawValue.map { $0 == "_" ? " " : $0 }) }

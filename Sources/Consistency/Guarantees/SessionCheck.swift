@@ -1,8 +1,8 @@
 /// Checks the session guarantees, such as read your writes, for one key.
 ///
 /// The check needs the order of the key's versions, which it takes from each record's `version`
-/// field. If the records have no versions and every value is written only once, a guarantee holds
-/// if any order of the values satisfies it.
+/// field. If the records have no versions but every written value is unique, the check passes a
+/// guarantee as long as some order of the values satisfies it.
 struct SessionCheck {
   /// A violation of a session guarantee. It lists the operations involved, in order. They all
   /// belong to one process and one key.
@@ -36,8 +36,8 @@ struct SessionCheck {
     self.initial = initial
     answers = Dictionary(uniqueKeysWithValues: SessionGuarantee.allCases.map { ($0, .yes) })
     if self.numbers.contains(where: { operations[Int($0)].isUnordered }) {
-      // Some versions have no known order, so the guarantees can't be confirmed. Operations that
-      // have vector clocks can still prove a violation.
+      // Some versions have no known order, so the checker can't confirm that the guarantees hold.
+      // It can still find violations among the operations that have vector clocks.
       checkByClock()
       markUnknown(SessionGuarantee.allCases)
       return
@@ -150,8 +150,8 @@ extension SessionCheck {
     if version > session.newestWrite?.version ?? .min { session.newestWrite = (version, number) }
   }
 
-  /// Returns the version of each value, so that a record without a version can be looked up by its
-  /// value. A value that appears with several versions is left out.
+  /// Returns a map from each value to its version. It supplies the version for records that have
+  /// only a value. A value that appears with several versions is left out.
   private func versionsByValue() -> [ValueTable.ID: Int64] {
     var versions: [ValueTable.ID: Int64] = [initial: .min]
     var doubtful: Set<ValueTable.ID> = []
@@ -220,8 +220,8 @@ extension SessionCheck {
   }
 }
 
-// The methods below check the session guarantees by inferring the order of versions from their
-// values.
+// The methods below check the session guarantees when only the values read and written are known.
+// They infer which values are older, and report a violation if that order has a cycle.
 extension SessionCheck {
   private mutating func checkByValue(_ order: ValueOrder) {
     for guarantee in SessionGuarantee.allCases {

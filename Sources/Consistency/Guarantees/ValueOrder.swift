@@ -35,9 +35,9 @@ struct ValueOrder {
     self.sessions = sessions
   }
 
-  /// Looks for operations that violate this session guarantee, because they imply contradictory
+  /// Looks for a violation of this session guarantee: a set of operations that imply contradictory
   /// orders of the key's values. Returns their indices in ascending order, or nil if there is no
-  /// contradiction.
+  /// violation.
   func contradiction(_ guarantee: SessionGuarantee) -> [Int32]? {
     var constraints = Constraints(initial: initial)
     for session in sessions {
@@ -86,8 +86,8 @@ struct ValueOrder {
   }
 
   /// Adds the constraints for writes-follow-reads: every value that the session has read must be
-  /// older than the value that it writes next. To save edges, one shared graph node stands for all
-  /// of the session's earlier reads.
+  /// older than the value that it writes next. One shared graph node stands for all of the
+  /// session's earlier reads, which keeps the number of edges small.
   private func writesFollowReads(_ session: [Int32], _ constraints: inout Constraints) {
     var all: Int?
     var reads: [ValueTable.ID: Int32] = [:]
@@ -99,9 +99,10 @@ struct ValueOrder {
       if reads[value] == nil {
         constraints.add(node: all, value, number)
       } else {
-        // The session is writing a value that it read earlier. The graph node `all` includes that
-        // value, so an edge from `all` would order the value before itself. Add a separate edge
-        // from each of the other values instead.
+        // The session is writing a value that it read earlier. The graph node `all` stands for
+        // every value that the session has read, including this one, so an edge from `all` would
+        // order the value before itself. Instead, add a separate edge from each of the other
+        // values.
         for (old, read) in reads.sorted(by: { $0.value < $1.value }) {
           constraints.add(old, value, [read, number])
         }
@@ -109,8 +110,8 @@ struct ValueOrder {
     }
   }
 
-  /// Adds the constraints for read-your-writes: no earlier write of the session may be newer than
-  /// the value that the session reads.
+  /// Adds the constraints for read-your-writes. A value that the session reads must be at least as
+  /// new as each of the session's earlier writes.
   private func readYourWrites(_ session: [Int32], _ constraints: inout Constraints) {
     // `gathered[i]` is a node in the constraint graph that represents the session's writes 0
     // through `i`.
@@ -167,8 +168,8 @@ private struct Constraints {
     edges[old].append((node(new), [because]))
   }
 
-  /// Adds a node to the graph that is newer than both `value` and the node `before`. Returns the
-  /// new node's index.
+  /// Adds a helper node to the graph, with edges that order it after `value` and after the node
+  /// `before`. Returns the new node's index.
   mutating func gather(_ before: Int?, _ value: ValueTable.ID, _ because: Int32) -> Int {
     let from = node(value)
     let gathered = edges.count

@@ -84,8 +84,8 @@ public enum EventOrder: Equatable, Sendable {
     return ContiguousArray(order.map { events[$0] })
   }
 
-  /// Among events with the same timestamp, moves invocations ahead of other processes' completions.
-  /// The operations then count as concurrent.
+  /// Reorders events that have the same timestamp, so that invocations come before other processes'
+  /// completions. Operations that meet at that timestamp then count as concurrent.
   private static func openTies<Event: OrderedEvent>(_ events: inout ContiguousArray<Event>) {
     var start = 0
     while start < events.count {

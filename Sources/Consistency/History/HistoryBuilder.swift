@@ -41,8 +41,9 @@ public struct HistoryBuilder: Sendable {
   private var keyBytes = 0
   private var values = ValueTable()
 
-  /// Creates an empty builder. Set `keepsOrder` if the records were written one by one as they
-  /// happened. With the `register` model, the builder rejects compare-and-set operations.
+  /// Creates an empty builder. Pass true for `keepsOrder` if the order of the records is the order
+  /// in which the events happened. With the `register` model, the builder rejects compare-and-set
+  /// operations.
   public init(
     keepsOrder: Bool = false, model: CheckOptions.Model = .casRegister,
     limits: HistoryLimits = HistoryLimits()
@@ -92,8 +93,8 @@ public struct HistoryBuilder: Sendable {
     try add(HistoryReader.LocatedRecord(record: record, line: events.count + 1, column: 1))
   }
 
-  /// Whether the record's value may be truncated because the file ends there. True if the value is
-  /// missing, or if a longer value in the history starts with it.
+  /// Guesses whether the value in the file's last record was cut off. Returns true if the value is
+  /// missing, or if it is a prefix of a longer value in the history.
   func hasLonger(_ record: OperationRecord) -> Bool {
     guard let text = record.value?.text.utf8 else { return true }
     return values.values.contains {
@@ -126,8 +127,8 @@ public struct HistoryBuilder: Sendable {
       }
     }
     guard let problem, histories.isEmpty else { return histories }
-    // Some completions may be listed before their invocations, so put those lines in order and
-    // retry. If the retry fails too, report the original error.
+    // The file may list some completions before their invocations. Reorder those lines and build
+    // the history again. If that fails too, report the original error.
     guard let history = try? history(EventOrder.untangled(events)) else { throw problem }
     return [history]
   }

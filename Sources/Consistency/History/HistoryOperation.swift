@@ -18,8 +18,8 @@ struct HistoryOperation: Sendable {
   var session: Int32
   var function: OperationRecord.Function
   var outcome: Outcome
-  /// Whether this is a read that returned several concurrent values. The checker skips such a read.
-  /// It can then still find a violation on the key, but otherwise reports `unknown`.
+  /// Whether this is a read that returned several concurrent values (siblings). The checker skips
+  /// such a read, so the key's verdict is `unknown` unless other operations prove a violation.
   var hasSiblings = false
   /// True if the version that was read or written cannot be ordered relative to the key's other
   /// versions.
@@ -35,13 +35,13 @@ struct HistoryOperation: Sendable {
   var complete: Int32
   /// The line number of the operation's invocation, counted from 1.
   var line: Int32
-  // The operation's start and end times. A sentinel marks an unknown time, because an optional
-  // would double the size and histories have millions of operations. For the same reason, the
-  // fields are ordered to avoid padding.
+  // The operation's start and end times. An unknown time is stored as a sentinel value, because an
+  // optional would take twice the memory and histories have millions of operations. The struct's
+  // fields are also ordered to avoid padding.
   private var times = (Self.unknown, Self.unknown)
   private var knownVersion = Self.unknown
-  /// If the database uses vector clocks, the clock of the version that was written, or the merged
-  /// clock of all versions that were read.
+  /// The vector clock, if the database uses them. For a write, it is the clock of the new version.
+  /// For a read, it is the merged clock of all versions returned.
   var clock: VersionClock?
 
   static let never = Int32.max

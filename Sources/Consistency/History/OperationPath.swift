@@ -12,14 +12,14 @@ public struct OperationPath: Equatable, Sendable {
     public var node: String
     /// The replica that this server substituted for in a sloppy quorum.
     public var fallbackFor: String?
-    /// Whether the server's response counts toward the read or write quorum. It doesn't if the
-    /// server is a new owner that is still receiving the data.
+    /// Whether the server's response counts toward the read or write quorum. False if the key is
+    /// being moved to this server and the move has not finished.
     public var counts: Bool
     /// The server's response and its time in nanoseconds; nil if there was none.
     public var answer: Answer?
     public var answeredAt: Int64?
-    /// The version that the server found. It is either a log index or a timestamp in nanoseconds,
-    /// taken from the clock of the write's coordinator.
+    /// The version of the key that the server held. Depending on the engine, this is a log index or
+    /// a timestamp. A timestamp is in nanoseconds on the clock of the write's coordinator.
     public var stamp: Int64?
     /// Whether read repair sent this server a newer version than the one it had.
     public var isRepaired: Bool
@@ -41,7 +41,7 @@ public struct OperationPath: Equatable, Sendable {
   /// A replica that was known to have the write in its log at the time the write was acknowledged.
   public struct ReplicaAcknowledgment: Equatable, Sendable {
     public var node: String
-    /// When the primary learned that this member had the write, in nanoseconds.
+    /// The time in nanoseconds at which the primary learned that this replica had the write.
     public var time: Int64
 
     public init(node: String, time: Int64) {

@@ -11,14 +11,14 @@ public struct OperationRecord: Equatable, Sendable {
   public var function: Function
   /// The operation's key. It is empty if the history has a single unnamed register.
   public var key: String
-  /// The value written or read, or the new value of a compare-and-set. It is nil for a read's
-  /// invocation, for a read that found nothing, and for a completion that does not repeat the
-  /// value.
+  /// The value written or read, or the new value of a compare-and-set. It is nil in the record that
+  /// starts a read, and if a read found nothing. It is also nil in a completion record that omits
+  /// the value.
   public var value: HistoryValue?
   /// The value that a compare-and-set expects to find, or nil for any other operation.
   public var from: HistoryValue?
-  /// Whether the history line includes a value. This distinguishes a compare-and-set from nil to
-  /// nil from a completion that omits its values.
+  /// Whether the history line includes a value. If both `from` and `value` are nil, this flag tells
+  /// whether the line said `[nil nil]` or gave no values at all.
   public var hasValue: Bool
   /// The event's time in nanoseconds. It is nil if the line has no time, as in some of Jepsen's
   /// histories.
@@ -49,14 +49,15 @@ public struct OperationRecord: Equatable, Sendable {
   /// but is ignored when a file is read.
   public var path: OperationPath?
 
-  /// A retry by the client, or a coordinator's attempt to find the leader.
+  /// One step in routing an operation: either the client retries, or the coordinator tries a server
+  /// in search of the leader.
   public struct Step: Equatable, Sendable {
     /// The time of the step, in nanoseconds.
     public var time: Int64
     public var by: String
     public var to: String?
-    /// The kind of step: `again` for a client's retry, or `asked` for a request to the server `to`.
-    /// Any other value is the outcome of an attempt at that server.
+    /// The kind of step. `again` is a client's retry, and `asked` is a request to the server named
+    /// in `to`. Any other value says how an attempt at that server ended.
     public var what: String
 
     public init(time: Int64, by: String, to: String?, what: String) {

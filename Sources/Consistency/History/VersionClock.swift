@@ -1,6 +1,6 @@
-/// The vector clock of a version. For each node, it covers all writes up to some number, plus
-/// individual later writes. Version A is no newer than version B if B's clock covers every write
-/// that A's clock covers.
+/// The vector clock of a version. For each node, the clock includes that node's writes from 1 up to
+/// some number, and possibly individual later writes. Version A is no newer than version B if B's
+/// clock includes every write in A's clock.
 ///
 /// The text `n1=4 n2=7 n2+9` means writes 1 to 4 of n1, writes 1 to 7 of n2, and write 9 of n2.
 public struct VersionClock: Equatable, Sendable {

@@ -6,12 +6,12 @@
 /// All configurations are stored in one flat array. Each takes `stride` words: first the state,
 /// then the done set, then the silent set.
 struct ConfigurationSet: Sendable {
-  /// The number of 64-bit words in each bit set of operations in progress.
+  /// The size of each of a configuration's two bit sets, in 64-bit words.
   private(set) var width: Int
   private(set) var count = 0
   private var words: ContiguousArray<UInt64> = []
-  /// An open-addressing hash table of the indices of the stored configurations. It is unused while
-  /// the set is small enough for a linear scan.
+  /// An open-addressing hash table that maps each search configuration to its index in the set. It
+  /// is unused while the set is small enough for a linear scan.
   private var table: ContiguousArray<Int32> = []
 
   private static let scanned = 12
@@ -52,7 +52,7 @@ struct ConfigurationSet: Sendable {
     for word in 0..<stride { scratch[word] = words[start + word] }
   }
 
-  /// Adds the search configuration in `scratch`, unless the set already contains it.
+  /// Adds the search state in `scratch` to the set, unless it is already there.
   mutating func insert(_ scratch: ContiguousArray<UInt64>) {
     if count < Self.scanned {
       for number in 0..<count where equals(number, scratch) { return }

@@ -10,11 +10,12 @@ struct JoinedTexts: Sendable {
   /// The strings that operations observed in the register, sorted.
   private var found: [[UInt8]] = []
   private var numbers: [[UInt8]: ValueTable.ID] = [[]: ValueTable.none]
-  /// Intermediate strings built up by appends. Each is a prefix of a string that was observed, but
-  /// is not itself a value in the history. Their IDs follow those of the history's values.
+  /// Intermediate strings that appends produce during the check. Each is a prefix of an observed
+  /// string, but is not itself a value in the history. Their IDs start after the last ID in
+  /// `values`.
   private var more: [[UInt8]] = []
-  /// A cache of the results of appends. The key combines the register's state with the ID of the
-  /// appended text, and the value is the register's next state.
+  /// Caches the result of each append. It maps a register state and the ID of the appended text to
+  /// the register's next state.
   private var joined: [UInt64: ValueTable.ID] = [:]
 
   init(_ values: ValueTable, found ids: some Sequence<ValueTable.ID>) {

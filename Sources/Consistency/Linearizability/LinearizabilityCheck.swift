@@ -18,9 +18,9 @@ struct LinearizabilityCheck: Sendable {
   /// A callback that the search polls to learn whether to continue. Once it returns false, the
   /// search's results are meaningless.
   let mayContinue: @Sendable () -> Bool
-  /// Marks the values that some operation could have observed. To mark a value, set its entry to
-  /// the current check's number (`checks`). Marks from earlier checks then no longer match, so the
-  /// array never needs clearing.
+  /// The set of values that some operation could have observed, indexed by value ID. A value is in
+  /// the set if its entry equals `checks`. Incrementing `checks` therefore empties the set without
+  /// clearing the array.
   private var observed: ContiguousArray<Int32>
   private var checks: Int32 = 0
   /// The number of states that the last check tried, or 0 if the fast `ZoneCheck` gave the answer
@@ -123,16 +123,16 @@ struct LinearizabilityCheck: Sendable {
   private func complete(_ slot: Int, _ search: inout RegisterSearch) -> Bool? {
     search.begin(completing: slot)
     while mayContinue() {
-      // `credit` is how many states to try before polling for cancellation again. It is chosen so
-      // that polling adds almost no cost. Each state takes time proportional to `width` squared.
+      // `credit` is the number of states to try between checks for cancellation. Trying a state
+      // takes time proportional to `width` squared, so a wider search gets less credit.
       var credit = max(1, 1024 / (search.width * search.width))
       if let isExplained = search.proceed(&credit) { return isExplained }
     }
     return nil
   }
 
-  /// Returns a table of the strings that appends can build up in the register, or nil if the
-  /// history has no appends.
+  /// Returns a table of the strings that append operations can produce in the register, or nil if
+  /// the history has no appends.
   private func texts(_ parts: [SearchOperation?]) -> JoinedTexts? {
     guard parts.contains(where: { $0?.kind == .append }) else { return nil }
     return JoinedTexts(
@@ -142,8 +142,8 @@ struct LinearizabilityCheck: Sendable {
       })
   }
 
-  /// Marks every value that some operation may observe. All values are marked if there are appends,
-  /// or if failed compare-and-sets count as observations.
+  /// Marks every value that some operation may have read. If the history has appends, or failed
+  /// compare-and-sets that must be checked, any value may have been read, so all are marked.
   private mutating func markObserved(_ parts: [SearchOperation?]) {
     checks += 1
     let mayFindAll = parts.contains { $0?.kind == .avoid || $0?.kind == .append }

@@ -3,19 +3,20 @@ struct SearchOperation: Equatable, Sendable {
   enum Kind: UInt8, Sendable {
     /// A read, which requires the register to hold `value`.
     case read
-    /// The operation must find any value except `value`. This models a failed compare-and-set,
-    /// which shows that the register did not hold the expected value.
+    /// The register must hold any value except `value`. This models a failed compare-and-set, which
+    /// proves that the register did not hold the expected value.
     case avoid
     /// The operation sets the register to `value`.
     case write
     /// The operation must find `from` in the register, and replaces it with `value`.
     case cas
-    /// Appends `value` to the current text.
+    /// The operation appends `value` to the text in the register.
     case append
   }
 
   var kind: Kind
-  /// False if the operation never completed and so may never have happened.
+  /// Whether the operation is known to have taken effect. It is false if the operation never
+  /// completed, in which case the search may leave it out.
   var isRequired: Bool
   var value: ValueTable.ID
   var from: ValueTable.ID
@@ -55,8 +56,8 @@ struct RegisterSearch: Sendable {
   private var seen: ConfigurationSet
   private var scratch: ContiguousArray<UInt64>
   private var final: ContiguousArray<UInt64>
-  /// Maps each text that appends can build to a state of the register. Nil if the history has no
-  /// appends.
+  /// Maps each string that append operations can produce to a register state. Nil if the history
+  /// has no appends.
   private var texts: JoinedTexts?
 
   var width = 1
@@ -64,9 +65,9 @@ struct RegisterSearch: Sendable {
   /// after the operation completes.
   private var slots: ContiguousArray<SearchOperation> = []
   private var free: ContiguousArray<Int32> = []
-  /// Links each optional operation (one that might never take effect) to an identical operation
-  /// that was invoked earlier. Each entry is the earlier operation's index, or -1 if there is none.
-  /// The search must linearize the earlier operation first.
+  /// For each operation that might never take effect, the index of an identical operation that was
+  /// invoked earlier, or -1 if there is none. The two are interchangeable, so the search tries only
+  /// orders in which the earlier one comes first.
   private var twins: ContiguousArray<Int32> = []
   // Bit sets of the operations in progress, with one set for each kind of operation.
   var observations: ContiguousArray<UInt64> = [0]
@@ -99,8 +100,8 @@ struct RegisterSearch: Sendable {
       return slot
     }
     if operation.kind == .cas { swaps[word] |= bit }
-    // Treat an append like a write here. In both cases, a write that follows immediately hides the
-    // effect.
+    // Put appends in the `writes` set too. Like a write, an append leaves no trace if another write
+    // immediately overwrites it.
     if operation.kind == .write || operation.kind == .append { writes[word] |= bit }
     if !operation.isRequired {
       optional[word] |= bit
@@ -116,8 +117,8 @@ struct RegisterSearch: Sendable {
   /// Starts checking whether the operation at index `slot` can be linearized. The operation must be
   /// known to have taken effect.
   ///
-  /// Afterward, call `proceed` until it returns an answer. If the answer is false, the whole search
-  /// is over.
+  /// Afterward, call `proceed` until it returns an answer. If the answer is false, the history is
+  /// not linearizable.
   mutating func begin(completing slot: Int) {
     goal = slot
     turn = 0
@@ -131,8 +132,9 @@ struct RegisterSearch: Sendable {
     }
   }
 
-  /// Continues the search for up to `credit` states, and subtracts the number tried from `credit`.
-  /// Returns whether the operation can be linearized, or nil if the credit ran out first.
+  /// Continues the check that `begin(completing:)` started. Returns whether that operation can be
+  /// linearized, or nil if more work is needed. `credit` is the number of states that this call may
+  /// try, and each state tried decrements it.
   mutating func proceed(_ credit: inout Int) -> Bool? {
     let slot = goal!
     let operation = slots[slot]
@@ -147,9 +149,9 @@ struct RegisterSearch: Sendable {
       }
       expand(turn, towards: slot, operation)
       turn += 1
-      // Give up now if the queued configurations would take the search past its state limit.
-      // Waiting until they have all been tried could exhaust memory. For the same reason, give up
-      // if `next` exceeds the limit.
+      // Give up now if the states that are already queued would take the search past its limit.
+      // Trying them all first could exhaust memory. For the same reason, give up if `next` holds
+      // more states than the limit.
       if tried + seen.count - turn > limit || next.count > limit {
         isExhausted = true
         goal = nil
@@ -158,8 +160,8 @@ struct RegisterSearch: Sendable {
     }
     goal = nil
     release(slot)
-    // Charge the comparisons to the search's work budget. Comparing two configurations costs about
-    // a hundredth as much as trying one.
+    // Subtract the cost of the pairwise comparisons from the search's work budget. A hundred
+    // comparisons cost about as much as exploring one configuration.
     if next.count <= Self.compared { credit -= next.count * next.count / 100 }
     if next.count > 1 { dropDominated() }
     swap(&frontier, &next)
@@ -221,8 +223,8 @@ struct RegisterSearch: Sendable {
     }
   }
 
-  /// Linearizes each operation in progress that only observes the register, such as a read, if its
-  /// result matches `state`. Returns false if none matches.
+  /// Linearizes every pending read-only operation whose result is consistent with the register
+  /// holding `state`. Returns whether there was at least one.
   private mutating func observe(_ state: ValueTable.ID) -> Bool {
     var isSeen = false
     for word in 0..<width {
@@ -239,7 +241,7 @@ struct RegisterSearch: Sendable {
     return isSeen
   }
 
-  /// Whether a compare-and-set that is still in progress expects to find `state`.
+  /// Whether any compare-and-set in progress has `state` as its expected value.
   private func canSwap(_ state: ValueTable.ID) -> Bool {
     for word in 0..<width {
       var open = swaps[word] & ~scratch[1 + word]
@@ -320,8 +322,9 @@ extension RegisterSearch {
       let lost = next.done(loser, word)
       let silent = next.silent(winner, word)
       let must = (writes[word] | swaps[word]) & ~optional[word]
-      // Check that `winner` dominates `loser`. It must have linearized every read that `loser` has,
-      // and used no optional operation that `loser` has not. It must also have all of `loser`'s
+      // The search state `winner` can replace `loser` only if it leaves open every choice that
+      // `loser` does. It must have linearized every read that `loser` has. It must not have used up
+      // an optional operation that `loser` still has available. It must also have all of `loser`'s
       // silent writes (writes that may have taken effect unobserved).
       if lost & ~won & observations[word] != 0 { return false }
       if won & ~lost & optional[word] != 0 { return false }

@@ -1,26 +1,27 @@
-/// Shrinks a violation to a minimal part of the history that still has no valid order. No single
+/// Shrinks a non-linearizable history to a minimal subset that is still not linearizable. No single
 /// operation can be removed from the result.
 ///
-/// An operation is removed only if its removal could never make a valid history invalid. A
-/// violation in the smaller history is therefore also a violation in the whole history.
-/// Observations, such as reads, can always be removed. A write or compare-and-set can be removed if
-/// no remaining observation could have found its value. That is so if the write began after the
-/// observation ended, or if another completed write lies entirely between the two. However, one
-/// write of every observed value is kept. Otherwise every stale read would shrink to a read of a
-/// value that nobody wrote.
+/// An operation is removed only if removing it could never turn a valid history into an invalid
+/// one. A violation in the subset is therefore also a violation in the whole history.
+///
+/// A read can always be removed. A write or compare-and-set can be removed if no remaining
+/// operation could have observed its value. For example, a read can't observe a write that began
+/// after the read ended, or a write that was definitely overwritten before the read began. However,
+/// one write of every observed value is kept. Otherwise every stale read would shrink to a read of
+/// a value that nobody wrote.
 struct Shrinker {
   private var check: LinearizabilityCheck
   private let options: CheckOptions
 
-  /// Limits the work of each linearizability check during shrinking. A check may try this many
-  /// states, plus twice as many as were needed to check the whole history. Slower checks are not
-  /// worth the time.
+  /// The base limit on the states that one linearizability check may try during shrinking. The full
+  /// limit adds twice the number of states that checking the whole history took. A check that needs
+  /// more is not worth the time.
   private static let statesPerPart = 100_000
   /// The remaining work budget for shrinking the violation. It starts at
   /// `CheckOptions.shrinkSteps`.
   private var steps: Int
-  /// Whether shrinking finished within its work limit. If not, the result is still a violation, but
-  /// a smaller one may exist.
+  /// Whether shrinking finished within its step limit. If it didn't, the operations found still
+  /// violate linearizability, but a smaller subset may do so too.
   var isSmallest: Bool { steps > 0 }
 
   init(_ check: LinearizabilityCheck, options: CheckOptions) {
@@ -62,8 +63,8 @@ struct Shrinker {
   }
 
   /// Returns the history as it looked at event `end`. Operations that began later are left out,
-  /// because they cannot undo a violation. Operations still running at `end` have no result yet, so
-  /// such reads are dropped and such compare-and-sets get an unknown outcome.
+  /// because they cannot undo a violation. Operations still running at `end` have no result yet. Of
+  /// those, reads are dropped and compare-and-sets get an unknown outcome.
   private func begun(_ operations: [HistoryOperation], before end: Int32) -> [HistoryOperation] {
     operations.compactMap { operation in
       guard operation.invoke < end, LinearizabilityCheck.search(operation, options) != nil else {
@@ -133,8 +134,8 @@ private struct LastWriters {
   /// When each successful write completed, as an event index in the history. The list is in
   /// ascending order.
   private var completions: [Int32] = []
-  /// `latest[i]` is the latest invocation position of any write that completed at or before
-  /// `completions[i]`.
+  /// `latest[i]` is the start of the last write to begin, among those that completed at or before
+  /// `completions[i]`. Like those completions, it is an event index in the history.
   private var latest: [Int32] = []
   private var setters: [ValueTable.ID: [Int]] = [:]
   private var allSetters: [Int] = []
@@ -162,8 +163,8 @@ private struct LastWriters {
     }
   }
 
-  /// Returns how many operations the methods `of` and `sources` would examine for the operation at
-  /// `index`. This measures the cost of calling them.
+  /// Estimates the cost of calling `of(_:in:)` and `sources(of:in:)` for the operation at `index`,
+  /// as the number of operations that they would examine.
   func count(_ index: Int, in operations: [HistoryOperation]) -> Int {
     let observer = operations[index]
     if hasAppends || observer.function == .cas && observer.outcome == .fail {
@@ -215,8 +216,8 @@ private struct LastWriters {
     }
   }
 
-  /// Returns the latest invocation position of any successful write that completed before `event`,
-  /// or -1 if there is none.
+  /// Considers the successful writes that completed before `event`, and returns the event index at
+  /// which the last of them to start was invoked. Returns -1 if there are none.
   private func latestBefore(_ event: Int32) -> Int32 {
     var low = 0
     var high = completions.count

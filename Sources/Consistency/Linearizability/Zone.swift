@@ -1,11 +1,11 @@
 /// The time span of a block of operations. A block consists of a write and the reads that returned
 /// its value. These operations must be adjacent in every valid order.
 struct Zone: Sendable {
-  /// The history position at which the zone's first operation completed. A zone consists of one
-  /// write and the reads of its value.
+  /// The earliest completion of any operation in the zone, as an event index in the history. A zone
+  /// consists of one write and the reads of its value.
   var firstEnd: Int
-  /// When the last of the zone's operations (the write and its reads) was invoked, as a position in
-  /// the history.
+  /// The index in the history at which the zone's last operation was invoked. The zone's operations
+  /// are a write and the reads of its value.
   var lastStart: Int
 
   mutating func add(_ other: Zone) {
@@ -23,8 +23,8 @@ struct Zone: Sendable {
 }
 
 extension [Zone] {
-  /// Whether two zones contradict each other, meaning that each would have to be ordered before the
-  /// other. Takes O(n log n) time.
+  /// Whether the array contains two contradictory zones, each of which would have to come before
+  /// the other. Takes O(n log n) time.
   var hasContradiction: Bool {
     let zones = sorted { $0.firstEnd < $1.firstEnd }
     // `latest[i]` is the largest `lastStart` in `zones[0...i]`.

@@ -1,9 +1,9 @@
 /// Checks a register for linearizability in O(n log n), provided that no value is written twice.
 ///
-/// Each value then has one writer. That write and the reads of its value form a block. A valid
-/// order exists unless there are two blocks that must each come before the other (Gibbons and
-/// Korach, Testing Shared Memories, SIAM J. Comput. 1997). A compare-and-set joins the block of the
-/// value that it found to the block of the value that it set.
+/// Each value then has one write. That write and the reads of its value form a block, which must be
+/// contiguous in any valid order. A valid order exists unless two blocks must each come before the
+/// other (Gibbons and Korach, Testing Shared Memories, SIAM J. Comput. 1997). A compare-and-set
+/// links two blocks: that of the value it found, followed by that of the value it set.
 struct ZoneCheck {
   private let operations: [HistoryOperation]
   private let parts: [SearchOperation?]
@@ -11,8 +11,9 @@ struct ZoneCheck {
   /// For each value, the index of the operation that set it; -1 for the initial value.
   private var writers: [ValueTable.ID: Int]
 
-  /// Returns nil if this fast check doesn't apply. That is the case if a value is written twice, if
-  /// the history has appends, or if failed compare-and-sets count as observations.
+  /// Returns nil if this fast check can't handle the history. It can't handle a value that is
+  /// written twice, an append, or a failed compare-and-set that counts as evidence about the
+  /// register's value.
   init?(
     _ operations: [HistoryOperation], _ parts: [SearchOperation?], initial: ValueTable.ID
   ) {
@@ -30,7 +31,8 @@ struct ZoneCheck {
     }
   }
 
-  /// Whether the operations that ended by `event` are linearizable.
+  /// Whether the history is linearizable up to `event`, considering the operations that had
+  /// completed by then.
   func explains(until event: Int32 = HistoryOperation.never) -> Bool {
     var reads: [ValueTable.ID: Zone] = [:]
     var swaps: [ValueTable.ID: Int] = [:]
@@ -54,8 +56,8 @@ struct ZoneCheck {
         reads[found, default: zone(index)].add(zone(index))
       case .cas:
         found = part.from
-        // Each value is written only once, so at most one successful compare-and-set can have
-        // replaced it.
+        // Each value is written only once, so at most one successful compare-and-set can replace a
+        // given value. If two did, the history is not linearizable.
         if swaps.updateValue(index, forKey: found) != nil { return false }
       }
       guard let writer = writers[found] else { return false }
@@ -73,8 +75,9 @@ struct ZoneCheck {
       firstEnd: Int(operations[index].complete), lastStart: Int(operations[index].invoke))
   }
 
-  /// Groups the operations into blocks, each a write plus the reads of its value, with one more
-  /// block for the initial value. Returns nil if the operations within a block cannot be ordered.
+  /// Groups the operations into blocks. A block is a write together with the reads of its value,
+  /// and the initial value gets a block too. Returns nil if a block has no valid order, for example
+  /// because a read ended before its write began.
   private func blocks(
     _ writes: [Int], _ reads: [ValueTable.ID: Zone], _ swaps: [ValueTable.ID: Int]
   ) -> [Zone]? {

@@ -1,10 +1,10 @@
 import Containers
 
-/// Checks causality while the history is being recorded. It tracks each process's session, the
-/// write that produced each value, and the operations that may be needed to show a violation.
+/// Checks causal consistency while the history is being recorded. It tracks each process's session,
+/// the write that produced each value, and the operations that may be needed to show a violation.
 ///
-/// Each write takes memory, which is freed once a violation is found or one of the `LiveLimits` is
-/// reached.
+/// Memory use grows with every write. All of the memory is freed once a violation is found or one
+/// of the `LiveLimits` is reached.
 struct LiveCausality: Sendable {
   /// An operation that the checker remembers in case it becomes part of a violation. Keep this
   /// struct small, because one is stored for every write.
@@ -31,8 +31,8 @@ struct LiveCausality: Sendable {
 
   private var order: CausalOrder
   private var observations = GrowingLog<Observation>()
-  /// Maps each value to the write that produced it. An entry holds the write's number in `order`
-  /// and its index in `observations`, with -1 for either one that is missing.
+  /// Maps each value to the write that produced it. An entry holds two references to the write: its
+  /// number in `order` and its index in `observations`. Either can be -1, meaning none.
   private var writes = GrowingLog<Value>()
   /// For each process ID, the number of the process's session in `order`, or -1 if it has none.
   private var sessions = GrowingLog<Int32>()
@@ -136,8 +136,8 @@ struct LiveCausality: Sendable {
     settle(reader)
   }
 
-  /// Fills in the outcome of an operation in the violation's evidence. This is needed if the
-  /// operation was still in progress when the violation was found.
+  /// Fills in the outcome of an operation that is listed as evidence of a violation, and that was
+  /// still in progress when the violation was found.
   private mutating func note(
     _ operation: LiveChecker.OpenOperation, _ outcome: LiveChecker.Outcome, _ version: Int64?,
     end: Int, at time: Int64
@@ -194,8 +194,9 @@ struct LiveCausality: Sendable {
 }
 
 extension LiveChecker {
-  /// Whether the history is causally consistent. A linearizable history always is. For other
-  /// histories, the answer comes from the clients' sessions and reads.
+  /// Whether the history is causally consistent. A linearizable history always is. Otherwise the
+  /// answer comes from the causality check, which follows each client's operations and the writes
+  /// that it read.
   public var causal: Answer {
     if linearizable == .yes { return .yes }
     return hasUntrackedValues && causality.answer == .yes ? .unknown : causality.answer

@@ -31,9 +31,9 @@ extension LiveChecker {
           tag: operation.tag))
     }
     kept.sort { $0.begin < $1.begin }
-    // Only recent operations are kept, so a kept read may have returned the value of a discarded
-    // write. Drop such a read if it began before the oldest kept write ended. It may have
-    // overlapped the discarded write, so it proves nothing.
+    // The checker keeps only recent operations, so the write that a read saw may no longer be in
+    // `kept`. Leave out such a read if it began before the oldest write in `kept` ended. That read
+    // may have been concurrent with the missing write, so it can't prove a violation.
     let writes = kept.filter(\.isWrite)
     if recents[Int(key)].hasForgotten,
       let oldest = writes.filter({ $0.outcome == .ok }).map(\.end).min()
@@ -43,9 +43,9 @@ extension LiveChecker {
         $0.begin < oldest && $0.value <= largestWritten && !values.contains($0.value)
       }
     }
-    // A retained read may have returned a value whose write was discarded. Assume that such a write
-    // came before all the retained operations. The exception is a value larger than any written so
-    // far, which was never written at all.
+    // The checker discards old operations, so it may have a read but not the write that the read
+    // saw. Assume that such a write came before all the remaining operations. However, if the value
+    // read is larger than any value written so far, no such write existed.
     let isWhole = !recents[Int(key)].hasForgotten
     let isInvented = isWhole || kept.contains { !$0.isWrite && $0.value > largestWritten }
     for withForgotten in isInvented ? [true, false] : [true] {
@@ -87,8 +87,8 @@ extension LiveChecker {
       tags.append(item.tag)
     }
     let lines = operations.map(\.line)
-    // Store each operation's index in its `line` field, to identify the operations that remain
-    // after shrinking.
+    // Tag each operation with its index, reusing the `line` field. The tags show which operations
+    // remain after the history is shrunk.
     for index in operations.indices { operations[index].line = Int32(index) }
     // Renumber the values, because the check indexes a table by value ID and therefore needs small
     // IDs.

@@ -10,17 +10,18 @@
 public struct LiveChecker: Sendable {
   public enum Outcome: Sendable {
     case ok, fail, info
-    /// A read found several concurrent values, which a register never returns.
+    /// A read returned several concurrent values, which can't happen with a linearizable register.
     case siblings
   }
 
-  /// How the session guarantees are checked for a completed operation.
+  /// Tells the checker how to verify the session guarantees for a completed operation.
   public enum Sessions: Sendable {
-    /// The key's versions are totally ordered, so the guarantees are checked by comparing versions.
+    /// The key's versions are totally ordered, so the session guarantees are checked by comparing
+    /// versions.
     case byVersion
     /// The caller has already compared vector clocks, and found that these guarantees are violated.
     case broken([SessionGuarantee])
-    /// The guarantees cannot be checked for this operation.
+    /// The session guarantees cannot be checked for this operation.
     case open
   }
 
@@ -29,15 +30,17 @@ public struct LiveChecker: Sendable {
     public var key: UInt32
     /// The time in nanoseconds at which the operation that violates linearizability ended.
     public var at: Int64
-    /// The smallest subset of the key's retained operations that is not linearizable.
+    /// The operations that demonstrate the violation. This is normally the smallest set that is
+    /// still not linearizable; see `isSmallest`.
     public var operations: [Consistency.Violation.Operation]
-    /// The caller's tag for each operation in the violation. The tag is 0 for a write that the
-    /// checker no longer stores and knows only by its value.
+    /// The tag that the caller passed with each of `operations`. It is 0 for a placeholder, which
+    /// stands for a write that the checker has discarded but that a read returned.
     public var tags: [UInt64]
     /// The total number of operations on the key.
     public var outOf: Int
-    /// Whether `operations` is a minimal proof of the violation. If false, the operations needed
-    /// for the proof were discarded, and `operations` holds the key's most recent ones instead.
+    /// Whether `operations` is a minimal proof of the violation. It is false if the checker had
+    /// already discarded operations that the proof needs. `operations` then holds the key's most
+    /// recent operations.
     public var isSmallest: Bool
   }
 
@@ -63,7 +66,8 @@ public struct LiveChecker: Sendable {
   /// When the first violation occurred, in nanoseconds.
   public internal(set) var violatedSince: Int64?
   public internal(set) var violations: [Violation] = []
-  /// Whether checking has stopped because a value was too large to serve as an ID.
+  /// Whether checking has stopped because a value was too large. The checker uses each value
+  /// directly as a `ValueTable.ID`, so the value must fit in that type.
   var hasUntrackedValues = false
 
   struct OpenOperation: Sendable {
@@ -73,8 +77,8 @@ public struct LiveChecker: Sendable {
     var invoke: Int64
     var begin: Int
     var tag: UInt64
-    /// The operation's index in the key's `LiveWindow`, which tracks overlapping operations. It is
-    /// -1 while no other operation overlaps this one.
+    /// The operation's index in the key's `LiveWindow`, which tracks concurrent operations. It is
+    /// -1 as long as no other operation is concurrent with this one.
     var entry: Int32 = -1
     var key: UInt32
     var isOpen = true
@@ -87,8 +91,9 @@ public struct LiveChecker: Sendable {
     causality = LiveCausality(limits)
   }
 
-  /// Begins an operation and returns the number to pass to `complete`. `value` is the value to
-  /// write, at least 1, or nil for a read. `tag` identifies the operation in violations.
+  /// Records the start of an operation and returns a handle to pass to `complete`. For a write,
+  /// `value` must be at least 1. For a read, it is nil. Reports of violations identify the
+  /// operation by `tag`.
   public mutating func invoke(
     process: Int64, key: UInt32, writes value: UInt64?, at time: Int64, tag: UInt64 = 0
   ) -> Int32 {
@@ -184,8 +189,8 @@ public struct LiveChecker: Sendable {
 
   public var hasOpenOperations: Bool { freeOpen.count < open.count }
 
-  /// Returns a copy of the checker in which the history has ended. Operations that are still in
-  /// progress are treated as having an unknown outcome.
+  /// Returns a copy of the checker that treats the history as finished. Operations that are still
+  /// in progress get an unknown outcome.
   public func concluded() -> LiveChecker {
     var last = self
     for key in registers.indices where registers[key].window >= 0 {
@@ -291,8 +296,8 @@ extension LiveChecker {
       value: alone.value, at: alone.invoke)
   }
 
-  /// Records the result of checking a key. `violation` is the time in nanoseconds at which an
-  /// operation that violates linearizability ended, or nil if there was none.
+  /// Records the result of checking a key for linearizability. If an operation violated it,
+  /// `violation` is that operation's end time in nanoseconds. Otherwise `violation` is nil.
   mutating func conclude(_ key: UInt32, _ violation: Int64?) {
     if let violation { return violated(key, at: violation) }
     let window = registers[Int(key)].window
@@ -311,8 +316,8 @@ extension LiveChecker {
     settle(key, .violated, at: time)
   }
 
-  /// Records that a read found several concurrent values. From now on the key's answer is
-  /// `unknown`, unless its other operations prove a violation.
+  /// Records that a read returned several concurrent values. The key's verdict becomes `unknown`,
+  /// unless other operations on the key prove a violation.
   mutating func noteSiblings(_ key: UInt32, at time: Int64) {
     guard !registers[Int(key)].hasSiblings else { return }
     registers[Int(key)].hasSiblings = true

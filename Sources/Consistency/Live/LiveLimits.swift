@@ -20,7 +20,7 @@ public struct LiveLimits: Equatable, Sendable {
   /// The maximum number of clients whose writes are tracked for causality. With more clients, each
   /// write takes so much memory that the limit `causalWords` would be reached within minutes.
   public var causalWriters = 1000
-  /// The maximum number of keys for which a violation is retained.
+  /// The maximum number of violations to keep, with at most one per key.
   public var violations = 1000
 
   public init() {}

@@ -6,9 +6,10 @@ struct LiveSessions: Sendable {
     var process: Int64
     var written: Int64
     var read: Int64
-    /// The newest value that the session has written, and the newest that it has read. A retried
-    /// write stores one value under several versions, and reading any of them is not stale.
-    /// Comparing versions alone would miss this.
+    /// The newest value that the session has written, and the newest that it has read. Values are
+    /// tracked as well as versions because a retried write can store one value under several
+    /// versions. A read of any of those versions is fresh, even though a comparison of versions
+    /// could call it stale.
     var writtenValue: ValueTable.ID = -1
     var readValue: ValueTable.ID = -1
   }
@@ -17,12 +18,13 @@ struct LiveSessions: Sendable {
   private var sessions: ContiguousArray<ContiguousArray<Session>> = []
   private var count = 0
   private let limit: Int
-  /// A bit set of the processes whose last operation has an unknown outcome. These processes are
-  /// never used again.
+  /// A bit set of the processes whose last operation has an unknown outcome. Such a process issues
+  /// no further operations.
   private var retired: ContiguousArray<UInt64> = []
   private(set) var breaches = [Int](repeating: 0, count: SessionGuarantee.allCases.count)
-  /// Whether the limit on tracked sessions was reached or an operation had no version. If so,
-  /// session guarantees can be refuted but not proven.
+  /// Whether some operations went unchecked, because there were too many sessions to track or an
+  /// operation had no version. The check can then still find violations, but can't confirm that the
+  /// session guarantees hold.
   private(set) var isIncomplete = false
 
   private static let none = Int64.min
@@ -60,7 +62,8 @@ struct LiveSessions: Sendable {
     }
   }
 
-  /// Records that one of the process's operations was acknowledged.
+  /// Records an acknowledged operation of a client process, and checks it against the session
+  /// guarantees.
   mutating func note(
     process: Int64, key: UInt32, isWrite: Bool, value: ValueTable.ID, version: Int64?
   ) {

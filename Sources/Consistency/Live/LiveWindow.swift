@@ -1,6 +1,6 @@
-/// Checks one key's overlapping operations for linearizability as soon as their outcomes are known,
-/// one event at a time. It can use the same algorithm as `ZoneCheck`, because no value is written
-/// twice.
+/// Checks the linearizability of one key's concurrent operations during a run. It processes one
+/// event at a time, as soon as the operation's outcome is known. Every write has a unique value, so
+/// the algorithm of `ZoneCheck` applies.
 struct LiveWindow: Sendable {
   enum Outcome: UInt8, Sendable { case pending, ok, fail, open }
 
@@ -26,7 +26,8 @@ struct LiveWindow: Sendable {
   private var freeEntries: ContiguousArray<Int32> = []
   private var events: ContiguousArray<Event> = []
   private var next = 0
-  /// The number of events processed since the register last had a single possible value.
+  /// A logical clock that counts the events processed. It starts from the last moment at which the
+  /// register's value was known for certain.
   private var clock = 0
   /// One zone for each value that a read may still return. A zone is the time span of the
   /// operations on that value. Its `firstEnd` is `never` until one of those operations has ended.
@@ -35,8 +36,8 @@ struct LiveWindow: Sendable {
   /// whose values can no longer be read.
   private var zonesAllowed = 16
   private let limits: LiveLimits
-  /// The operations that ended most recently while this window was open. They are kept so that a
-  /// violation can be explained.
+  /// The most recently completed operations in this window. They are kept to explain a violation,
+  /// if one is found.
   var recent = RecentOperations()
 
   init(value: ValueTable.ID, limits: LiveLimits) {
@@ -61,8 +62,8 @@ struct LiveWindow: Sendable {
   /// limit is `LiveLimits.waiting`.
   var isFull: Bool { events.count - next >= limits.waiting }
 
-  /// Begins an operation and returns the entry to pass to `complete`. `value` is the value to
-  /// write, or -1 for a read.
+  /// Records the start of an operation and returns a handle to pass to `complete`. `value` is the
+  /// value to write, or -1 for a read.
   mutating func invoke(value: ValueTable.ID, at time: Int64) -> Int32 {
     let entry = Entry(isWrite: value >= 0, outcome: .pending, value: value)
     let slot = freeEntries.popLast() ?? Int32(entries.count)
@@ -90,8 +91,9 @@ struct LiveWindow: Sendable {
     }
   }
 
-  /// Processes events up to the first operation whose outcome is not known yet. If an event
-  /// violates linearizability, returns its time in nanoseconds; otherwise returns nil.
+  /// Processes events in order, and stops at the first operation whose outcome is not known yet.
+  /// Returns the time in nanoseconds of an event that violates linearizability, or nil if none
+  /// does.
   mutating func drain(_ unseen: inout UnseenWrites, key: UInt32) -> Int64? {
     while next < events.count {
       let event = events[next]
@@ -123,8 +125,8 @@ struct LiveWindow: Sendable {
     case .open:
       free(slot)
       guard entry.isWrite else { return }
-      // A write with an unknown outcome can be linearized just before the first read of its value.
-      // So ignore the write until such a read begins.
+      // A write with an unknown outcome may take effect at any later time, so assume that it does
+      // so just before its value is first read. Until such a read begins, the write can be ignored.
       if isBeingRead(entry.value) { expect(entry.value) } else { unseen.insert(entry.value, key) }
     case .ok:
       entries[slot].start = clock
@@ -151,9 +153,9 @@ struct LiveWindow: Sendable {
     let entry = entries[slot]
     free(slot)
     guard let found = zones.firstIndex(where: { $0.value == entry.value }) else {
-      // The value is no longer tracked, because it has been overwritten. That is a violation for a
-      // read. It is fine for a write, whose value may be read and overwritten before the write
-      // ends.
+      // The value has been overwritten, so it is no longer tracked. A read that returns it is a
+      // violation. A write of it is not, because its value may be read and overwritten before the
+      // write completes.
       return entry.isWrite
     }
     zones[found].zone.add(Zone(firstEnd: clock, lastStart: entry.start))
@@ -174,8 +176,10 @@ struct LiveWindow: Sendable {
     let oldest = entries.reduce(Self.never) {
       $1.isUsed && $1.start >= 0 ? min($0, $1.start) : $0
     }
-    // A value is outdated if its zone's `firstEnd` precedes another zone's `lastStart`. Find the
-    // two latest `lastStart` values, so that no zone is compared with itself.
+    // Each value has a zone, which summarizes the timing of its write and reads. A value is
+    // outdated if its zone's `firstEnd` precedes the `lastStart` of some other zone. Find the two
+    // latest `lastStart` values: the zone with the latest one is compared with the second latest
+    // instead of itself.
     var (latest, second, holder) = (-1, -1, -1)
     for (slot, item) in zones.enumerated() where item.zone.firstEnd < oldest {
       if item.zone.lastStart > latest {

@@ -58,7 +58,7 @@ struct RecentOperations: Sendable {
     }
   }
 
-  /// Whether any operation has been evicted.
+  /// Whether any operation has been dropped to make room for newer ones.
   private(set) var hasForgotten = false
   private var writes = Ring()
   private var openWrites = Ring()

@@ -1,6 +1,6 @@
-/// The writes whose outcome is unknown and whose value hasn't been read yet. At the size limit, the
-/// oldest are evicted. Once that has happened, reading an unrecognized value no longer proves a
-/// violation.
+/// The writes whose outcome is unknown and whose value hasn't been read yet. When the list is full,
+/// the oldest writes are evicted. After that, a read of an unrecognized value no longer proves a
+/// violation, because an evicted write may have written it.
 struct UnseenWrites: Sendable {
   private var held: Set<UInt64> = []
   /// The writes in insertion order. A write that has been read stays in this queue until it reaches
@@ -9,7 +9,7 @@ struct UnseenWrites: Sendable {
   private(set) var hasForgotten = false
   private let limit: Int
 
-  /// A ring buffer of identifiers for writes.
+  /// A ring buffer of write IDs. Each ID combines a write's key and value.
   private struct Fifo: Sendable {
     var names: ContiguousArray<UInt64> = []
     var oldest = 0

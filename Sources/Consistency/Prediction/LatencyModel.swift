@@ -21,7 +21,8 @@ public struct LatencyModel: Equatable, Sendable {
     self.remote = remote
   }
 
-  /// A model with the same delay for all four messages.
+  /// Creates a model that uses the same delay distribution for all four WARS messages: write,
+  /// acknowledgment, read and response.
   public init(_ delay: DelayModel) {
     self.init(write: delay, acknowledgment: delay, read: delay, response: delay)
   }

@@ -33,7 +33,7 @@ public enum MMcQueue {
     return length
   }
 
-  /// The mean wait in units of the mean service time; nil if the queue grows forever.
+  /// The mean wait as a multiple of the mean service time, or nil if the queue grows without bound.
   public static func meanWait(load: Double, servers: Int) -> Double? {
     guard load < Double(servers) else { return nil }
     return waits(load: load, servers: servers) / (Double(servers) - load)

@@ -3,17 +3,16 @@ import Platform
 /// The latency distribution of a request that waits for q of N replicas. The latency is the q-th
 /// fastest of N independent round trips, each made of two one-way delays.
 ///
-/// The distribution is computed rather than simulated, because with heavy-tailed delays it would
-/// take many millions of trials to get p99.9 to two digits. The round-trip distribution is found by
-/// integrating over the second delay, with more sample points in its tail. The binomial
-/// distribution then gives the quorum's latency.
+/// The distribution is computed numerically. With heavy-tailed delays, a simulation would need many
+/// millions of trials to get p99.9 to two digits. First the two one-way delay distributions are
+/// convolved, with extra sample points in the tail, to get the round-trip distribution. The
+/// binomial distribution then gives the probability that q of N round trips finish by a given time.
 public struct QuorumLatency: Sendable {
   private let n: Int
   private let quorum: Int
-  /// A round trip consists of two one-way delays, and each is a mixture of distributions. This
-  /// array holds every pairing of a distribution from the first mixture with one from the second.
-  /// In each pair, one distribution is exact (`shape`) and the other is approximated by weighted
-  /// `points`.
+  /// A round trip is the sum of two one-way delays, and each delay is a mixture of distributions.
+  /// This array has one pair for each combination of an outbound and a return distribution. One of
+  /// the two is kept exact (`shape`), and the other is approximated by weighted `points`.
   private let pairs: [(shape: DelayModel.Shape, points: [(value: Double, weight: Double)])]
   /// The extra time in milliseconds for a round trip to another data center, or 0 if there is only
   /// one data center.
@@ -37,8 +36,8 @@ public struct QuorumLatency: Sendable {
     self.quorum = quorum
     pairs = first.weighted.flatMap { one in
       second.weighted.map { other in
-        // One of the pair's two distributions must be approximated by points. If either is a
-        // constant, choose that one, because a single point represents it exactly.
+        // One of the two distributions must be approximated by weighted points. If either is a
+        // constant, approximate that one, because a single point represents it exactly.
         let (shape, points) =
           one.shape.isConstant ? (other.shape, one.shape) : (one.shape, other.shape)
         return (shape, points.points(weight: one.weight * other.weight))
@@ -50,7 +49,7 @@ public struct QuorumLatency: Sendable {
   /// The probability that the quorum is complete within `t` milliseconds.
   public func probability(within t: Double) -> Double {
     if far == 0 { return Self.atLeast(quorum, of: n, roundTrip(t)) }
-    // One replica is local, the others are remote.
+    // Assume that one replica is in the coordinator's data center and the others are remote.
     let near = roundTrip(t)
     let others = roundTrip(t - far)
     let rest = Self.atLeast(quorum, of: n - 1, others)
@@ -121,8 +120,8 @@ extension DelayModel.Shape {
   }
 
   /// Approximates the distribution with weighted points, whose weights add up to `weight`. The
-  /// points get denser toward the tail. There are 24 for tail probabilities from 1 to 1/2, another
-  /// 24 from 1/2 to 1/4, and so on down to 2^-33.
+  /// points get denser toward the tail. 24 points cover the tail probabilities from 1 to 1/2, the
+  /// next 24 cover 1/2 to 1/4, and so on down to 2^-33.
   fileprivate func points(weight: Double) -> [(value: Double, weight: Double)] {
     if case .constant(let value) = self { return [(value, weight)] }
     var points: [(value: Double, weight: Double)] = []

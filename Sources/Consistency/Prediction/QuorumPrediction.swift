@@ -17,7 +17,8 @@ public struct QuorumPrediction: Sendable {
   public private(set) var trials = 0
 
   public static let maximumReplicas = 64
-  /// The number of trials is limited because each one stores its result in 8 bytes.
+  /// The maximum number of trials. This limits memory use, because each trial stores an 8-byte
+  /// result.
   public static let maximumTrials = 50_000_000
 
   private var draws: Draws
@@ -98,7 +99,7 @@ public struct QuorumPrediction: Sendable {
 
 // Results of the Monte Carlo trials.
 extension QuorumPrediction {
-  /// The probability that a read that begins `t` milliseconds after the commit is consistent.
+  /// The probability that a read is fresh if it begins `t` milliseconds after a write commits.
   public func consistent(at t: Double) -> Double {
     Double(consistentFrom.reduce(into: 0) { $0 += $1 <= t ? 1 : 0 }) / Double(max(1, trials))
   }

@@ -103,8 +103,8 @@ public struct HistoryChecker: Sendable {
       notes: notes(shown, operations))
   }
 
-  /// Returns a note for each value that was read although no successful write could have set it. If
-  /// a failed operation tried to write the value, the note names that operation's process.
+  /// Returns a note for each value that was read although no successful write could have stored it.
+  /// If a failed operation tried to write the value, the note names that operation's process.
   private func notes(
     _ shown: some Sequence<HistoryOperation>, _ operations: [HistoryOperation]
   ) -> [String] {

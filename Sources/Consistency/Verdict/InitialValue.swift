@@ -13,14 +13,14 @@ public enum InitialValue: Equatable, Sendable {
   }
 }
 
-/// Tries the values that a key may have held before the history began.
+/// Searches for the value that a key held before the history began, by trying each candidate.
 struct InitialSearch {
   /// The initial value that makes the most operations linearizable, and the check's result for that
   /// value.
   private(set) var best: (value: ValueTable.ID, answer: LinearizabilityCheck.Answer)
   private(set) var tried = 0
 
-  /// Searches for the initial value under which the history stays linearizable the longest.
+  /// Finds the register's initial value that makes the longest prefix of the history linearizable.
   /// `answer` is the result of running `check` with the configured initial value.
   init(
     _ operations: [HistoryOperation], _ answer: LinearizabilityCheck.Answer,
@@ -40,8 +40,8 @@ struct InitialSearch {
     }
   }
 
-  /// Returns the possible initial values: those observed by operations that began before any write
-  /// had ended.
+  /// Returns the candidates for the register's initial value. These are the values seen by
+  /// operations that began before the first write completed.
   private static func candidates(_ operations: [HistoryOperation]) -> [ValueTable.ID] {
     let firstEnd = operations.reduce(HistoryOperation.never) {
       $1.isSetter ? min($0, $1.complete) : $0

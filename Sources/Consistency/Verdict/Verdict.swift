@@ -6,15 +6,15 @@ public struct Verdict: Equatable, Sendable {
   public var linearizable: Answer = .yes
   /// The number of keys with a definite answer, whether yes or no.
   public var keysChecked = 0
-  /// The keys that could not be decided. Either the search reached its limit, or the key's only
-  /// problem is a read that found several values.
+  /// The keys for which linearizability could not be decided. Either the search reached its limit,
+  /// or no violation was found but a read returned several concurrent values.
   public var keysUnknown: [String] = []
   /// The number of keys for which a read returned several concurrent values (siblings).
   public var keysWithSiblings = 0
   /// The number of keys that are not linearizable. `violations` describes at most
   /// `CheckOptions.shownViolations` of them.
   public var keysViolated = 0
-  /// The violations, in the order in which their keys appear.
+  /// The violations, in the order in which their keys first appear in the history.
   public var violations: [Violation] = []
   public var readYourWrites: Answer = .yes
   public var monotonicReads: Answer = .yes
@@ -28,8 +28,8 @@ public struct Verdict: Equatable, Sendable {
   /// The first violation of each session guarantee that was violated.
   public var sessionViolations: [SessionViolation] = []
   public var causalViolation: CausalViolation?
-  /// An initial value that would explain every linearizability violation if the keys had started
-  /// with it. Nil if there is no such value.
+  /// An initial value for the keys under which the history would be linearizable after all. Nil if
+  /// there is no such value.
   public var initialThatExplains: InitialValue?
   public var operations = 0
   /// The total number of states that the linearizability searches tried.

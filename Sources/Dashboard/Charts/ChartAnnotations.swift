@@ -2,9 +2,9 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The annotations above the chart of request outcomes. While a fault is active, they show how
-/// clients would fare without the user's last action. Once all faults are healed, they show the
-/// request outcomes for each interval between two actions.
+/// Draws the labels above the chart of request outcomes. While a fault is active, the label says
+/// what clients would have seen without the user's last action. Once all faults are healed, each
+/// interval between two actions is labeled with its request outcomes.
 enum ChartAnnotations {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let chart = OutcomeChart(scene.simulation.metrics.outcomes, width: canvas.width)

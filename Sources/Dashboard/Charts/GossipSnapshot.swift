@@ -8,8 +8,8 @@ struct GossipSnapshot {
   /// box per location.
   static let minNodes = 50
 
-  /// `subject` is the failed node whose death is being gossiped, and `fault` is its failure. Both
-  /// are nil if no node is dead.
+  /// `subject` is the dead node that the gossip is about, and `fault` is the fault that made it
+  /// fail. Both are nil if no node is dead.
   let fault: FaultTimeline?
   let subject: HostView?
   /// The nodes, grouped by location. Each entry has the node's index and says whether the node has
@@ -33,8 +33,7 @@ struct GossipSnapshot {
     }
   }
 
-  /// Returns the most recent fault that killed a storage node. Nodes that have since restarted are
-  /// ignored.
+  /// Returns the most recent fault that killed a storage node that is still down.
   static func fault(_ simulation: Simulation) -> FaultTimeline? {
     simulation.activeFaultTimelines.last { fault in
       guard let name = fault.action.host, let host = simulation.hostID(named: name) else {

@@ -23,8 +23,8 @@ public struct GossipSpread {
 
   init() {}
 
-  /// Resets the counts of informed nodes when a new node fails. Discards the predicted counts when
-  /// the set of active faults changes.
+  /// Restarts the count of nodes that know of a failure whenever another node is killed. Also
+  /// discards the predicted counts whenever the set of active faults changes.
   private mutating func refresh(_ simulation: Simulation) {
     guard let death = GossipSnapshot.fault(simulation) else {
       if !faults.isEmpty { self = GossipSpread() }
@@ -41,7 +41,8 @@ public struct GossipSpread {
     counts.removeAll { isNew || $0.at > simulation.now }
   }
 
-  /// Whether all live nodes have known of the failure for long enough that the counts won't change.
+  /// Whether news of the failure has finished spreading. This is true once all live nodes have
+  /// known of the failure for nine samples in a row.
   func isOver(_ nodes: [HostView]) -> Bool {
     let all = nodes.count { $0.state == .up }
     return counts.count > 8 && counts.suffix(9).allSatisfy { $0.heard.reduce(0, +) == all }
@@ -57,13 +58,14 @@ public struct GossipSpread {
     if !isOver(nodes) { counts.append((simulation.now, GossipSnapshot(simulation, nodes).counts)) }
   }
 
-  /// Spends a few milliseconds running the fork that predicts the spread of gossip. Returns false
-  /// if there is nothing to do.
+  /// Advances the fork that predicts how gossip will spread. Each call takes a few milliseconds.
+  /// Returns false if there is nothing to do.
   public mutating func advance(_ simulation: Simulation, earlier: (Instant) -> Fork) -> Bool {
     guard simulation.storageNodes.count >= GossipSnapshot.minNodes else { return false }
     refresh(simulation)
     if let due {
-      // Start the prediction from a checkpoint, which is already in memory.
+      // Fork the run from an earlier checkpoint, which is already in memory, to predict how the
+      // gossip spreads.
       fork = simulation.hasRoom(forForks: 1) ? earlier(due) : nil
       (self.due, sampledAt) = (nil, fork?.start.now ?? due)
     }
@@ -80,8 +82,9 @@ public struct GossipSpread {
     return true
   }
 
-  /// Returns the time when the given share of nodes had heard about the failure. `all` is the total
-  /// number of nodes. Returns nil if that time is outside the recorded period.
+  /// Returns the time at which `share` (0 to 1) of the nodes had heard about the failure. `all` is
+  /// the total number of nodes. Returns nil if this happened before the first sample or has not
+  /// happened yet.
   func time(of share: Double, of all: Int) -> Instant? {
     func isReached(_ heard: [Int]) -> Bool { Double(heard.reduce(0, +)) >= share * Double(all) }
     guard let first = counts.first, !isReached(first.heard) else { return nil }

@@ -70,7 +70,7 @@ struct NodeColumns {
     }
   }
 
-  /// The first row below the nodes.
+  /// The y coordinate of the first screen row below the nodes.
   var end: Int { frames.map(\.maxY).max() ?? 1 }
 
   /// The node at `point`, as an index into `scene.nodes`.

@@ -23,8 +23,8 @@ enum OutcomeBar {
       let share = "\(NumberFormat.wholePercent(Double(count) / all))%"
       let texts = words ? [" \(share) \(kind.word) ", " \(share) "] : []
       if let text = texts.first(where: { $0.columns <= end - from }) {
-        // The label is bold. Otherwise, a terminal without color would draw the bar's fill pattern
-        // in the label's spaces.
+        // `style` must be bold. Otherwise, a terminal without color would draw the bar's fill
+        // pattern in the spaces of the label.
         canvas.text(from, y, text, style)
       }
       from = max(from, end)

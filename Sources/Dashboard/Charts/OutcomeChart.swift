@@ -14,8 +14,8 @@ struct OutcomeChart {
   /// How many time slices of the `OutcomeRecord` one chart column covers. This is usually not a
   /// whole number.
   private let perColumn: Double
-  /// The index of the first chart column whose time interval is not over yet. Columns are counted
-  /// from the start of the run, so that each column keeps its shape as the chart scrolls left.
+  /// The index of the column that is still collecting data. Columns are numbered from the start of
+  /// the run, so a column always covers the same time interval as the chart scrolls left.
   private let end: Int
 
   /// - Parameter seconds: The time range from the left edge to the right edge.
@@ -59,7 +59,8 @@ struct OutcomeChart {
     return Int((slice / perColumn).rounded(.down))
   }
 
-  /// The range of recorded time slices that best matches a chart column. The range is never empty.
+  /// Returns the range of recorded time slices that a chart column covers. The bounds are rounded
+  /// to whole slices, and the range is never empty.
   func slices(of column: Int) -> Range<Int> {
     let first = Double(end - width + column) * perColumn
     let from = Int(first.rounded(.down))
@@ -90,8 +91,8 @@ struct OutcomeChart {
     let begin = past == nil ? max(0, -first) : 0
     let marks = actionTimes.map { number($0) - first }.filter { $0 > begin && $0 < counts.count }
     let edges = [begin] + marks.sorted() + [counts.count]
-    // Don't color the few stale reads that a healthy cache serves. The chart shows stale reads only
-    // if they exceed a threshold share of all reads.
+    // Even a healthy cache serves a few stale reads. Draw stale reads as fresh unless their share
+    // of all reads exceeds `Diagnosis.staleThreshold`.
     let total = record.total + (past?.total ?? Outcomes())
     let visibleStale =
       Diagnosis.staleThreshold * Double(total.reads) / Double(max(1, total.fresh + total.stale))

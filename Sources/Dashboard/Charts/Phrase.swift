@@ -64,7 +64,7 @@ extension Canvas {
     return x
   }
 
-  /// Writes a phrase that ends before column `end`.
+  /// Draws a right-aligned phrase that ends just before column `end`.
   mutating func phraseRight(_ end: Int, _ y: Int, _ phrase: Phrase, on background: Role = .page) {
     self.phrase(end - phrase.columns, y, phrase, end: end, on: background)
   }

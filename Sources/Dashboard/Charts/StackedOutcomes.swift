@@ -3,9 +3,8 @@ import Formatting
 
 /// Draws request outcomes as stacked columns.
 ///
-/// The green area for fresh responses is a gradient that is brightest at the top. The gradient's
-/// height follows real changes in the request rate but ignores noise, so most cells keep their
-/// color as the chart scrolls.
+/// Fresh responses form a green area that gets brighter toward the top. This gradient is scaled to
+/// the request rate with the noise removed, so most cells keep their color as the chart scrolls.
 struct StackedOutcomes {
   private static let kinds: [Role] = [.freshArea, .staleArea, .failedArea]
   /// The smallest fraction of a cell's height that an outcome must fill in order to be drawn.
@@ -27,8 +26,8 @@ struct StackedOutcomes {
   }
 
   private static func surface(_ fresh: [Double], _ height: Double) -> [Double] {
-    // The height at which the chart's green gradient is brightest. It starts at the height of the
-    // configured request rate.
+    // `level` is the height at which the chart's green gradient is brightest. Initially, this is
+    // the height that represents the configured request rate.
     var level = height / 1.04
     var follows = false
     return fresh.indices.map { column in
@@ -64,9 +63,10 @@ struct StackedOutcomes {
     }
   }
 
-  /// Draws one cell of the chart. A cell can show at most two request outcomes, and the boundary
-  /// between them is rounded to an eighth of the cell's height. A cell that shows only one outcome
-  /// uses two shades, for a finer gradient.
+  /// Draws one character cell of the chart. A cell has room for two colors, so it shows at most two
+  /// kinds of request outcome. The boundary between them is rounded to an eighth of the cell's
+  /// height. If a cell shows only one outcome, it uses two shades of that color for a smoother
+  /// gradient.
   private func drawCell(
     _ x: Int, _ y: Int, _ low: Double, _ parts: SIMD3<Double>, _ canvas: inout Canvas
   ) {
@@ -74,8 +74,8 @@ struct StackedOutcomes {
     guard shown.max() > 0 else { return }
     var empty = max(0, 1 - parts.sum())
     if empty >= 0.12, shown[2] > 0, shown.max() > shown[2] {
-      // If the cell has only a thin layer of failed requests, extend that layer to the top of the
-      // cell instead of dropping it.
+      // A cell can show only two colors, so a partly empty cell would lose its thin top layer of
+      // failed requests. Fill the empty space with that layer to keep it visible.
       if shown[0] > 0 { shown[1] = 0 }
       empty = 0
     } else if empty >= 0.12 {

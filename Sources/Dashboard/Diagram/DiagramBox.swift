@@ -8,14 +8,15 @@ struct DiagramBox {
     let id: NodeID
     let name: String
     let location: Int
-    /// Nil for a machine whose work is not simulated, such as a load balancer.
+    /// The share of the machine's workers that are busy. Nil for a machine whose work is not
+    /// simulated, such as a load balancer.
     var utilization: Double?
     /// Whether the machine's tier is causing requests to fail, and the machine is one of the
     /// busiest in that tier.
     var isOverloaded = false
     /// A symbol after the name that marks a leader or a slow machine.
     var badge: Phrase = ""
-    /// What keeps the machine from serving requests, or nil if nothing does.
+    /// The reason why the machine can't serve requests, or nil if it can.
     var condition: Mark?
     /// Further facts, such as the queue length, that are shown only in a wide box.
     var detail = ""
@@ -44,11 +45,11 @@ struct DiagramBox {
   /// The height that the box needs to give every machine and note its own row.
   var fullHeight: Int { 2 + max(1, machines.count + notes.count) }
 
-  /// The height that the box uses if it may take up to `limit` rows.
+  /// Returns the box's height in rows, which is at most `limit`.
   func height(within limit: Int) -> Int {
     guard machines.count > limit - 2 else { return min(fullHeight, limit) }
-    // The machines are drawn as vertical bars in shared rows. A large tier uses every available
-    // row.
+    // There is no room for one row per machine, so the machines are drawn side by side as vertical
+    // bars. A box with more than 30 machines takes the full height.
     return machines.count > 30 ? limit : min(limit, 3 + Self.barHeight + notes.count)
   }
 
@@ -65,8 +66,8 @@ struct DiagramBox {
     return max(text, title, row) + 4
   }
 
-  /// The narrowest width that still fits the shortest title and a machine's load. For a box with a
-  /// dotted border, the note must fit too.
+  /// The minimum width that fits the box's shortest title and one machine's utilization. A box with
+  /// a dotted border must also fit its note.
   var minWidth: Int {
     let row = machines.first?.utilization == nil ? 0 : min(nameWidth + 5, 11)
     let note = isDotted ? notes.first?.last?.columns ?? 0 : 0

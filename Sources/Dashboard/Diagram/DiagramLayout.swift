@@ -1,7 +1,7 @@
 import CellUI
 
-/// Places the boxes of the system diagram. Requests flow from left to right through the middle
-/// band, and the other boxes hang above and below it. In a small panel, the boxes form a list.
+/// Places the boxes of the system diagram. The boxes on the request path run from left to right in
+/// the middle row, and the others go above and below them. In a small panel, the boxes form a list.
 struct DiagramLayout {
   enum Band: Int { case top, middle, bottom }
 
@@ -121,8 +121,8 @@ struct DiagramLayout {
     }
   }
 
-  /// Returns the area of the diagram's middle row that a box lines up with. The box is placed above
-  /// or below that area.
+  /// Returns a box's anchor: the part of the diagram's middle row that the box is drawn directly
+  /// above or below.
   private func anchor(of id: BoxID) -> Rect {
     func interior(_ id: BoxID) -> Rect? {
       items.first { $0.box.id == id }?.frame.inset(x: 1, y: 0)
@@ -139,20 +139,22 @@ struct DiagramLayout {
     }
   }
 
-  /// Places the diagram's top or bottom row of boxes, and connects each box to its anchor. Each box
-  /// goes as close to its anchor as it can without overlapping another.
+  /// Places the diagram's top or bottom row of boxes. Each box has an anchor: the area of the
+  /// middle row that it is connected to by a line. The box goes as close to its anchor as it can
+  /// without overlapping another box.
   private mutating func hang(_ boxes: [DiagramBox], in row: Rect, isAbove: Bool) {
     let anchors = boxes.map { anchor(of: $0.id) }
     var widths = boxes.map { min($0.fullWidth, max(19, row.width / 5 + 2)) }
     var starts = Self.starts(widths, anchors, in: row)
-    /// Returns the screen columns that a box shares with its anchor. A vertical line in any of them
-    /// connects the two.
+    /// Returns the screen columns that a box shares with its anchor, the area of the middle row
+    /// that the box connects to. The connecting line can be drawn in any of these columns.
     func overlap(_ index: Int) -> Range<Int> {
       let interior = starts[index] + 1..<starts[index] + max(1, widths[index] - 1)
       return interior.clamped(to: anchors[index].x..<anchors[index].maxX)
     }
-    // Narrow the boxes until they fit in the row. Then keep narrowing them until each box overlaps
-    // the columns of its anchor, or until all are at their minimum width.
+    // Narrow the boxes until they fit in the row. Then keep narrowing them until each box lines up
+    // with the part of the diagram that it attaches to (its anchor), or until all are at their
+    // minimum width.
     while let slack = zip(widths, boxes).map({ $0 - $1.minWidth }).enumerated().max(by: {
       $0.element < $1.element
     }) {
@@ -193,7 +195,8 @@ struct DiagramLayout {
 
   // MARK: List
 
-  /// Gives each box one row, and then expands as many boxes as there is room for.
+  /// Lays out the boxes as a vertical list. Each box starts with one row, and spare rows are used
+  /// to expand as many boxes as possible.
   private mutating func stack(_ all: [DiagramBox], in area: Rect) {
     let isFocused = all.contains(where: \.isSelected)
     var boxes = all

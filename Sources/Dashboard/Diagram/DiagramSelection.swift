@@ -9,7 +9,7 @@ public enum BoxID: Hashable, Sendable {
   /// Servers that are not on the request path, such as the server for live updates.
   case otherServers
 
-  /// The kind of machine that `A` adds when this box is selected.
+  /// Returns the kind of machine that is added when the user presses `A` with this box selected.
   func machineKind(_ settings: Settings) -> MachineKind? {
     switch self {
     case .dataCenter: .dataCenter
@@ -66,7 +66,8 @@ struct DiagramOutline {
     boxes = all.filter { box in
       switch box {
       case .users, .dataCenter, .tier(.web), .tier(.cache), .tier(.database): true
-      // Multi-primary groups can't hand over keys to a new shard.
+      // A multi-primary database can't add a shard, because it can't move keys between replica
+      // groups.
       case .shard: simulation.settings.storage.engine != .multiPrimary
       // A leaderless database has no replica machines to add. It grows by adding nodes, and its
       // replication factor is a setting.

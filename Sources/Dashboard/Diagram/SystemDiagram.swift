@@ -16,8 +16,9 @@ struct SystemDiagram {
     self.glyphs = glyphs
   }
 
-  /// The boxes of the diagram. Dotted placeholders for tiers that could be added are mostly hidden
-  /// unless the diagram has the focus or the list of improvements is open.
+  /// The boxes to draw. A dotted box stands for a tier that the user could add. Dotted boxes appear
+  /// while the diagram has the focus or the list of improvements is open. At other times they
+  /// appear only if they are in the middle row or mark a bottleneck.
   var boxes: [DiagramBox] {
     let isBuilding = scene.state.focus == .path || scene.state.showsImprovements
     let selection = scene.state.focus == .path ? outline.resolve(scene.state.diagram) : nil
@@ -50,7 +51,7 @@ struct SystemDiagram {
     DiagramBox(id: id, titles: titles, isDotted: true, notes: [purpose.map(Phrase.soft)])
   }
 
-  /// The bottleneck's color, which is red only while requests are failing.
+  /// The color in which the bottleneck is drawn. It is red only while requests are failing.
   private var bottleneckRole: Role { scene.diagnosis.isFailing ? .failed : .strong }
 
   // MARK: Users and data centers
@@ -199,8 +200,9 @@ struct SystemDiagram {
       scene.diagnosis.isFailing
     else { return [] }
     guard bottleneck != .tier(.web) else {
-      // Show the note only once the utilization bars show saturation, so that the two agree. The
-      // bars lag behind a sudden overload because they average over three seconds.
+      // Show the "no free worker" note only once the utilization bars show saturation, so that the
+      // note doesn't contradict them. The bars react late to a sudden overload, because they
+      // average over three seconds.
       let isSaturated = simulation.webServers.contains {
         simulation.sustainedUtilization(of: $0) >= Bottleneck.saturation
       }
@@ -216,7 +218,7 @@ struct SystemDiagram {
     return [.soft(scene.settings.storage.engine.rawValue + ", " + factor), .soft(factor)]
   }
 
-  /// The number and size of a tier's machines, and their price.
+  /// Returns a line that shows the number, size and total price of a tier's machines.
   private func sizes(_ tier: SystemTier) -> DiagramBox.Line {
     guard [.web, .services, .cache, .database].contains(tier) else { return [] }
     let machines = outline.machines.filter { $0.tier == tier }
@@ -252,7 +254,8 @@ struct SystemDiagram {
     return [.bold("replica lag \(time)", .stale), .bold("lag \(time)", .stale)]
   }
 
-  /// Reports the share of all reads that are stale because of this tier.
+  /// Returns a line that shows the share of all reads that are stale because of this tier, or nil
+  /// if the tier is not a main cause of stale reads.
   private func staleReads(_ tier: SystemTier) -> DiagramBox.Line? {
     let source = scene.diagnosis.mainStaleReads.first {
       $0.kind.isStaleInDatabase ? tier == .database : SystemTier(rawValue: $0.kind.rawValue) == tier

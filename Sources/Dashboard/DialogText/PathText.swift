@@ -136,7 +136,8 @@ enum PathText {
       + parts.filter { $0.1 > 0 }.map { ", \(NumberFormat.count($0.1)) \($0.0)" }.joined()
   }
 
-  /// Returns a tier's own metrics since the start of the run, each with its description.
+  /// Returns the metrics that are specific to a tier, each with its description. The values cover
+  /// the whole run.
   static func metrics(
     _ tier: String, _ simulation: Simulation
   ) -> [(value: String, meaning: String)] {

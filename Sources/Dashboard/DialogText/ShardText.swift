@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Builds the text of the sharding details: the load on each shard, shard moves, nodes with a stale
-/// directory, groups of related keys (families), and the cost of multi-key queries.
+/// Builds the text of the shards dialog: the load on each shard, shard moves, nodes with a stale
+/// shard directory, key families (such as users or orders), and the cost of multi-key queries.
 enum ShardText {
   static func lines(_ scene: Scene, _ writer: inout LineWriter) {
     let simulation = scene.simulation

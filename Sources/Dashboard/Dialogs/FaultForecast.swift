@@ -11,8 +11,8 @@ struct FaultForecast {
   /// The measured impact of the fault on the target that is selected in the fault menu.
   let risk: Risk?
 
-  /// The range of the forecast's height, in rows. One row fits only the summary sentence, and ten
-  /// rows also fit both charts.
+  /// The minimum and maximum height of the forecast, in rows. One row fits only the summary
+  /// sentence, and ten rows also fit both charts.
   static let rows = 1...10
 
   func draw(_ canvas: inout Canvas) {

@@ -98,7 +98,8 @@ enum FaultMenu {
     let selected = AppReducer.target(state, simulation)
     let entries = entries(state, simulation)
     let isMeasured = !state.faultCosts.risks.isEmpty
-    /// The fault magnitude or location that the user chose with the arrow keys.
+    /// Returns the selected option of a fault, which is its magnitude or its location. `moved` is
+    /// the number of steps that the user has moved from the default with the arrow keys.
     func choice(_ entry: FaultDefinition, _ moved: Int) -> String? {
       let isLocation = entry.target == .location
       let choices = isLocation ? simulation.locationNames : entry.choices

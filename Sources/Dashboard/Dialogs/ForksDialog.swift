@@ -10,10 +10,10 @@ struct ForksDialog: Dialog {
   /// The current time of the main run. The two forks being compared may have been simulated beyond
   /// this time.
   private let now: Instant
-  /// The simulated request outcomes that fill the chart for the time before the run began.
+  /// The request outcomes to draw before time 0, so that the chart is full from the start.
   private let past: OutcomeRecord?
-  /// The keyboard shortcut that switches to the other fork or applies its settings, and the label
-  /// of that shortcut. Nil if neither is possible.
+  /// The keyboard shortcut, with its label, that either switches to the other fork or applies that
+  /// fork's settings. Nil if neither is possible.
   private let switchKey: (key: String, does: String)?
 
   init(_ scene: Scene) {

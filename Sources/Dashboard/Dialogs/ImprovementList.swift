@@ -3,7 +3,7 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// The results measured so far for "What would help most?".
+/// The results so far of the improvement study, which the "What would help most?" list shows.
 public struct ImprovementResults: Equatable, Sendable {
   var ranking: [Improvement] = []
   var demand = 0.0
@@ -17,8 +17,9 @@ extension AppState {
   /// Whether the list of improvements is open, possibly behind another dialog.
   public var showsImprovements: Bool { overlays.contains { $0.kind == .improve } }
 
-  /// Starts the study that fills the list of improvements. Returns nil if the cluster is too large.
-  /// In a lesson's growth stage, the stage's goals and budget replace the scenario's objectives.
+  /// Starts the study that fills the list of improvements. Returns nil if the cluster is too large
+  /// to fork. If `stage` is a lesson step about scaling, its goals and budget replace the
+  /// scenario's objectives.
   public mutating func studyImprovements(
     _ simulation: Simulation, objectives: [Condition], stage: Lesson.Step?
   ) -> ImprovementStudy? {
@@ -30,8 +31,8 @@ extension AppState {
       ?? ImprovementStudy(simulation, objectives: objectives)
   }
 
-  /// Shows the results measured so far. Unless the first row is selected, the selection stays on
-  /// the same change when new rows are ranked above it.
+  /// Updates the list with the results measured so far. If the ranking changes, the selection
+  /// follows the selected entry. A selection on the first row stays on the first row.
   public mutating func update(_ study: ImprovementStudy) {
     let ranking = study.ranking
     if let list = overlays.firstIndex(where: { $0.kind == .improve }), overlays[list].row > 0,
@@ -80,7 +81,8 @@ struct ImprovementList: Dialog {
   private var row: Int { min(overlay.row, max(0, results.ranking.count - 1)) }
   private var selected: Improvement? { results.ranking.dropFirst(row).first }
 
-  /// Whether the first row is selected although a better change may still take its place.
+  /// Whether the first row is selected while changes are still being measured. A better change may
+  /// then replace the one in that row.
   private var isTopRowPending: Bool { row == 0 && results.progress < 1 }
 
   // MARK: Geometry
@@ -89,8 +91,9 @@ struct ImprovementList: Dialog {
     Rect(size).splitBottom(min(size.height, Self.rows(onScreenOfHeight: size.height) + 1)).1
   }
 
-  /// Returns the area for the list of changes. It excludes the title and headings above the list,
-  /// and the required load, the selected change's drawbacks and the keyboard hints below it.
+  /// Returns the area for the list of changes. The rows above it hold the title and the headings.
+  /// The rows below it hold the required load, the selected change's drawbacks and the keyboard
+  /// hints.
   func inside(_ area: Rect) -> Rect {
     area.inset(top: 2, bottom: Self.hasBars(area.width) ? 3 : 2)
   }
@@ -178,7 +181,7 @@ struct ImprovementList: Dialog {
     canvas.text(columns.catches, 1, "the catch", .soft)
   }
 
-  /// The request rate that fills a bar completely.
+  /// The request rate that a full-width bar represents.
   private var scale: Double {
     max(1, results.demand, Double(results.ranking.map { $0.testedRate ?? $0.capacity }.max() ?? 0))
   }

@@ -11,7 +11,7 @@ struct ListRow {
   var text = ""
   /// The values at the right end of the row, one per column.
   var values: [Phrase] = []
-  /// A share from 0 to 1, drawn as a bar before the values.
+  /// A bar that is drawn to the left of the values. `share` is its length, from 0 to 1.
   var bar: (share: Double, role: Role)?
   /// Whether the row is dimmed. A row is dimmed if its item is finished or currently has no effect.
   var isDimmed = false
@@ -42,7 +42,8 @@ struct ListDialog: Dialog {
   var extraKeys: [(key: String, does: String)] = []
   /// Text shown in the title row, before the filter.
   var notePrefix: Phrase = ""
-  /// A pane below the list that describes the selected row, with its minimum and maximum height.
+  /// A pane below the list that describes the selected row. `rows` is the pane's minimum and
+  /// maximum height.
   var detail: (rows: ClosedRange<Int>, draw: (inout Canvas) -> Void)?
   let overlay: Overlay
   /// The rows that pass the filter, with their indices in the full list.
@@ -89,8 +90,8 @@ struct ListDialog: Dialog {
       $0.text = max($0.text, $1.text.columns)
     }
     self.widest = widest
-    // If the rows have bars, the first value column need not be as wide as its title, because the
-    // title can extend over the bars.
+    // The first value column's title can extend over the bars, if the rows have any. That column
+    // then need not be as wide as its title.
     let hasBars = rows.contains { $0.bar != nil }
     valueWidths = (0..<(rows.map(\.values.count).max() ?? 0)).map { index in
       let isTitled = columns.indices.contains(index) && (index > 0 || !hasBars)
@@ -156,7 +157,8 @@ struct ListDialog: Dialog {
   /// The index of the first visible line, and the canvas rows that the list occupies.
   private func window(_ size: Size) -> (first: Int, rows: Range<Int>) {
     let footerHeight = size.height >= 10 ? footerHeight(size.width, size.height) : 0
-    // The top row is blank or holds the column titles.
+    // Reserve the top row for the column titles. If there are none, reserve it as padding, but only
+    // if the list has room to spare.
     let top = columns.isEmpty && lines.count + footerHeight >= size.height ? 0 : 1
     let height = max(0, size.height - top - footerHeight)
     let chosen = lines.firstIndex(of: .row(chosen)) ?? 0

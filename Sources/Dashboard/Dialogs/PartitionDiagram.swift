@@ -8,8 +8,9 @@ struct PartitionDiagram {
   private var left: [HostView] = []
   private var right: [HostView] = []
   private var bridge: HostView?
-  /// The number of one-way blocking rules in the partition. Depending on the kind of partition,
-  /// there is one rule per direction or one rule per node.
+  /// The number of rules that make up the partition, each of which blocks messages in one
+  /// direction. A two-sided partition has one rule per blocked direction. Other kinds have one rule
+  /// per node.
   private var blockCount = 0
 
   init(_ shape: PartitionShape, _ simulation: Simulation) {

@@ -219,6 +219,6 @@ struct PartitionDialog: Dialog {
 }
 
 extension Overlay.Kind {
-  /// The dialog for choosing the shape of a partition.
+  /// The dialog for choosing how to partition the network.
   static let partition = Self("partition") { overlay, scene, _ in PartitionDialog(overlay, scene) }
 }

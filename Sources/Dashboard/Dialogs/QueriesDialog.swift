@@ -73,7 +73,8 @@ struct QueriesDialog: Dialog {
     return rows + cost.plan.joined(separator: "; ")
   }
 
-  /// Draws how much faster or slower a query is than on tables without indexes or denormalization.
+  /// Draws how much faster or slower the query is now than it was without indexes or
+  /// denormalization.
   private func drawChange(
     _ now: Double, from before: Double, _ x: Int, _ y: Int, _ canvas: inout Canvas
   ) {

@@ -102,8 +102,8 @@ struct SequenceDiagram {
         && ($0.endedAt ?? simulation.now).nanoseconds >= trace.invoked
     }
     if partition != nil { wall = "partition" }
-    // Put the nodes that responded on the coordinator's side of the wall that represents the
-    // partition.
+    // The diagram draws the network partition as a wall. Nodes that responded go on the
+    // coordinator's side of the wall, and the others go behind it.
     let others = trace.targets.filter { $0.node != coordinator }
     let near = others.filter { $0.reply != .none }
     let far = others.filter { $0.reply == .none }

@@ -24,8 +24,8 @@ struct ActionRows {
     var effect: Phrase?
     var remark: Phrase?
 
-    /// The keyboard key that triggered the action, styled for display. A planned action shows a
-    /// symbol instead, which is not styled as a key.
+    /// The styled label for the keyboard key that triggered the action. For a planned action, the
+    /// label is the symbol `plannedMark` in a softer style.
     var mark: Phrase { ActionRows.mark(key) }
   }
 
@@ -60,8 +60,9 @@ struct ActionRows {
         || one.isPlanned && one.action.isSameFault(as: two.action))
   }
 
-  /// Returns one action whose label describes all these actions: a fault that names all its hosts,
-  /// a general heal for several repairs, or else the last action.
+  /// Combines several actions into one, to be used as their label. A fault on several hosts becomes
+  /// one fault that lists them all, and several repairs become one `heal`. In other cases the last
+  /// action is used.
   static func combined(_ actions: [Action]) -> Action {
     let hosts = FaultText.list(actions.compactMap(\.host))
     return switch actions.last! {
@@ -139,7 +140,9 @@ struct ActionRows {
       row.effect = detection(fault, simulation) ?? hitRatioDrop(fault, simulation)
       // The faults that share a row may end at different times.
       guard pastActions.count == 1 else { return row }
-      // The baseline has the same fault, so a cost of zero would not mean that the fault is harmless.
+      // If this fault repeats one that is still in effect, the baseline suffers from it too. A cost
+      // of zero would wrongly suggest that the fault is harmless, so say that it is a repeat
+      // instead.
       let addsFailures = if case .cost(1...)? = cost?.failed { true } else { false }
       if !addsFailures, let original = simulation.fault(repeatedBy: fault) {
         let since = NumberFormat.clock(wholeSeconds: original.at)
@@ -168,8 +171,8 @@ struct ActionRows {
       ?? "\(simulation.configuration.settings.storage[keyPath: initial])"
   }
 
-  /// Describes the writes that were overwritten when a fault healed, or returns nil if there were
-  /// none.
+  /// Describes the acknowledged writes that were overwritten when a fault healed. Returns nil if
+  /// there were none.
   private static func overwrittenWrites(_ keys: Int) -> Phrase? {
     keys > 0 ? .bold("\(counted(keys, "acknowledged write")) overwritten", .failed) : nil
   }
@@ -205,7 +208,8 @@ struct ActionRows {
       return isUp ? "heartbeats continue" : nil
     default: break
     }
-    // Nodes that an earlier partition has made unreachable are already marked down.
+    // If an earlier partition is still active, the nodes may already be marked down, so this fault
+    // may never be detected separately.
     let isMasked = simulation.activeFaultTimelines.contains {
       $0.action.isPartition && $0.number < fault.number
     }
@@ -246,7 +250,7 @@ struct ActionRows {
       ?? key(pastAction.action)
   }
 
-  /// Returns the label of the keyboard shortcut for the action that started this fault.
+  /// Returns a label that shows which keyboard shortcut started this fault.
   static func mark(of fault: FaultTimeline, _ scene: Scene) -> Phrase {
     let cause = scene.simulation.pastActions.last { $0.at == fault.at && $0.action == fault.action }
     return mark(cause.map { pressed($0, scene) } ?? key(fault.action))
@@ -363,12 +367,13 @@ extension Action {
     }
   }
 
-  /// The action's label in the dashboard's list of actions (panel 6).
+  /// The action's label in the dashboard's list of actions.
   public func label(_ simulation: Simulation) -> String { ActionRows.label(self, simulation).text }
 }
 
 extension Simulation {
-  /// An identical fault that was still active when this one began.
+  /// Returns an earlier, identical fault that was still active when `fault` began, or nil if there
+  /// is none.
   func fault(repeatedBy fault: FaultTimeline) -> FaultTimeline? {
     faults.last {
       $0.number < fault.number && $0.endedAt ?? now >= fault.at
@@ -381,8 +386,8 @@ extension Simulation {
 extension Scene {
   /// The number of keys whose replicas differ, or nil if they are not being counted.
   var divergentKeys: Int? {
-    // Once the cluster has recovered, replicas differ only because of writes in flight, which don't
-    // count as divergence.
+    // Report 0 once the cluster has recovered. Any remaining differences between replicas are only
+    // due to writes in flight.
     let hasRecovered =
       simulation.activeFaultTimelines.isEmpty && simulation.lastEndedFault?.recovered != nil
     return hasRecovered ? 0 : counterfactuals.recovery.counts.last

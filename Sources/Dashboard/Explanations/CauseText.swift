@@ -17,14 +17,14 @@ struct CauseText {
 
   /// Alternative phrasings of the details shown after a cause's title, from longest to shortest.
   var details: [String] {
-    // Use the current settings in the explanation only if they haven't changed since the requests
-    // ended.
+    // The detailed explanation relies on the current settings. Skip it if the user's latest action
+    // changed a setting after the diagnosed requests ended.
     let isCurrent = simulation.pastActions.last.map {
       !$0.action.isSetting || $0.at < scene.diagnosis.end
     }
     let clauses = (isCurrent ?? true ? specifics : nil) ?? [finding.kind.summary]
-    // Mention the queues if many failures happened there. A request can fail without needing a
-    // faulty host, just by sharing a queue with requests that do.
+    // Mention the queues if at least 20% of the failures happened in one. A request that doesn't
+    // need the faulty host can still fail, because it waits behind requests that do.
     guard finding.queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
     return ["; waiting requests fill the queues", "; queues fill up"].map { clauses[0] + $0 }
       + clauses
@@ -385,8 +385,8 @@ struct CauseText {
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked]
     }
     guard isActive else { return [rule, short] }
-    // If the fault is extra load, never name it as the only cause. Load only makes the stale reads
-    // more frequent, while `rule` is what allows them.
+    // If the fault is extra load, don't offer the wording that names the fault alone. Load makes
+    // stale reads more frequent, but the real cause is the behavior that `rule` describes.
     return ["\(state), and \(rule)", "\(state), and \(short)", isLoad ? short : state, short]
   }
 }

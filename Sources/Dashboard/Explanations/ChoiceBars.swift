@@ -8,19 +8,20 @@ import Scenarios
 struct ChoiceBars {
   let now: Diagnosis
   let currentLabel: String
-  /// The diagnosis of the fork that makes the opposite CAP trade-off. Nil until that fork has been
-  /// measured.
+  /// The diagnosis of a fork that makes the opposite choice between consistency and availability.
+  /// Nil until that fork has been measured.
   let alternative: Diagnosis?
   let alternativeLabel: String
-  /// Whether the outcomes of the alternative settings can be measured. They can't be if the cluster
-  /// is too large to fork.
+  /// Whether the alternative settings can be measured in a fork. False if the cluster is too large
+  /// to fork.
   let isMeasured: Bool
-  /// The keyboard shortcut that switches between favoring consistency and favoring availability.
-  /// Nil if the cluster has no such setting. The bars then compare the run with a fork in which the
-  /// latest fault never happened.
+  /// The keyboard shortcut that switches between favoring consistency and favoring availability. It
+  /// is nil if the cluster has no such setting. In that case, the bars compare the run with a fork
+  /// in which the latest fault never happened.
   let key: Character?
-  /// The label of the second bar. It is nil if the bar would omit a fault that is already over,
-  /// or only the repetition of a fault.
+  /// The label of the second bar, such as "Without kill n1". That bar can show the baseline, a fork
+  /// without the latest fault. The label is nil if that fault is over, or if it merely repeats an
+  /// earlier fault.
   private let alternativeName: Phrase?
   /// Whether the partition began so recently that a failover may still happen.
   private let isEarly: Bool
@@ -33,7 +34,8 @@ struct ChoiceBars {
     let partition = simulation.activeFaultTimelines.last(where: \.action.isPartition)
     isEarly = partition.map { simulation.now - $0.at < .seconds(8) } ?? false
     var changed = settings
-    // Switching fencing on or off makes a difference only while a partition isolates a primary.
+    // Find the settings that make the opposite CAP trade-off. Without numeric quorums, that means
+    // toggling fencing, which matters only during a partition.
     if settings.storage.usesNumericQuorum || scene.situation.isPartitioned {
       for case .set(let path, let value) in settings.oppositeCAPSettings {
         try? changed.set(path, to: value)
@@ -62,8 +64,9 @@ struct ChoiceBars {
     }
     let window = now.window
     alternative = fork.flatMap { record, faults in
-      // The fork may lag slightly behind the main run, so shift the window back by that lag. Skip a
-      // window that ends before the fault, because the two runs are identical until then.
+      // The fork may be slightly behind the main run, so read an earlier time window from it. Skip
+      // the comparison if that window ends before the fault, because the two runs are identical
+      // until then.
       let late = max(0, window.upperBound - record.current)
       let slices = (window.lowerBound - late)..<(window.upperBound - late)
       guard slices.upperBound > Diagnosis.slice(at: fault.at) + 1 else { return nil }
@@ -107,8 +110,8 @@ struct ChoiceBars {
     let isWide = canvas.width >= 110
     var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]
     if let alternativeName { rows.append((alternativeName, alternativeLabel, alternative)) }
-    // Right after a fault, every configuration rejects requests and looks like CP. Don't label the
-    // bars with a CAP trade-off until the nodes have reacted.
+    // Just after a partition begins, any configuration rejects requests and so appears to favor
+    // consistency (CP). Omit the CAP labels from the bars until the nodes have had time to react.
     let isUndecided = isEarly && key != nil && now.tradeoff == .cp && alternative?.tradeoff == .cp
     let notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
     let labels = min(rows.last!.0.columns, canvas.width / 3) + 3

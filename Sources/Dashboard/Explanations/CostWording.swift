@@ -31,13 +31,16 @@ struct CostWording {
       .soft("\(NumberFormat.count(with)) \(noun) with it, \(NumberFormat.count(without)) without")
     }
 
-    /// The totals in a form that fits in a list, such as `30 failed (20 without it)`.
+    /// A short comparison of the totals with and without the action, such as `30 failed (20 without
+    /// it)`.
     var briefTotals: Phrase {
       Phrase("\(NumberFormat.count(with)) \(noun)")
         + .soft(" (\(NumberFormat.count(without)) without it)")
     }
 
-    /// Whether the totals differ by at least a tenth, and by more than independent events would.
+    /// Whether the two runs' totals differ by at least 10%, and by more than random variation
+    /// explains. The limit for random variation is three standard deviations, assuming independent
+    /// events.
     var isLarge: Bool {
       let gap = abs(with - without)
       return gap * 10 >= max(with, without) && Double(gap) > 3 * Double(with + without).squareRoot()
@@ -46,15 +49,17 @@ struct CostWording {
 
   private let cost: ActionCost
   private var differences: [Difference] = []
-  /// A large difference that may still be chance, because both runs vary a lot from second to
-  /// second. Its totals are shown without calling the difference a cost.
+  /// A difference between the two runs that is large but may still be random, because both runs
+  /// vary a lot from second to second. The dashboard shows both totals, but doesn't attribute the
+  /// difference to the action.
   private var unproven: Difference?
 
   init(_ cost: ActionCost, in simulation: Simulation) {
     self.cost = cost
     add(cost.failed, \.failed, "failed", .failed)
-    // A setting can trade one kind of harm for another. After any other action, fewer reads are
-    // stale only because they failed, and fewer writes are lost only until the fault ends.
+    // Changing a setting can really trade one kind of harm for another, so report its benefits too.
+    // Other actions only seem to help: fewer reads are stale because more reads fail, or the loss
+    // of writes is only put off until the fault ends.
     let isTrade = cost.actions[0].isSetting
     let failsMore = differences.contains { $0.with > $0.without } || unproven != nil
     if isTrade || cost.loss.stale > 0 || !failsMore && cost.stale != .withinNoise {
@@ -69,7 +74,8 @@ struct CostWording {
     if isTrade || cost.loss.overwritten > 0 {
       add(cost.overwrittenWrites, \.overwritten, "overwritten", .failed)
     }
-    // A drop in slow requests is not an improvement if those requests failed instead.
+    // Don't report fewer slow requests as an improvement if more requests failed. The slow requests
+    // may simply have become failures.
     if differences.isEmpty, unproven == nil,
       cost.loss.slow > 0 || cost.actualLoss.failed <= cost.baselineLoss.failed
     {
@@ -77,8 +83,8 @@ struct CostWording {
     }
   }
 
-  /// Returns the component that served at least 90% of the stale reads while the action's cost was
-  /// being measured. Returns nil if there is no such component, or if the records have expired.
+  /// Returns the component that served at least 90% of the stale reads after the action. Returns
+  /// nil if no component did, or if the metrics for that period have been discarded.
   private static func staleSource(_ cost: ActionCost, _ simulation: Simulation) -> String? {
     func slice(_ time: Instant) -> Int { Int(time.nanoseconds / OutcomeRecord.slice.nanoseconds) }
     let slices = slice(cost.at)..<slice(cost.comparedUntil) + 1
@@ -119,22 +125,23 @@ struct CostWording {
     return (list ?? .soft("no measurable cost" + (isUnclear ? " yet" : ""))) + .soft(until)
   }
 
-  /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. They
-  /// are shown for the first metric whose difference would be misleading by itself, and for no
-  /// other.
+  /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. Only
+  /// one metric gets totals: the first for which the difference alone would be misleading.
   var comparison: Phrase? {
     isMeasuring || unproven != nil ? nil : differences.first(where: \.needsTotals)?.totals
   }
 
   private var age: SimDuration { cost.comparedUntil - cost.at }
 
-  /// Whether a few more seconds may show a difference that can't be told from chance yet.
+  /// Whether it is too early to draw a conclusion. The difference between the runs is still within
+  /// the noise, but a few more seconds could change that.
   private var isUnclear: Bool {
     [cost.failed, cost.stale].contains(.withinNoise) && age < .seconds(10) && cost.frozenAt == nil
   }
 
-  /// Whether to show no numbers yet. A change of settings trades one kind of harm for another, such
-  /// as failed requests for stale reads, so showing only the first clear one would be misleading.
+  /// Whether it is too early to show the action's cost. A setting change often trades one harm for
+  /// another, such as failed requests for stale reads. Showing one effect before the other has been
+  /// measured would be misleading.
   private var isMeasuring: Bool {
     isUnclear && age < .seconds(3)
       && (cost.actions[0].isSetting || differences.isEmpty && unproven == nil)

@@ -36,8 +36,8 @@ public struct EngineComparison {
     ]
   }
 
-  /// Runs one time slice of the comparison. Returns false if all engines have already been
-  /// measured.
+  /// Does a small amount of the comparison's work, so that the dashboard stays responsive. Returns
+  /// false if all engines have already been measured.
   public mutating func advance() -> Bool {
     guard let engine = waiting.first else { return false }
     guard fork != nil else {

@@ -9,11 +9,12 @@ enum FaultText {
     states(of: faults, simulation).first ?? ""
   }
 
-  /// Wordings of `state`, from longest to shortest. The shorter ones name only the most important
-  /// faults and count the others.
+  /// Returns alternative descriptions of the faults' current state, from longest to shortest. The
+  /// shorter ones name only the most important faults and count the others.
   static func states(of faults: [FaultTimeline], _ simulation: Simulation) -> [String] {
     guard faults.contains(where: \.isActive) else {
-      // Name only the most important fault, unless it was healed together with others.
+      // All faults have ended. Name the most important one, or use a general phrase if other faults
+      // ended at the same time.
       let healed = faults.filter { $0.endedAt == faults[0].endedAt }
         .map { ended($0.action, simulation) }.uniqued
       return healed.count > 1 ? ["the faults have ended"] : healed
@@ -25,7 +26,7 @@ enum FaultText {
       guard clauses.count <= 3, clauses.count != previous.count else { continue }
       previous = clauses
       let needsComma = clauses.count > 2 || clauses.count > 1 && clauses.joined().contains(" and ")
-      // Two clauses about the same host share their subject.
+      // If both clauses are about the same host, name the host only once.
       if clauses.count == 2, !needsComma, let host = faults[0].host,
         clauses.allSatisfy({ $0.hasPrefix(host + " ") })
       {
@@ -42,8 +43,8 @@ enum FaultText {
     return wordings
   }
 
-  /// Returns one clause for each kind of fault. The clauses are not sorted by importance, which
-  /// would make the text change from one second to the next.
+  /// Returns one clause for each kind of fault. The order follows when the faults began. Ordering
+  /// by importance would reshuffle the text from one second to the next.
   private static func clauses(_ faults: ArraySlice<FaultTimeline>, _ simulation: Simulation)
     -> [String]
   {

@@ -3,7 +3,7 @@ import ClusterSim
 /// The point at which a run split into two forks.
 public struct BranchPoint: Equatable, Sendable {
   public let at: Instant
-  /// The client outcomes up to this point.
+  /// The outcomes of client requests from the start of the run until the forks diverged.
   public let before: Outcomes
 
   public init(at: Instant, before: Outcomes) {

@@ -3,9 +3,9 @@ import ClusterSim
 import Formatting
 import Scenarios
 
-/// One line that says what happened and how it affects clients.
+/// The dashboard's one-line summary of what happened and how it affects clients.
 ///
-/// While clients are affected, the line names only the faults that their requests ran into.
+/// While clients are affected, the summary names only the faults that actually hit their requests.
 struct Headline {
   private let scene: Scene
   private var diagnosis: Diagnosis { scene.diagnosis }
@@ -40,8 +40,9 @@ struct Headline {
     }
     let disruptions = scene.disruptions
     guard disruptions.isEmpty else {
-      // Lost writes come to light when a dead host returns or a partition heals, so name that fault
-      // too. Otherwise the loss would seem to be due to the active faults.
+      // Writes are often found to be lost only when a fault ends, as when a dead host returns or a
+      // partition heals. Name such ended faults too, or the active faults would seem to be to
+      // blame.
       let ended = simulation.faults.filter {
         lostWork != nil && $0.mayLoseWrites && $0.endedAt ?? .zero > disruptions.last!.at
       }
@@ -94,8 +95,9 @@ struct Headline {
     let source = isUnrelated ? " (\(diagnosis.staleSource!))" : ""
     let staleReads = Phrase.bold("\(stale) of reads are stale\(source).", .stale)
     let staleBriefly = Phrase.bold("\(stale) stale\(source).", .stale)
-    // Use the past tense if every fault to blame has already been repaired. The numbers cover the
-    // last few complete seconds, so they may still include failures from before the repair.
+    // Use the past tense if all the faults that caused the failures have been repaired. The numbers
+    // cover the last few complete seconds, so they may still include failures from before the
+    // repair.
     if !blamed.isEmpty,
       blamed.allSatisfy({ $0.endedAt.map { $0 >= diagnosis.end } ?? false })
     {
@@ -199,8 +201,8 @@ extension Scene {
     }
   }
 
-  /// Whether any acknowledged work has been lost since `episodeStart`. In a healthy cluster, the
-  /// whole run counts.
+  /// Whether any acknowledged work has been lost since the current incident began. If there is no
+  /// incident, this checks the whole run.
   var hasLostWork: Bool {
     let before = episodeStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
     return simulation.loss.writes > before?.lostWork ?? 0
@@ -216,8 +218,8 @@ extension Scene {
     return simulation.faults.first { $0.endedAt ?? now >= last.at }?.at
   }
 
-  /// The number of keys that lost a write when the latest fault ended. A key counts if its last
-  /// write on one side of the partition was overwritten.
+  /// The number of keys that lost a write when the latest partition healed. A key counts if the
+  /// last write to it on one side of the partition was overwritten.
   var overwrittenWrites: Int {
     simulation.lastEndedFault?.endedAt.map { simulation.overwrittenWrites(healedAt: $0) } ?? 0
   }

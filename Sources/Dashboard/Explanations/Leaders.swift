@@ -12,7 +12,7 @@ struct Leaders {
 
   /// For each node, how many replica groups it leads. Empty for the leaderless engine.
   private(set) var leads: [NodeID: Lead] = [:]
-  /// The engine's term for a leader: "leader" or "primary".
+  /// What the storage engine calls its leader: "leader" or "primary".
   let word: String
   let groups: Int
   /// The leader of each group.

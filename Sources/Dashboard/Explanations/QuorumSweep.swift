@@ -1,8 +1,8 @@
 import ClusterSim
 
 /// Measures what clients would see with each combination of the quorum sizes R and W. Each
-/// combination runs in its own fork, with R and W set before the latest fault. The sweep runs once
-/// per fault, and only while its results are on screen.
+/// combination runs in its own fork, which applies that R and W before the latest fault begins. The
+/// sweep runs once per fault, and only while its results are on screen.
 public struct QuorumSweep {
   struct Setting: Hashable {
     var r: Int
@@ -11,14 +11,14 @@ public struct QuorumSweep {
 
   private struct Inputs: Equatable {
     var faults: [Int]
-    /// The cluster's settings, with R and W set to constants. The sweep tries every combination of
-    /// R and W, so their real values don't affect its results.
+    /// The cluster's settings, with R and W overwritten by fixed values. The sweep tries every
+    /// combination of R and W anyway, so changing them shouldn't restart it.
     var settings: Settings
     var up: Int
   }
 
-  /// For each combination of R and W, the request outcomes in the last two seconds of its
-  /// simulation.
+  /// For each combination of R and W, the request outcomes in the last two seconds of the fork that
+  /// tested it.
   private(set) var results: [Setting: Outcomes] = [:]
   private var inputs: Inputs?
   private var waiting: [Setting] = []
@@ -31,14 +31,15 @@ public struct QuorumSweep {
   /// Each fork runs at least this long, so that requests to a dead node can time out and the
   /// failure can be detected.
   private static let minDuration = SimDuration.seconds(10)
-  /// The most history to replay. A longer replay would keep the user waiting too long.
+  /// How far back in simulated time a replay may start. A longer replay would keep the user waiting
+  /// too long.
   private static let maxDuration = SimDuration.seconds(30)
   private static let measured = SimDuration.seconds(2)
   /// The largest replication factor for which all combinations of R and W fit on the screen.
   static let maxReplicas = 3
-  /// How many copies of the cluster must fit in memory to compare values of R and W. They are an
-  /// earlier state of the run, that state replayed to just before the fault, and the running
-  /// simulation.
+  /// The number of simulations that must fit in memory at once to compare values of R and W. The
+  /// three are a checkpoint from earlier in the run, a fork of it advanced to just before the
+  /// fault, and the running simulation.
   static let forksNeeded = 3
 
   public init() {}

@@ -7,7 +7,7 @@ struct Situation {
   enum ClusterStatus: Equatable {
     case healthy
     case partitioned(PartitionShape, since: Instant)
-    /// Faults other than a partition are active.
+    /// At least one fault is active, and none of them is a partition.
     case faulty
     /// All faults have ended, but replicas still differ.
     case healing(keys: Int)
@@ -73,8 +73,8 @@ struct Situation {
     return nil
   }
 
-  /// Returns the time of the latest action if that action repaired a fault, and nil otherwise.
-  /// Setting changes don't count as actions here.
+  /// If the latest action repaired a fault, returns the time of that action. Otherwise returns nil.
+  /// Changes to settings are skipped when looking for the latest action.
   static func lastRepair(_ simulation: Simulation) -> Instant? {
     simulation.pastActions.last { !$0.action.isSetting }.flatMap {
       $0.action.endsFault ? $0.at : nil

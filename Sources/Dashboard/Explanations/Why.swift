@@ -20,8 +20,8 @@ struct Why {
     let groups = [diagnosis.mainFailures, diagnosis.mainStaleReads].filter { !$0.isEmpty }
     let all = Array(groups.joined())
     guard !all.isEmpty else {
-      // The headline reports failed requests even when they are rare. Explain those failures if an
-      // active fault caused them.
+      // The headline reports failed requests even when they are too rare to need an explanation.
+      // Explain them anyway if an active fault caused them.
       if lostWrites == nil, !scene.isMeasuring, let rare = diagnosis.failures.first,
         rare.faults.contains(where: \.isActive)
       {
@@ -43,8 +43,8 @@ struct Why {
         + .soft(" (\(NumberFormat.percent(finding.share))\(unit))")
     }
     let first = findings[0]
-    // List the other causes with their shares. Repeat the unit only when it differs from the
-    // previous cause's unit.
+    // List the other causes with their shares. A share is either of failures or of stale reads. Say
+    // which only when it differs from the previous cause.
     let others = zip(findings, findings.dropFirst()).reduce(Phrase()) {
       $0 + " " + heading($1.1, unit: $1.0.kind.isStale != $1.1.kind.isStale) + "."
     }
@@ -66,8 +66,8 @@ struct Why {
 
   // MARK: When clients are served
 
-  /// Explains why acknowledged writes were lost. Losses from before the current faults are not
-  /// explained.
+  /// Explains why acknowledged writes were lost. It ignores writes that were lost before the
+  /// current faults began.
   private var lostWrites: [String]? {
     guard scene.hasLostWork, let loss = simulation.lostWrites.latest.last,
       loss.at >= scene.episodeStart ?? .zero

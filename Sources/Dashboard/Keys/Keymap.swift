@@ -1,7 +1,8 @@
 import CellUI
 import ClusterSim
 
-/// All key bindings. Those for faults and changes come from `FaultCatalog`.
+/// All key bindings. The bindings that inject faults or change the cluster come from
+/// `FaultCatalog`.
 public enum Keymap {
   /// All bindings, in the order in which the help lists them.
   public static let records: [KeyBinding] =
@@ -12,8 +13,8 @@ public enum Keymap {
     byKey[.panel(focus)]?[key] ?? byKey[.everywhere]?[key]
   }
 
-  /// Returns the key's lesson-specific binding, if any. During a lesson, it overrides the key's
-  /// other bindings.
+  /// Returns the binding that `key` has during a lesson, if any. That binding overrides the key's
+  /// usual ones.
   public static func lessonRecord(for key: Key) -> KeyBinding? { byKey[.lesson]?[key] }
 
   /// The first binding with this intent.
@@ -178,8 +179,9 @@ public enum Keymap {
   private static let lessons: [KeyBinding] = [
     KeyBinding(
       [character("t"), .function(9)], .lessons, word: "lessons", "Show the lessons."),
-    // Don't list the binding that submits a prediction first. The help dialog opens with its first
-    // row selected, so pressing Enter there could submit the prediction by accident.
+    // Keep the hint binding ahead of the Enter binding. The help dialog opens with its first row
+    // selected, so if that row were "Submit your prediction", pressing Enter could submit one by
+    // accident.
     KeyBinding(
       [character("i")], .lessonHint, word: "hint", in: .lesson,
       "Show or hide the hint."),

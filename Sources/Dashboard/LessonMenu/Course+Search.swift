@@ -61,14 +61,13 @@ extension Course {
     let exact = matches.filter { search.isExactName($0.fields) }
     let definitions =
       exact.isEmpty ? Array(matches.filter { search.isName($0.fields) }.prefix(3)) : exact
-    // Other results are listed only if their score is not far below that of the best glossary
-    // match.
+    // The best glossary match sets the bar: other results are dropped if they score far below it.
     let reference = matches.first.map { search.score($0.fields) } ?? 0
     let topic = search.best(topics) { [$0.names] }.first { search.isName([$0.names]) }
 
-    // List unsolved incident exercises last, because a high rank in the results would give away the
-    // incident's cause. If the query is exactly the name of the incident's topic, the rank gives
-    // nothing away, so list the incident normally.
+    // List unsolved incident exercises last, because a good match with the query would give away
+    // the incident's cause. The exception is a query that is exactly a topic's name, which lists
+    // that topic's lessons in their usual order.
     let byText = search.best(lessons, reference: reference) { $0.fields }
     let listed = sections.first { $0.topic.name == topic?.name }?.lessons ?? []
     let defining = definitions.compactMap { lesson($0.lesson) }

@@ -17,12 +17,12 @@ public struct Course {
 
   enum Row: Equatable {
     case lesson(LessonEntry)
-    /// A row that shows the predictions that the learner made in the lessons of a learning path.
+    /// A row that shows the learner's predictions from all lessons in one learning path.
     case results(ReviewTopic)
     case statement(Statement)
     case question(InterviewQuestion)
     case term(Term)
-    /// A row that opens the questions about the user's own cluster.
+    /// A row that opens the form in which users describe their own cluster.
     case userCluster
   }
 
@@ -75,9 +75,9 @@ public struct Course {
 
   func lesson(_ id: String?) -> LessonEntry? { lessons.first { $0.id == id } }
 
-  /// Returns the menu index of the lesson to play next. This is the first unfinished lesson on the
-  /// given learning path. Otherwise it is a lesson in progress or, if there is none, the first
-  /// unfinished lesson in the menu.
+  /// Returns the menu index of the lesson to play next. It prefers the first unfinished lesson on
+  /// the given learning path, then a lesson in progress, and then the first unfinished lesson in
+  /// the menu.
   func nextRow(on path: String? = nil) -> Int {
     func first(in sections: [Section], where isWanted: (LessonEntry) -> Bool) -> Int? {
       sections.compactMap { section in
@@ -103,8 +103,8 @@ public struct Course {
     case results(ReviewTopic)
   }
 
-  /// Returns what follows the lesson on the learning path `path`. If the lesson is not on that
-  /// path, returns what follows it in its own topic.
+  /// Returns what comes after lesson `id` on the learning path `path`: the next lesson, or the
+  /// results page. If the lesson is not on that path, uses the order of the lesson's own topic.
   public func next(after id: String, on path: String? = nil) -> Next? {
     let listing = sections.filter { $0.lessons.contains { $0.id == id } }
     guard

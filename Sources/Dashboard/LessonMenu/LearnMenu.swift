@@ -93,7 +93,8 @@ struct LearnMenu: PageDialog {
     return true
   }
 
-  /// The row of a section's first unfinished lesson, or else its first row.
+  /// Returns the menu row of the section's first unfinished lesson. If all its lessons are
+  /// finished, returns the section's first row.
   private func first(of sectionIndex: Int) -> Int {
     let section = course.sections[sectionIndex]
     return section.first + (section.lessons.firstIndex { !$0.isDone } ?? 0)
@@ -134,8 +135,8 @@ struct LearnMenu: PageDialog {
   }
 
   /// Returns the index of the first visible line. The list scrolls to keep the selected entry
-  /// visible. If the first or last entry is selected, the list also tries to show the text above or
-  /// below that entry.
+  /// visible. For the first entry, it also tries to show the text above it, and for the last entry,
+  /// the text below it.
   private func offset(_ lines: [Line], _ height: Int) -> Int {
     guard let top = lines.firstIndex(where: { $0.row == row }),
       let bottom = lines.lastIndex(where: { $0.row == row })
@@ -203,8 +204,8 @@ struct LearnMenu: PageDialog {
     page.hline(0, height + 1, page.width)
   }
 
-  /// Returns the number of topics that have scrolled out of view. The topics scroll below the
-  /// sections that are pinned to the top of the menu.
+  /// Returns the scroll offset of the topic list, which is the number of topics hidden above it.
+  /// The sections pinned to the top of the menu don't scroll and are not counted.
   private func firstTopic(_ height: Int) -> Int {
     let pinned = course.pinnedCount
     let (chosen, rows) = (course.sectionIndex(of: row) - pinned, height - pinned - 1)

@@ -8,9 +8,9 @@ public struct LearnState: Equatable, Sendable {
   /// The measured values for each system design claim that the user has viewed, in this session or
   /// an earlier one. The dictionary is keyed by the claim's text.
   public var seen: [String: StatementValues] = [:]
-  /// This session's simulation results for the course's claims about system design. Each claim is
-  /// tested by comparing clusters. The results are keyed by the claim's text, and then by the
-  /// cluster's index in that comparison.
+  /// The results of the simulations that test the course's claims about system design. Each claim
+  /// is tested by comparing several clusters. The outer key is the claim's text, and the inner key
+  /// is the cluster's index in the comparison.
   public var results: [String: [Int: StatementRun.Result]] = [:]
   /// For each lesson ID, the request outcomes in the lesson's cluster before the learner acts.
   var lessonPreviews: [String: LessonPreview] = [:]
@@ -19,7 +19,7 @@ public struct LearnState: Equatable, Sendable {
   /// The ID of the lesson to start after the user has viewed every claim in `playlist`.
   public var nextLesson: String?
 
-  /// The failures that are tested against the learner's system to find its weakest point.
+  /// The failures that are simulated on the learner's system to find its weakest point.
   public var weakPoints: [Risk] = []
 
   /// The learning path that the learner is following, which decides what comes after a lesson.
@@ -46,9 +46,9 @@ extension LearnState {
     results[statement.sentence]?[side]
   }
 
-  /// Returns the measured values for a statement, which is a claim about system design. The values
-  /// come from the first and last of the clusters that test the claim. Returns nil if those have
-  /// not been measured yet.
+  /// Returns the measured values for a statement, which is a claim about system design. The claim's
+  /// experiment compares several clusters, and the values come from the first and the last. Returns
+  /// nil if those have not been measured yet.
   func values(_ statement: Statement) -> StatementValues? {
     guard let trial = statement.trial else { return nil }
     if let first = result(statement, 0), let last = result(statement, trial.sides.count - 1) {

@@ -53,7 +53,8 @@ struct LessonEnd: PageDialog {
       reducer.commands.append(.lesson(.start(id: entry.id)))
     case .character("t"): reducer.state.openLessons(lessons)
     default:
-      // Close the page if the key injects or heals a fault, so that the user can see the effect.
+      // If the pressed key injects or heals a fault, close the page so that the user can see the
+      // effect.
       switch Keymap.record(for: key, focus: reducer.state.focus)?.intent {
       case .fault, .toggleQuorum, .healAll, .recover, .undo, .show(.faults), .show(.queries()):
         reducer.state.overlays = []

@@ -22,13 +22,13 @@ public struct LessonEntry: Equatable, Sendable {
   public var firstPrediction = ""
   /// The learner's latest predictions, in the order of the steps.
   public var predictions: [PredictionRecord] = []
-  /// The headings in the system design review whose material this lesson covers.
+  /// The topics of the system design review that this lesson covers, listed by heading.
   public var review: [String] = []
   /// The fields that a search matches against.
   public var fields: [ReviewSearch.Field] = []
 
   public var isDone: Bool { steps > 0 && stepsDone >= steps }
-  /// The standard term for what the lesson teaches.
+  /// The technical term for the lesson's subject. It defaults to the lesson's title.
   public var term: String { card?.term ?? title }
   /// Whether to hide the lesson's technical term, because it would give away the answer to an
   /// unfinished diagnosis exercise.
@@ -74,8 +74,8 @@ extension LessonEntry {
     ]
   }
 
-  /// Returns the lessons in topic order, without the learner's progress. A lesson that no topic
-  /// lists goes under the first review heading that the lesson names.
+  /// Returns the lessons in topic order, without the learner's progress. If no topic lists a
+  /// lesson, it is placed under the first topic that the lesson itself names.
   public static func all(_ scenarios: [(id: String, scenario: Scenario)]) -> [LessonEntry] {
     let listed = Catalog.review.flatMap(\.lessons).map(\.id)
     var rest = scenarios

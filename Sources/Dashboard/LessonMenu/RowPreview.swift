@@ -81,8 +81,8 @@ struct RowPreview {
     part.phrase(3, y, .key("Enter") + .strong("  " + texts.does))
   }
 
-  /// Charts the request outcomes up to the moment when the learner must act. A question mark stands
-  /// in for the rest.
+  /// Charts the request outcomes up to the moment when the learner must act. The rest of the chart
+  /// shows only a question mark.
   private func draw(_ before: LessonPreview, _ part: inout Canvas) {
     let (known, height) = (part.width * 3 / 5, part.height - 1)
     let all = before.outcomes

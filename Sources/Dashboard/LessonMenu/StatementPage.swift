@@ -321,8 +321,8 @@ extension StatementPage {
     return y + (isLarge ? 4 : 2)
   }
 
-  /// The index of the cluster that the right-hand chart shows, among the clusters that the claim
-  /// compares.
+  /// Which of the claim's clusters the right-hand chart shows, as an index into the trial's
+  /// `sides`.
   var side: Int {
     let count = statement.trial?.sides.count ?? 1
     return count < 2 ? 0 : min(count - 1, max(1, overlay.row))

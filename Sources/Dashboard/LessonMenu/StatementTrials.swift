@@ -1,7 +1,7 @@
 import ClusterSim
 import Scenarios
 
-/// The traffic in a lesson's cluster before the learner acts.
+/// A preview of the requests in a lesson's cluster, before the learner has changed anything.
 struct LessonPreview: Equatable, Sendable {
   /// The outcomes of requests, in equal slices of time.
   var outcomes: [Outcomes] = []
@@ -77,9 +77,9 @@ public struct StatementTrials {
     work = .lesson(id: id, LessonPreview(rate: rate), Fork(simulation, keepsPlan: true))
   }
 
-  /// Picks what to simulate next: either the experiment for the system design claim on screen, or
-  /// the preview of the selected lesson. Nothing is simulated during a search, so that typing is
-  /// never delayed.
+  /// Picks what to simulate next: the experiment that tests the claim on screen, or else a preview
+  /// of the selected lesson. No preview starts while the user is searching, so that typing stays
+  /// responsive.
   private static func nextRequest(_ state: AppState, _ lessons: () -> [LessonEntry]) -> Request? {
     guard let top = state.top else { return nil }
     if let statement = top.kind.statement { return missing(statement, state) }

@@ -26,8 +26,8 @@ extension AppReducer {
     }
   }
 
-  /// Intercepts keys that would leave the lesson or give away its answer, and shows a note instead.
-  /// Returns true if the key was intercepted.
+  /// Intercepts key presses that would leave the lesson or give away its answer, and shows a note
+  /// instead. Returns true if the key press was intercepted.
   private mutating func interceptExit(_ key: Key, _ isQuitting: Bool) -> Bool {
     switch Keymap.record(for: key, focus: state.focus)?.intent {
     case .quit where !isQuitting:
@@ -119,7 +119,8 @@ extension AppReducer {
     return true
   }
 
-  /// Handles the keyboard keys of a design exercise, which select a component and change its value.
+  /// Handles a key press in a design exercise. Up and down select a component, and left and right
+  /// change its value. Returns false if the key has no effect here.
   private mutating func choose(_ key: Key, _ design: Design) -> Bool {
     let row = min(design.parts.count - 1, max(0, state.lessonPrediction ?? 0))
     var choice = state.design.isEmpty ? design.initialChoice : state.design
@@ -143,8 +144,9 @@ extension AppReducer {
     commands.append(.lesson(.build(values)))
   }
 
-  /// Blocks the keys that change the cluster. While the lesson is paused, also blocks the keys that
-  /// control time.
+  /// Returns true, and shows a message, if the lesson blocks this key press. Shortcuts that change
+  /// the cluster or rewind it are always blocked. Those that pause or change the speed work only in
+  /// the `acting` stage.
   private mutating func blockChanges(_ key: Key) -> Bool {
     let stage = context.lesson?.stage
     switch Keymap.record(for: key, focus: state.focus)?.intent {

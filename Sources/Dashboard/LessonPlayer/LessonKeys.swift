@@ -1,9 +1,9 @@
 import ClusterSim
 import Scenarios
 
-/// The keyboard shortcuts that the footer shows during a lesson step that asks for a prediction.
-/// Only the step's own actions are shown, because the lesson doesn't explain the results of other
-/// actions.
+/// Chooses the keyboard shortcuts that the footer shows in a lesson step with a prediction. It
+/// lists only the actions that the step calls for, because the lesson doesn't explain what other
+/// actions do.
 enum LessonKeys {
   /// The keyboard shortcuts that the footer shows while the learner scales a system to handle more
   /// traffic.

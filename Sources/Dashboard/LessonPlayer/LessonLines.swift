@@ -195,8 +195,8 @@ struct LessonLines {
       .dropFirst()
   }
 
-  /// Adds the lesson step's hint if the learner asked for it. Otherwise, if the learner has been
-  /// idle, shows the keyboard shortcut for the hint.
+  /// Adds the lesson step's hint if the learner asked for it. If not, and the learner has been
+  /// idle, shows which key to press for a hint.
   private mutating func addHint() {
     guard let step = lesson.step else { return }
     if scene.state.hintStep == lesson.stepIndex {

@@ -25,8 +25,8 @@ enum LessonPanel: Panel {
 
   static func detail(_ scene: Scene) -> Overlay { Overlay(.lessons) }
 
-  /// Moves the node selection while the lesson panel keeps the focus. Nodes may be drawn in a row
-  /// or in a list, so all four arrow keys work.
+  /// Selects another node without moving the focus away from the lesson panel. All four arrow keys
+  /// work, because nodes may be laid out horizontally or vertically.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     let move: Move = move == .left ? .up : move == .right ? .down : move
     if !SubjectHosts.move(move, &state, scene) { NodesPanel.move(move, &state, scene) }

@@ -1,6 +1,6 @@
 import Scenarios
 
-/// Reads the prediction that the learner is entering: a position on the slider or in the list of
+/// Tracks the prediction that the learner is entering, as a position on a slider or in a list of
 /// choices.
 enum PredictionInput {
   static let steps = Lesson.Prediction.sliderSteps

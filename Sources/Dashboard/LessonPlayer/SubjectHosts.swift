@@ -8,8 +8,9 @@ import Scenarios
 enum SubjectHosts: Panel {
   static let id = PanelID.cache
 
-  /// Returns this panel if the lesson is about servers other than the database. Returns nil if
-  /// there is a web tier, because the system diagram then shows those servers.
+  /// Returns this panel type if the lesson is about servers other than the database, and nil
+  /// otherwise. Also returns nil if there is a web tier, because the system diagram then shows
+  /// those servers.
   static func of(_ scene: Scene) -> (any Panel.Type)? {
     isShown(scene.lesson, scene.simulation) ? self : nil
   }
@@ -47,8 +48,8 @@ enum SubjectHosts: Panel {
       canvas.put(14, y + 1, truth.glyph, truth.style)
       canvas.text(16, y + 1, truth.word, truth.style, width: 9)
     }
-    // A narrow panel shows the metrics below the servers instead of beside them. The last metric,
-    // time per request, is dropped because it matters only for tiers that client requests pass
+    // A narrow panel shows the metrics below the servers instead of beside them. At any width, omit
+    // the last metric, time per request, which matters only for tiers that client requests pass
     // through.
     let (x, top) = canvas.width >= 70 ? (35, 1) : (10, hosts.count + 1)
     let metrics = PathText.metrics(tier.name, scene.simulation).dropLast().map { metric in

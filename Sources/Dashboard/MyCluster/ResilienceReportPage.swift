@@ -206,7 +206,7 @@ struct ResilienceReportPage: Dialog {
 }
 
 extension Overlay.Kind {
-  /// The page of failure test results for the cluster that the user described.
+  /// The page that shows how the user's own cluster did in the failure tests.
   public static let resilienceReport = Self("resilience-report") { overlay, scene, _ in
     guard let results = scene.state.own.results else {
       return UserClusterQuestions(scene.state.own)

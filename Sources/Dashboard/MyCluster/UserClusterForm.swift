@@ -65,8 +65,9 @@ public struct UserClusterForm: Equatable, Sendable {
   /// Kafka's `min.insync.replicas`; nil for other products.
   var minInSync: Int? { cluster.value(of: "replication.min_in_sync").flatMap { Int($0) } }
 
-  /// The common ways to place the hosts that vote on failovers. A cluster may have no separate
-  /// voters, voters only in the nodes' locations, or a voter at an additional witness site.
+  /// The choices that the form offers for placing the hosts that vote on failovers: no dedicated
+  /// voters, voters in the same locations as the nodes, or a layout with one voter at a separate
+  /// witness site.
   private var voterLayouts: [[UserCluster.Location]] {
     let names = cluster.locations.map(\.name)
     let site = UserCluster.Location(names.contains("witness") ? "witness-2" : "witness", 1)

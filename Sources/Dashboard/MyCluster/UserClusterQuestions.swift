@@ -316,7 +316,7 @@ struct UserClusterQuestions: Dialog {
 }
 
 extension Overlay.Kind {
-  /// The five questions about the user's own cluster.
+  /// The form that asks the user five questions about their own cluster.
   public static let userCluster = Self("own") { _, scene, _ in UserClusterQuestions(scene.state.own)
   }
 }

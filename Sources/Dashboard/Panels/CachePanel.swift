@@ -26,8 +26,8 @@ enum CachePanel: Panel {
     return servers.contains(state.cacheServer) ? state.cacheServer : servers[0]
   }
 
-  /// Whether the cache panel has anything to show. If the cluster has no cache, the panel can
-  /// instead show the leaders of the replica groups or another kind of server.
+  /// Whether the cache panel has anything to show. If the cluster has no cache, the panel can still
+  /// show the replica groups' leaders, or a server such as a message queue.
   static func hasContent(_ simulation: Simulation) -> Bool {
     simulation.settings.cache.enabled || LeadershipView.isShown(simulation)
       || OtherServerPanel.tier(simulation) != nil
@@ -44,8 +44,8 @@ enum CachePanel: Panel {
       return LeadershipView.draw(scene, &canvas)
     }
     let isLarge = canvas.height >= 14 && canvas.width >= 50
-    // A small chart has no time axis, so it can stretch its data across the full width even in the
-    // run's first seconds.
+    // A small chart has no time axis to keep fixed. Early in the run, it therefore stretches the
+    // few seconds of data across its full width.
     let seconds =
       isLarge ? OutcomeChart.span : min(OutcomeChart.span, max(1, scene.now.seconds.rounded(.down)))
     drawTitle("Cache hit ratio", note: .soft("last \(Int(seconds))s"), scene, &canvas)

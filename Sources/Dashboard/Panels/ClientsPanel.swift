@@ -15,8 +15,8 @@ enum ClientsPanel: Panel {
     case .left, .right:
       let next = state.location + (move == .left ? -1 : 1)
       state.location = max(0, min(scene.simulation.locationNames.count - 1, next))
-    // Move the selection in the nodes panel, because the keyboard shortcuts shown with this panel
-    // act on the selected node.
+    // Forward other moves to the nodes panel. This panel has no node selection of its own, but its
+    // keyboard shortcuts act on the selected node.
     default: NodesPanel.move(move, &state, scene)
     }
   }
@@ -55,9 +55,9 @@ enum ClientsPanel: Panel {
     return panel.inset(left: panel.width >= 100 ? 24 : 21, top: top, right: 1)
   }
 
-  /// Returns the chart's time range in seconds. Normally the range is fixed, and the time before
-  /// the run began is filled with simulated traffic. That would take too long for a large cluster,
-  /// so there the range grows with the run.
+  /// Returns the chart's time range in seconds. Normally the range is fixed, and the part before
+  /// the start of the run is backfilled with simulated traffic. Backfilling is too slow for a large
+  /// cluster, so its range starts small and grows with the run.
   private static func seconds(_ scene: Scene) -> Double {
     NodeGridView.isShown(scene)
       ? min(OutcomeChart.span, max(5, scene.now.seconds.rounded(.up))) : OutcomeChart.span
@@ -156,8 +156,8 @@ enum ClientsPanel: Panel {
     }
   }
 
-  /// Returns the outcomes that fill the part of the chart before the start of the run. Returns nil
-  /// in a lesson, so that the chart starts empty.
+  /// Returns the outcomes to draw before time 0, so that the chart is full from the start. Returns
+  /// nil in a lesson, where the chart starts empty.
   private static func past(_ scene: Scene) -> OutcomeRecord? {
     scene.lesson == nil ? scene.counterfactuals.past.outcomes : nil
   }

@@ -61,8 +61,8 @@ enum CostPanel: Panel {
   /// The column at which the text after the "Why" label begins.
   private static func whyColumn(_ canvas: Canvas) -> Int { canvas.width >= 100 ? 8 : 6 }
 
-  /// Draws the latest actions, the causes of failures, two bars and the key hints. The bars compare
-  /// the current settings with an alternative.
+  /// Draws the latest actions, the causes of failures, two bars and the keyboard hints. The bars
+  /// compare the request outcomes under the current settings with those of an alternative.
   ///
   /// If the panel is too short, older actions are dropped first, then the hints, then the bars. A
   /// status message replaces the hints in the last row.
@@ -123,7 +123,7 @@ enum CostPanel: Panel {
     }
   }
 
-  /// Suggests faults to try while the cluster is healthy.
+  /// Draws a list of faults that the user could try. It is shown while the cluster is healthy.
   private static func drawSuggestions(_ scene: Scene, _ canvas: inout Canvas) {
     guard !scene.hidesCause, !scene.isInLesson else {
       drawTitle("What it cost", note: "", scene, &canvas)

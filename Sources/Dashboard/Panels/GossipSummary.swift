@@ -3,7 +3,7 @@ import ClusterSim
 import Formatting
 
 /// The gossip panel for clusters that are too large for one row per node. Each location gets a line
-/// of counts, followed by as many node names as fit, in the given order.
+/// that counts its nodes, followed by as many node names as fit.
 struct GossipSummary {
   private let groups: [[Int]]
   private let area: Rect

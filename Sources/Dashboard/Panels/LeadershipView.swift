@@ -17,8 +17,8 @@ enum LeadershipView {
     let leaderships = scene.simulation.leaderships.filter {
       ($0.until ?? scene.now).nanoseconds > max(0, start)
     }
-    // If not all rows fit, keep the nodes or groups with the most recent leaderships. Rows for
-    // groups are then sorted by group number.
+    // Each row shows one node, or one replica group if there are several groups. If the rows don't
+    // all fit, keep those with the most recent leaderships. Group rows are sorted by group number.
     var rows: [Int] = []
     for leadership in leaderships {
       let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group

@@ -188,8 +188,8 @@ enum NodeGridView {
     let shade: UInt8 = isAhead ? 13 : 0
     for row in 0..<canvas.height {
       let low = height - 1 - Double(row)
-      // Draw even a tiny value in the chart's bottom row, so that the first few nodes to detect the
-      // failure are visible.
+      // In the chart's bottom row, draw even a tiny value. Otherwise the chart would not show the
+      // first few nodes that detect the failure.
       let minFill = row == canvas.height - 1 ? 0.002 : 0.06
       guard let lowest = tops.firstIndex(where: { $0 > low + minFill }) else { continue }
       var (location, filled) = (lowest, min(1, tops[lowest] - low))

@@ -42,8 +42,8 @@ enum NodesPanel: Panel {
 
   /// The ways to display the nodes, from most to least detailed.
   private enum Form {
-    /// Each node gets its own line. When the panel is zoomed to full screen, it also shows the
-    /// reachability matrix and the load below the nodes.
+    /// Each node gets its own line. A panel that is zoomed to full screen adds the reachability
+    /// matrix and the load under those lines.
     case rows(NodeColumns, NodesZoom?)
     /// A square for each node.
     case grid
@@ -132,7 +132,7 @@ enum NodesPanel: Panel {
     for (row, line) in lines.enumerated() { canvas.phrase(0, top + row, line) }
   }
 
-  /// The leader that each location follows, and that leader's election term.
+  /// Returns a phrase for each location that names the leader it follows and that leader's term.
   private static func terms(_ scene: Scene) -> [Phrase] {
     scene.simulation.shortLocationNames.enumerated().compactMap { location, name in
       let side = scene.simulation.side(ofLocation: location)
@@ -266,7 +266,7 @@ enum NodesPanel: Panel {
       node.hintsAwaited > 0 ? .strong : .soft)
   }
 
-  /// Marks the selected node.
+  /// Draws a `▸` pointer if the node at `index` is the selected one.
   static func drawPointer(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, _ x: Int, _ y: Int)
   {
     guard index == scene.selected else { return }

@@ -13,8 +13,8 @@ enum OtherServerPanel {
   static func draw(_ tier: TierCatalog.Record, _ scene: Scene, _ canvas: inout Canvas) {
     let simulation = scene.simulation
     let title = tier.name.prefix(1).uppercased() + tier.name.dropFirst()
-    // Omit the tier's last metric, the time per request, because it matters only for a tier that
-    // client requests pass through.
+    // Omit the tier's last metric, the time per request. That metric is useful only for a tier on
+    // the clients' request path.
     let metrics = tier.definitions.dropLast().map { metric in
       let value = metric.value(simulation)
       return (

@@ -23,8 +23,8 @@ enum QuorumPanel: Panel {
     state.quorumField = QuorumField(rawValue: next)!
   }
 
-  /// Returns the replica group that stores the database key that the user is tracking, or nil if
-  /// the engine has no replica groups.
+  /// Returns the replica group for the database key that the user is tracking, or nil if the engine
+  /// has no replica groups.
   static func group(_ scene: Scene) -> Int? {
     scene.simulation.group(ofKey: scene.state.followedKey)
   }
@@ -113,8 +113,8 @@ enum QuorumPanel: Panel {
       + [guarantee(scene, width: width)]
   }
 
-  /// For each node that claims to be the leader, shows how many group members it can reach. This
-  /// applies only if there is a single Raft group.
+  /// Returns one line for each node that claims to be the leader, showing how many group members it
+  /// can reach. Returns no lines unless the cluster is a single Raft group.
   private static func votes(_ scene: Scene, width: Int) -> [Phrase] {
     guard scene.leaders.groups == 1, scene.settings.storage.engine == .raft else { return [] }
     let (simulation, members) = (scene.simulation, scene.replicas)
@@ -246,8 +246,8 @@ enum QuorumPanel: Panel {
         }
       let who = Phrase.bold(name.leftAligned(widest), .location(location))
       let count = Phrase("\(reached)/\(scene.replicas.count) ") + verdict
-      // Choose the wording from the available width, not from this location's status, so that all
-      // locations match. The width reserves room for the longest status.
+      // Choose the long or short wording by the available width alone, so that every location's row
+      // uses the same wording. `spare` is the width left over beside the longest possible status.
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
       let spare = width - widest - 17
       if spare >= label.columns + 8 { return prefix + who + .soft(" reaches ") + count }

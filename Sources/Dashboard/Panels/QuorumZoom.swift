@@ -12,7 +12,7 @@ struct QuorumZoom {
   private let gridArea: Rect
   private let keysArea: Rect
 
-  /// Returns nil if the panel is not zoomed, or too small.
+  /// Returns nil if the panel is not zoomed or if `size` is too small for the zoomed view.
   init?(_ scene: Scene, _ size: Size) {
     guard scene.state.isZoomed, size.height >= 16, size.width >= 40 else { return nil }
     self.scene = scene
@@ -106,8 +106,8 @@ struct QuorumZoom {
     )
   }
 
-  /// A warning for when the R and W with the most fresh responses only look best because reads
-  /// succeed, while most writes fail. In every other case the phrase is empty.
+  /// A warning that the best-looking R and W are misleading: they give the most fresh responses,
+  /// but only because reads succeed, while most writes fail. Empty if that is not the case.
   private var readOnlyWarning: Phrase {
     guard
       let best = scene.quorumSweep.max(by: {

@@ -7,8 +7,8 @@ import Scenarios
 extension AppReducer {
   var names: ActionNames { ActionNames(of: simulation) }
 
-  /// Returns the host to inject faults into. This is the cache server selected in the cache panel
-  /// or the machine selected in the system diagram. Otherwise it is the selected server.
+  /// Returns the host to inject faults into. If the cache panel or the system diagram has the
+  /// focus, this is the machine selected there. Otherwise it is `state.selectedNode`.
   static func target(_ state: AppState, _ simulation: Simulation) -> HostView? {
     if state.focus == .cache {
       return simulation.host(simulation.cacheServers[CachePanel.selectedServer(state, simulation)])

@@ -11,8 +11,8 @@ struct PromptChoice: Equatable {
 
 // This extension handles the input line at the bottom of the screen.
 extension AppReducer {
-  /// The commands that the prompt handles itself and that take an argument. All other commands are
-  /// cluster actions or stand for keyboard shortcuts.
+  /// The prompt's built-in commands that take an argument. Every other command is either an action
+  /// on the cluster or a name for a keyboard shortcut.
   private static let words: [(word: String, meaning: String)] = [
     ("speed", "simulation speed, 0.1 to 100 times real time"),
     ("follow", "show a key's replicas on the ring"),

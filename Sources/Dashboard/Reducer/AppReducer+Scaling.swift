@@ -1,7 +1,8 @@
 import ClusterSim
 import Formatting
 
-// These methods handle the keys that add, remove and resize machines, and that change the traffic.
+// These methods handle the keyboard shortcuts that add, remove or resize machines, and those that
+// change the request rate.
 extension AppReducer {
   /// The request rates that `(` and `)` step through.
   private static let rates: [Double] = [1.0, 10, 100, 1000, 10_000].flatMap { scale in

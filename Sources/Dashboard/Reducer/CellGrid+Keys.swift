@@ -8,8 +8,9 @@ extension CellGrid {
   public func key(at point: Point) -> Key? {
     guard point.y >= 0, point.y < height, point.x >= 0, point.x < width else { return nil }
     var x = point.x
-    // Scan left from the clicked label to find its keyboard shortcut. Up to two spaces may separate
-    // the two, and those spaces are clickable too.
+    // The click may be on a shortcut's label, such as "quit" in "q quit", so scan left to find the
+    // shortcut's key. Up to two spaces may separate key and label, and a click on those spaces
+    // counts too.
     let isGap = self[x, point.y].code == 32
     var blanks = 0
     while !isKey(x, point.y) {

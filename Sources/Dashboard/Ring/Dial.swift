@@ -101,8 +101,8 @@ struct Dial {
     guard long > 0 else { return 0 }
     let ratio = short / long
     let square = ratio * ratio
-    // This arctangent approximation (Abramowitz and Stegun, 4.4.49) is accurate to 1e-5, so its
-    // error is far smaller than one braille dot.
+    // This arctangent approximation (Abramowitz and Stegun, 4.4.49) is accurate to 1e-5. That is
+    // far finer than the resolution of the ring, which is drawn with braille dots.
     let angle =
       ratio
       * (0.999866 + square

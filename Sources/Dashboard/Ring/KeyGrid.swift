@@ -7,8 +7,8 @@ import ClusterSim
 /// an evenly spaced sample.
 struct KeyGrid {
   private let marks: RingMarks
-  /// How many trailing characters of a node's name each tile shows. It is the fewest that tell the
-  /// nodes apart, or 0 if two are not enough.
+  /// How many trailing characters of a node's name each tile shows. This is 1 or 2, whichever is
+  /// enough to tell the nodes apart. If neither is, it is 0.
   private let letters: Int
   private let columns: Int
   private let count: Int

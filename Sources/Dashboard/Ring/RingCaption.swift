@@ -164,8 +164,8 @@ struct RingCaption {
     return caption
   }
 
-  /// Describes how a node is joining or leaving, in a cluster that uses replica groups. In such a
-  /// cluster, each shard replica moves between nodes as a whole.
+  /// Returns the caption for a node that is joining or leaving a cluster with replica groups. Such
+  /// a cluster moves whole shard replicas between nodes, rather than individual keys.
   private static func reshuffle(_ movement: MovementView, _ scene: Scene) -> RingCaption {
     let node = scene.nodes.first { $0.ringRole == .joining || $0.ringRole == .leaving }
     let what =
@@ -179,6 +179,6 @@ struct RingCaption {
 }
 
 extension MovementView {
-  /// The fraction of the moving data that has arrived, from 0 to 1.
+  /// The fraction of the data transfer that is complete, from 0 to 1.
   var share: Double { total == 0 ? 1 : Double(done) / Double(total) }
 }

@@ -17,8 +17,8 @@ struct RingFigure {
   /// Whether the ring's arcs are too short to tell apart. If so, highlights are drawn just outside
   /// the ring.
   private let isDense: Bool
-  /// The indexes of the locations that are drawn as concentric rings inside the main circle,
-  /// outermost first. These rings appear only during a partition.
+  /// During a network partition, locations are drawn as concentric rings inside the main circle.
+  /// These are the indexes of those locations, outermost first.
   let bands: [Int]
 
   /// Returns nil if the circle doesn't fit.
@@ -98,9 +98,9 @@ struct RingFigure {
     let start = keyPosition ?? 0
     let walked = walk.last.map { Self.distance(from: start, to: $0.position) } ?? -1
     let arcMarks = model.arcs.map(marks.mark)
-    // The ring's outer rim is drawn as tick marks. Each tick normally takes the style of the arc
-    // under its midpoint, so a short arc can be missed. If only a few arcs are highlighted, keep
-    // them visible by giving each one the tick in which it ends.
+    // The ring's outer rim is drawn as tick marks. Each tick takes the style of the arc under its
+    // midpoint, so a short arc may get no tick. If only a few arcs are highlighted, each of them
+    // also styles the tick at its end, so that it stays visible.
     let tickCount = (outer * 3).rounded()
     var ticks = (0..<Int(tickCount)).map {
       arcMarks[model.index(at: (Double($0) + 0.5) / tickCount)]
@@ -224,7 +224,7 @@ struct RingFigure {
     }
   }
 
-  /// Returns the alternative texts for an arc's label, longest first.
+  /// Returns several wordings of an arc's label, longest first.
   private func texts(_ arc: RingModel.Arc) -> [Phrase] {
     let mark = marks.mark(arc)
     let style =

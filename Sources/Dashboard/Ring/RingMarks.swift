@@ -33,8 +33,8 @@ struct RingMarks {
     if isDown { return .down }
     if arc.previousOwner != nil { return .moved }
     if let shardMove { return range.shard?.index == shardMove.shard - 1 ? .moved : .plain }
-    // Moving arcs and selected arcs are both drawn in white, so highlight only one kind at a time.
-    // Moving arcs take priority.
+    // Arcs that are changing owner and selected arcs are both drawn in white. To avoid confusion,
+    // don't highlight the selection while any arc is changing owner.
     return model.movedShare == 0 && isSelected(arc) ? .selected : .plain
   }
 

@@ -7,13 +7,13 @@ struct RingModel {
   struct Arc {
     let end: Double
     let share: Double
-    /// The node that holds the first replica of this arc's keys. For a shard, it is the leader, or
-    /// nil unless there is exactly one leader.
+    /// The node that holds the first replica of this arc's keys. If the arc is a shard, this is the
+    /// shard's leader, or nil if the shard has no leader or several.
     let owner: NodeID?
     /// The arc's owner before the rebalance, or nil if its owner doesn't change.
     var previousOwner: NodeID?
-    /// The index of the key range that contains this arc after the rebalance. It is an index into
-    /// the ranges of `target`.
+    /// The index in `target.ranges` of the key range that will contain this arc after the
+    /// rebalance.
     let range: Int
   }
 
@@ -22,8 +22,8 @@ struct RingModel {
   /// The assignment of keys to nodes once the rebalance has finished. It equals `current` if no
   /// data is being transferred.
   let target: KeySpace
-  /// The arcs of the ring diagram. They are the key ranges after the rebalance (`target`), further
-  /// split at each range boundary from before the rebalance.
+  /// The arcs of the ring diagram. The ring is cut at every key range boundary, both the boundaries
+  /// before the rebalance and those after it (`target`).
   let arcs: [Arc]
   /// Each node's share of the key space after the rebalance.
   private(set) var shares: [NodeID: Double] = [:]
@@ -47,7 +47,8 @@ struct RingModel {
   /// - Parameter leaders: The leader of each group. Empty for the leaderless engine.
   init(_ simulation: Simulation, leaders: [NodeID?] = []) {
     let current = simulation.keySpace(simulation.placement)
-    // Ring positions can't be compared if the placement scheme changed in the rebalance.
+    // Compare ring positions before and after a rebalance only if both use the same placement
+    // scheme.
     guard let rebalance = Self.rebalance(simulation),
       rebalance.before.scheme == simulation.targetPlacement.scheme
     else {
@@ -108,14 +109,14 @@ struct RingModel {
   struct Stop {
     let position: Double
     let node: NodeID
-    /// The token's position among the key's replicas, counted from 1, or nil if the token is
-    /// skipped when replicas are chosen.
+    /// The rank of this token's node among the key's replicas, counted from 1. Nil if the walk
+    /// around the ring skips the token.
     let rank: Int?
   }
 
   /// Walks the ring clockwise from a key's position until all its replicas are found, and returns
-  /// the tokens visited. A token yields no replica if its node was already chosen or its failure
-  /// domain has enough replicas.
+  /// the tokens visited. The result includes tokens that were skipped, because their node was
+  /// already chosen or their failure domain already had enough replicas.
   func walk(from position: Double) -> [Stop] {
     guard current.form == .ring else { return [] }
     let first = current.index(at: position)

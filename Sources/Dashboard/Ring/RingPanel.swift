@@ -2,7 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Shows which node owns which keys: as a ring of tokens or shards, or as a grid of keys if the
+/// Shows which node owns which keys. It draws a ring of tokens or shards, or a grid of keys if the
 /// placement scheme has no ring.
 enum RingPanel: Panel {
   static let id = PanelID.ring
@@ -79,7 +79,7 @@ enum RingPanel: Panel {
       end: width + 1)
   }
 
-  /// Returns the panel's title, and alternative notes for the title row from longest to shortest.
+  /// Returns the panel's title, and several wordings of the note beside the title, longest first.
   private static func heading(_ scene: Scene, _ marks: RingMarks) -> (String, [String]) {
     guard marks.model.target.form != .shards else {
       let shards = counted(marks.model.arcs.count, "shard")
@@ -134,7 +134,8 @@ enum RingPanel: Panel {
     }
   }
 
-  /// Draws the caption's lines one after the other, in as few rows as possible.
+  /// Draws the caption in as few rows as possible, by putting several of its lines on the same row
+  /// where they fit.
   private static func drawWrapped(_ caption: RingCaption, _ canvas: inout Canvas) {
     var (x, y) = (0, 0)
     var lines = caption.lines

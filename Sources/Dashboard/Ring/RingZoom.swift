@@ -16,7 +16,7 @@ struct RingZoom {
   /// The nodes that own keys now or did before the rebalance, as indices into `scene.nodes`.
   private let owners: [Int]
 
-  /// Returns nil if the panel is too small for details.
+  /// Returns nil if the panel is too small for the zoomed view.
   init?(_ scene: Scene, _ marks: RingMarks, _ size: Size) {
     guard size.width >= 76, size.height >= 17 else { return nil }
     (self.scene, self.marks) = (scene, marks)
@@ -139,8 +139,8 @@ struct RingZoom {
 
   // MARK: The walk
 
-  /// Draws the ring tokens near the database key that the user is tracking. They are evenly spaced
-  /// on a horizontal line.
+  /// Draws the ring tokens near the database key that the user is tracking. The tokens are drawn
+  /// evenly spaced along a horizontal line.
   private func drawCloseUp(_ canvas: inout Canvas) {
     let (key, space) = (scene.state.followedKey, marks.model.current)
     canvas.title(nil, "Close-up at \(key)", .soft("clockwise"))
@@ -176,7 +176,8 @@ struct RingZoom {
     return Set(affordable + [scene.settings.ring.vnodes]).sorted()
   }
 
-  /// Previews the next smaller or larger token count.
+  /// Changes the previewed number of tokens per node to the next smaller or larger choice. The
+  /// cluster itself doesn't change.
   static func previewTokens(by step: Int, _ state: inout AppState, _ scene: Scene) {
     let (counts, own) = (tokenCounts(scene), scene.settings.ring.vnodes)
     guard !scene.isInLesson, let index = counts.firstIndex(of: state.previewTokens ?? own),

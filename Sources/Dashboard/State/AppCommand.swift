@@ -7,11 +7,11 @@ public enum AppCommand: Equatable, Sendable {
   /// Inject the action at the current virtual time. If that throws, the main loop calls
   /// `AppReducer.refused`.
   case inject(Action)
-  /// Advance the simulation by one event, skipping events that the dashboard doesn't show.
+  /// Run the simulation up to the next event that the dashboard can show.
   case step
   /// Jump forward by this much virtual time. A negative duration rewinds.
   case seek(SimDuration)
-  /// Return to the latest time of the run.
+  /// Undo any rewinding, and jump to the latest time that the run has reached.
   case seekLive
   /// Rewind to just before this action.
   case revert(UndoRecord)
@@ -47,10 +47,10 @@ public enum AppCommand: Equatable, Sendable {
   case openWith([String])
   /// Open a new cluster with this configuration.
   case openCluster(ClusterConfiguration, name: String)
-  /// Open a new cluster, run it for the duration `after`, and show the latest failed or stale
-  /// request.
+  /// Open a new cluster and run it until `after` has elapsed. Then show the latest request that
+  /// failed or returned stale data.
   case openIncident(ClusterConfiguration, name: String, after: SimDuration)
-  /// Show the five questions about the user's own cluster.
+  /// Show the form that asks the user five questions about their own cluster.
   case showMyClusterForm
   /// Try every fault on the user's own cluster, and store the results in `AppState.own.results`.
   case startMyClusterTrial
@@ -63,8 +63,8 @@ public enum AppCommand: Equatable, Sendable {
   /// Return to the previous cluster, in the state in which it was left.
   case returnToCluster
 
-  /// Whether the command depends on the current virtual time. If so, any jump in time that is in
-  /// progress must finish before the command runs.
+  /// Whether the command depends on the current simulated time. If so, a seek (a jump in simulated
+  /// time) that is in progress must finish before the command runs.
   public var dependsOnCurrentTime: Bool {
     switch self {
     case .inject, .revert, .switchFork, .compareForks, .preview, .step, .lesson: true
@@ -85,7 +85,7 @@ public enum LessonCommand: Equatable, Sendable {
   case next
   /// Restart the lesson step, and restore the cluster to its state at the start of the step.
   case retry
-  /// Do the step's actions for the learner, and show the result.
+  /// Perform the current lesson step on the learner's behalf, and show the result.
   case skip
   /// Leave the lesson. The cluster keeps running.
   case leave

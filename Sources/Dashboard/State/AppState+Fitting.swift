@@ -8,8 +8,8 @@ extension AppState {
     var state = self
     func exists(_ node: NodeID?) -> Bool { node.map(simulation.storageNodes.contains) ?? true }
     func nearest(_ index: Int, _ count: Int) -> Int { min(max(0, index), max(0, count - 1)) }
-    // Check all servers, because the fault menu can also select load balancers, web servers and
-    // databases.
+    // Look for the selection among all servers, not just storage nodes, because the fault menu can
+    // also select load balancers and web servers.
     if let chosen = selectedNode, !simulation.everyServer.contains(chosen) {
       state.selectedNode = nil
     }

@@ -14,8 +14,8 @@ public struct AppState: Equatable, Sendable {
   public var observer: NodeID?
   /// The database key whose replicas the dashboard shows.
   public var followedKey = "user:1"
-  /// The index of the selected location. The dashboard selects a cache server from this location,
-  /// and the details dialog describes its clients.
+  /// The index of the selected location. The cache panel shows this location's cache servers, and
+  /// the details dialog describes its clients.
   public var location = 0
   /// The index of the cache server that is selected in the cache panel.
   public var cacheServer = 0
@@ -47,7 +47,7 @@ public struct AppState: Equatable, Sendable {
   /// Whether a fork with the opposite CAP trade-off is running. For example, if this run favors
   /// consistency, the fork favors availability. The main loop sets this.
   public var hasAlternativeFork = false
-  /// Summaries of the run's two timelines (forks). The main loop sets them on `.compareForks`.
+  /// Summaries of the run's two forks. The main loop sets them when it handles `.compareForks`.
   public var forks: [ForkSummary] = []
   /// The event that ran when the user last stepped through the simulation one event at a time. The
   /// main loop sets this, and the next key press clears it.
@@ -70,12 +70,14 @@ public struct AppState: Equatable, Sendable {
   /// The measured client outcomes for each storage engine. The main loop sets them while the list
   /// of engines is open.
   public var engineResults: [Settings.Engine: EngineComparison.Result] = [:]
-  /// What each fault would cost; set by the main loop while the menu of faults is open.
+  /// The predicted impact of each fault on clients. The main loop sets this while the fault menu is
+  /// open.
   public var faultCosts = FaultCosts()
-  /// The measured effect of each possible change to the system. While the list of improvements is
-  /// open, the main loop updates this value, and starts a new study if the value is nil.
+  /// The measured effect of each possible change to the system. The main loop updates these results
+  /// while the list of improvements is open. If the value is nil, the main loop starts the
+  /// measurements from scratch.
   public var improvements: ImprovementResults?
-  /// The user's own cluster, as far as they have described it.
+  /// The form in which the user describes their own cluster, with the answers so far.
   public var own = UserClusterForm()
   /// A short description of the previously open cluster, or nil if there is none. The main loop
   /// sets this.
@@ -94,9 +96,9 @@ public struct AppState: Equatable, Sendable {
 
   public var isMouseOn = true
 
-  /// The prediction being entered in a lesson, as a slider position or a choice index. It is nil
-  /// until the learner moves the selection. In a design exercise, it is the index of the selected
-  /// component.
+  /// The learner's current answer to a prediction question, as a slider position or a choice index.
+  /// It is nil until the learner moves the selection. In a design exercise, this holds the index of
+  /// the selected component instead.
   public var lessonPrediction: Int?
   /// The index of the lesson step whose hint is shown.
   public var hintStep: Int?

@@ -29,7 +29,7 @@ public struct Overlay: Equatable, Sendable {
   /// shortcut in `Keymap`.
   public struct Kind: Equatable, Sendable {
     let name: String
-    /// What a details dialog is about.
+    /// For a details dialog, the item whose details it shows.
     private(set) var detail: Detail?
     /// The index or denormalization that the user chose to try in the queries dialog.
     private(set) var additions: QueryAdditions?
@@ -65,7 +65,7 @@ public struct QueryAdditions: Equatable, Sendable {
   var materializedView = false
 }
 
-/// What a details dialog is about.
+/// The subject that a details dialog shows, such as a node or a key.
 public enum Detail: Equatable, Sendable {
   case node(NodeID)
   case key(String)
@@ -73,8 +73,8 @@ public enum Detail: Equatable, Sendable {
   case group(Int)
   /// The details of the locations and the network links between them.
   case topology
-  /// The details of the shards: their moves and routing, groups of related keys, and multi-key
-  /// queries.
+  /// The dialog that describes the shards, including shard moves, request routing, key families
+  /// (such as users or orders) and multi-key queries.
   case shards
   /// The list of all faults, each with its timeline.
   case faults
@@ -95,11 +95,11 @@ public enum Detail: Equatable, Sendable {
 /// A line being typed at the bottom of the screen.
 public struct LineEntry: Equatable, Sendable {
   public enum Purpose: Equatable, Sendable {
-    /// An action, a setting change or a program command.
+    /// The user is typing an action, a setting change or a program command.
     case command
     /// A search for a node's name or a database key.
     case search
-    /// The name of a database key to follow on the screen.
+    /// The user is typing the name of a database key to track on the screen.
     case key
     /// The filter text. A node is listed only if its name contains this text.
     case filter

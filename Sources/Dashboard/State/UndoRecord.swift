@@ -1,11 +1,11 @@
 import ClusterSim
 import Scenarios
 
-/// How to undo a change, and whether there is still something to undo.
+/// Records how to undo an action, and tells whether the action can still be undone.
 ///
-/// An action that has an inverse is undone by injecting the inverse, and time continues: a killed
-/// node restarts, or a partition heals. For any other action, the session rewinds to just before
-/// it.
+/// If the action has an inverse, undoing applies the inverse without rewinding. For example, it
+/// restarts a killed node or heals a partition. Otherwise, undoing rewinds the session to just
+/// before the action.
 public struct UndoRecord: Equatable, Sendable {
   /// The action to undo.
   public let action: Action
@@ -79,7 +79,8 @@ public struct UndoRecord: Equatable, Sendable {
     simulation.faults.last { $0.isActive && $0.action == action && $0.at >= at }
   }
 
-  /// Whether a single key press could have triggered both actions.
+  /// Whether one key press could have produced both this action and `other`. A key press can change
+  /// several settings or heal several faults at once.
   func isOneOfSeveral(like other: UndoRecord) -> Bool {
     switch (action, other.action) {
     case (.set, .set), (.heal, .heal): true

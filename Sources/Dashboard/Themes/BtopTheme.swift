@@ -56,14 +56,15 @@ struct BtopTheme {
     return RGB(red, green, blue)
   }
 
-  /// Maps btop's keys to a base16 palette, so that every role gets a suitable color.
+  /// Converts the btop theme to one of ours. It builds a base16 palette from btop's named colors,
+  /// such as `main_bg`, and derives the theme's colors from that palette.
   func theme(named name: String) -> Theme {
     func pick(_ keys: [String], _ otherwise: RGB) -> RGB {
       keys.compactMap { colors[$0] }.first ?? otherwise
     }
     let standard = Theme.standardPalette
-    // Infer from the text color whether the terminal is light, in case the theme has no background
-    // color.
+    // Use the text color to infer whether the terminal has a light background, because the theme
+    // may not define a background color.
     let isLight = colors["main_fg"].map { $0.luminance < 0.2 } ?? false
     let page = pick(["main_bg"], isLight ? RGB(hex: 0xFFFFFF) : standard[0])
     let ink = pick(["main_fg"], page.luminance > 0.4 ? RGB(hex: 0x222222) : standard[5])
@@ -80,8 +81,8 @@ struct BtopTheme {
     palette[12] = pick(["download_mid", "cached_mid", "temp_start"], standard[12])
     palette[13] = pick(["hi_fg", "net_box"], standard[13])
     palette[14] = pick(["upload_mid", "cpu_box"], standard[14])
-    // Take the colors for fresh, stale and failed requests from btop's load gradients. In many
-    // themes, but not all, those gradients run from green (low load) to red (high load).
+    // Take the colors for fresh, stale and failed requests from btop's load gradients, which in
+    // most themes run from green (low load) to red (high load).
     let answers = Theme.OutcomeColors(
       fresh: pick(["cpu_start", "free_mid", "free_end"], standard[11]),
       stale: pick(["cpu_mid", "available_mid", "used_mid"], standard[10]),

@@ -2,8 +2,8 @@ import CellUI
 import FileFormats
 
 extension Theme {
-  /// The theme in file format, as a starting point for a custom theme: a base16 palette, followed
-  /// by the color of every role.
+  /// The text of a theme file for this theme, which users can edit to make their own. It has a
+  /// base16 palette, followed by the color of every role.
   public var fileText: String {
     var text = """
       # A theme for clustertop. It is a base16 scheme, so other programs can use it, too.
@@ -33,7 +33,8 @@ extension Theme {
     return text
   }
 
-  /// Maps each base16 palette entry, base00 to base0F, to one UI role that uses its color.
+  /// For each base16 palette entry, base00 to base0F, the UI role from which the entry takes its
+  /// color.
   private static let slotRoles: [Role] = [
     .page, .bar, .chip, .rule, .soft, .text, .text, .strong,
     .failed, .stale, .stale, .fresh, .location1, .location1, .location2, .location3,

@@ -32,7 +32,8 @@ extension Bench {
     return Outcome(operations: operations!, stateHash: hash.hex, metrics: metrics)
   }
 
-  /// Compares the simulation's staleness and latency with the results of `predict`.
+  /// Checks that the staleness and latency measured in the simulation match the values that
+  /// `predict` computes.
   static let wars = Bench(
     name: "wars", sizes: [3], range: 3...3, operations: 600_000
   ) { _, operations, seed throws(Failure) in
@@ -119,8 +120,8 @@ extension Bench {
     }
   }
 
-  /// Creates a benchmark that moves shards under random faults. As a control, passing
-  /// `--operations` runs the same faults without moving any shard.
+  /// Creates a benchmark that moves shards while injecting random faults. Passing `--operations`
+  /// turns it into a control experiment, which injects the same faults but moves no shards.
   static func shards(_ name: String, _ engine: Settings.Engine, isHarmed: Bool) -> Bench {
     Bench(name: name, sizes: [300], range: 1...1_000_000, operations: nil) {
       size, operations, seed throws(Failure) in
@@ -130,7 +131,7 @@ extension Bench {
       for seed in seed..<seed + UInt64(size) {
         var swarm = ShardSwarm(seed: seed, engine: engine)
         swarm.movesShards = operations == nil
-        // Even and odd seeds differ in whether they keep concurrent versions (siblings). Give two
+        // A seed's parity decides whether the run keeps concurrent versions (siblings). Give two
         // consecutive seeds the same extra fault, so that each fault is tested with and without
         // siblings.
         let harms = ShardSwarm.ExtraFault.allCases

@@ -19,8 +19,8 @@ public struct RaftElection {
     /// the usual latency. If false, there has never been a leader, and all election timers start at
     /// once.
     public var afterCrash = false
-    /// Whether each server has a longer log than the previous one, so that some servers can't be
-    /// elected.
+    /// Whether the servers start with logs of different lengths, each longer than the one before.
+    /// If so, the servers with the shortest logs can't win the election.
     public var logsDiffer = false
 
     public init() {}
@@ -42,7 +42,8 @@ public struct RaftElection {
   private var effects: [RaftEffect] = []
   private var electedAt: Int64?
 
-  /// Runs one election; gives up after `limit` of virtual time.
+  /// Runs one election. Gives up if no leader is elected within `limit`, measured in simulated
+  /// time.
   public static func run(
     _ conditions: Conditions, seed: UInt64, limit: SimDuration = .seconds(10)
   ) -> Outcome {
@@ -88,7 +89,7 @@ public struct RaftElection {
     return outcome
   }
 
-  /// Handles the next message or timer; false if none is due by `end`.
+  /// Handles the next message or timer. Returns false if none is due by the time `end`.
   private mutating func step(until end: Int64) -> Bool {
     let timer = nodes.indices.min { nodes[$0].due < nodes[$1].due }!
     if let first = inFlight.first, first.at <= nodes[timer].due {

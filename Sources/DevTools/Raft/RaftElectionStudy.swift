@@ -20,7 +20,8 @@ public struct RaftElectionStudy {
     public let name: String
     public let measured: Double
     public let expected: Double
-    /// The allowed difference, which is the tolerance plus four standard errors of the sample.
+    /// The largest allowed difference between `measured` and `expected`. It is a fixed tolerance
+    /// plus four standard errors of the sample.
     public let within: Double
     public var holds: Bool { abs(measured - expected) <= within }
   }
@@ -132,8 +133,8 @@ public struct RaftElectionStudy {
     }
   }
 
-  /// Reproduces figure 16 of the Raft paper: the leader of five servers crashes, and two of the
-  /// other four cannot be elected.
+  /// Reproduces figure 16 of the Raft paper. The leader of a five-server cluster crashes, and two
+  /// of the remaining four servers have logs that are too short to win the election.
   private func afterCrash() -> [Check] {
     func sample(_ shortest: Int64, _ longest: Int64, _ trials: Int) -> [RaftElection.Outcome] {
       var conditions = RaftElection.Conditions()

@@ -139,8 +139,8 @@ struct RaftInvariants {
     }
   }
 
-  /// Checks a read that was answered from the state at index `applied`. `floor` is the commit index
-  /// at the time the read was requested.
+  /// Checks that a read is not stale. `applied` is the last log index that the server had applied
+  /// when it served the read. `floor` is the commit index when the read was requested.
   mutating func checkRead(floor: UInt64, applied: UInt64) {
     if applied < floor { fail("read of index \(applied) after \(floor) was committed") }
   }

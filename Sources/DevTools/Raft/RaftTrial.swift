@@ -45,8 +45,8 @@ public struct RaftTrial {
   private var readsAnswered = 0
   private let bug: RaftBug?
   private let changesVoters: Bool
-  /// The number of voter changes that the leaders saw commit. Each change is counted by the leader
-  /// that proposed it.
+  /// The number of committed changes to the set of voters. A change counts only if the leader that
+  /// proposed it saw it commit.
   private(set) var changes = 0
 
   /// Runs trials until `steps` steps have been taken or a safety property is violated.
@@ -89,8 +89,8 @@ public struct RaftTrial {
     options.snapshotAfter = stream.chance(1, 2) ? 8 : 1024
     options.batch = 1 + stream.below(8)
     for server in 0..<servers {
-      // Servers that aren't initial voters also run from the start. They can't vote until they are
-      // added to the group.
+      // Start every server now, including those that are not initial voters. Those servers can't
+      // vote until they are added to the group.
       let all = server < voters ? UInt32(1) << UInt32(voters) - 1 : 0
       var node = RaftNode(
         me: UInt8(server), disk: RaftDisk(baseVoters: all), options: options, now: 0,
@@ -132,12 +132,13 @@ public struct RaftTrial {
     let from =
       message.kind == .append ? min(message.index, before.lastIndex) + 1 : before.lastIndex + 1
     finish(to, before, from)
-    // Sometimes crash the server at the worst moment, which is just after it has responded.
+    // Occasionally crash and restart the server just after it has responded. This is the moment
+    // when failing to persist its state would do the most harm.
     if stream.chance(1, message.kind == .vote ? 6 : 300) { restart(to) }
   }
 
-  /// Runs the timers of a random server, possibly late. One time in three, it first advances the
-  /// clock toward that server's deadline.
+  /// Fires the due timers of a random server, which may be overdue. With probability 1/3, first
+  /// advances the clock toward that server's next deadline.
   private mutating func timer() {
     let server = stream.below(nodes.count)
     guard !isDown(server) else { return }

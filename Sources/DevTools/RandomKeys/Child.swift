@@ -2,7 +2,8 @@ import Platform
 
 /// Runs a copy of this program in a child process to test one seed.
 enum Child {
-  /// Runs the named trial in a child process. Returns what went wrong, or nil.
+  /// Runs the named trial in a child process. Returns a description of the failure, or nil if the
+  /// trial passed.
   static func play(_ trial: String, _ seed: UInt64, _ pressIndices: [Int]?) -> String? {
     let output = "\(home)/\(seed).out"
     defer { FileSystem.remove(output) }

@@ -40,7 +40,7 @@ final class Console {
     }
   }
 
-  /// Reads the program's output for a while.
+  /// Reads the program's output for the given time.
   func listen(milliseconds: Int32) {
     let end = Clock.wallMilliseconds + Int64(milliseconds)
     while terminal.wait(milliseconds: Int(max(0, end - Clock.wallMilliseconds))).canRead {
@@ -70,8 +70,8 @@ final class Console {
     }
   }
 
-  /// Asks the program to redraw, and returns whether it redraws the whole screen within two seconds
-  /// of CPU time.
+  /// Sends Ctrl-L to the program, and returns true if the program redraws the whole screen within
+  /// two seconds of CPU time.
   func responds() -> Bool {
     listen(milliseconds: 0)
     tail = []
@@ -80,8 +80,8 @@ final class Console {
       send([0x0c])
       listen(milliseconds: 50)
       if wrote("\u{1b}[2J") || wrote("\u{1b}[J") { return true }
-      // Wait before asking again, because earlier input may have left the program in the middle of
-      // a bracketed paste. A paste ends after 200ms without input.
+      // Earlier input may have started a bracketed paste, which would swallow the redraw request. A
+      // paste ends after 200ms without input, so wait longer than that before requesting again.
       listen(milliseconds: 250)
       if process.cpuSeconds - begin.1 > 2 || Clock.wallMilliseconds - begin.0 > 30_000 {
         return false

@@ -12,8 +12,8 @@ enum Press: Equatable {
 }
 
 extension Press: CustomStringConvertible {
-  /// The input as it would be written for `clustertop picture --keys`. Input that this option can't
-  /// express is described in another notation.
+  /// The input in the syntax of `clustertop picture --keys`. Pastes, resizes and raw bytes, which
+  /// that syntax can't express, have their own notation.
   var description: String {
     switch self {
     case .key(.paste(let text)): "Paste\(text.debugDescription)"
@@ -25,8 +25,8 @@ extension Press: CustomStringConvertible {
   }
 }
 
-/// A monkey tester. From one seed, it picks a scenario and generates random input for it. The input
-/// does not depend on how the program reacts, so any part of it can be replayed on its own.
+/// A monkey tester, which picks a scenario and generates random input for it from one seed. The
+/// input doesn't depend on how the program reacts, so any subset of the input can be replayed.
 struct Monkey {
   let scenario: String
   /// Setting overrides in the syntax of `--set`.

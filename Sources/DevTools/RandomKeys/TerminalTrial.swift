@@ -5,8 +5,8 @@ import Platform
 /// Sends random input to the built program on a terminal. The program must neither crash nor hang,
 /// and it must restore the terminal.
 enum TerminalTrial {
-  /// Sends the random input to the program. Returns a description of the first problem, or nil if
-  /// there was none.
+  /// Sends `monkey`'s random key presses to the program. Returns a description of the first
+  /// problem, or nil if there was none.
   static func play(_ monkey: Monkey, only pressIndices: [Int]? = nil) -> String? {
     let arguments = [monkey.scenario] + monkey.changes.flatMap { ["--set", $0] }
     guard let program, var console = Console(program, arguments, size: Size(width: 80, height: 24))

@@ -8,7 +8,7 @@ import ClusterSim
 public struct Condition: Equatable, Sendable {
   /// The condition's source text.
   public let text: String
-  /// The condition holds if every clause of at least one group holds.
+  /// The condition as an OR of ANDs. It holds if all clauses in any one of the inner arrays hold.
   public let alternatives: [[Clause]]
   /// How long the condition must hold without a break; zero if one moment is enough.
   public let holdDuration: SimDuration
@@ -92,7 +92,8 @@ extension Condition.Clause {
       return .init(
         text: text, measured: metric.unit.text(value),
         holds: value.map { comparison.holds($0, expected) } ?? false)
-    // The parser never pairs a setting with a number, or a measured metric with a setting value.
+    // These cases can't occur. The parser always compares a setting with a setting value, and a
+    // measured metric with a number.
     case (.setting, .number), (.measured, .setting): break
     }
     return .init(text: text, measured: "-", holds: false)

@@ -215,7 +215,7 @@ extension ConditionParser {
       name: definition.name, of: try subject(definition, arguments, at: token.column))
   }
 
-  /// Maps incorrect metric names that users often try to the correct names.
+  /// Metric names that users often type but that don't exist, each with the real names to suggest.
   private static let metricGuesses = [
     "latency": ["p50", "p99"], "median": ["p50"], "p50_latency": ["p50"], "p99_latency": ["p99"],
     "latency_p99": ["p99"], "uptime": ["availability"], "success_rate": ["availability"],

@@ -1,8 +1,8 @@
 import ClusterSim
 import Formatting
 
-/// The metric or setting that a condition refers to. A metric also has a subject, such as the
-/// location or host that it measures.
+/// The metric or setting that a condition refers to. A metric comes with a `Subject`, which says
+/// what it is measured for, such as a location or a host.
 public enum Metric: Equatable, Sendable {
   case measured(name: String, of: Subject)
   case setting(path: String)

@@ -8,10 +8,12 @@ public enum MetricWindow: String, CaseIterable, Sendable {
   /// The current phase, which began when a fault last started or ended. An operation belongs to the
   /// phase in which it was invoked.
   case phase
-  /// The mean of the half-second samples of the last three seconds.
+  /// The last three seconds. The metric is the mean of its samples in that time, which are taken
+  /// twice a second.
   case recent
-  /// The time since the current lesson step began, or the whole run outside a lesson. The name
-  /// `step` is not reserved, because older scenario files may use it for a location.
+  /// The window from the start of the current lesson step until now. Outside a lesson, the window
+  /// covers the whole run. Unlike other window names, `step` is allowed as a location name, because
+  /// older scenario files may use it.
   case step
 
   /// Whether `name` is the name of a time window. Locations may not use such names.
@@ -39,8 +41,8 @@ public struct ConditionMetric: Sendable {
     /// The metric is measured for one server or for all servers of one kind.
     case servers(@Sendable (Simulation, NodeID?) -> Double?)
     case cluster(@Sendable (Simulation) -> Double?)
-    /// A cluster-wide metric that is measured over a period. The period starts at the earlier
-    /// simulation state if one is given, and otherwise at the start of the run.
+    /// A cluster-wide metric that is measured over a period. The closure's optional second argument
+    /// is the simulation at the start of the period. If it is nil, the period is the whole run.
     case since(@Sendable (Simulation, Simulation?) -> Double?)
   }
   /// How to compute a metric over the last three seconds. `series` averages the metric's samples,
@@ -60,7 +62,7 @@ public struct ConditionMetric: Sendable {
     }
   }
 
-  /// The time windows that a condition may pass as this metric's argument.
+  /// The time windows over which a condition may measure this metric, such as `run` or `phase`.
   var windows: [MetricWindow] {
     switch source {
     case .clients(_, let recent): [.run, .phase, .step] + (recent == nil ? [] : [.recent])
@@ -106,8 +108,8 @@ extension ConditionMetric {
 }
 
 extension ConditionMetric {
-  /// Maps each nonstandard word in the reports' metric names to the standard term, which the manual
-  /// uses.
+  /// Some metric names in reports contain nonstandard words. This maps each such word to the
+  /// standard term that the manual uses.
   private static let standardWords: [Substring: Substring] = [
     "answer_time": "query_time", "answerable_reads": "readable_keys",
     "answerable_writes": "writable_keys", "answered": "succeeded", "asked": "lookups",
@@ -116,12 +118,13 @@ extension ConditionMetric {
     "unanswered": "no_response", "unsynced_copies": "unsynced_writes",
   ]
 
-  /// The name that the manual uses for the metric. Reports use the `name` property instead.
+  /// The metric's name in the standard terms that the manual uses, such as `rejected` for
+  /// `turned_away`. Reports use `name` instead.
   public var standardName: String {
     name.split(separator: ".").map { Self.standardWords[$0] ?? $0 }.joined(separator: ".")
   }
 
-  /// The metric's syntax, like `form` but with `standardName` as the name.
+  /// The metric's syntax as in `form`, but with `name` replaced by `standardName`.
   public var standardForm: String { standardName + form.dropFirst(name.count) }
 }
 
@@ -131,7 +134,8 @@ public enum MetricCatalog {
   public static let all: [ConditionMetric] =
     clients + others + verdicts + cluster + queries + families + greedy + servers + tiers
 
-  /// Finds a metric by either of its names: the one in reports, or the standard one in the manual.
+  /// Finds a metric by name. Accepts both the name that reports use and the `standardName` that the
+  /// manual uses.
   public static func find(_ name: String) -> ConditionMetric? {
     all.first { $0.name == name } ?? all.first { $0.standardName == name }
   }

@@ -1,7 +1,8 @@
 import ClusterSim
 
-/// What limits the system: either the tier with the highest utilization or the distance between
-/// data centers. A tier whose workers are only waiting for another tier is not the bottleneck.
+/// What limits the system's performance: either the tier with the highest utilization, or the
+/// latency between data centers. A tier whose workers are only waiting for another tier is not the
+/// bottleneck.
 public enum Bottleneck: Hashable, Sendable {
   case tier(SystemTier)
   case distance
@@ -44,8 +45,8 @@ extension Simulation {
   /// The bottleneck of the last two seconds.
   public var bottleneck: Bottleneck? { Diagnosis(self).bottleneck(in: self) }
 
-  /// Whether a replica is more than a second behind for no other reason than the rate of writes. A
-  /// replica replays one write at a time, so it can fall behind while most of its workers are idle.
+  /// Whether the write rate alone has put a replica more than a second behind. A replica replays
+  /// one write at a time, so it can fall behind while most of its workers are idle.
   fileprivate var isReplayOverloaded: Bool {
     guard settings.storage.engine == .primaryReplica, settings.replication.replayOnWorkers,
       faults.isEmpty, !isChanging,
@@ -85,8 +86,9 @@ extension Diagnosis {
     return simulation.isReplayOverloaded ? .tier(.database) : nil
   }
 
-  /// Whether distance slows down some location. At least a quarter of that location's requests must
-  /// be slow, with much of their time spent traveling between data centers.
+  /// Whether the distance between data centers slows down the clients in any location. This is true
+  /// if at least a quarter of a location's requests are slow, and they spend much of their time
+  /// traveling between data centers.
   private func isSlowedByDistance(_ simulation: Simulation) -> Bool {
     let outcomes = byLocation
     let slow = outcomes.indices.filter { outcomes[$0].slow * 4 >= max(1, outcomes[$0].total) }
@@ -102,8 +104,9 @@ extension Diagnosis {
       // this location has no web server, assume that a remote one did.
       let web = simulation.machines.filter { $0.tier == .web && $0.phase == .serving }
       let remoteWebServer = web.contains { $0.location == location } ? nil : web.first?.id
-      // Many of the newest slow requests have not finished, so the traces understate their share.
-      // The traces therefore only tell how many of the slow requests are slow because of distance.
+      // Use the traces only to find what share of the slow requests is slow because of distance.
+      // They would undercount the slow requests themselves, because many recent ones have not
+      // finished.
       let own = recent.filter {
         Int($0.location) == location && $0.latency ?? .zero > Outcomes.slowAfter
       }.suffix(200)

@@ -1,7 +1,8 @@
 import ClusterSim
 
 extension Cause.Kind {
-  /// Whether the database deliberately rejected the request because it could not coordinate.
+  /// Whether the database rejected the request on purpose, because it could not reach a quorum, a
+  /// leader or a required replica.
   var isRefusal: Bool {
     [.noQuorum, .noReplica, .noLeader, .syncReplica, .falseSuspicion].contains(self)
   }
@@ -9,7 +10,8 @@ extension Cause.Kind {
   /// Whether the database itself, rather than a cache in front of it, was stale.
   public var isStaleInDatabase: Bool { [.replica, .clockSkew, .lostWrite].contains(self) }
 
-  /// Where a stale read with this cause came from.
+  /// The name of the component that served a stale read with this cause, such as "CDN" or
+  /// "replicas".
   public var source: String {
     switch self {
     case .cdn: "CDN"

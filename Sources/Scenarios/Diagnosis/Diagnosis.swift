@@ -13,32 +13,32 @@ public struct Diagnosis: Sendable {
     public let share: Double
     /// The hosts involved, most frequent first. Rarely involved hosts are omitted.
     public let hosts: [NodeID]
-    /// The faults responsible for these requests, most harmful first. The list is empty if all
-    /// faults together explain less than half of the requests.
+    /// The faults that caused these requests to fail or be stale, most harmful first. The list is
+    /// empty if all faults together explain less than half of the requests.
     public let faults: [FaultTimeline]
-    /// How many of these requests failed indirectly, because this cause had filled a queue with
-    /// other requests.
+    /// How many of these requests were only indirect victims: they failed in a queue that this
+    /// cause had filled with other requests.
     public let queued: Int
     fileprivate let causes: Set<Cause>
   }
 
-  /// What the database gives up during a partition.
+  /// Whether the database gives up availability, consistency or both during a network partition.
   public enum Tradeoff: Sendable {
     /// The database gives up availability: it rejects some requests, but its reads are fresh.
     case cp
     /// The database favors availability (AP). It serves nearly every request that can reach a
     /// replica, but some reads are stale.
     case ap
-    /// The database both rejects requests and serves stale reads.
+    /// The database is neither available nor consistent: it rejects some requests and also serves
+    /// stale reads.
     case neither
   }
 
   /// When this share of requests fails, the dashboard starts to color the failures and mention them
   /// in the headline.
   public static let failingThreshold = 0.01
-  /// The share of stale reads at which the dashboard starts to color them and mention them in the
-  /// headline. To avoid flicker, the dashboard keeps doing so until the share falls below
-  /// `freshThreshold`.
+  /// Once this share of reads is stale, the dashboard colors stale reads and mentions them in the
+  /// headline. To avoid flicker, it stops only when the share falls below `freshThreshold`.
   public static let staleThreshold = 0.03
   public static let freshThreshold = 0.02
 
@@ -56,8 +56,9 @@ public struct Diagnosis: Sendable {
   /// Diagnoses the last two seconds.
   public init(_ simulation: Simulation) {
     self.init(simulation, slices: Self.window(simulation))
-    // If the share of stale reads is between the "fresh" and "stale" thresholds, keep the previous
-    // verdict. To find it, step back in time until the share is outside that range.
+    // Apply hysteresis: while the share of stale reads is between the "fresh" and "stale"
+    // thresholds, the previous verdict stands. Find that verdict by going back in time until the
+    // share is outside that range.
     var (slices, share) = (window, staleShare)
     while (Self.freshThreshold..<Self.staleThreshold).contains(share), slices.lowerBound > 0 {
       let end = slices.upperBound - Self.slicesPerSecond
@@ -134,17 +135,19 @@ public struct Diagnosis: Sendable {
   public var mainFailures: [Finding] { isFailing ? Self.leading(failures) : [] }
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
 
-  /// The faults to blame for the failures and stale reads that clients see. Faults that only
-  /// contributed come last. The list is empty if faults explain less than half of those problems.
+  /// The faults that caused the clients' failed requests and stale reads. The main causes come
+  /// first, followed by faults that only contributed. The list is empty if faults explain less than
+  /// half of the failed requests and stale reads.
   public var blamedFaults: [FaultTimeline] {
     let failed = isFailing ? counts.filter { !$0.cause.kind.isStale } : []
     let stale = isStale ? counts.filter(\.cause.kind.isStale) : []
-    // If no fault is blamed, try again without the stale reads. Many unrelated stale reads could
-    // otherwise hide the fault that caused the failures.
+    // If the failures and stale reads together point to no fault, consider the failures alone. Many
+    // unrelated stale reads could hide the fault that caused the failures.
     let noticed = Self.blame(failed + stale, faults).isEmpty ? failed : failed + stale
     var blamed = Self.blame(noticed, faults)
     guard !blamed.isEmpty else { return [] }
-    // Failures and stale reads can have different causes, and the rarer of the two needs one too.
+    // Also find the faults behind failed requests and behind stale reads separately. Otherwise the
+    // cause of the rarer symptom could be left out.
     let separate = Self.blame(failed, faults) + Self.blame(stale, faults)
     let involved = faults.filter { fault in
       let own = noticed.filter {
@@ -163,9 +166,10 @@ public struct Diagnosis: Sendable {
 
   public var isPartitioned: Bool { faults.contains { $0.isActive && $0.action.isPartition } }
 
-  /// Whether the database gives up consistency or availability during the partition. Nil if there
-  /// is no partition, or if something else limits the database. Stale reads from caches don't
-  /// count, because the database didn't serve them.
+  /// Which property the database gives up during the network partition: consistency or
+  /// availability. Nil if there is no partition, or if the partition is not the cause of the
+  /// database's problems. Stale reads from caches don't count, because the database didn't serve
+  /// them.
   public var tradeoff: Tradeoff? {
     let partitions = faults.filter { $0.isActive && $0.action.isPartition }.map(\.number)
     let byPartition = counts.filter { $0.cause.fault.map(partitions.contains) ?? false }
@@ -181,8 +185,9 @@ public struct Diagnosis: Sendable {
     let isAvailable =
       !rejectsReachable && (outcomes.failed - unreachable) * 20 < outcomes.total
       && failedShare < 0.15
-    // Reads may also be stale because of earlier settings or writes that a cache lost, and neither
-    // says what the database gives up now.
+    // Count only the stale reads that come from diverged replicas or clock skew. Reads can also be
+    // stale because of earlier settings, or because a cache lost a write. Those say nothing about
+    // the CAP trade-off that the database is making now.
     let inconsistent = diverged + counts.filter { $0.cause.kind == .clockSkew }.total
     guard isAvailable else {
       return rejects && inconsistent * 20 >= outcomes.reads ? .neither : nil
@@ -248,8 +253,9 @@ public struct Diagnosis: Sendable {
     }
   }
 
-  /// Returns the faults that caused a significant share of the requests in `counts`. Returns an
-  /// empty list if those faults together explain less than half of the requests.
+  /// Returns the faults that are mainly to blame for the requests in `counts`. A fault qualifies if
+  /// it affected at least a fifth as many requests as the top cause. Returns an empty list if the
+  /// qualifying faults account for less than half of the requests.
   private static func blame(_ counts: [CauseCount], _ faults: [FaultTimeline]) -> [FaultTimeline] {
     let ranked = counts.ranked(by: \.fault)
     let large = ranked.filter { $0.count * 5 >= ranked[0].count }

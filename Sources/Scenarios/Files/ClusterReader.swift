@@ -194,8 +194,8 @@ struct ClusterReader {
     }
   }
 
-  /// Reads a zone's name. A zone belongs to one location and cannot share a name with a location,
-  /// because the `outage` action accepts the names of both.
+  /// Reads a zone's name. Throws if the zone is already in another location. Also throws if a
+  /// location has the same name, which would make the `outage` action ambiguous.
   private func zone(
     _ node: YAMLNode, in location: String, _ cluster: ClusterConfiguration
   ) throws(ScenarioError) -> String {
@@ -211,8 +211,8 @@ struct ClusterReader {
     return zone
   }
 
-  /// Checks that a node's location exists. If `mayAdd` is true, because the file lists no
-  /// locations, an unknown location is added instead of rejected.
+  /// Checks that a node's location exists. If `mayAdd` is true, an unknown location is added
+  /// instead of rejected. Pass true when the file lists no locations.
   private func check(
     _ location: String, at position: TextPosition, _ cluster: inout ClusterConfiguration,
     mayAdd: Bool

@@ -1,6 +1,6 @@
 import FileFormats
 
-/// Reads whole small files.
+/// Reads a small file into memory in one call.
 enum FileBytes {
   /// Returns the decompressed contents of the file at `path`. See `ByteSource` for `awaitsWriter`.
   ///

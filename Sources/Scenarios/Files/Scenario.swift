@@ -13,8 +13,8 @@ public struct Scenario: Equatable, Sendable {
   /// for that long at some point.
   public var objectives: [Condition]
   public var lesson: Lesson?
-  /// The topic of the learning menu that this file defines, if any. The topic's claims about system
-  /// design are tested on variants of this scenario's cluster.
+  /// The topic that this file adds to the lesson menu, if any. A topic makes claims about system
+  /// design, which are tested by simulating variants of this scenario's cluster.
   public var review: ReviewTopic?
   /// The on-call exercises that can be played on this cluster.
   public var onCall: OnCall?
@@ -30,7 +30,8 @@ public struct Scenario: Equatable, Sendable {
   /// The longest run that a file may request: one day.
   public static let maxDuration = SimDuration.seconds(86_400)
 
-  /// The names that conditions and actions may use at the start.
+  /// The names of the hosts and locations that exist when the run starts. Conditions and actions
+  /// may refer to these.
   public var names: ActionNames { ActionNames(of: configuration) }
 
   /// Returns a warning if planned actions come after the end of a run of this length. A nil
@@ -45,10 +46,12 @@ public struct Scenario: Equatable, Sendable {
       + "`\(length == nil ? "for:" : "--for") \(last.at + .seconds(20))` or more"
   }
 
-  /// Returns the scenario with the overrides applied in order, as `--set PATH=VALUE` would apply
-  /// them. The default of `membership.suspect_after` is not recomputed, so that two runs differ
-  /// only in the settings that were named. If an override is invalid, throws a `ScenarioError` that
-  /// names the option and says what was expected.
+  /// Returns the scenario with `overrides` applied in order. Each has the form `PATH=VALUE`, as for
+  /// `--set`. Throws a `ScenarioError` that names the option and the expected value if one is
+  /// invalid.
+  ///
+  /// The default of `membership.suspect_after` depends on other settings, but is not recomputed
+  /// here. This way, two runs differ only in the overridden settings.
   public func applying(
     overrides: [String], option name: String = "--set"
   ) throws(ScenarioError) -> Scenario {
@@ -68,8 +71,8 @@ public struct Scenario: Equatable, Sendable {
     return scenario
   }
 
-  /// Renames the cache servers in scheduled actions after the number of cache servers changes. A
-  /// single cache server is named `c-east`, but the first of several is named `c-east-1`.
+  /// Updates the cache server names in scheduled actions when the number of cache servers changes.
+  /// For example, a lone server is named `c-east`, but it becomes `c-east-1` if there are several.
   private mutating func renameCaches(from previousCount: Int) {
     let serverCount = configuration.settings.cache.servers
     for location in configuration.locations.map(\.name) {

@@ -9,8 +9,8 @@ extension Scenario {
     return try ScenarioReader(reader: FieldReader(file: file)).scenario(root)
   }
 
-  /// Reads the scenario file at `path`. If the file is a pipe, waits for a writer. Throws
-  /// `ScenarioError` if the file is invalid or cannot be read.
+  /// Reads the scenario file at `path`. If the file is a pipe, this blocks until another process
+  /// opens the pipe for writing. Throws `ScenarioError` if the file is invalid or cannot be read.
   public static func load(path: String) throws(ScenarioError) -> Scenario {
     try read(try FileBytes.read(path, awaitsWriter: true), file: path)
   }
@@ -227,7 +227,8 @@ struct ScenarioReader {
     return recording == Recording() ? nil : recording
   }
 
-  /// The file's name without folder and extension, for scenarios without a name.
+  /// The file's name without its folder and extension. It is used as the scenario's name if the
+  /// file doesn't give one.
   private var fileName: String {
     let last = reader.file.split(separator: "/").last.map(String.init) ?? reader.file
     return Sanitized.line(last.split(separator: ".").first.map(String.init) ?? last)

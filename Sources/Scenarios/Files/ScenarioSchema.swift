@@ -53,8 +53,8 @@ public struct ScenarioSchema {
     case .map(let value): return Self.map(keywords(of: value))
     case .anyOf(let types): return Self.anyOf(types.map { keywords(of: $0) })
     case .record(let table):
-      // Wrap the reference in another schema object, because JSON Schema draft 7 ignores a
-      // description next to `$ref`.
+      // JSON Schema draft 7 ignores keywords next to `$ref`, such as `description`. Wrapping the
+      // reference in `allOf` avoids that.
       let reference: Keywords = [("$ref", .string("#/definitions/\(define(table))"))]
       return [("allOf", .array([.object(reference)]))]
     }

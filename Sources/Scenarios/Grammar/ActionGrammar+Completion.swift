@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// A completion of a partial action.
+/// An autocomplete suggestion for an action that the user is typing.
 public struct Completion: Equatable, Sendable {
   /// The word that replaces the partial one.
   public let text: String

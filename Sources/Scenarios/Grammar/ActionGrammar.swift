@@ -53,8 +53,8 @@ extension ActionGrammar {
     var words: ActionWords
     let names: ActionNames?
     let verb: String
-    /// What follows the verb when an error message suggests a correction: a colon in a YAML file,
-    /// and nothing at the prompt.
+    /// The text to put after the verb when an error message suggests a corrected action: ":" for a
+    /// YAML file, or an empty string for the prompt.
     let colon: String
 
     mutating func action(_ record: FaultDefinition) throws(LineError) -> Action {
@@ -119,7 +119,8 @@ extension ActionGrammar {
       try server(try words.next("the name of a host"), "a host", among: names?.hosts)
     }
 
-    /// Parses the name of a host, or one of the words that stand for a group of hosts.
+    /// Parses a host name, or one of the keywords in `groups`, each of which stands for several
+    /// hosts.
     private mutating func host(or groups: [String]) throws(LineError) -> String {
       let word = try words.next("the name of a host")
       if names?.isPlanned(word.text) == true { return word.text }
@@ -204,14 +205,14 @@ extension ActionGrammar {
       return PartitionShape.forms(node: name, location: name).first { $0.word == form.word }!.shape
     }
 
-    /// Parses a network partition that is written as the nodes on one side, or as a location. Named
-    /// partitions such as `isolate` are parsed elsewhere.
+    /// Parses a network partition that is specified by listing the nodes on one side, or by naming
+    /// a location. Predefined shapes such as `isolate` are parsed elsewhere.
     private mutating func side(from first: ActionWords.Word) throws(LineError) -> PartitionShape {
       var side = [first]
       while let word = words.optional() { side.append(word) }
       if let names, !names.nodes.contains(first.text), names.locations.contains(first.text) {
-        // Accept one location, or both locations of a cluster that has only two. Naming both can
-        // only mean a partition between them.
+        // The user normally names one location, which is partitioned from the others. In a cluster
+        // with only two locations, naming both is accepted too, because it means the same thing.
         guard
           side.count == 1
             || side.count == 2 && side.map(\.text).sorted() == names.locations.sorted()

@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// The names that an action can target.
+/// The names of the hosts, locations and zones that an action can target.
 public struct ActionNames: Equatable, Sendable {
   /// The names of the storage nodes, in order.
   public var nodes: [String]
@@ -11,7 +11,7 @@ public struct ActionNames: Equatable, Sendable {
   /// The reason why `leader` can't be used as a target, or nil if the cluster has exactly one
   /// leader.
   var whyNoSingleLeader: String?
-  /// The name prefixes of the hosts that planned `add` actions will create.
+  /// The name prefixes of the hosts that scheduled `add` actions will create.
   private var plannedPrefixes: Set<String> = []
 
   public init(nodes: [String], hosts: [String], locations: [String], zones: [String] = []) {
@@ -23,8 +23,8 @@ public struct ActionNames: Equatable, Sendable {
 }
 
 extension ActionNames {
-  /// Lets later actions refer to the hosts that an `add` action will create. Their exact names are
-  /// unknown until it runs, so any name that it could create is accepted.
+  /// Lets later actions refer to the hosts that an `add` action will create. The hosts' exact names
+  /// are unknown until the action runs, so any name with a matching prefix is accepted.
   mutating func expect(_ kind: MachineKind, in location: String?) {
     switch kind {
     case .web: plannedPrefixes.formUnion([kind.hostPrefix, "lb"])

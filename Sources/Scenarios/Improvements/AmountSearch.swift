@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Chooses how much of one kind of change to make: how many machines to add, or which size to
-/// rent. It looks for the smallest amount that reaches a target capacity.
+/// Searches for the smallest change that raises the system's capacity to a target. One search
+/// varies one amount: either the number of machines to add, or the machine size.
 struct AmountSearch {
   private struct Amount {
     let action: Action
@@ -26,7 +26,8 @@ struct AmountSearch {
     let additions = MachineKind.allCases.compactMap { kind -> AmountSearch? in
       let count = machines.count { $0.tier == kind.tier }
       switch kind {
-      // Adding web servers or services to a system that has none would only add work.
+      // Suggest web servers or services only if the system already has some. A new tier would only
+      // add work to each request.
       case .web, .service: return count == 0 ? nil : Self(adding: kind, to: count, atMost: 64)
       case .cache, .edge: return Self(adding: kind, to: count, atMost: 8)
       case .consumer: return Self(adding: kind, to: max(0, count - 1), atMost: 64)
@@ -73,7 +74,7 @@ struct AmountSearch {
     if amounts.isEmpty { return nil }
   }
 
-  /// Whether the change adds workers to the given bottleneck.
+  /// Whether the change adds capacity to the tier that is the given bottleneck.
   func relieves(_ bottleneck: Bottleneck?) -> Bool { tier.map(Bottleneck.tier) == bottleneck }
 
   mutating func record(_ result: Improvement) {
@@ -100,8 +101,8 @@ struct AmountSearch {
       size = last.1.capacity == 0 ? (last.0 + upper.0) / 2 : Self.size(for: target, last, upper)
       guard size <= amounts[untried.last!].size else { return nil }
     } else if tried.isEmpty {
-      // Trials of large amounts are slow, so start with a small amount if the tier may not be the
-      // bottleneck.
+      // Testing many added machines is slow. If this tier may not be the bottleneck, grow it by at
+      // most 50% in the first trial.
       let maxFactor = relieves(baseline.limit?.bottleneck) && tier != .database ? .infinity : 1.5
       size =
         baseline.capacity == 0 ? 0 : present * min(maxFactor, target / Double(baseline.capacity))
@@ -121,12 +122,12 @@ struct AmountSearch {
     return amounts[untried.first { amounts[$0].size >= size } ?? untried.last!].action
   }
 
-  /// Returns the best of the amounts that were tried. That is the cheapest one that both meets the
-  /// demand and has a capacity of at least `target`.
+  /// Returns the best change that was tried. That is the cheapest one that both meets the demand
+  /// and has a capacity of at least `target`.
   ///
   /// If there is none, the fallbacks are, in order: the cheapest that meets the demand, the
   /// cheapest with a capacity of at least `target`, and the cheapest that comes close to the
-  /// highest capacity. An amount that is over budget is chosen only if no affordable amount helps.
+  /// highest capacity. A change that is over budget is chosen only if no affordable change helps.
   func best(target: Double) -> Improvement? {
     var results = tried.sorted { $0.index < $1.index }.map(\.result)
     if results.contains(where: \.isUseful) {
@@ -137,8 +138,8 @@ struct AmountSearch {
       ?? results.first { result in !results.contains { $0.carriesMore(than: result) } }
   }
 
-  /// Estimates the size needed to reach the target capacity, using a straight line through two
-  /// measurements.
+  /// Estimates the size needed to reach the target capacity, assuming that capacity grows linearly
+  /// with size. `small` and `large` are two measurements.
   private static func size(
     for target: Double, _ small: (Double, Improvement), _ large: (Double, Improvement)
   ) -> Double {

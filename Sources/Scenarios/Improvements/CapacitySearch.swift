@@ -10,10 +10,12 @@ struct Capacity {
   var limit: CapacityLimit?
   /// Whether replica lag kept growing at the highest rate that the system sustained.
   var isLagGrowing = false
-  /// The highest rate that the system sustained, if `rate` is extrapolated from it.
+  /// If `rate` is an extrapolation, this is the highest rate that was actually tested. Otherwise it
+  /// is nil.
   var testedRate: Double?
 
-  /// Capacities that differ by less than this factor are considered equal.
+  /// Two capacities are considered equal if the ratio of the larger to the smaller is below this
+  /// value.
   static let minGain = 1.05
 }
 
@@ -47,7 +49,7 @@ struct CapacitySearch {
   private var test: LoadTest?
   /// The rate that the system must sustain to be better than the baseline, if there is a baseline.
   private let rateToBeat: Double?
-  /// The result of the short tests, while a longer test checks it.
+  /// The capacity that the short load tests found. It is kept here while a longer test confirms it.
   private var unconfirmed: Capacity?
 
   /// - Parameters:
@@ -80,8 +82,8 @@ struct CapacitySearch {
     }
     if result.holds {
       carried = result
-      // If the test left enough headroom, start later tests from its final state, because its
-      // caches are now warm.
+      // If the system passed this load test with room to spare, start later tests from the state in
+      // which it ended. The caches in that state are already warm.
       if result.verdict.strain < 0.8, !result.isLagGrowing, goal.burst == nil {
         (system, coldRequests) = (test!.fork.simulation, 0)
       }
@@ -94,8 +96,8 @@ struct CapacitySearch {
     return nil
   }
 
-  /// Short tests can show a small gain by chance, so a longer test has to confirm such a gain.
-  /// Returns false if the capacity needs no confirmation.
+  /// Starts a longer load test if the capacity beats `rateToBeat` only narrowly, because short
+  /// tests can show a small gain by chance. Returns false if no such test is needed.
   private mutating func beginConfirming() -> Bool {
     let found = capacity
     guard let rate = rateToBeat, found.limit != nil, (rate..<rate * 1.15).contains(found.rate)
@@ -134,8 +136,8 @@ struct CapacitySearch {
       let headroom = hasSeenThroughput ? 1 : 0.88 / max(0.001, utilization)
       return max(1, last.rate) * max(step, headroom)
     }
-    // The goal was missed although no machine is busy and nearly every request succeeds. Slightly
-    // less load won't help, so cut the rate sharply.
+    // The goal was missed even though every machine is less than half busy and nearly every request
+    // succeeds. A slightly lower rate is unlikely to help, so try a quarter of the rate.
     if utilization < 0.5, last.carriedShare > 0.98 { return last.rate / 4 }
     return last.rate * min(1 / step, max(0.3, 0.96 * last.carriedShare))
   }
@@ -152,8 +154,9 @@ struct CapacitySearch {
     // exactly reaches its limit (`strain` is 1).
     let (below, above) = (1 - carried.verdict.strain, min(3, missed.verdict.strain - 1))
     var limit = missed.limit
-    // The failed test may show no bottleneck, because open circuit breakers leave machines idle.
-    // Use the busiest tier from the highest-rate test that passed.
+    // The load test that missed the goal may show no bottleneck, because open circuit breakers
+    // leave machines idle. In that case, blame the busiest tier at the highest request rate that
+    // met the goal.
     if case .goal? = limit, let busiest = carried.window.busiest, busiest.utilization > 0.5 {
       limit = .bottleneck(.tier(busiest.tier))
     }

@@ -9,16 +9,17 @@ public enum Catch: Equatable, Sendable {
   case downtime(seconds: Int, isRestart: Bool)
   /// The number of additional requests that fail while the change is being made.
   case failedRequests(Int)
-  /// The system has no static files, so the CDN was tried with this share of requests for them.
+  /// The workload has no requests for static files, so the CDN trial assumed that `share` of the
+  /// requests are for static files.
   case assumesStaticFiles(share: Double)
-  /// Replicas fall further and further behind, either at the required request rate or only at a
-  /// higher rate that is still within the capacity.
+  /// Replica lag keeps growing. If `isAtDemand` is true, it grows at the required request rate.
+  /// Otherwise it grows only at a higher rate that the system can still serve.
   case growingLag(isAtDemand: Bool)
   case staleReads(share: Double)
   /// Writes are acknowledged at once, but reach the database only after this long.
   case writeLag(SimDuration)
-  /// The new machine `host` becomes a point of failure. If it dies, `failedShare` of the requests
-  /// keep failing.
+  /// The new machine `host` is a single point of failure. `failedShare` is the share of requests
+  /// that keep failing if it dies.
   case dependence(host: String, failedShare: Double)
   /// The change makes this latency metric clearly worse. `before` and `after` are in milliseconds.
   case slower(metric: String, before: Double, after: Double)
@@ -32,8 +33,8 @@ public enum Catch: Equatable, Sendable {
   /// The system can handle the required request rate. The value is the first limit that it would
   /// reach if the load grew further.
   case nextLimit(CapacityLimit)
-  /// The system reached no limit at the required request rate. The associated values are its
-  /// busiest tier and that tier's utilization.
+  /// The system has no bottleneck at the required request rate. The associated values are the
+  /// busiest tier and its utilization.
   case utilization(SystemTier, Double)
 
   public var text: String {
@@ -76,8 +77,8 @@ public enum Catch: Equatable, Sendable {
     var catches = outcome.missedObjectives
       .filter { action == nil || !baseline.missedObjectives.contains($0) }
       .map { Catch.missedObjective($0.text) }
-    // Blame the change for lost writes only if the baseline lost none. Otherwise the extra losses
-    // may just come from a longer trial.
+    // Blame the change for lost writes only if the baseline lost none. If both runs lost writes,
+    // this trial may have lost more only because it ran longer.
     if baseline.lostWrites <= 0, outcome.lostWrites > 0 {
       catches.append(.lostWrites(outcome.lostWrites))
     }
@@ -103,8 +104,8 @@ public enum Catch: Equatable, Sendable {
     if outcome.staysOverloaded {
       catches.insert(outcome.isUnfinished ? .unfinished : .staysOverloaded, at: 0)
     } else if !outcome.atDemand.holds, let limit = outcome.capacity.limit {
-      // If the change doesn't help, list the remaining limit first, because it matters more than
-      // the side effects.
+      // If the change doesn't help, list the capacity limit that the system still hits first,
+      // because that limit matters more than the side effects.
       catches.insert(.limited(limit), at: helps ? catches.count : 0)
     } else if let limit = outcome.capacity.limit {
       catches.append(.nextLimit(limit))

@@ -1,8 +1,8 @@
 import ClusterSim
 
-/// Tries one change in a fork. The trial runs the fork at the required request rate (the demand)
-/// until the change has taken effect. It then measures what clients experience, and finds the new
-/// capacity.
+/// Tries one change in a fork. The fork runs at the request rate that the system must sustain (the
+/// demand). Once the change has taken effect, the trial measures the clients' results and finds the
+/// system's new capacity.
 struct ChangeTrial {
   /// Everything that the trial measured.
   struct Outcome {
@@ -10,7 +10,8 @@ struct ChangeTrial {
     var atDemand: LoadTest.Result
     var capacity = Capacity(rate: 0)
     let monthlyPrice: Int
-    /// How long the machines took to start or to receive their data, or nil if they never finished.
+    /// How long the new machines took to start or to receive their data, or nil if they never
+    /// became ready.
     let startTime: SimDuration?
     /// Whether the change was still under way when the trial stopped waiting for it.
     let isUnfinished: Bool
@@ -22,13 +23,14 @@ struct ChangeTrial {
     let lostWrites: Int
     /// How long the oldest write in the queue has waited; nil unless writes go through a queue.
     let writeLag: SimDuration?
-    /// The objectives that were missed. Those on availability and latency are not listed, because
-    /// they determine the capacity instead.
+    /// The objectives that were missed, other than those on availability and latency. Those two are
+    /// already reflected in `capacity`, the highest rate at which they are met.
     let missedObjectives: [Condition]
-    /// The share of requests for static files, if the change had to assume one to switch a CDN on.
+    /// The share of requests assumed to be for static files, in order to try a CDN on a workload
+    /// that has none. Nil if no such assumption was needed.
     let assumedStaticShare: Double?
-    /// The system's dependence on a machine that the change added. `failedShare` is the share of
-    /// requests that keep failing if `host` dies.
+    /// What happens if a machine that the change added is killed. `host` is that machine, and
+    /// `failedShare` is the share of requests that then keep failing.
     var dependence: (host: String, failedShare: Double)?
 
     /// Whether the system has enough capacity for the demand, but can't recover from overload while
@@ -40,13 +42,14 @@ struct ChangeTrial {
     case changing
     case warmingUp(until: Instant)
     case measuring(until: Instant)
-    /// If the load comes in bursts, a load test of one burst replaces the steady measurement.
+    /// A load test of one traffic burst is running. This stage replaces `measuring` if the load
+    /// comes in bursts.
     case measuringBurst(LoadTest)
     /// Traffic is stopped so that an overloaded system can work off its backlog.
     case draining(since: Instant, backlog: Int)
     case searching(CapacitySearch)
-    /// The system has little headroom, so a longer load test at the required request rate is
-    /// confirming the result.
+    /// A longer load test is running at the required request rate. It double-checks the result when
+    /// the system has little headroom.
     case confirming(LoadTest)
     case killing(host: String, LoadTest)
     case finished
@@ -69,7 +72,8 @@ struct ChangeTrial {
   /// A snapshot of the simulation, taken when the trial began to measure at the required request
   /// rate.
   @OnHeap private var measuredFrom: Simulation
-  /// How long an objective was still missed while the system worked off a backlog.
+  /// How long the system kept missing an objective after the change, while it worked off its
+  /// backlog.
   private var catchUpTime = SimDuration.zero
   private var lastStrain = Double.infinity
   private var outcome: Outcome?
@@ -128,8 +132,8 @@ struct ChangeTrial {
   private var isAddition: Bool { if case .add? = action { true } else { false } }
   private var elapsed: SimDuration { now - readings[0].at }
 
-  /// Runs the fork for up to `events` events, toward the end of the current second of the trial.
-  /// Returns true once that second is complete.
+  /// Advances the fork toward the end of the trial's current simulated second, processing at most
+  /// `events` events. Returns true once that second is complete.
   private mutating func runSecond(_ events: Int) -> Bool {
     guard fork.run(until: now + .seconds(1), events: events) else { return false }
     readings.append(LoadReading(fork.simulation))
@@ -141,8 +145,8 @@ struct ChangeTrial {
   private mutating func afterSecondOfChange() -> Stage {
     if !fork.simulation.isChanging, startTime == nil { startTime = elapsed }
     let isSteady = startTime != nil && fork.simulation.rampTarget == nil
-    // Give up early if the database has collapsed, because new nodes may never get their data from
-    // it.
+    // Give up early if the database is so overloaded that most requests fail. It may never manage
+    // to copy its data to the new nodes.
     let isStuck =
       elapsed >= Self.maxWait / 4 && isAddition && second(readings.count - 2).hasCollapsed
     return isSteady || isStuck || elapsed >= Self.maxWait
@@ -195,14 +199,16 @@ struct ChangeTrial {
     let simulation = fork.simulation
     let result = LoadTest.Result(
       simulation, since: LoadReading(measuredFrom), rate: demand, goal: goal)
-    // If the system is still recovering from the overload, measure again instead of failing it.
+    // If the system is still recovering from overload, repeat the measurement rather than report a
+    // missed goal.
     let lastSecond = LoadWindow(from: readings[readings.count - 2], to: readings.last!)
     let isRecovering =
       goal.verdict(on: lastSecond, backlogs: lastSecond).holds
       && result.verdict.strain < lastStrain * 0.7
     lastStrain = result.verdict.strain
     if !result.holds, isRecovering { return beginMeasuring() }
-    // An objective about a backlog can't hold until that backlog has been worked off.
+    // If an objective is missed while the backlog is still shrinking, measure again later. The
+    // objective may hold once the backlog is gone.
     let earlier = max(LoadReading(measuredFrom).backlog, readings.suffix(8).first!.backlog)
     let isShrinking = earlier > readings.last!.backlog + 20 && elapsed < Self.maxWait
     if result.holds, isShrinking, !missedObjectives(in: simulation).isEmpty {
@@ -216,7 +222,8 @@ struct ChangeTrial {
     goal.otherObjectives.filter { !$0.status(in: simulation, since: measuredFrom).holdsNow }
   }
 
-  /// Stores the result at the required request rate, and goes on to find the capacity.
+  /// Stores the result of the load test at the required request rate, and proceeds to measuring the
+  /// capacity.
   private mutating func record(_ result: LoadTest.Result, of simulation: Simulation) -> Stage {
     outcome = Outcome(
       atDemand: result, monthlyPrice: simulation.monthlyPrice, startTime: startTime,
@@ -253,10 +260,12 @@ struct ChangeTrial {
     LoadWindow(from: readings[index], to: readings[index + 1])
   }
 
-  /// How long the system took to meet the goal. The goal counts as met at the first second that
-  /// satisfies it, provided that the rest of the trial also does on average.
+  /// How long the system took to meet the goal. This is the first second in which the goal holds,
+  /// provided that it also holds on average from then until the end of the trial.
   private var timeToGoal: SimDuration {
-    // Between bursts, or while only a backlog grows, clients are served even without the change.
+    // Request outcomes can't show when the change took effect if clients are served well without
+    // it. That happens between bursts, or if the only problem is a growing backlog. Use the time
+    // that the machines took to start instead.
     if goal.burst != nil || baseline.map({ goal.satisfiesClients(in: $0.atDemand.window) }) == true
     {
       return startTime ?? elapsed

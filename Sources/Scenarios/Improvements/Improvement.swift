@@ -3,22 +3,24 @@ import Formatting
 
 /// One change to a system, with its measured benefits and costs.
 public struct Improvement: Equatable, Sendable {
-  /// The change, or nil for the system as it is.
+  /// The action that makes the change, or nil for the unchanged system.
   public let action: Action?
   /// The highest number of requests per second at which the system meets its goal.
   public let capacity: Int
-  /// The factor that limits the capacity. Nil if the capacity exceeds the highest rate tested, in
-  /// which case it was extrapolated from the busiest machine's utilization.
+  /// The bottleneck that limits the capacity, or nil if the system sustained the highest rate
+  /// tested. In that case, `capacity` is extrapolated from the busiest machine's utilization.
   public let limit: CapacityLimit?
-  /// The highest rate that was tested, if the system sustained it and `capacity` is extrapolated.
+  /// The highest request rate that was tested. It is set only if the system sustained that rate, in
+  /// which case `capacity` is an extrapolation.
   public let testedRate: Int?
-  /// The successful requests per second at the required request rate. This can exceed the system's
-  /// capacity, at the cost of higher latency or a growing backlog.
+  /// The number of requests per second that succeed when clients send the required request rate. It
+  /// can be higher than `capacity`, which counts only rates at which the system also meets its goal
+  /// for latency and backlog.
   public let throughput: Int
   /// The extra cost in dollars per month.
   public let price: Int
-  /// Whether the system met its goal at the required request rate, without missing any objective
-  /// that it met before the change.
+  /// Whether the changed system meets its goal at the required request rate, and still meets every
+  /// objective that it met before.
   public let meetsDemand: Bool
   /// Whether the change is measurably better than no change.
   public private(set) var helps = false
@@ -32,8 +34,9 @@ public struct Improvement: Equatable, Sendable {
   let isUnfinished: Bool
   /// The share of requests that keep failing if a machine that the change added dies.
   let dependence: Double
-  /// How close the system is to its limits at the required request rate. This is the highest ratio
-  /// of a measured value to its limit, so above 1 the goal is missed.
+  /// How close the system is to missing its goal at the required request rate. Each measurement,
+  /// such as p99 latency, is divided by its limit, and this is the highest result. Above 1, the
+  /// goal is missed.
   let strain: Double
 
   init(
@@ -43,7 +46,7 @@ public struct Improvement: Equatable, Sendable {
     self.action = action
     let holds = outcome.atDemand.holds
     let rounded = Self.rounded(outcome.capacity.rate)
-    // Rounding must not change whether the capacity meets the demand.
+    // Keep the rounded capacity on the same side of the demand as the exact capacity.
     let needed = Int(demand.rounded(.up))
     capacity = outcome.capacity.rate >= demand ? max(rounded, needed) : min(rounded, needed - 1)
     throughput = Self.rounded(outcome.atDemand.window.throughput)
@@ -69,7 +72,8 @@ public struct Improvement: Equatable, Sendable {
   /// Whether the change helps and is within the budget.
   public var isUseful: Bool { helps && !isOverBudget }
 
-  /// Whether the capacity is higher by more than the error of two short load tests.
+  /// Whether this capacity is more than 8% higher than that of `other`. A smaller difference could
+  /// be measurement error, because the load tests are short.
   func carriesMore(than other: Improvement) -> Bool {
     Double(capacity) > Double(other.capacity) * 1.08
   }
@@ -83,8 +87,9 @@ public struct Improvement: Equatable, Sendable {
 }
 
 extension ChangeTrial.Outcome {
-  /// An extrapolated capacity is rough, so its gain counts only if the busiest machine also has less
-  /// to do at the required request rate.
+  /// Whether this outcome has clearly more capacity than `other`. If the capacity was only
+  /// extrapolated, it is unreliable, so the busiest machine must also have a clearly lower
+  /// utilization at the required request rate.
   fileprivate func hasMoreCapacity(than other: Self) -> Bool {
     guard capacity.rate > other.capacity.rate * Capacity.minGain else { return false }
     return capacity.testedRate == nil

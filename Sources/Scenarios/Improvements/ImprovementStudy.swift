@@ -3,13 +3,13 @@ import ClusterSim
 /// Answers "What would help most?" by trying each possible change in a fork of the run. The forks
 /// skip the scenario's planned actions. Each call to `advance` does a small part of the work.
 public struct ImprovementStudy {
-  /// The most copies of the run that a study keeps at once.
+  /// The maximum number of forks that a study keeps at once.
   public static let maxForks = 4
-  /// Machine counts and sizes are chosen to sustain this multiple of the demand, so that the system
-  /// doesn't meet its goal only by luck.
+  /// The safety margin for choosing machine counts and sizes, as a multiple of the demand. Without
+  /// it, a system might meet its goal only by luck.
   private static let headroom = 1.05
-  /// The capacity to aim for if the system already meets the demand, as a multiple of its current
-  /// capacity. Machine counts and sizes are chosen to reach it.
+  /// If the system already meets the demand, the study aims for this multiple of the current
+  /// capacity when it chooses machine counts and sizes.
   private static let growth = 1.25
 
   /// The request rate that the system should carry.
@@ -19,8 +19,8 @@ public struct ImprovementStudy {
   public private(set) var bottleneck: Bottleneck?
   /// The measurements of the unchanged system, which is tested first.
   public private(set) var baseline: Improvement?
-  /// The changes measured so far. Those that meet the demand come first, starting with the
-  /// cheapest. The others follow, ordered by capacity.
+  /// The changes measured so far. Those that can handle the required request rate come first,
+  /// starting with the cheapest. The others follow, ordered by capacity.
   public private(set) var changes: [Improvement] = []
 
   @OnHeap private var system: Simulation
@@ -52,7 +52,8 @@ public struct ImprovementStudy {
       fork.setRate(rate)
     }
     if let demand, demand != rate { fork.setRate(demand) }
-    // Changes are made between two recurring bursts, and each load test then begins a new burst.
+    // If the load has recurring bursts, end the current one, so that the change is applied between
+    // bursts. Each load test then starts a new burst.
     for action in burst?.ending ?? [] { try? fork.apply(action) }
     (system, self.demand, self.budget) = (fork.simulation, demand ?? rate, budget)
     goal = LoadGoal(objectives, locations: simulation.locationNames, burst: burst)
@@ -65,7 +66,8 @@ public struct ImprovementStudy {
     trial = try! ChangeTrial(fork.simulation, nil, demand: self.demand, goal: goal, baseline: nil)
   }
 
-  /// A study of the changes that would get a system through a lesson's growth stage.
+  /// Creates a study that looks for changes with which the system would meet the goals of a lesson
+  /// step about scaling.
   public init(_ simulation: Simulation, for step: Lesson.Step) {
     self.init(
       simulation, objectives: step.goals.map(\.condition), burst: step.growth?.burst,
@@ -83,8 +85,8 @@ public struct ImprovementStudy {
   public var ranking: [Improvement] {
     guard let baseline else { return [] }
     var changes = changes
-    // If no change is enough, some of the budget is needed for a second one. So the cheapest of the
-    // changes with about the largest capacity goes first.
+    // If no single change meets the demand, the user must save some budget for a second change. So
+    // among the changes whose capacity is close to the best, rank the cheapest first.
     if budget != nil, let largest = changes.first, !largest.meetsDemand,
       let cheapest = changes.indices.filter({
         changes[$0].isUseful && !largest.carriesMore(than: changes[$0])
@@ -121,8 +123,8 @@ public struct ImprovementStudy {
     guard let search = pending.first, let baseline else { return false }
     let target =
       baseline.meetsDemand ? Double(baseline.capacity) * Self.growth : demand * Self.headroom
-    // Creating the trial fails if the change doesn't apply to this cluster, such as adding a shard
-    // to a cluster that has no primaries.
+    // The trial is nil if the change doesn't apply to this cluster. For example, a cluster without
+    // primaries can't add a shard.
     trial = search.next(target: target, baseline: baseline).flatMap {
       try? ChangeTrial(system, $0, demand: demand, goal: goal, baseline: baselineOutcome)
     }
@@ -141,14 +143,15 @@ extension Improvement {
     let (isCure, otherIsCure) = (meetsDemand && helps, other.meetsDemand && other.helps)
     if isCure != otherIsCure { return isCure }
     guard isCure else {
-      // Without any capacity to compare, the change that comes closer to the goal is better.
+      // If both changes have a capacity of zero, prefer the one that comes closer to the goal.
       if capacity == 0, other.capacity == 0 { return strain < other.strain }
       return (other.capacity, price) < (capacity, other.price)
     }
     if (missedObjectives, price) != (other.missedObjectives, other.price) {
       return (missedObjectives, price) < (other.missedObjectives, other.price)
     }
-    // If two changes cost and carry the same, prefer the one that copes better with a dead machine.
+    // If two changes have the same price and about the same capacity, prefer the one under which
+    // fewer requests fail when an added machine dies.
     if !carriesMore(than: other), !other.carriesMore(than: self), dependence != other.dependence {
       return dependence < other.dependence
     }

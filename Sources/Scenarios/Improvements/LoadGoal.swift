@@ -1,10 +1,11 @@
 import ClusterSim
 import Formatting
 
-/// Defines what it means for a system to carry a load: enough requests succeed, they are fast
+/// The conditions that a system must meet to sustain a load: enough requests succeed, they are fast
 /// enough, and no queue keeps growing.
 public struct LoadGoal: Sendable {
-  /// The system's worst result among the parts of the goal. Even the worst result may be a pass.
+  /// The result for whichever part of the goal the system did worst on. If that part is met, the
+  /// whole goal is met.
   struct Verdict {
     enum Part {
       case clause(Condition.Clause, measured: Double)
@@ -28,12 +29,14 @@ public struct LoadGoal: Sendable {
   /// The limits that the system must meet: minimum availability and maximum latency.
   private let clauses: [Condition.Clause]
   private let locations: [String]
-  /// The objectives that don't limit capacity, such as those about stale reads or lost writes.
+  /// The objectives that are not used to measure capacity, such as limits on stale reads or lost
+  /// writes.
   let otherObjectives: [Condition]
-  /// Whether replica lag must not keep growing. Lagging replicas still serve their clients, so this
-  /// is part of the goal only if an objective limits the lag or the age of stale reads.
+  /// Whether the goal also fails when replica lag keeps growing. This is true only if an objective
+  /// limits the lag or the age of stale reads, because lagging replicas can still serve clients.
   public let limitsReplicaLag: Bool
-  /// The burst during which the goal must hold, or nil if the load is steady.
+  /// The recurring traffic burst that the system must handle while meeting the goal, or nil if the
+  /// load is steady.
   let burst: RecurringBurst?
 
   /// Builds the goal from the objectives that set limits on availability and latency. If there are
@@ -70,8 +73,9 @@ public struct LoadGoal: Sendable {
       .joined(separator: ", ")
   }
 
-  /// Judges the service to clients in `window`, and the growth of backlogs in `backlogs`. The two
-  /// differ for a burst, whose backlog only has to be gone before the next burst.
+  /// Checks the goal, using `window` for availability and latency and `backlogs` for backlog
+  /// growth. These cover different periods if the load comes in bursts, because a backlog may grow
+  /// during a burst as long as it drains before the next one.
   func verdict(on window: LoadWindow, backlogs: LoadWindow?) -> Verdict {
     let growth = [
       Verdict(part: .replicaLag, strain: limitsReplicaLag ? backlogs?.replicaLag.strain ?? 0 : 0),
@@ -82,7 +86,8 @@ public struct LoadGoal: Sendable {
       .max { $0.strain < $1.strain }!
   }
 
-  /// The share of the offered load that the system kept up with.
+  /// Returns the share of the offered load that the system handled. Failed requests don't count,
+  /// nor does work that only piled up in a growing backlog.
   func carriedShare(in window: LoadWindow, backlogs: LoadWindow?) -> Double {
     let served = Double(window.clients.ok) / Double(max(1, window.clients.begun))
     let behind =
@@ -91,13 +96,14 @@ public struct LoadGoal: Sendable {
     return min(1, served) * max(0, 1 - behind)
   }
 
-  /// How far the service to clients is from the goal, regardless of any backlog. The goal is met if
-  /// this value is at most 1.
+  /// How close the clients' results are to violating the goal, ignoring any backlog. A value of at
+  /// most 1 meets the goal, and a larger value misses it.
   func clientStrain(in window: LoadWindow) -> Double { verdict(on: window, backlogs: nil).strain }
 
   func satisfiesClients(in window: LoadWindow) -> Bool { clientStrain(in: window) <= 1 }
 
-  /// Returns nil if none of the requests covered by the clause have finished.
+  /// Checks one clause of the goal, such as a p99 limit, against the measurements in `window`.
+  /// Returns nil if no request that the clause applies to has finished.
   private func verdict(of clause: Condition.Clause, on window: LoadWindow) -> Verdict? {
     guard case .measured(let name, .part(let location, _)) = clause.metric,
       case .clients(let measure, _)? = MetricCatalog.find(name)?.source,

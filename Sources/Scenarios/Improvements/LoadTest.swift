@@ -5,13 +5,14 @@ import Formatting
 /// sustain that rate.
 struct LoadTest {
   struct Result {
-    /// Chance can't explain a strain above this value, even in a short test.
+    /// If a measured value is more than this many times its limit, the goal is clearly missed.
+    /// Random variation can't cause such a large miss, even in a short test.
     fileprivate static let clearMiss = 3.5
 
     let rate: Double
     let window: LoadWindow
     let verdict: LoadGoal.Verdict
-    /// What keeps the system from carrying the load; nil if the goal holds.
+    /// The limit that made the system miss its goal at this load, or nil if the goal was met.
     let limit: CapacityLimit?
     /// The share of the offered load that the system kept up with.
     let carriedShare: Double
@@ -33,7 +34,8 @@ struct LoadTest {
       verdict = goal.verdict(on: window, backlogs: backlogs)
       limit = verdict.holds ? nil : CapacityLimit(verdict, window, simulation)
       carriedShare = goal.carriedShare(in: window, backlogs: backlogs)
-      // The lag that a burst causes may be gone before the next burst.
+      // Ignore growing lag if the load comes in bursts, because the replicas may catch up before
+      // the next burst.
       isLagGrowing = goal.burst == nil && window.replicaLag.isGrowing
     }
 
@@ -43,7 +45,8 @@ struct LoadTest {
     var isClearMiss: Bool { verdict.strain > Self.clearMiss }
   }
 
-  /// The time allowed for queues to reach a steady length before a measurement begins.
+  /// Returns how long to run at this rate before measuring, so that queues can reach a steady
+  /// length.
   static func leadIn(at rate: Double) -> SimDuration {
     .seconds(min(10, max(1, 1200 / max(1, rate))))
   }
@@ -54,19 +57,21 @@ struct LoadTest {
     .seconds(min(60, max(1, 6000 / max(1, rate))))
   }
 
-  /// During a burst, the goal must hold in every period of this many seconds. Lessons check their
-  /// goals over periods of the same length.
+  /// The length of an evaluation window, in seconds. During a burst, the goal must hold in every
+  /// such window. Lessons check their goals over windows of the same length.
   private static let burstWindow = 3
 
   private(set) var fork: Fork
   private let rate: Double
   private let goal: LoadGoal
   private let start: Instant
-  /// The times at which the test is evaluated. The test ends early if the verdict is clear.
+  /// The remaining times at which to evaluate the test. The test can end at any of them if its
+  /// result is already clear.
   private var checks: ArraySlice<Instant>
-  /// The counters at the start of the measurement and, during a burst, after each second.
+  /// Snapshots of the load counters. The first is taken when the measurement starts. During a
+  /// burst, another is taken every second.
   private var readings: [LoadReading] = []
-  /// The period of the burst in which clients were served worst.
+  /// The time window within the burst in which clients got the worst service.
   private var worst: LoadWindow?
 
   /// If the goal has a burst, the test runs one burst and ignores `leadIn` and `length`.
@@ -108,7 +113,8 @@ struct LoadTest {
     return checks.isEmpty || isClear ? result : nil
   }
 
-  /// Returns the result once clients have clearly suffered, the burst's backlog has cleared, or the
+  /// Checks the burst test after each simulated second, and returns nil if it should continue. The
+  /// test ends when clients' results clearly miss the goal, the burst's backlog has cleared, or the
   /// next burst is due.
   private mutating func afterSecond(of burst: RecurringBurst) -> Result? {
     let last = LoadReading(fork.simulation)
@@ -121,7 +127,8 @@ struct LoadTest {
     let cycle = LoadWindow(from: readings[0], to: last)
     let isOver = last.at > start + burst.length
     let strain = goal.clientStrain(in: worst!)
-    // If clients suffer, they are the reason for the miss, whatever becomes of the backlog.
+    // If the clients' availability or latency misses the goal (`strain > 1`), report that as the
+    // reason for failure and ignore the backlog.
     let result = Result(
       fork.simulation, worst!, backlogs: strain > 1 ? nil : cycle, rate: rate, goal: goal)
     let isClear = strain > 1 ? isOver || strain > Result.clearMiss : isOver && result.holds
@@ -150,8 +157,8 @@ public enum CapacityLimit: Equatable, Sendable {
     func busiest(above utilization: Double) -> Bottleneck? {
       window.busiest.flatMap { $0.utilization > utilization ? .tier($0.tier) : nil }
     }
-    // Even if no machine is saturated, workers that are waiting for another tier can be the
-    // bottleneck.
+    // If no machine is over 75% busy, fall back on the simulation's diagnosis. The system can also
+    // run out of workers because they are all waiting for another tier.
     let bottleneck = busiest(above: 0.75) ?? simulation.bottleneck ?? busiest(above: 0.5)
     switch verdict.part {
     case .replicaLag: self = .replicaLag

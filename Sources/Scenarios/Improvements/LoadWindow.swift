@@ -49,7 +49,7 @@ struct LoadReading {
 
   var isLoadingSnapshot: Bool { replicas.values.contains(where: \.isLoadingSnapshot) }
 
-  /// The log entries, hints and queued jobs that are waiting, in total.
+  /// The total number of log entries, hints and jobs that are waiting to be processed.
   var backlog: Int { replicas.values.reduce(hints + (queue?.size ?? 0)) { $0 + $1.size } }
 }
 
@@ -57,7 +57,7 @@ struct LoadReading {
 struct LoadWindow {
   /// How much a queue grew during the window.
   struct Growth {
-    /// The queue's growth divided by the number of items added to the queue.
+    /// The queue's net growth as a share of all items that arrived during the window.
     var share = 0.0
     /// The queue's growth divided by the random variation expected in a stable queue. A value above
     /// 1 means that the growth is more than noise.
@@ -80,7 +80,7 @@ struct LoadWindow {
   let busiest: (tier: SystemTier, utilization: Double)?
   /// How much the number of requests in flight grew during the window.
   let inFlight: Growth
-  /// The growth in replication lag, for the replica that fell behind fastest.
+  /// How much the replication lag grew during the window, on the replica where it grew most.
   let replicaLag: Growth
   let queueBacklog: Growth
 
@@ -124,8 +124,8 @@ struct LoadWindow {
   {
     guard let start, let end else { return Growth() }
     let added = max(0, end.added - start.added)
-    // Loading a snapshot resets a replica's lag, although the replica still can't keep up. In that
-    // case, count at least a quarter of the new entries as backlog growth.
+    // A replica that needs a snapshot can't keep up, but loading the snapshot resets its lag and
+    // hides this. So assume that its backlog grew by at least a quarter of the new entries.
     let growth =
       start.isLoadingSnapshot ? max(added / 4, end.size - start.size) : end.size - start.size
     return Growth(by: growth, added: added, noise: Double(added).squareRoot())

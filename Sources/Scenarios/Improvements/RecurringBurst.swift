@@ -1,11 +1,11 @@
 import ClusterSim
 
-/// A change in the traffic that returns at a fixed interval, such as a sale with more writes. A
-/// system may build up a backlog during a burst, if it works that backlog off before the next one.
+/// A traffic burst that repeats at a fixed interval, such as a sale that brings more writes. A
+/// backlog during a burst is acceptable if it drains before the next burst.
 public struct RecurringBurst: Equatable, Sendable {
-  /// The changes of settings that begin a burst.
+  /// The actions that change the settings at the start of a burst.
   let beginning: [Action]
-  /// The changes of settings that restore the usual traffic.
+  /// The setting changes that end a burst and restore normal traffic.
   let ending: [Action]
   let length: SimDuration
   /// The time from the beginning of one burst to the beginning of the next.
@@ -13,8 +13,9 @@ public struct RecurringBurst: Equatable, Sendable {
 }
 
 extension GrowthStage {
-  /// The stage's repeating load as a burst. It is nil unless the load changes settings at exactly
-  /// two times. It is also nil if the load sets the request rate, which a load test has to control.
+  /// The burst that this stage repeats, or nil if its load is not a simple burst. A simple burst
+  /// changes settings at exactly two times: its start and its end. It must not set the request
+  /// rate, because the load test controls that.
   public var burst: RecurringBurst? {
     let times = Set(load.map(\.at)).sorted()
     let keepsRate = load.allSatisfy {

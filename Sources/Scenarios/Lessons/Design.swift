@@ -19,7 +19,8 @@ public struct Design: Equatable, Sendable {
     public let what: String
     public let targets: [Target]
     public let values: [String]
-    /// The price of one unit. A server's price is charged once per location.
+    /// The price per unit of the chosen value. If the value is a number of servers, the cost is
+    /// also multiplied by the number of locations.
     public let price: Double
   }
 
@@ -64,9 +65,9 @@ public struct Design: Equatable, Sendable {
     budget.map { cost(values, locations: locations) <= $0 + 0.001 } ?? true
   }
 
-  /// Returns a copy of the learner's choices (`values`) with the server counts, and every other
-  /// choice that costs money, raised to the maximum. Returns nil if that changes nothing or exceeds
-  /// the budget.
+  /// Returns the most expensive variant of the learner's choices (`values`). Every server count and
+  /// every other choice that costs money is set to its maximum. Returns nil if that variant is the
+  /// same as `values` or is over budget.
   func maxedOut(like values: [String], locations: Int) -> [String]? {
     var maxed = values
     for (index, part) in parts.enumerated() where part.price > 0 || part.targets.contains(.servers)

@@ -4,7 +4,8 @@ import FileFormats
 /// A lesson step in which the load rises, and the learner changes machines within a budget until
 /// the system copes. Any architecture that meets the step's goals is accepted.
 public struct GrowthStage: Equatable, Sendable {
-  /// How long the goals' recent metrics may still reflect the system as it was before a change.
+  /// After a change, metrics that are averaged over recent seconds may still reflect the old system
+  /// for this long.
   static let settlingTime = SimDuration.seconds(4)
 
   public let name: String
@@ -102,8 +103,8 @@ extension LessonReader {
     }
   }
 
-  /// Maps the IDs used in lesson YAML to the bottlenecks that a multiple-choice question can offer
-  /// as answers.
+  /// The bottlenecks that a multiple-choice question can offer as answers, each with its ID in
+  /// lesson files.
   static let bottlenecks: [(id: String, bottleneck: Bottleneck?)] =
     (SystemTier.allCases.map(Bottleneck.tier) + [.distance]).map { ($0.id, $0) } + [("none", nil)]
 

@@ -1,4 +1,4 @@
-/// A panel of the dashboard that a lesson keeps on screen, however small the terminal is.
+/// A dashboard panel that a lesson keeps on screen even if the terminal is small.
 public enum Instrument: String, CaseIterable, Sendable {
   case ring, gossip, quorum, cache
 }

@@ -40,8 +40,8 @@ public struct Lesson: Equatable, Sendable {
     /// Wrong approaches that a learner might try. The lesson's automated test checks that none of
     /// them reaches the step's goals.
     public let bypasses: [Bypass]
-    /// The cluster that the learner designs before the step runs. The goals are checked at the end
-    /// of the run.
+    /// The design exercise, if this step has one. The learner designs the cluster before the step
+    /// runs, and the goals are checked at the end of the run.
     public var design: Design?
     /// Whether the learner must find out what is wrong without any help. If so, undo and heal are
     /// disabled.
@@ -50,8 +50,8 @@ public struct Lesson: Equatable, Sendable {
     public var shift: Shift?
     /// The dashboard panel to keep on screen during this step. It overrides the lesson's panel.
     public var instrument: Instrument?
-    /// If this step asks the learner to scale the system, this holds the extra load and the budget.
-    /// Otherwise it is nil.
+    /// The extra load and the budget for a step that asks the learner to scale the system. Nil for
+    /// other steps.
     public var growth: GrowthStage?
   }
 
@@ -85,8 +85,8 @@ public struct Lesson: Equatable, Sendable {
       /// A multiple-choice question. Exactly one choice must be true at the moment when the step's
       /// goal is reached. The lesson's automated test (`LessonProof`) checks this.
       case choices([Choice])
-      /// A prediction within `tolerance` of the measured value is correct. The slider goes from 0
-      /// to `maximum`.
+      /// The learner predicts a number on a slider that runs from 0 to `maximum`. The prediction is
+      /// correct if it is within `tolerance` of the measured value.
       case number(Metric, tolerance: Double, maximum: Double)
     }
     public struct Choice: Equatable, Sendable {

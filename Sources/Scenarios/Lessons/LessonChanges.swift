@@ -53,12 +53,12 @@ struct LessonChanges {
 }
 
 extension Lesson.Step {
-  /// Whether the learner must take exactly the actions that the lesson step asks for. With other
-  /// actions, the step's conclusion might be false.
+  /// Whether the learner must take exactly the actions that the lesson step asks for. In such a
+  /// step, any other action could make the step's closing explanation wrong.
   private var isScripted: Bool { predict != nil && design == nil && growth == nil && !isUnguided }
 
-  /// Returns the first traffic burst, hot key or cache flush that the lesson step didn't ask for.
-  /// Such a fault ends by itself, but may leave servers permanently overloaded.
+  /// Returns the first traffic burst, hot key or cache flush that the learner caused without being
+  /// asked to. Such a fault ends by itself, but may leave servers permanently overloaded.
   func disturbance(from start: Instant, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     return simulation.faults.first { fault in
@@ -94,10 +94,9 @@ extension Lesson.Step {
     }
   }
 
-  /// Returns the learner's first deviation from the lesson step: a change that the step doesn't ask
-  /// for, or a fault ended too early. After a deviation, the step's conclusion would not match what
-  /// the learner sees. Always returns nil for a step without a prediction, because such a step
-  /// accepts any approach.
+  /// Returns the first thing that the learner did against the step's instructions: an extra change,
+  /// or ending a fault too early. The step's conclusion would then not match what the learner sees.
+  /// Returns nil if there is none, or if the step has no prediction and so accepts any approach.
   func detour(_ changes: LessonChanges, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     var asked = act.map(\.action)

@@ -1,9 +1,9 @@
 import ClusterSim
 
 extension LessonProof {
-  /// Tests a lesson in the legacy format, where a single test covers all steps. The intended
-  /// actions must complete the lesson. Doing nothing must not complete it, and neither may any of
-  /// the wrong approaches that the lesson lists.
+  /// Tests a lesson in the legacy format, in which one test covers all steps. The intended actions
+  /// must complete the lesson. The test fails if doing nothing, or any wrong approach that the
+  /// lesson lists, also completes it.
   mutating func play(
     _ scenario: Scenario, _ lesson: Lesson, _ proof: Lesson.Proof, seeds: [UInt64]
   ) throws(ActionError) {

@@ -4,11 +4,12 @@ import ClusterSim
 /// the step's goals on every seed, however long the learner waits before acting.
 ///
 /// Doing nothing must not reach the goals, and neither must the wrong approaches that the lesson
-/// lists (its bypasses). Any other wrong action may reach the goals only if it produces the same
-/// metrics as the intended actions, because the step's conclusion explains those metrics.
+/// lists (its bypasses). If any other wrong action reaches the goals, it must produce the same
+/// metrics as the intended actions. Otherwise the step's conclusion would not match what the
+/// learner saw.
 public struct LessonProof: Equatable, Sendable {
-  /// A metric that is mentioned in a lesson step's text. It holds one value per seed, measured at
-  /// the end of the step.
+  /// The measured values of a metric that a lesson step's text mentions. There is one value per
+  /// seed, taken at the end of the step.
   public struct Measure: Equatable, Sendable {
     public let metric: Metric
     public private(set) var values: [Double]
@@ -23,8 +24,8 @@ public struct LessonProof: Equatable, Sendable {
 
     fileprivate mutating func add(_ value: Double) { values.append(value) }
 
-    /// Whether `value` is consistent with the values measured across seeds. A few seeds understate
-    /// the true variation, so the measured range is extended on each side by at least its own
+    /// Whether `value` is close to the range of values measured with different seeds. A few seeds
+    /// understate the true variation, so the range is first widened at each end by at least its own
     /// width.
     func contains(_ value: Double, tolerance: Double) -> Bool {
       guard let first = values.min(), let last = values.max() else { return true }
@@ -47,7 +48,8 @@ public struct LessonProof: Equatable, Sendable {
   public var holds: Bool { problems.isEmpty }
 
   public static let seeds: [UInt64] = [1, 2, 3, 4, 5]
-  /// How long quick and slow learners think before they act.
+  /// The delays before the simulated learner acts: one for a quick learner and one for a slow
+  /// learner.
   static let thinkTimes = [SimDuration.zero, .seconds(40)]
   /// The number of seeds used to test a lesson's bypasses (wrong approaches that must not pass). A
   /// few suffice, because a bypass that works on one seed usually works on all. Scaling steps use
@@ -56,7 +58,7 @@ public struct LessonProof: Equatable, Sendable {
   /// The interval between updates of the lesson runner. It matches a dashboard that draws ten
   /// frames per second.
   public static let frame = SimDuration.milliseconds(100)
-  /// The longest time that the intended actions may take to reach a step's goals.
+  /// How long the lesson's solution may take to reach a step's goals.
   public static let stepTimeout = SimDuration.seconds(120)
 
   /// Runs all tests of a scenario's lesson on each seed. Returns nil if the scenario has no lesson.
@@ -78,8 +80,8 @@ public struct LessonProof: Equatable, Sendable {
       try play(scenario, lesson, proof, seeds: seeds)
       return
     }
-    // Save the state at the start of each lesson step, for the first seed only. After this loop,
-    // the tests of unexpected learner behavior start from these states.
+    // For the first seed, save the state at the start of each lesson step. Later tests start from
+    // these states to check what happens when a learner does something unexpected.
     var stepStarts: [StepStart] = []
     for (seedIndex, seed) in seeds.enumerated() {
       var configuration = scenario.configuration
@@ -114,8 +116,8 @@ public struct LessonProof: Equatable, Sendable {
               correctChoices: runner.correctChoices(in: simulation)))
         }
         if seedIndex < Self.bypassSeedCount || step.growth != nil {
-          // Also test a learner who does nothing, except on the first seed, where `tryThinkTimes`
-          // already covers that case.
+          // Also check that doing nothing doesn't reach the goal. Skip this for the first seed,
+          // because `tryThinkTimes` has already checked it.
           let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "nothing done", actions: [])]
           for bypass in nothing + step.bypasses {
             var (runner, simulation) = before
@@ -171,8 +173,8 @@ public struct LessonProof: Equatable, Sendable {
     if let problem { problems.append(problem) }
   }
 
-  /// Tests a design exercise by running its sample designs, both those that must meet the goals and
-  /// those that must not. The lesson then continues with the first design that met the goals.
+  /// Tests a design exercise by running its sample designs. Some are expected to meet the goals,
+  /// and others to miss them. The lesson then continues with the first design that met the goals.
   /// Returns false if none did.
   private mutating func play(
     _ design: Design, _ runner: inout LessonRunner, _ simulation: inout Simulation,
@@ -271,13 +273,14 @@ public struct LessonProof: Equatable, Sendable {
   }
 }
 
-// Tests of learners who don't follow the lesson: they wait a long time, or take wrong actions.
+// The methods below simulate learners who don't follow the lesson, by waiting a long time or taking
+// wrong actions.
 extension LessonProof {
-  /// The state at the start of a step, for the first seed.
+  /// The state at the start of a lesson step, saved from the run with the first seed.
   struct StepStart {
     let runner: LessonRunner
     let simulation: Simulation
-    /// How long the intended actions took to reach the goal.
+    /// How long the step's solution took to reach the goal.
     let elapsed: SimDuration
     let correctChoices: [Int]
   }
@@ -304,9 +307,9 @@ extension LessonProof {
     }
   }
 
-  /// Simulates a learner who changes the settings too late. One run changes them during the step's
-  /// faults, and another run after the faults. The step may then stay unfinished, but if it
-  /// finishes, its result must be the usual one.
+  /// Simulates a learner who changes the settings too late: in one run during the step's faults,
+  /// and in another after them. The step need not finish. If it does, its result must match that of
+  /// the intended actions.
   mutating func tryLateSettings(_ stepStart: StepStart) {
     guard let act = stepStart.runner.step?.act else { return }
     let settings = act.filter(\.action.isSetting)
@@ -330,8 +333,8 @@ extension LessonProof {
     }
   }
 
-  /// Tries each wrong action in two ways: in place of the intended actions, and two seconds before
-  /// the intended actions.
+  /// Tries each wrong action twice: once instead of the intended actions, and once followed by them
+  /// two seconds later.
   mutating func tryWrongActions(_ stepStart: StepStart) {
     guard let step = stepStart.runner.step else { return }
     let delay = SimDuration.seconds(2)
@@ -342,8 +345,8 @@ extension LessonProof {
       guard press.actions.allSatisfy({ (try? simulation.inject($0)) != nil }) else { continue }
       runner.update(simulation)
       trials += 1
-      // If the lesson detects this unrequested action, the step stays blocked until the action is
-      // undone. That leaves nothing more to test.
+      // If the lesson noticed that it didn't ask for this action, the step stays blocked until the
+      // action is undone. There is then nothing more to test.
       if runner.detour != nil { continue }
       for (what, act) in [(press.name, []), ("\(press.name), then the intended action", step.act)] {
         var (runner, simulation) = (runner, simulation)
@@ -361,8 +364,8 @@ extension LessonProof {
     }
   }
 
-  /// Compares this test run with the run that used the step's intended actions. Reports a problem
-  /// if both reached the goal but their metrics or the correct answer differ.
+  /// Compares this test run with the run that followed the step's solution. Reports a problem if
+  /// both runs reached the goal but differ in their metrics or in which answer is correct.
   private mutating func compare(
     _ runner: LessonRunner, _ simulation: Simulation, _ stepStart: StepStart, _ what: String
   ) {
@@ -384,9 +387,9 @@ extension LessonProof {
     }
   }
 
-  /// Warns if a slider question teaches nothing. It is useless if every answer is correct, no
-  /// answer is correct, the slider starts on the correct answer, or the correct answer depends on
-  /// the seed.
+  /// Warns if a question that is answered with a slider is badly designed. That is the case if
+  /// every answer is correct, no answer is correct, the slider starts on the correct answer, or the
+  /// correct answer depends on the seed.
   mutating func checkPrediction(_ stepStart: StepStart) {
     guard let predict = stepStart.runner.step?.predict,
       case .number(let metric, let tolerance, let maximum) = predict.kind,

@@ -1,7 +1,8 @@
 import ClusterSim
 
-// Reads the legacy lesson format, in which goals are conditions without sentences and one `proof`
-// covers all steps. These lessons play like any other.
+// Reads the legacy lesson format. In that format, a goal is a bare condition with no description,
+// and a single `proof` field lists the actions for all steps. Once read, these lessons work like
+// any other.
 extension LessonReader {
   static let legacyFields = FieldTable(
     "`lesson`",

@@ -6,8 +6,8 @@ struct LessonReader {
   let reader: FieldReader
   /// The host and location names of the cluster that the lesson begins with.
   let names: ActionNames
-  /// Builds the cluster for a lesson step that defines its own. It is the scenario's cluster with
-  /// the step's YAML sections applied on top.
+  /// Builds the cluster for a lesson step that has its own cluster settings. It starts from the
+  /// scenario's cluster and applies the step's YAML sections as overrides.
   let cluster: (YAMLNode) throws(ScenarioError) -> ClusterConfiguration
 
   /// The system design topics that a lesson may list in its `review` field.
@@ -310,7 +310,7 @@ struct LessonReader {
     } catch { throw reader.fail(positionOfColumn(error.column), error.message) }
   }
 
-  /// Reads a text that may refer to metrics in `{…}`.
+  /// Reads a lesson text, which may embed metrics in braces (`{…}`).
   func text(
     _ node: YAMLNode, _ what: String, _ names: ActionNames
   ) throws(ScenarioError) -> LessonText {

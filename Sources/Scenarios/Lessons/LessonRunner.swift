@@ -18,15 +18,15 @@ public struct PredictionScore: Equatable, Sendable {
   /// display.
   public let guessed: String
   public let measured: String
-  /// The measured value, if the prediction was a number.
+  /// The measured value, if the question asked the learner to predict a number.
   public let value: Double?
   /// Whether the prediction was correct. Nil if the question was skipped or nothing could be
   /// measured.
   public let isCorrect: Bool?
 }
 
-/// Runs a lesson. It is updated after every frame, and checks the step's goals against the
-/// simulation's current state only.
+/// Runs a lesson. The runner is updated after every frame. It checks the step's goals against the
+/// simulation's state at that moment, and doesn't look at past states.
 public struct LessonRunner {
   public enum Stage: Equatable, Sendable {
     /// A question is awaiting the learner's answer, and the simulation is paused.
@@ -55,8 +55,8 @@ public struct LessonRunner {
 
   public struct StepResult: Equatable, Sendable {
     public let at: Instant
-    /// The text that concludes the step. Its metrics show their values from the moment when the
-    /// goals were reached.
+    /// The conclusion shown at the end of the step. Any metrics in the text have the values that
+    /// they had when the goals were reached.
     public let conclusion: String
     public let score: PredictionScore?
     /// The effect of the learner's changes, if the step is about scaling the system.
@@ -79,8 +79,8 @@ public struct LessonRunner {
   /// acting.
   @OnHeap private var since: Simulation
   public private(set) var detour: Detour?
-  /// The metric history that the dashboard's first panel charts. It is used when a lesson step is
-  /// about something other than the database, such as a queue.
+  /// The metric history for the chart in the dashboard's first panel. It is shown when a lesson
+  /// step is about a component other than the database, such as a queue.
   public private(set) var trace = LessonTrace()
   public private(set) var timeline: LessonTimeline
   private var heldSince: Instant?
@@ -93,16 +93,17 @@ public struct LessonRunner {
   /// Forks that run the on-call exercise without the learner's actions. They are the baseline for
   /// the learner's result.
   @OnHeap private var forks: ShiftForks? = nil
-  /// The score of the learner's prediction in a step about scaling. Such a step scores the
-  /// prediction early, as soon as the learner is allowed to act.
+  /// The score of the learner's prediction, in a lesson step about scaling. Such a step scores the
+  /// prediction before the learner starts making changes, rather than at the end.
   public private(set) var earlyScore: PredictionScore?
-  /// The step's scheduled load changes have been applied up to this time, which is measured from
-  /// the start of the step.
+  /// The time up to which the step's scheduled load changes have been applied, measured from the
+  /// start of the step.
   private var loadedThrough: SimDuration?
-  /// In a step about scaling, the last time at which a machine was starting, restarting or leaving.
+  /// The last time at which a machine was starting, restarting or leaving. Only lesson steps about
+  /// scaling use it.
   private var lastChangeAt: Instant?
-  /// Whether the step's goals have been missed since the learner's last change to the machines took
-  /// effect.
+  /// Whether the learner's last change to the machines has had time to take effect, but the step's
+  /// goals were still not met.
   public private(set) var needsAnotherChange = false
   /// A copy of the simulation from the moment when all of the step's goals were first met. Only
   /// steps about scaling use it.
@@ -119,7 +120,8 @@ public struct LessonRunner {
   public var step: Lesson.Step? {
     lesson.steps.indices.contains(stepIndex) ? lesson.steps[stepIndex] : nil
   }
-  /// Whether the learner is currently diagnosing the problem without help and without undo.
+  /// Whether the learner is now working on an unguided step. In such a step, there is no help and
+  /// undo is disabled.
   public var isUnguided: Bool { stage == .acting && step?.isUnguided == true }
   /// Whether the clock is stopped. It stops while a question is open, and while the learner reads
   /// the conclusion, so that the conclusion's metrics match the screen.
@@ -135,14 +137,14 @@ public struct LessonRunner {
   public var stepsDone: Int { results.count }
   public var isComplete: Bool { results.count == lesson.steps.count }
 
-  /// Returns the text with its metrics' current values filled in. The metrics are measured from the
-  /// learner's first action.
+  /// Returns `text` with each metric placeholder replaced by its current value. The metrics cover
+  /// the time since the learner's first action.
   public func text(_ text: LessonText, in simulation: Simulation) -> String {
     text.text(in: simulation, since: since)
   }
 
-  /// Call this before each of the learner's actions. The step's metrics are then measured from the
-  /// learner's first action that the step asks for.
+  /// Call this before each of the learner's actions. It restarts the measurement of the step's
+  /// metrics, until the learner has taken an action that the step asks for.
   public mutating func willAct(in simulation: Simulation) {
     guard stage == .acting, let step, step.design == nil, step.growth == nil,
       !step.isBegun(LessonChanges(from: start, to: simulation), in: simulation)
@@ -150,8 +152,8 @@ public struct LessonRunner {
     since = simulation
   }
 
-  /// Returns the actions that raise the load in this lesson step and have become due since the last
-  /// call. The caller must inject them.
+  /// Returns the load increases that the lesson step has scheduled between the previous call and
+  /// `now`. The caller must inject these actions.
   public mutating func takeDueLoad(at now: Instant) -> [Action] {
     guard isRunning, let growth = step?.growth, now >= start.now else { return [] }
     defer { loadedThrough = now - start.now }
@@ -228,11 +230,12 @@ public struct LessonRunner {
     return simulation
   }
 
-  /// Checks the goals of a design at the end of its run. If any goal is missed, `failureSummary`
-  /// also says when it was first missed.
+  /// Checks whether the learner's design has met its goals when its run ends. If a goal is missed,
+  /// `failureSummary` also says when it was first missed.
   private mutating func checkDesign(_ design: Design, _ simulation: Simulation) {
     let missed = goals.filter { !$0.holds }
-    // Skip the run's first five seconds, which have too little data to check the goals.
+    // Ignore missed goals in the first five seconds of the run, when there is too little data to
+    // judge them.
     let first = Instant.zero + .seconds(5)
     if !missed.isEmpty, firstMissAt == nil, simulation.now > first { firstMissAt = simulation.now }
     guard simulation.now >= Instant.zero + design.length, let step else { return }
@@ -252,7 +255,7 @@ public struct LessonRunner {
     }
   }
 
-  /// Checks the current state. Concludes the step if its goals are reached.
+  /// Checks the simulation against the current step's goals, and ends the step if they are met.
   public mutating func update(_ simulation: Simulation) {
     trace.addSample(simulation)
     if stage != .done { timeline.addSample(simulation) }
@@ -267,8 +270,8 @@ public struct LessonRunner {
     // If the learner has rewound to before their first action, measure from the start of the step
     // again.
     if since.now > simulation.now { since = start }
-    // A lesson in the legacy format doesn't say which actions each step asks for, so any action is
-    // accepted.
+    // Accept any action by default. A lesson in the legacy format doesn't list the actions for each
+    // step, so it skips the check below.
     var isOnTrack = true
     if lesson.proof == nil {
       let changes = LessonChanges(from: start, to: simulation)
@@ -281,8 +284,8 @@ public struct LessonRunner {
       func holds(_ now: Simulation) -> Bool {
         goal.condition.status(in: now, since: now.now > start.now ? since : start).holdsNow
       }
-      // A goal doesn't count if the learner reached it only through actions that the step didn't
-      // ask for.
+      // If the learner has taken only actions that the step didn't ask for, a goal counts only if
+      // it already held when the step began.
       let holds = holds(simulation) && (isOnTrack || holds(start))
       allHold = allHold && holds
       return GoalStatus(text: text(goal.text, in: simulation), holds: holds)
@@ -350,8 +353,8 @@ public struct LessonRunner {
       best: OnCall.clientImpact(forks.best))
   }
 
-  /// Leaves the current step's conclusion and starts the next step. If that step defines its own
-  /// cluster, returns the new cluster.
+  /// Starts the next lesson step, once the current one is showing its conclusion. If the next step
+  /// defines its own cluster, returns a new simulation of that cluster.
   public mutating func next(in simulation: Simulation) throws(ActionError) -> Simulation? {
     guard stage == .concluding else { return nil }
     if hasFailed {
@@ -419,8 +422,8 @@ extension Lesson.Prediction {
     let question = ask.text(in: start ?? simulation)
     switch kind {
     case .choices(let choices):
-      // The measured bottleneck is the correct answer, even if it was not among the question's
-      // choices.
+      // If the question asks for the bottleneck, add the measured bottleneck as a candidate. It is
+      // the correct answer even if the question didn't list it.
       let isBottleneck = choices.contains { $0.condition == nil }
       let correct = (choices + (isBottleneck ? [Choice(simulation.bottleneck)] : [])).filter {
         $0.isTrue(in: simulation, since: start)

@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// The system that a lesson step is about when it is not the database, such as a queue, a bank or a
-/// feed. The screen shows that system's metrics instead of the request outcomes.
+/// The subject of a lesson step that is not about the database, such as a queue, a bank or a feed.
+/// The screen shows the subject's metrics instead of the request outcomes.
 public struct LessonSubject: Sendable {
   public struct Value: Sendable {
     public let label: String
@@ -31,9 +31,9 @@ public struct LessonSubject: Sendable {
     self.main = main
   }
 
-  /// Returns the system that a lesson step is about, such as a queue or a bank. The best match is a
-  /// system whose charted metric the step mentions. Failing that, any metric of the system's tier
-  /// counts as a match.
+  /// Returns the system that a lesson step is about, such as a queue or a bank. It first looks for
+  /// a system whose main metric appears in the step. Failing that, it accepts a system if the step
+  /// mentions any metric of that system's tier.
   public static func of(_ step: Lesson.Step) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames
@@ -136,8 +136,8 @@ public struct LessonTrace: Sendable {
   /// The number of samples to keep, which covers two minutes.
   static let maxSamples = 240
 
-  /// Starts recording for a new lesson step. The previous step's samples are kept if both steps are
-  /// about the same system and use the same cluster.
+  /// Starts recording for a new lesson step. The previous step's samples are kept if its subject
+  /// has the same title.
   mutating func begin(_ subject: LessonSubject?, _ simulation: Simulation) {
     if subject?.title != self.subject?.title { samples = [] }
     self.subject = subject

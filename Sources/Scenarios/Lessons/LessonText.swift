@@ -22,7 +22,7 @@ public struct LessonText: Equatable, Sendable {
     }.joined()
   }
 
-  /// The text up to the first comma, with its embedded metrics removed.
+  /// The text up to the first comma, without its metric placeholders.
   public var plain: String {
     String(words.prefix { $0 != "," })
   }
@@ -46,8 +46,8 @@ public struct LessonText: Equatable, Sendable {
 }
 
 extension MetricUnit {
-  /// Formats a value for use in a sentence. A share close to 0% or 100% is never rounded to exactly
-  /// that value.
+  /// Formats a value for use in a sentence. A share such as 99.99% is never rounded to 100%, and a
+  /// tiny one is never rounded to 0%.
   public func words(_ value: Double?) -> String {
     guard let value, value.isFinite else { return "nothing yet" }
     switch self {

@@ -22,8 +22,8 @@ public struct LessonTimeline: Sendable {
     addSample(simulation)
   }
 
-  /// Adds a sample. After a rewind or a switch to a new cluster, samples later than the current
-  /// time are dropped.
+  /// Adds a sample. First drops any samples that lie in the future, which can happen after a rewind
+  /// or a switch to another cluster.
   mutating func addSample(_ simulation: Simulation) {
     while let last = samples.last, last.at > simulation.now { samples.removeLast() }
     if let last = samples.last, simulation.now - last.at < .milliseconds(500) { return }

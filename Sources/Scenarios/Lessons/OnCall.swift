@@ -1,8 +1,8 @@
 import ClusterSim
 
 /// A scenario's on-call exercises, which are called shifts. In each one, something breaks and the
-/// learner is not told what. The exercise's number determines the incident, the affected server and
-/// the time, so that the exercise can be replayed and the results compared.
+/// learner is not told what. The exercise's number determines which incident happens, to which
+/// server and when. The same exercise can therefore be replayed, and the results compared.
 public struct OnCall: Equatable, Sendable {
   /// An incident that can occur in an on-call exercise. In its texts, HOST is replaced by the
   /// server that the exercise picks.
@@ -18,7 +18,7 @@ public struct OnCall: Equatable, Sendable {
 
   /// How long an on-call exercise lasts after the incident begins.
   public static let length = SimDuration.seconds(60)
-  /// How long after the incident begins the best known response is applied.
+  /// The delay between the start of the incident and the best known response to it.
   public static let reactionTime = SimDuration.seconds(15)
 
   /// The total number of failed requests, stale reads and lost acknowledged writes.

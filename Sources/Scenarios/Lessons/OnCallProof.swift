@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Validates a scenario's on-call exercises by running them without a learner. To pass, the best
-/// known response must harm clients much less than doing nothing.
+/// Validates a scenario's on-call exercises by running them without a learner. An exercise passes
+/// if clients suffer much less with the best known response than with no response.
 public struct OnCallProof: Equatable, Sendable {
   public struct Row: Equatable, Sendable {
     public let what: String
@@ -14,8 +14,8 @@ public struct OnCallProof: Equatable, Sendable {
   public private(set) var problems: [String] = []
   public var holds: Bool { problems.isEmpty }
 
-  /// With the best known response, clients may suffer at most this share of the harm that they
-  /// would suffer with no response.
+  /// The best known response must reduce the impact on clients to at most this share of the impact
+  /// when nobody responds.
   static let maxImpactShare = 0.75
 
   /// Returns nil if the scenario has no on-call exercises. Throws `ActionError` if the cluster

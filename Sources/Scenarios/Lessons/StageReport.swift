@@ -12,7 +12,7 @@ public struct StageReport: Equatable, Sendable {
     public let after: String
   }
 
-  /// The tiers whose machines changed.
+  /// One row for each tier whose machines changed.
   public let machines: [Row]
   /// The metrics that clients notice, such as availability and p99. Unchanged metrics are left out.
   public let service: [Row]
@@ -20,8 +20,8 @@ public struct StageReport: Equatable, Sendable {
   public let price: Int
   /// The request rate that the system serves, per second.
   public let rate: Double
-  /// The lesson's explanations of why the changes helped. The one that the lesson lists last comes
-  /// first.
+  /// The lesson's explanations of why the changes helped, in the reverse of the order in which the
+  /// lesson lists them.
   public let explanations: [String]
 
   /// - Parameters:
@@ -57,8 +57,8 @@ public struct StageReport: Equatable, Sendable {
     service = rows.filter { $0.before != $0.after }
     (priceBefore, price) = (before.monthlyPrice, after.monthlyPrice)
     rate = after.settings.workload.rate
-    // Explain an addition only if the tier ended up larger. The learner may have added a machine
-    // and then removed it.
+    // Explain an `add` action only if its tier now has more machines than before. The learner may
+    // have added a machine and then removed it.
     var changes = after.actionLog.dropFirst(before.actionLog.count).compactMap {
       done -> ChangeExplanation.Change? in
       guard case .add(let kind, _, _) = done.action,

@@ -1,7 +1,7 @@
 import Formatting
 
 /// Converts the manual's Markdown to plain text. It supports headings, paragraphs, lists, fenced
-/// code, links and two-column tables. Only code may be wider than 78 columns.
+/// code, links and two-column tables. Everything except code is wrapped at 78 columns.
 enum MarkdownText {
   private static let width = 78
 
@@ -62,8 +62,8 @@ enum MarkdownText {
     }
   }
 
-  /// Converts Markdown links to plain text. A link becomes its label, followed by the `explain`
-  /// command for the linked page if the page has a different name.
+  /// Converts Markdown links to plain text. Each link is replaced by its label. If the linked
+  /// page's name differs from the label, the command that opens the page (`explain PAGE`) is added.
   private static func inline(_ text: Substring) -> String {
     var result = ""
     var rest = text

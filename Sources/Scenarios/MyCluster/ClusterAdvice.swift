@@ -6,7 +6,8 @@ public struct ClusterAdvice: Equatable, Sendable {
   /// Describes a drawback of the change that the measurements don't show. Empty if there is none.
   public let price: String
   public let cluster: UserCluster
-  /// The failure that the change is meant to mitigate, as measured before the change.
+  /// The failure that the change is meant to mitigate, with its impact on the cluster without the
+  /// change.
   public let against: MeasuredRisk
 
   /// Returns the changes that might mitigate the measured failures, the most urgent first.
@@ -49,7 +50,7 @@ public struct ClusterAdvice: Equatable, Sendable {
     guard cluster.replicationFactor < 3, cluster.product.decider != .nobody else { return nil }
     changed.locations[cluster.locations.count - 1].nodes += max(0, 3 - cluster.nodeCount)
     changed.replicas = .total(3)
-    // In MongoDB, the added data-bearing member replaces the arbiter as a voter.
+    // In MongoDB, the new replica also votes, so remove the arbiter.
     if cluster.product.decider == .members { (changed.write, changed.voters) = (cluster.write, []) }
     return ("Three replicas", cluster.nodeCount < 3 ? "more nodes" : "more disk", changed)
   }
@@ -61,7 +62,7 @@ public struct ClusterAdvice: Equatable, Sendable {
     return ("Each replica on a different machine from its master", "", changed)
   }
 
-  /// Gives each data center enough replicas for a quorum of its own.
+  /// Suggests giving each data center enough replicas to form a local quorum.
   private static func localQuorum(_ cluster: UserCluster) -> Change? {
     guard let read = ConsistencyChoice.find("local_quorum", among: cluster.product.reads),
       let write = ConsistencyChoice.find("local_quorum", among: cluster.product.writes),
@@ -74,9 +75,9 @@ public struct ClusterAdvice: Equatable, Sendable {
     return ("LOCAL_QUORUM, 3 replicas per data center", disk + "stale reads", changed)
   }
 
-  /// Proposes a third data center, so that no data center has half of the failover votes. The
-  /// voters are spread over the three data centers. If the product has no separate voters, the
-  /// nodes are spread instead.
+  /// Proposes a third data center, so that a majority of the failover votes survives the loss of
+  /// any one. The dedicated voters are spread over all three. If the product has no dedicated
+  /// voters, the nodes are spread instead.
   private static func thirdLocation(_ cluster: UserCluster) -> Change? {
     let names = cluster.locations.map(\.name)
     guard names.count == 2, cluster.product.decider != .nobody,

@@ -1,18 +1,19 @@
 import ClusterSim
 
-/// Describes the cluster's individual nodes and shards, for when a node count per data center is
-/// not enough.
+/// A description of the cluster's individual nodes and shards. It is used when the number of nodes
+/// in each data center doesn't describe the cluster well enough.
 struct ClusterLayout: Equatable, Sendable {
   struct Node: Equatable, Sendable {
     /// The name by which the real product identifies the node, such as its address.
     var label = ""
-    /// The rack or machine that the node runs on. Nil unless that rack or machine has a name of its
-    /// own or is shared with other nodes.
+    /// The name of the rack or machine that the node runs on. Nil if that rack or machine is
+    /// unnamed and no other node shares it.
     var zone: String?
     var weight = 1
   }
 
-  /// The nodes, ordered by data center. Empty if the nodes are all alike.
+  /// The nodes, ordered by data center. Empty if the nodes are all alike and need no individual
+  /// description.
   var nodes: [Node] = []
   /// The indices of each shard's nodes, its leader first. Empty if shards are placed automatically.
   var shards: [[Int]] = []

@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// A consistency level, under the name that the product's driver or server uses.
+/// A consistency level that a database product offers. It keeps the name that the product uses.
 public struct ConsistencyChoice: Equatable, Sendable {
   enum Access: String { case read, write }
 

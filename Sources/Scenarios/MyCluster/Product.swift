@@ -12,8 +12,8 @@ public struct Product: Equatable, Sendable {
   /// Where the user can look up the replication factor in this product. Nil if every node stores
   /// all keys.
   private let replicasSource: String?
-  /// Describes the product's voters, which take part in failovers but store no data. It gives their
-  /// name in the product and their default count. Nil if the product has none.
+  /// The product's name for its voters, and how many it has by default. Voters take part in
+  /// failovers but store no data. Nil if the product has none.
   public let voters: Voters?
   /// The product's consistency levels. The first level in each list is the default.
   public private(set) var reads: [ConsistencyChoice] = []
@@ -23,7 +23,7 @@ public struct Product: Equatable, Sendable {
   /// The version of the real product that the model was compared with. Nil if the model is based
   /// only on the documentation.
   let testedVersion: String?
-  /// How the real product differs from the model.
+  /// A description of how the real product differs from the simulator's model of it.
   public let differences: String
   /// The name of a fault that doesn't apply to this product and is therefore not tested.
   let skippedFault: String?
@@ -74,7 +74,7 @@ public struct Product: Equatable, Sendable {
     setting("replication.decider").flatMap { .init(rawValue: $0.value) } ?? .replicas
   }
 
-  /// A sentence that says how far the model of this product can be trusted.
+  /// A sentence that says how the simulation of this product was validated, if at all.
   public var evidence: String {
     if let testedVersion { return "Failovers were checked against real \(testedVersion)." }
     return sources.isEmpty

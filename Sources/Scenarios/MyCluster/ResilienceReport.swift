@@ -37,8 +37,8 @@ public struct ResilienceReport: Sendable {
     }
   }
 
-  /// Describes the outcome of a failure. If the cluster recovered but served many stale reads, the
-  /// text includes their share.
+  /// Describes the outcome of a failure. If the cluster recovered but at least 3% of reads were
+  /// stale, the text includes that percentage.
   private static func outcome(_ cost: Risk.Cost) -> String {
     let staleShare = Double(cost.loss.stale) / Double(max(1, cost.clients.reads))
     guard cost.recoveryTime != nil, staleShare >= 0.03 else { return cost.summary(isShort: true) }
@@ -125,8 +125,8 @@ public struct ResilienceReport: Sendable {
       isBad: !lasting.isEmpty || worst.cost.loss.writes > 0)
   }
 
-  /// Describes the failure that loses the most writes. Nil unless that failure loses more than
-  /// twice as many as the worst kill or outage.
+  /// Describes the failure that loses the most writes. Nil unless it loses more than twice as many
+  /// writes as the worst node kill or outage does.
   private var dataLoss: Sentence? {
     let usual = results.risks.filter(\.isLoss).map(\.cost.loss.writes).max() ?? 0
     guard let worst = results.risks.max(by: { $0.cost.loss.writes < $1.cost.loss.writes }),
@@ -150,7 +150,8 @@ public struct ResilienceReport: Sendable {
 
   // MARK: Rules
 
-  /// Describes a measured failure, and explains how the cluster's rules apply to it.
+  /// Describes a tested failure, and explains the result in terms of the cluster's quorum,
+  /// placement and failover rules.
   public func explanation(_ row: Row) -> String {
     let (product, replicas) = (cluster.product, cluster.replicationFactor)
     var parts = [
@@ -184,8 +185,8 @@ extension UserCluster {
     racks == nil && product.engine != .leaderless ? "machine" : "rack"
   }
 
-  /// Returns the number of failover votes in this data center, and the total number of votes.
-  /// Returns nil if failovers don't use voting, or if the voters differ from key to key.
+  /// Returns how many failover voters are in this data center, and how many there are in total.
+  /// Returns nil if failovers don't use voting, or if different keys have different voters.
   public func votes(in location: String) -> (there: Int, all: Int)? {
     let nodes = nodes.map(\.location)
     let separate = voters.flatMap { repeatElement($0.name, count: $0.nodes) }

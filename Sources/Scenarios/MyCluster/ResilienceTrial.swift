@@ -2,16 +2,16 @@ import ClusterSim
 
 /// A failure that was injected into the user's cluster, and its measured cost.
 public struct MeasuredRisk: Equatable, Sendable {
-  /// What fails: a machine in a certain role, a zone or a data center. `node` stands for a machine
-  /// with no single role, either because the database is leaderless or because every node leads
-  /// some shards.
+  /// The kind of thing that fails: a machine with a certain role, a zone or a data center. `node`
+  /// is a machine that is neither just a leader nor just a follower. Either the database is
+  /// leaderless, or every node leads some shards.
   enum Subject: Sendable { case leader, follower, node, voter, zone, dataCenter, other }
 
   public let action: Action
   public let cost: Risk.Cost
   let subject: Subject
 
-  /// Whether the failure stops machines permanently.
+  /// Whether the failure kills a host or a whole location, rather than slowing or partitioning it.
   var isLoss: Bool {
     switch action {
     case .kill, .outage: true
@@ -19,8 +19,8 @@ public struct MeasuredRisk: Equatable, Sendable {
     }
   }
 
-  /// A sort key that ranks failures by severity. Outages are worst, followed by lost writes, then
-  /// pauses, and then all other harm.
+  /// A sort key that ranks failures by severity. A lasting outage is worst, followed by lost
+  /// writes, then the time to recover, and then all other harm.
   var severity: (Double, Int, SimDuration, Double) {
     (
       cost.settlement.staysDown ? cost.settlement.lastingShare : 0, max(0, cost.loss.writes),
@@ -34,7 +34,7 @@ public struct ResilienceResults: Equatable, Sendable {
   /// A suggested change that reduced the harm of a failure when it was tested.
   public struct Advice: Equatable, Sendable {
     public let advice: ClusterAdvice
-    /// The cost of the same failure after the change.
+    /// The harm that the same failure caused with the suggested change applied.
     public let cost: Risk.Cost
     /// The median latency of a write before the failure, in milliseconds.
     public let writeLatency: Double?

@@ -29,7 +29,8 @@ extension UserCluster {
     answeredQuestions.append(.product)
   }
 
-  /// Applies node counts such as `frankfurt=3,paris=3`, or a single number.
+  /// Sets the number of nodes from `text`. It is either one number, or one per data center, such as
+  /// `frankfurt=3,paris=3`.
   public mutating func apply(nodes text: String) throws(AnswerError) {
     locations = try Self.counts(Int(text) == nil ? text : "here=\(text)", "nodes", Self.maxNodes)
     answeredQuestions.append(.nodes)
@@ -75,7 +76,8 @@ extension UserCluster {
     answeredQuestions.append(.voters)
   }
 
-  /// Applies the number of racks in each data center. Nodes are assigned to them in turn.
+  /// Sets the number of racks per data center from the user's answer. Nodes are assigned to racks
+  /// round-robin.
   public mutating func apply(racks text: String) throws(AnswerError) {
     let count = try Self.number(text, of: "racks", in: 1...Self.maxNodes)
     racks = count > 1 ? count : nil
@@ -178,8 +180,8 @@ extension UserCluster {
     answeredQuestions.append(.write)
   }
 
-  /// Maps each product-specific name for a consistency level to the IDs of the levels that it may
-  /// refer to.
+  /// Other names that database products use for consistency levels. Each name maps to the IDs of
+  /// the levels that it can mean.
   private static let levelAliases = [
     "-1": ["all"], "secondary": ["nearest", "any"], "secondarypreferred": ["nearest"],
     "replica": ["any"], "any": ["any", "nearest"], "primary": ["primary", "leader"],

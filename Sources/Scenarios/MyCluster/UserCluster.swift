@@ -13,7 +13,8 @@ public struct UserCluster: Equatable, Sendable {
   }
 
   public enum Replicas: Equatable, Sendable {
-    /// A replication factor for the whole cluster. The ring may place the replicas in any location.
+    /// The total number of replicas of each key, across all locations. The ring may place them in
+    /// any location.
     case total(Int)
     case each([LocationValue<Int>])
 

@@ -3,7 +3,7 @@ import FileFormats
 
 extension PlacementNode {
   private static let weights = 1...1_000_000
-  /// The maximum length of a node's name, which allows for a host name and a port.
+  /// The maximum length of a node's name. It is long enough for a host name followed by a port.
   private static let nameLimit = 261
 
   /// Parses a node written as `a`, `c=2`, libketama's `host:port 2`, or twemproxy's `host:port:2`,
@@ -35,7 +35,8 @@ extension PlacementNode {
     self.init(name, weight: number)
   }
 
-  /// The parts of `host:port:weight`, or of a socket's `/path:weight`.
+  /// Splits `host:port:weight`, or `/path:weight` for a Unix socket, into the server's name and its
+  /// weight.
   private static func server(_ text: String) -> (name: String, weight: String)? {
     guard let last = text.lastIndex(of: ":"), let weight = Int(text[text.index(after: last)...])
     else { return nil }

@@ -15,7 +15,8 @@ extension RingTally {
     output.append("}\n")
   }
 
-  /// Writes a human-readable line that describes the placement of the most recently assigned key.
+  /// Writes a line with the key and the nodes that own it, followed by its new owners if it moves.
+  /// `key` must be the key that was placed last.
   package func writeText(_ key: KeyBytes, to output: inout OutputBuffer) {
     output.appendReadable(key)
     output.append("\t")

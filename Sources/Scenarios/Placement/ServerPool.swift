@@ -2,8 +2,8 @@ import ClusterSim
 import FileFormats
 import Platform
 
-/// A list of servers read from another program's file: a pool in twemproxy's `nutcracker.yml`, or
-/// one server per line.
+/// A list of servers read from a file. The file is either twemproxy's `nutcracker.yml`, or plain
+/// text with one server per line.
 package struct ServerPool {
   package private(set) var nodes: [PlacementNode] = []
   /// The placement scheme that the file specifies; nil for a plain list.
@@ -64,7 +64,7 @@ package struct ServerPool {
     for server in try fields.list(servers, "`servers`", limit: Placement.nodeLimit) {
       try add(try fields.scalar(server, "a server"), server.position, fields)
     }
-    // These are twemproxy's defaults for missing fields.
+    // If the file omits a field, use twemproxy's default for it.
     scheme = .ketama
     if let node = all.node("distribution") {
       switch try fields.scalar(node, "`distribution`") {

@@ -101,8 +101,8 @@ enum AvailabilityPrediction {
     }
   }
 
-  /// Returns how many replicas a request needs. Returns nil if that number varies, or if the
-  /// binomial model does not apply.
+  /// Returns how many replicas must be up for a request to succeed. Returns nil if that is not a
+  /// fixed number, or if the binomial model does not apply to the engine.
   private static func needed(_ settings: Settings, _ level: Settings.Level, _ count: Int) -> Int? {
     guard let engine = settings.storage.engine.record else {
       return level.requiredReplies(n: settings.storage.n, count: count)
@@ -110,9 +110,9 @@ enum AvailabilityPrediction {
     return engine.needed(of: settings.storage.n)
   }
 
-  /// Whether a key's replicas can be assumed to fail independently. Replicas that are deliberately
-  /// spread across locations are not a random sample of the nodes. In that case the assumption
-  /// holds only while all nodes are up.
+  /// Whether the prediction may assume that a key's replicas fail independently. That requires the
+  /// replicas to be a random sample of the nodes, which they aren't if they are deliberately spread
+  /// across locations. With such a placement, this is true only while all nodes are up.
   private static func failuresAreIndependent(
     _ simulation: Simulation, _ members: [HostView], _ up: Int
   ) -> Bool {

@@ -31,9 +31,9 @@ enum DetectionPrediction {
         + "or pings, and network delays vary.")
   }
 
-  /// Returns the prediction's assumption that the suspicion timeout is long enough for the
-  /// cluster's size. A shorter timeout causes false suspicions, which make the time of the first
-  /// suspicion meaningless.
+  /// Returns the assumption that `suspect_after` is long enough for the cluster's size, and whether
+  /// it holds. A shorter timeout causes false suspicions, so the first suspicion would no longer
+  /// show when a real failure was detected.
   private static func timeoutAssumptions(
     _ simulation: Simulation, _ nodes: Int
   ) -> [Prediction.Assumption] {
@@ -68,8 +68,9 @@ enum DetectionPrediction {
     let settings = simulation.settings.membership
     let interval = settings.gossipInterval.seconds
     let peersPerRound = Double(min(settings.fanout, nodes - 1))
-    // When a node stops, its last heartbeat is on average half a gossip interval old. Several peers
-    // received that heartbeat directly. On average, the first of them checks for a timeout after
+    // Estimate the delay in addition to the timeout. When a node stops, its last heartbeat is
+    // already half a gossip interval old on average, so subtract that. Several peers received that
+    // heartbeat directly. Add the mean wait until the first of them checks for timeouts, which is
     // interval / (peersPerRound + 1).
     let between =
       interval / (peersPerRound + 1) - interval / 2
@@ -111,8 +112,8 @@ enum DetectionPrediction {
     case .phi:
       switch settings.phiModel {
       case .exponential:
-        // The gap between heartbeats can exceed the gossip interval, because a node ignores a
-        // heartbeat that arrives after a newer one.
+        // Use the measured gap between heartbeats instead of the gossip interval. The gap can be
+        // longer, because a node ignores a heartbeat that arrives after a newer one.
         let silence = simulation.heartbeatGaps.map { gaps in
           settings.phiSuspect * 2.302585092994046 * gaps.mean
         }

@@ -41,8 +41,8 @@ enum GossipPrediction {
       caveat:
         "The formula is a mean-field approximation. In a small cluster, randomness, round timing "
         + "and network delays matter more. The measurement is a snapshot, so it fluctuates.",
-      // The error estimate treats each node's latest heartbeat as one independent sample, because
-      // each of those heartbeats is still spreading.
+      // To estimate the error, assume one independent sample per running node. Each node's latest
+      // heartbeat is a separate piece of news that is still spreading.
       error: 2 * (predicted / Double(running.count)).squareRoot())
   }
 

@@ -46,7 +46,8 @@ public struct Prediction: Sendable {
   /// value.
   public let inputs: [String]
   public let assumptions: [Assumption]
-  /// Why the measurement may differ even if all assumptions hold.
+  /// An explanation of why the measured value may differ from the prediction, even if all
+  /// assumptions hold.
   public let caveat: String
   /// The margin of error, which is two standard errors. Nil if no margin is estimated.
   public var error: Double?
@@ -120,9 +121,9 @@ public enum PredictionCatalog {
       <= MMcQueue.longest(load: queue.rate * queue.service / 1000, servers: queue.servers)
   }
 
-  /// Checks the prediction's assumption that the load is steady. The assumption fails if the queue
-  /// grew unusually long. A small queue fills up before it gets that long, so the assumption also
-  /// fails if the queue was ever full in a run that had a fault.
+  /// Checks the prediction's assumption that the load is steady. It fails if the queue grew
+  /// unusually long. A queue with a small capacity can't grow that long, so the check also fails if
+  /// the run had a fault and the queue was ever full.
   static func steadyLoad(_ queue: QueueView, capacity: Int, _ simulation: Simulation)
     -> Prediction.Assumption
   {
@@ -130,8 +131,8 @@ public enum PredictionCatalog {
     return .init("load is steady: no bursts, no backlog", isSteady(queue) && !hasBacklog)
   }
 
-  /// Whether the queue was observed long enough for its mean wait to be reliable, meaning that two
-  /// standard errors are less than half the mean. The error grows with the load (see the
+  /// Whether the queue was observed long enough to measure its mean wait reliably. That requires a
+  /// standard error below a quarter of the mean. The error grows with the load (see the
   /// heavy-traffic result in Whitt, Planning queueing simulations, 1989).
   static func isLongEnough(_ queue: QueueView, _ simulation: Simulation) -> Bool {
     let length = (simulation.now - simulation.steadyPeriod.since).seconds * 1000

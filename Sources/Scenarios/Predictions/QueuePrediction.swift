@@ -50,8 +50,9 @@ enum QueuePrediction {
         + "exponential. A request's replica operations don't arrive independently of each other.")
   }
 
-  /// Whether two mean service times are within a factor of two. If they differ by more, service
-  /// times are a mixture rather than exponential, and waits are longer than predicted.
+  /// Whether two mean service times, for reads and writes, are within a factor of two. If they
+  /// differ by more, the combined service time is too far from exponential, and the formula
+  /// underestimates the wait.
   private static func areSimilar(_ one: Double, _ other: Double) -> Bool {
     max(one, other) <= 2 * min(one, other)
   }

@@ -62,7 +62,7 @@ enum StalenessPrediction {
       error: forecast?.error)
   }
 
-  /// The mean number of concurrent writes to the hottest key.
+  /// The mean number of writes to the hottest key that are in progress at any one time.
   private static func overlap(_ simulation: Simulation) -> Double {
     let workload = simulation.settings.workload
     let length = simulation.metrics.total.writeLatency.mean ?? 0

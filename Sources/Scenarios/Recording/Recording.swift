@@ -41,8 +41,8 @@ public struct Recording: Equatable, Sendable {
 
 extension Scenario {
   /// A copy of the scenario in which the recorded actions become ordinary scheduled actions at the
-  /// same times. Use it for runs with other settings or seeds, where the recorded event counts are
-  /// meaningless.
+  /// same times. Use it to run with other settings or seeds. An exact replay can't do that, because
+  /// it finds each action's moment by counting simulation events.
   public var withRecordingAsPlan: Scenario {
     guard let recording else { return self }
     var scenario = self
@@ -55,14 +55,14 @@ extension Scenario {
 }
 
 extension Recording {
-  /// A point in the run between two simulation events. Moments are ordered by time, and the number
-  /// of events processed only breaks ties. Time comes first because another build may need a
-  /// different number of events to reach the same time.
+  /// A point in the run between two simulation events. Moments are ordered by simulated time, with
+  /// ties broken by the number of events processed. Time takes priority because another build of
+  /// the program may need a different number of events to reach the same time.
   public struct Moment {
     public let time: Instant
     private let events: Int
-    /// How much earlier than `time` the moment may be reached. Within that margin, the number of
-    /// events processed decides whether the moment has been reached, and the clock is ignored.
+    /// The tolerance for `time`. Once the clock is within this margin before `time`, the count of
+    /// processed events decides whether the simulation has reached the moment.
     private let precision: SimDuration
 
     public init(
@@ -73,8 +73,8 @@ extension Recording {
       self.precision = precision
     }
 
-    /// Returns the moment at which a recording ends. The moment is precise only to 1ms, because a
-    /// session of zero length is saved as 1ms long.
+    /// Returns the moment at which a recording ends. Its time has a tolerance of 1ms, because a
+    /// session of zero length is saved with a length of 1ms.
     public static func end(_ time: Instant, after events: Int) -> Moment {
       Moment(time, after: events, precision: .milliseconds(1))
     }
@@ -84,8 +84,9 @@ extension Recording {
         || (simulation.now > time - precision && simulation.eventsProcessed > events)
     }
 
-    /// The time up to which a replay can run without counting events. Every event until then is
-    /// known to come before this point in the recording.
+    /// A time slightly before `time`. A replay can run straight to it without overshooting this
+    /// point in the recording. From there on, the replay must count events to stop at the right
+    /// one.
     public var settled: Instant { time - precision }
 
     /// Returns how many more events `simulation` must process to reach this point in the recording.

@@ -4,7 +4,8 @@ import FileFormats
 /// Writes a session as a scenario file. The file contains only values that differ from the
 /// defaults, so it is short enough to paste into an issue.
 public enum RecordingText {
-  /// The maximum number of actions in a file, including planned ones.
+  /// The maximum number of actions in a recording file, counting both the user's actions and those
+  /// that the scenario schedules.
   public static let maxActions = ActionListReader.actionLimit
 
   /// Returns the text of a scenario file. `Scenario.read` parses it back into the same

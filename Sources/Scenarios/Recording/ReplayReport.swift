@@ -33,7 +33,7 @@ public struct ReplayReport {
     ])
   }
 
-  /// A short summary.
+  /// A short summary of the replay, which says whether it matched the recording.
   public var text: String {
     let count = recording.entries.count
     var lines = [

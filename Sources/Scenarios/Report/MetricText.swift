@@ -1,7 +1,7 @@
 import ClusterSim
 import FileFormats
 
-/// Metric families as lines of OpenMetrics text.
+/// Formats metrics in the OpenMetrics text format.
 struct MetricText {
   enum Kind: String { case counter, gauge, summary, info }
 

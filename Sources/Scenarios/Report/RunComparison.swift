@@ -5,7 +5,7 @@ import Formatting
 /// A side-by-side comparison of two runs that use the same seed.
 public struct RunComparison {
   public struct Side {
-    /// What was changed, as `PATH=VALUE`.
+    /// The settings that were changed for this run, each as `PATH=VALUE`.
     public let changes: [String]
     public let report: JSONValue
 

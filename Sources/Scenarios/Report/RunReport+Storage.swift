@@ -73,11 +73,11 @@ extension RunReport {
   }
 }
 
-// Measures the "else" half of PACELC (Abadi, 2012): the latency that the consistency settings add
-// when there is no partition.
+// Measures the latency that the consistency settings add when there is no network partition. This
+// is the "else, latency or consistency" (ELC) part of PACELC (Abadi, 2012).
 extension RunReport {
-  /// The PACELC trade-off: how much latency each location paid for consistency before the first
-  /// fault. Null if the metrics for that period have been discarded.
+  /// The latency that consistency cost each location before the first fault (the "else" half of
+  /// PACELC). Null if the metrics for that period have been discarded.
   static func pacelc(_ simulation: Simulation) -> JSONValue {
     guard let before = simulation.metrics.phases.first, before.label == "before" else {
       return .null
@@ -92,9 +92,9 @@ extension RunReport {
       })
   }
 
-  /// Returns the read and write latencies of the database as JSON. Each is reported both to
-  /// completion and to the first replica's response. `waited_mean` is the mean difference between
-  /// the two.
+  /// Returns the database's read and write latencies as JSON. It reports two times for each: until
+  /// the request completed, and until the first replica responded. `waited_mean` is the mean
+  /// difference between the two.
   static func cost(_ cost: ConsistencyCost) -> JSONValue {
     .object([("read", latencies(cost.reads)), ("write", latencies(cost.writes))])
   }

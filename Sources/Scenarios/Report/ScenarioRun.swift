@@ -52,8 +52,8 @@ public struct ScenarioRun {
     guard !isFinished else { return }
     let target = min(end, simulation.now + Self.period)
     replayRecorded(until: target)
-    // At the end of a recording, stop at the recorded event count, because the session may have
-    // ended between two events that have the same time.
+    // End a replay after the recorded number of events. The end time alone is not precise enough,
+    // because the session may have ended between two simultaneous events.
     isFinished = target == end
     if isFinished, let lastEvent {
       Recording.Moment.end(end, after: lastEvent).reach(in: &simulation)
@@ -87,8 +87,9 @@ public struct ScenarioRun {
   /// The result of an objective.
   public struct ObjectiveOutcome: Sendable {
     public let condition: Condition
-    /// Whether the objective was met, or nil if that is unknown. A plain objective must hold at the
-    /// end of the run. One with `for DURATION` must hold for that long at any point in the run.
+    /// Whether the objective was met, or nil if that is unknown. By default, an objective must hold
+    /// at the end of the run. An objective with `for DURATION` must instead hold for that long
+    /// without a break, at some time during the run.
     public let isMet: Bool?
     public let status: ConditionStatus
     /// Explains that the run ended too early to check the objective. Nil if the objective was
@@ -96,8 +97,9 @@ public struct ScenarioRun {
     public let notCheckedReason: String?
   }
 
-  /// The result of each objective. An objective counts as missed only if the run lasted for the
-  /// scenario's whole duration and for at least the objective's `for` duration.
+  /// The result of each objective. If the run ended early, an objective that wasn't met is reported
+  /// as unchecked rather than missed. A full run lasts for the scenario's duration, and for at
+  /// least the objective's `for` duration.
   public var objectives: [ObjectiveOutcome] {
     watches.indices.map { index in
       let condition = watches[index].condition
@@ -148,7 +150,7 @@ public struct ScenarioRun {
   }
 }
 
-/// The share of keys that each location could serve, averaged over the samples of each phase.
+/// The share of keys that each location could serve, averaged over each phase of the run.
 public struct AnswerableShares: Sendable, Equatable {
   private struct Sum: Sendable, Equatable {
     var reads = 0.0
@@ -159,8 +161,8 @@ public struct AnswerableShares: Sendable, Equatable {
   /// new phase starts when a setting changes, when a fault hits a fault-free cluster, or when the
   /// last fault ends.
   private var sums: [[Sum]] = []
-  /// The share of keys that each location could serve at the last sample. It is recomputed only
-  /// when the relevant cluster state changes.
+  /// The share of keys that each location could read and write at the last sample. It is recomputed
+  /// only when the inputs in `standing` change.
   private var latest: [Share] = []
   private var standing: Simulation.AvailabilityInputs?
 

@@ -72,7 +72,7 @@ public struct VariantTable {
     RowDefinition(label: "false suspicions", path: ["false_suspicions"]),
   ]
 
-  /// The rows that appear only with a web tier.
+  /// The table rows that appear only if the cluster has a web tier.
   private static let path = [
     RowDefinition(label: "web: no response", path: ["path", "unanswered"]),
     RowDefinition(label: "web: rejected", path: ["path", "refused"]),
@@ -107,8 +107,8 @@ public struct VariantTable {
       })
   }
 
-  /// Returns rows that show each location's availability before, during and after any faults. These
-  /// are the only rows that show the effect of a partition.
+  /// Returns rows that show each location's availability before, during and after faults. The table
+  /// needs them because its other rows don't show the effect of a network partition.
   private func phases() -> [Row] {
     let locations = Self.items(runs[0].report["locations"])
     var rows: [Row] = []

@@ -7,8 +7,8 @@ struct ReviewReader {
   let reader: FieldReader
   /// What the file is about, in a sentence.
   let about: String
-  /// Builds the cluster that the file describes, after overriding its sections with the given YAML
-  /// nodes.
+  /// Builds the configuration of the file's cluster. The YAML nodes in the argument override the
+  /// file's own sections.
   let cluster: ([YAMLNode]) throws(ScenarioError) -> ClusterConfiguration
 
   static let topicFields = FieldTable(
@@ -166,7 +166,7 @@ struct ReviewReader {
       tryNow: try line(fields, "try"), next: try line(fields, "next"))
   }
 
-  /// Reads a term, whose value is either its definition or a mapping of details.
+  /// Reads a glossary term. Its YAML value is either the definition or a mapping with more details.
   private func term(_ entry: YAMLNode.Entry) throws(ScenarioError) -> Term {
     let name = Sanitized.line(entry.key)
     guard case .mapping = entry.value.content else {
@@ -275,9 +275,9 @@ struct ReviewReader {
     return (Sanitized.line(entries[0].key), metric.sinceStart)
   }
 
-  /// Reads one of the clusters that a claim compares. The cluster's definition may contain settings
-  /// keyed by path, a `cluster` section like a scenario's, and actions under `do`. The settings'
-  /// paths are appended to `paths`.
+  /// Reads one of the clusters that a claim compares. Its YAML may contain individual settings
+  /// (such as `cache.enabled`), a `cluster` section as in a scenario, and actions under `do`.
+  /// Appends the path of each individual setting to `paths`.
   private func side(
     _ entry: YAMLNode.Entry, _ common: ClusterConfiguration, _ setup: [YAMLNode],
     always: YAMLNode?, paths: inout [String]
@@ -315,8 +315,8 @@ struct ReviewReader {
 }
 
 extension Metric {
-  /// A version of this metric that excludes the experiment's warm-up. If the metric can't be
-  /// measured over a time interval, it is returned unchanged.
+  /// This metric, measured from the end of the experiment's warm-up instead of from the start of
+  /// the run. If the metric can't be measured over a time interval, it is returned unchanged.
   fileprivate var sinceStart: Metric {
     guard case .measured(let name, .part(let part, .run)) = self,
       MetricCatalog.find(name)?.supportsInterval == true

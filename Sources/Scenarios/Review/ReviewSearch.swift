@@ -71,8 +71,8 @@ public struct ReviewSearch: Sendable {
     }
   }
 
-  /// How well a text matches the query. The text's score is the raw value times the weight of its
-  /// field.
+  /// How well a text matches the query. The text's score is this enum's raw value times the weight
+  /// of the field that contains the text.
   private enum Match: Int, Comparable {
     case none = 0
     /// Every word of the query is a prefix of some word in the text.
@@ -123,7 +123,7 @@ public struct ReviewSearch: Sendable {
     }
   }
 
-  /// Whether any text in a name field equals the query or begins with it.
+  /// Whether any name in `fields` equals the search query or begins with it.
   public func isName(_ fields: [Field]) -> Bool {
     fields.contains { field in
       field.isNames
@@ -136,9 +136,9 @@ public struct ReviewSearch: Sendable {
     fields.contains { $0.isNames && $0.texts.contains(phrase) }
   }
 
-  /// Returns the matching items, best first, with ties in their original order. Weak matches that
-  /// merely mention the query's words are omitted. A match is weak if it scores less than an eighth
-  /// of the best score or of `reference`.
+  /// Returns the matching items, best first. Ties keep their original order. An item is left out if
+  /// it scores less than an eighth of the best score, or less than an eighth of `reference`. Such
+  /// items merely mention the query's words.
   public func best<Item>(_ items: [Item], reference: Int = 0, _ fields: (Item) -> [Field]) -> [Item]
   {
     let scores = items.map { score(fields($0)) }

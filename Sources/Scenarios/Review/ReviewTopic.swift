@@ -4,17 +4,17 @@ public struct ReviewTopic: Equatable, Sendable {
   public let name: String
   /// A one-sentence description.
   public let about: String
-  /// Other search terms for the topic, such as headings of the review.
+  /// Other search terms for the topic, such as related headings in the system design review.
   public let keywords: [String]
-  /// The topic's name and keywords. A search that matches one of them also finds everything in the
-  /// topic.
+  /// The topic's name and keywords. If a search matches one of them, its results include everything
+  /// in the topic.
   public let names: ReviewSearch.Field
-  /// If the topic is a learning path (a sequence of lessons), the ID that starts it in `clustertop
-  /// lesson`. Nil otherwise.
+  /// The ID to pass to `clustertop lesson` to start this topic as a learning path (a sequence of
+  /// lessons). Nil if the topic is not a learning path.
   public internal(set) var path: String?
   public internal(set) var lessons: [LessonCard] = []
-  /// The lessons of a tour, which are borrowed from other topics. If there are any, the menu lists
-  /// them instead of `lessons`.
+  /// If this topic is a tour of other topics, these are the lessons that it visits. The menu then
+  /// lists them instead of `lessons`.
   public internal(set) var tour: [Stop] = []
   /// The paragraphs shown at the end of the learning path, below the learner's results.
   public internal(set) var summary: [String] = []
@@ -39,7 +39,7 @@ public struct ReviewTopic: Equatable, Sendable {
   public var lessonIDs: [String] { tour.isEmpty ? lessons.map(\.id) : tour.map(\.lesson) }
 }
 
-/// The text that is shown about a lesson in the menu and on the lesson's last page.
+/// The text that describes a lesson in the menu and on the lesson's last page.
 public struct LessonCard: Equatable, Sendable {
   public let id: String
   /// The technical term that the lesson teaches. In an incident exercise, the term is hidden until
@@ -82,14 +82,13 @@ public struct Term: Equatable, Sendable {
   public var lesson: String? { see.flatMap { Catalog.lessonNames.contains($0) ? $0 : nil } }
   /// The name of the related scenario, or nil if the `see` field doesn't name a scenario.
   public var scenario: String? { see.flatMap { Catalog.names.contains($0) ? $0 : nil } }
-  /// The shell command that opens the related lesson, scenario or command (`see`).
+  /// The shell command that opens the lesson, scenario or subcommand named in the `see` field.
   public var command: String? {
     see.map { lesson == nil ? "clustertop \($0)" : "clustertop lesson \($0)" }
   }
 
-  /// Returns a sentence that says where to see this term demonstrated, such as `See: quorum`. If
-  /// the simulator does not model the term, the sentence says so and offers `place` as the closest
-  /// example.
+  /// Returns a sentence that refers the reader to `place`, such as `See: quorum`. If the simulator
+  /// doesn't model this term, the sentence says so and lists `place` only as related.
   public func pointer(to place: String?) -> String? {
     if isSimulated { return place.map { "See: \($0)" } }
     return "Not simulated here." + (place.map { " Related: \($0)" } ?? "")

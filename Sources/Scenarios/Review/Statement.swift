@@ -12,7 +12,8 @@ public struct Statement: Equatable, Sendable {
   public let why: String
   /// The experiment that verifies the claim; nil if nothing can be measured.
   public let trial: Trial?
-  /// Describes any modeling assumption that determines the size of the measured effect.
+  /// A note about a modeling assumption on which the size of the measured effect depends, or nil if
+  /// there is none.
   public let assumed: String?
   /// What the simulation leaves out.
   public let notSimulated: String?
@@ -39,22 +40,23 @@ public struct Statement: Equatable, Sendable {
     /// The clusters to compare. Only the first and the last are used to verify the claim. The
     /// others are there for the user to explore.
     public let sides: [Side]
-    /// The index of the cluster that the statement claims has the larger value. It is always the
-    /// first or the last cluster. Nil if the statement claims that the values are equal.
+    /// Which cluster has the larger value according to the claim, as an index into `sides`. It is
+    /// always the first or the last index. Nil if the claim is that the values are equal.
     public let larger: Int?
-    /// A second metric that shows the other side of the trade-off.
+    /// A second metric that shows what the claim's benefit costs, such as stale reads in exchange
+    /// for lower latency.
     public let secondary: SecondaryMetric?
     /// How long the cluster runs before the measurement begins.
     public let warmUp: SimDuration
     public let length: SimDuration
     /// All differences between the first and the last of the compared clusters.
     public let differences: [Difference]
-    /// The names in the claim's `varies` field, which declares how the compared clusters differ.
+    /// The differences between the compared clusters that the claim declares in its `varies` field,
+    /// by name.
     let declared: [String]
 
-    /// The differences between the compared clusters that are missing from the claim's `varies`
-    /// field, by name. Empty if the clusters differ in only one way, because a single difference
-    /// need not be declared.
+    /// The names of the differences between the compared clusters that the claim's `varies` field
+    /// doesn't list. Empty if there is only one difference, which need not be listed.
     public var undeclared: [String] {
       differences.count > 1 ? differences.map(\.name).filter { !declared.contains($0) } : []
     }
@@ -76,8 +78,8 @@ public struct Statement: Equatable, Sendable {
   }
 
   public struct Difference: Equatable, Sendable {
-    /// Names the thing that differs between the clusters. It is a setting's path, `cluster` if the
-    /// nodes differ, or `do` if the actions differ.
+    /// The name of what differs between the clusters. This is the path of a setting, or "cluster"
+    /// if their nodes differ, or "do" if their actions differ.
     public let name: String
     public let first: String
     public let last: String

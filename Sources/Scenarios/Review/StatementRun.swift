@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Measures one of the clusters that an experiment compares to verify a system design claim. The
-/// measurement advances one time slice at a time.
+/// Simulates and measures one cluster, a little at a time. An experiment tests a system design
+/// claim by comparing several such clusters.
 public struct StatementRun {
   public struct Result: Equatable, Sendable {
     public fileprivate(set) var value: Double?
@@ -38,7 +38,8 @@ public struct StatementRun {
     actions = trial.sides[side].actions[...]
   }
 
-  /// Runs about `events` events. Returns false once the last time slice has been measured.
+  /// Continues the experiment for about `events` simulation events. Returns false once the whole
+  /// measurement is complete.
   public mutating func advance(events: Int = Fork.slice) throws(ActionError) -> Bool {
     let measured = Instant.zero + trial.warmUp
     guard let (first, previous) = start else {
@@ -64,7 +65,8 @@ public struct StatementRun {
     return false
   }
 
-  /// Runs one of the compared clusters until its measurement is complete.
+  /// Simulates one of the clusters that `trial` compares, and returns the measurement. `side` is
+  /// the index of that cluster.
   public static func result(
     _ trial: Statement.Trial, side: Int, seed: UInt64
   ) throws(ActionError) -> Result {

@@ -46,8 +46,8 @@ public struct Risk: Equatable, Sendable {
     /// The objectives that don't hold at the end of the observation period after the failure.
     public let missedObjectives: [Condition]
 
-    /// The time until service returns to normal while the failure is still in effect. It is zero if
-    /// clients never notice the failure, and nil if requests keep failing.
+    /// How long service takes to return to normal, without the failure being repaired. It is zero
+    /// if clients never notice the failure, and nil if requests keep failing.
     public var recoveryTime: SimDuration? { settlement.recoveryTime }
 
     /// A description of whether and when service recovers from the failure, such as `back after
@@ -77,8 +77,8 @@ public struct Risk: Equatable, Sendable {
       return isShort && recovery.count > 22 ? "\(lost), \(recovery)" : "\(recovery), \(lost)"
     }
 
-    /// The failure's harm, as the share of requests that it causes to fail, read stale data or lose
-    /// their write.
+    /// The share of requests that this failure harms. A request is harmed if it fails, reads stale
+    /// data or has its write lost.
     public var harm: Double {
       Double(max(0, loss.failed) + max(0, loss.stale) + max(0, loss.writes))
         / Double(max(1, clients.total))
@@ -87,8 +87,8 @@ public struct Risk: Equatable, Sendable {
 }
 
 /// Answers the question "What would hurt most?". For each possible failure, it runs a fork with
-/// that failure and compares it with a baseline that has none. Both skip the scenario's scheduled
-/// actions. The work is done in small increments.
+/// that failure and compares it with a baseline that has no failure. Neither run performs the
+/// scenario's scheduled actions. The work is done in small increments.
 public struct RiskStudy {
   /// The state of the run that measures one failure.
   private struct Trial {
@@ -100,8 +100,8 @@ public struct RiskStudy {
     var isSettled = false
   }
 
-  /// The failures to measure, in fault catalog order. Each kind of fault is tried on one target
-  /// first, then each on a second target, and so on.
+  /// The failures to measure. The list has every kind of fault on its first target, in fault
+  /// catalog order, then every kind on its second target, and so on.
   public private(set) var risks: [Risk]
   /// The objectives that are missed even without a failure.
   public private(set) var baselineMissedObjectives: [Condition] = []
@@ -112,8 +112,8 @@ public struct RiskStudy {
   /// The maximum cluster size at which reports try each fault on every node. In larger clusters,
   /// each fault is tried on only a few nodes.
   public static let maxNodesTried = 20
-  /// If at least this share of requests fails even without a fault, the cluster has a problem that
-  /// is worth reporting separately.
+  /// The share of failed requests at which the report warns that the cluster is unhealthy even
+  /// without a fault.
   public static let notableFailedShare = 0.001
 
   /// Returns how many nodes in each location the risk report tests with each fault. In a small
@@ -131,9 +131,9 @@ public struct RiskStudy {
   /// the baseline reaches the end of the observation period.
   public private(set) var baselineClients: Outcomes?
   private var normalShares: [Double] = []
-  /// The baseline's count of lost writes over time. It is sampled at the end of the observation
-  /// period, and once per second after that. The later samples are for comparison with failure runs
-  /// that take longer to stabilize.
+  /// The number of writes lost in the baseline run, over time. The first sample is at the end of
+  /// the observation period, followed by one per second. A run with a failure may take longer than
+  /// that period to stabilize, and is then compared with a later sample.
   private var baselineLostWrites: [(at: Instant, count: Int)] = []
 
   /// - Parameters:
@@ -156,7 +156,7 @@ public struct RiskStudy {
     self.init(simulation, groups: [risks], for: span, objectives: [])
   }
 
-  /// Tries one failure that consists of several actions at the same moment.
+  /// Creates a study of a single failure in which all of `actions` happen at the same moment.
   public init(
     _ simulation: Simulation, simultaneous actions: [Action], for span: SimDuration,
     objectives: [Condition] = []
@@ -216,8 +216,8 @@ public struct RiskStudy {
       risks[trial.index].cost = trial.cost
       return true
     } else {
-      // Advance the baseline to the next whole second. Failure runs are checked for stability only
-      // at whole seconds after their start, so no other times need to be compared.
+      // Advance the baseline to the next whole second. Runs with a failure are compared with the
+      // baseline only at whole seconds after their start, so no other times are needed.
       let seconds = (baselineLostWrites.last!.at - baseline.start.now).seconds.rounded(.down) + 1
       _ = advanceBaseline(to: baseline.start.now + .seconds(seconds), events)
     }

@@ -1,6 +1,7 @@
 import ClusterSim
 
-/// Lists the hosts, locations and partitions of a cluster on which a fault can be tried.
+/// Lists the possible targets for a fault in a cluster: its hosts, its locations and the ways to
+/// partition its network.
 struct RiskTargets {
   private let simulation: Simulation
   private let names: ActionNames
@@ -29,12 +30,12 @@ struct RiskTargets {
     }
   }
 
-  /// Returns one failure to test for each possible target of the fault, at the fault's default
-  /// magnitude.
+  /// Returns the failures to test for this kind of fault: one for each possible target, each with
+  /// the default severity.
   func risks(of record: FaultDefinition) -> [Risk] {
     let amount = record.choices.isEmpty ? "" : record.choices[record.defaultChoice]
-    // The hosts that vote on failovers exchange no simulated messages, so `kill` is the only fault
-    // that affects them.
+    // Dedicated failover voters send and receive no simulated messages, so `kill` is the only fault
+    // that affects them. Skip them for all other faults.
     let skipped = record.verb == "kill" ? [] : simulation.configuration.voters.map(\.name)
     return targets(of: record).filter { !skipped.contains($0.words) }.compactMap { target in
       let text = [record.verb, target.words, amount].filter { !$0.isEmpty }.joined(separator: " ")
@@ -44,8 +45,8 @@ struct RiskTargets {
     }
   }
 
-  /// Returns each possible target of the fault, with its display name and the words that name it in
-  /// an action.
+  /// Returns the possible targets of the fault. `name` is shown to the user, and `words` is the
+  /// target as typed in an action.
   private func targets(of record: FaultDefinition) -> [(name: String, words: String)] {
     let locations = simulation.locationNames
     switch record.target {
@@ -53,7 +54,8 @@ struct RiskTargets {
     case .node: return nodes.map { ($0, $0) }
     case .location: return (locations + (record.verb == "outage" ? zones : [])).map { ($0, $0) }
     case .partition:
-      // With two locations, isolating either one gives the same partition.
+      // If there are only two locations, list just one. Isolating either location causes the same
+      // network partition.
       let partitions: [PartitionShape] =
         locations.count > 1
         ? locations.dropFirst(locations.count == 2 ? 1 : 0).map { .dataCenter(location: $0) }

@@ -20,8 +20,8 @@ public struct SweepMerge {
 
   public init() {}
 
-  /// Reads the output file of one part (shard) of a sweep. Throws `ScenarioError` if the file is
-  /// not such a part, is truncated, or belongs to another sweep.
+  /// Reads the output file of one shard of a sweep, as written by `sweep --shard`. Throws
+  /// `ScenarioError` if the file has another format, is truncated or belongs to another sweep.
   public mutating func add(_ text: String, file: String) throws(ScenarioError) {
     // Files that passed through Windows have CRLF line endings.
     var lines = text.split { $0 == "\n" || $0 == "\r\n" }.map(String.init)
@@ -118,7 +118,8 @@ public struct SweepMerge {
 }
 
 extension SweepLine {
-  /// Parses one run's line of sweep output. Returns nil if `value` is not such a line.
+  /// Parses the line of sweep output that describes one run. Returns nil if `value` is any other
+  /// JSON.
   fileprivate init?(_ value: JSONValue) {
     guard let index = value["run"]?.integer, let seed = value["seed"],
       case .object(let settings)? = value["settings"], let holds = value["holds"],

@@ -41,7 +41,8 @@ public struct SweepSummary {
     }
   }
 
-  /// The summary line that ends a sweep's output. `identity` identifies the sweep.
+  /// Returns the JSON summary that is printed as the last line of a sweep's output. `identity`
+  /// becomes its `sweep` field.
   public func json(of identity: JSONValue) -> JSONValue {
     .object([
       (
@@ -66,8 +67,8 @@ public struct SweepSummary {
     ])
   }
 
-  /// Returns the final output line for one shard of a sweep that is split into shards. `merge` uses
-  /// this line to tell which sweep the shard belongs to.
+  /// Returns the last line of output for one shard of a sweep. The `merge` command reads this line
+  /// to tell which sweep the shard belongs to.
   public static func shardLine(_ index: Int, of count: Int, _ identity: JSONValue) -> JSONValue {
     .object([
       (

@@ -42,8 +42,8 @@ struct FieldReader {
     return fields
   }
 
-  /// Reads the fields of a YAML mapping that has no schema. `known` lists the valid field names,
-  /// and `what` names the mapping in error messages.
+  /// Reads the fields of a YAML mapping for which there is no `FieldTable`. `known` lists the valid
+  /// field names, and `what` is what error messages call the mapping.
   func fields(_ node: YAMLNode, _ what: String, known: [String]) throws(ScenarioError) -> Fields {
     try fields(node, FieldTable(what, known.map { Field($0, .text, "") }))
   }

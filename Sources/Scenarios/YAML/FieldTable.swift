@@ -3,7 +3,7 @@ import ClusterSim
 /// The fields that a mapping in a file may have. `FieldReader` accepts exactly these, and
 /// `ScenarioSchema` describes them to editors.
 struct FieldTable: Sendable {
-  /// The phrase that error messages use for the mapping, such as `a step`.
+  /// What error messages call this kind of YAML mapping, such as `a step`.
   let what: String
   let fields: [Field]
   /// Returns a suggested replacement for an unknown field name, or nil if there is none.
@@ -55,7 +55,7 @@ indirect enum FieldType: Sendable {
   case flag
   case duration
   case integer(ClosedRange<Int>)
-  /// A whole number from 0 to 2^64 - 1.
+  /// A random seed, which is a whole number from 0 to 2^64 - 1.
   case seed
   case number(ClosedRange<Double>)
   case choice([String])

@@ -6,8 +6,8 @@ package struct YAMLParser {
   private let parser: UnsafeMutablePointer<yaml_parser_t>
   private let file: String
   private let text: UnsafeBufferPointer<UInt8>
-  /// The position where the text ends. It is used to correct libyaml, which reports an error at the
-  /// end of the text one line too far down.
+  /// The line and column at which the text ends. libyaml reports an error at the end of the text
+  /// one line too far down, so this position is reported instead.
   private let end: TextPosition
   /// The position of the first no-break space. Text copied from a web page often contains such
   /// spaces, and YAML does not treat them as whitespace.
@@ -278,8 +278,8 @@ extension YAMLParser {
     return fail(cause(of: what), ScenarioError.syntaxPrefix + "\(what)\(context)\(space ?? advice)")
   }
 
-  /// Returns the position of the mistake that caused a syntax error. libyaml itself often points to
-  /// the following line.
+  /// Returns the position of the mistake that caused a syntax error. The position that libyaml
+  /// reports is often one line too late.
   private func cause(of problem: String) -> TextPosition {
     func position(_ mark: yaml_mark_t) -> TextPosition {
       TextPosition(line: Int(mark.line) + 1, column: Int(mark.column) + 1)

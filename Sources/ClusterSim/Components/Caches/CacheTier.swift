@@ -89,8 +89,9 @@ extension CacheTier {
     return true
   }
 
-  /// Starts tracking a cache server's request. The request either goes to the database or waits for
-  /// another request's database fetch. In both cases it times out after `client.timeout`.
+  /// Starts tracking a request that a cache server can't complete without the database. The request
+  /// is either sent to the database, or waits for a fetch that is already in flight. In both cases
+  /// it times out after `client.timeout`.
   mutating func beginFetch(_ kind: CacheFetch.Kind, for message: Message, _ world: inout World)
     -> UInt64
   {
@@ -172,7 +173,8 @@ extension CacheTier {
     }
   }
 
-  /// Frees the workers that were waiting for an abandoned fetch.
+  /// Frees the workers of the requests that were waiting to share the result of `fetch`. Called
+  /// when that fetch is abandoned.
   private mutating func release(followersOf fetch: CacheFetch, _ world: inout World) {
     var next = fetch.follower
     while let follower = next, fetches.contains(follower) {
@@ -197,7 +199,8 @@ extension CacheTier {
     if servers[index].store.recordsEvictions { flushEvicted(index, &world) }
   }
 
-  /// Invalidates a key at a writer's request, and flushes the key if it is dirty.
+  /// Invalidates a cached key on behalf of a writer. If the key is dirty, also flushes it to the
+  /// database.
   mutating func invalidateCached(_ key: UInt32, at host: NodeID, _ world: inout World) {
     let index = world.hosts[host.index].cacheIndex
     servers[index].store.invalidate(key)

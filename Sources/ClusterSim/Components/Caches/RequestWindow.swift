@@ -22,12 +22,12 @@ struct RequestWindow {
     if hit { hits += 1 }
   }
 
-  /// Returns the most hits that any eviction policy could get on the recent requests, with room for
-  /// `capacity` objects and the best possible initial contents.
+  /// Returns an upper bound on the hits that any eviction policy could get on the recent requests.
+  /// The cache holds `capacity` objects and starts with the best possible contents.
   ///
-  /// The function runs Belady's optimal eviction algorithm (MIN) on the recent requests, preceded
-  /// by one warm-up request for each key. The warm-up requests all miss. Their only purpose is to
-  /// let the algorithm choose the cache's initial contents.
+  /// The function runs Belady's optimal eviction algorithm (MIN). Before the recent requests, it
+  /// makes one warm-up request for each key. These requests all miss, but they let the algorithm
+  /// choose the cache's initial contents.
   func optimum(capacity: Int) -> Int {
     var trace = CacheTrace()
     func append(_ key: UInt32) { withUnsafeBytes(of: key) { trace.append($0) } }
@@ -39,8 +39,8 @@ struct RequestWindow {
       if !seen[Int(key)] { keys.append(key) }
       seen[Int(key)] = true
     }
-    // Add the warm-up requests in reverse order, so that the key needed first is requested last.
-    // The last key requested is always still in the cache.
+    // Add the warm-up requests in reverse order, so that they end with the key that is needed
+    // first. That key is then certain to be cached when the real requests begin.
     for key in keys.reversed() { append(key) }
     for offset in ring.indices { append(ring[(next + offset) % ring.count] >> 1) }
     return BeladyOptimum(trace).replay(capacity: capacity)

@@ -21,7 +21,8 @@ struct WriteBuffer {
   @inline(__always)
   subscript(_ key: UInt32) -> Dirty? { index(of: key).map { all[$0] } }
 
-  /// Adds a write that the server is about to acknowledge.
+  /// Buffers a write for a later flush to the database. The cache server calls this just before it
+  /// acknowledges the write.
   mutating func put(_ key: UInt32, _ entry: Versioned) {
     if let index = index(of: key) {
       all[index].entry = entry

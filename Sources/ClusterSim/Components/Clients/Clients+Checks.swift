@@ -58,9 +58,9 @@ extension Clients {
     world.deferred.isEmpty = false
   }
 
-  /// Returns the vector clock of the version written, or the merged clock of the versions read.
-  /// Returns nil if vector clocks are off. Also returns nil once any write has been retried,
-  /// because a retry creates a second version that wrongly looks concurrent with the first.
+  /// Returns the vector clock of the version that was written, or the merged clock of the versions
+  /// that were read. Returns nil if vector clocks are off, or if any write in the run has been
+  /// retried. A retry creates a second version, which would wrongly look concurrent with the first.
   @inline(__always)
   private func siblingClock(_ found: Versioned, _ world: inout World) -> VectorClock? {
     switch world.settings.storage.versions {

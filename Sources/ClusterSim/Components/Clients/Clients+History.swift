@@ -118,7 +118,7 @@ extension Clients {
       }
     }
     recorder!.append(HistoryLine(record: record, trace: operation.trace))
-    // Once the history recorder overflows, the whole history will be rejected, so stop keeping
+    // A history that has overflowed the recorder is incomplete and can't be used, so stop keeping
     // traces for it.
     if recorder!.dropped > 0 { world.traces.ledger = nil }
   }

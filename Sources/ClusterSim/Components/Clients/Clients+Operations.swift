@@ -31,7 +31,8 @@ extension Clients {
     }
   }
 
-  /// The requests per second of all clients, including the greedy clients that send extra load.
+  /// The total request rate per second, including the extra load from misbehaving ("greedy")
+  /// clients.
   @inline(__always)
   private func totalRate(_ workload: Settings.Workload) -> Double {
     workload.rate * burst + workload.greedyRate
@@ -316,8 +317,8 @@ extension Clients {
       write, key: operation.key, invoked: operation.invoked, at: world.now.nanoseconds)
     {
     case .latest: break
-    // A later write replaced this one before the client received the acknowledgment. That is not a
-    // lost write, because a replicated log orders all writes.
+    // A later write replaced this one before the client received the acknowledgment. A replicated
+    // log orders all writes, so this is an ordinary overwrite and not a lost write.
     case .discarded where world.hasGroups: break
     case .discarded:
       world.metrics.discarded(location: Int(operation.location), phase: operation.phase)
@@ -434,8 +435,8 @@ extension Clients {
     )
   }
 
-  /// Stores the value that the client read from the database in the cache. If the key has been
-  /// written since that read, the cached value is stale.
+  /// Fills the cache with the value that the client just read from the database (cache-aside). If
+  /// the key has been written since that read, this caches a stale value.
   mutating func fillCacheAside(
     _ operation: Operation, _ entry: Versioned, at cache: UInt16, _ world: inout World
   ) {

@@ -14,7 +14,7 @@ struct KeySplit: Equatable, Sendable {
   let key: UInt32
   /// The subkeys that the key was split into. The first one is the original key.
   let subkeys: [UInt32]
-  /// The subkeys that clients may read, because they already hold the key's value.
+  /// The subkeys that already hold the key's value. Clients may read only these.
   var filled: [UInt32]
 }
 

@@ -12,8 +12,9 @@ struct Query {
   var groups = 0
 }
 
-/// Tracks the multi-key queries in flight. It also keeps separate metrics for those queries, for
-/// each key family (such as users or orders), and for the greedy clients that send extra load.
+/// Tracks the multi-key queries in flight. It also keeps separate metrics for multi-key queries,
+/// for each key family (such as users or orders), and for the extra load set by
+/// `workload.greedy_rate`.
 struct Queries {
   var inFlight = PayloadSlab<Query>()
   var stream: RandomStream
@@ -180,7 +181,8 @@ extension Clients {
     }
   }
 
-  /// Adds a finished operation to the metrics of its key's family, such as users or orders.
+  /// Counts a finished operation in the metrics of the key family (such as users or orders) that
+  /// its key belongs to.
   @inline(never)
   mutating func countFamily(_ operation: Operation, ok: Bool, _ world: inout World) {
     guard Int(operation.key) < world.settings.workload.keys, world.configuration.trace == nil else {

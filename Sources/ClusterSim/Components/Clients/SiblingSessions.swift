@@ -1,9 +1,9 @@
 import Consistency
 
-/// Checks session guarantees, such as read-your-writes, when versions are vector clocks. The
-/// checker keeps two clocks per client process and key: one merges all versions written, and the
-/// other merges all versions read. A later operation satisfies the guarantees if its clock covers
-/// both. The checker never affects the simulation.
+/// Checks session guarantees, such as read-your-writes, when versions are vector clocks. For each
+/// client process and key, the checker keeps two clocks: the merge of all versions written, and the
+/// merge of all versions read. A later operation satisfies the guarantees if its clock is at least
+/// as new as both. The checker never affects the simulation.
 struct SiblingSessions {
   private struct Session {
     var process: UInt32

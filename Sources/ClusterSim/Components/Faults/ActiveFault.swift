@@ -23,9 +23,9 @@ struct ActiveFault {
   }
   var timeline: FaultTimeline
   private(set) var effect: Effect
-  /// Where to resume checking whether all nodes have detected the fault. It is the index of the
-  /// pair of nodes at which the last check stopped, because one had not yet detected that the other
-  /// is unreachable.
+  /// The index of the (observer, subject) pair of nodes at which to resume checking whether the
+  /// fault has been detected. The last check stopped there, because that observer had not yet
+  /// marked the subject as dead.
   var undecided = 0
   /// How the fault affects requests, if its effect is `degraded`.
   private let degradation: Cause.Kind?

@@ -17,8 +17,8 @@ struct InjectedFaults {
   /// the scenario's planned actions.
   var ignoresPlan = false
   var recoveryCheckArmed = false
-  /// The key whose replicas were most recently found to differ. The next check for differing
-  /// replicas starts at this key.
+  /// The last key that was found to have inconsistent replicas. The next search for such a key
+  /// starts here.
   var lastDiffering: UInt32 = 0
 }
 
@@ -40,8 +40,8 @@ public struct RefusedAction: Sendable, Equatable {
 // Watches the nodes' membership views, and updates each fault's timeline, the event log and the
 // count of false suspicions.
 extension InjectedFaults {
-  /// Handles changes in a node's beliefs about other nodes (alive, suspect or dead). Only two
-  /// events are logged: when the first node changes its belief, and when all nodes agree.
+  /// Handles changes in a node's beliefs about other nodes (alive, suspect or dead). A new belief
+  /// is logged only twice: when the first node adopts it, and when all nodes agree on it.
   mutating func observe(_ changes: [BeliefChange], by node: NodeID, _ world: inout World) {
     for change in changes {
       world.census.note(change)
@@ -77,8 +77,8 @@ extension InjectedFaults {
 
   private mutating func sawSuspicion(of subject: NodeID, by observer: NodeID, _ world: inout World)
   {
-    // The cluster-wide count of suspicions already includes the new suspicion. A count of 1
-    // therefore means that no other node suspects `subject`.
+    // The counts in `world.census` already include `observer`, so a total of 1 means that it is the
+    // first node to suspect `subject`.
     if world.census.suspecting(subject) + world.census.believingDead(subject) == 1 {
       world.note(
         .membership,
@@ -114,8 +114,9 @@ extension InjectedFaults {
     }
   }
 
-  /// A cheap pre-check that usually avoids the expensive call to `agreed`. Returns false if some
-  /// node doesn't yet consider `subject` dead, because the fault then can't be fully detected.
+  /// Returns false if some node doesn't yet consider `subject` dead, in which case the fault is not
+  /// fully detected. This test is cheap, and usually makes the expensive call to `agreed`
+  /// unnecessary.
   private func mayAgree(
     _ fault: Int, on subject: NodeID, by observer: NodeID, _ world: inout World
   ) -> Bool {
@@ -133,8 +134,9 @@ extension InjectedFaults {
     let subjects = hiding.down ?? world.storageNodes
     let (rows, count) = (world.storageNodes.count, subjects.count)
     var pair = hiding.undecided % (rows * count)
-    // Check every (observer, subject) pair, one observer per iteration. The search may resume in
-    // the middle of an observer's pairs, so one extra iteration covers the pairs that it skipped.
+    // Each iteration checks one observer's beliefs about all subjects. The first iteration may
+    // start partway through the subjects, so an extra iteration returns to that observer for the
+    // rest.
     for _ in 0...rows {
       let observer = world.storageNodes[pair / count]
       let end = (pair / count + 1) * count

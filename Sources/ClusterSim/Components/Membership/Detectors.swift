@@ -6,9 +6,9 @@ struct Detectors {
   var memberList = MemberList([], now: 0)
   /// Incremented when the detector is changed, so that the old detector's timers are ignored.
   var detectorGeneration: UInt16 = 0
-  /// The longest gap, in nanoseconds, between heartbeats that any node received from a running host
-  /// that it believed alive. Only the `heartbeat` detector measures this, from the time that it is
-  /// selected.
+  /// The longest gap between two heartbeats from one peer, as seen by any node, in nanoseconds. A
+  /// gap counts only if the peer was running and was believed alive. Only the `heartbeat` detector
+  /// updates this.
   var longestSilence: Int64 = 0
   var membershipMessages = 0
   var membershipBytes = 0

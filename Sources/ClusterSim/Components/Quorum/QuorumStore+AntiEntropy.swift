@@ -38,8 +38,8 @@ extension QuorumStore {
   }
 
   /// Handles a node's anti-entropy timer. If `marked` is 0, the node starts a new round. Otherwise
-  /// it continues the exchange whose handle is `marked - 1`, moving on to the next Merkle tree
-  /// leaves.
+  /// `marked - 1` is the handle of an exchange in progress, which continues with its next Merkle
+  /// tree leaves.
   mutating func antiEntropyDue(_ node: NodeID, epoch: UInt32, marked: UInt64, _ world: inout World)
   {
     guard epoch == world.hosts[node.index].epoch, world.hosts[node.index].state == .up else {

@@ -36,9 +36,9 @@ extension QuorumStore {
       world.releaseCoordinator(at: node)
       return
     }
-    // Find the replicas that were skipped as dead, because they need hints. Do this before
-    // narrowing the targets to a quorum. Narrowing also skips live replicas, and those must not get
-    // hints.
+    // Find the replicas that were skipped because they are believed dead, since they need hints. Do
+    // this before reducing the targets to a quorum. That step also leaves out live replicas, which
+    // must not get hints.
     let replicaCount = min(world.settings.storage.n, world.ringMemberCount)
     let skipped =
       isWrite && world.settings.storage.hints && Int(coordination.targetCount) != replicaCount
@@ -132,8 +132,8 @@ extension QuorumStore {
     }
   }
 
-  /// Returns the skipped replicas as a bit set of their positions in the preference list. A replica
-  /// is skipped if the coordinator contacts neither the replica nor a fallback node for it.
+  /// Returns the replicas that the coordinator skipped: it contacted neither them nor fallback
+  /// nodes for them. In the result, bit `i` stands for replica `i` of the preference list.
   @inline(never)
   private mutating func skippedReplicas(
     _ coordination: Coordination, of replicaCount: Int, _ world: inout World

@@ -4,8 +4,8 @@
 // methods here that run on every request are marked `mutating`, even if they change nothing. Their
 // rarely used branches are in separate methods.
 extension World {
-  /// Selects the replicas in the coordinator's location, which are the ones that count toward the
-  /// consistency level. A write also goes to the other replicas.
+  /// Chooses the target replicas for a local consistency level. Only the replicas in the
+  /// coordinator's location count toward the level, but a write is also sent to the others.
   mutating func chooseLocalReplicas(_ coordination: inout Coordination, at node: NodeID) {
     let replicas = ringReplicas(of: coordination.key).filter {
       members[node.index]!.table.isNotDead($0)

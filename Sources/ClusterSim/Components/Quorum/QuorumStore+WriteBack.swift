@@ -2,9 +2,9 @@
 // message-passing systems", JACM 1995). A read returns a value only after a write quorum has stored
 // it, so that no later read returns an older value.
 extension Settings.Storage {
-  /// The number of replicas that must store a value before a read may return it. Nil if reads never
-  /// write values back, which is the case when `readWriteBack` is off or the read's consistency
-  /// level is location-aware.
+  /// The number of replicas that must store a value before a read may return it. Nil if reads don't
+  /// write back: either `readWriteBack` is off, or the read consistency level counts replicas per
+  /// location.
   var writeBackQuorum: Int? {
     guard readWriteBack, !readLevel.isLocationAware else {
       return nil

@@ -15,8 +15,8 @@ struct QuorumStore {
 
 // The replica's side of leaderless replication: serving reads and writes.
 extension QuorumStore {
-  /// Serves a read from the disk. If the node holds hints for other replicas, it also looks for the
-  /// key in those hints.
+  /// Serves a read from the node's disk. If the node also holds a hint for the key on behalf of
+  /// another replica, the hinted value is merged into the result.
   @inline(__always)
   mutating func serveRead(_ message: Message, _ world: inout World) {
     world.hosts[Int(message.to)].readsServed += 1

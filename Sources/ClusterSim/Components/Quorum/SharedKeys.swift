@@ -3,7 +3,7 @@
 ///
 /// Every list is sorted by key hash, so that the keys of one Merkle tree leaf are adjacent.
 struct SharedKeys {
-  /// The inputs from which the key lists were derived.
+  /// The inputs that determine which keys the nodes share.
   struct Basis: Equatable {
     var members: [NodeID]
     var replicationFactor: Int

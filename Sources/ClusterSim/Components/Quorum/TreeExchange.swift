@@ -66,9 +66,9 @@ public struct AntiEntropyMetrics: Sendable, Equatable {
   public internal(set) var keysCompared = 0
   /// The number of values that anti-entropy sent to a replica with an older version.
   public internal(set) var keysSent = 0
-  /// The total bytes that anti-entropy sent. A Merkle tree node's number counts as 4 bytes, a hash
-  /// as 8, and a version as 10. Each key adds the length of its name, and each value adds
-  /// `workload.value_size`.
+  /// The total bytes that anti-entropy sent. The size model is 4 bytes per Merkle tree node index,
+  /// 8 per hash and 10 per version. A key takes the length of its name, and a value takes
+  /// `workload.value_size` bytes.
   public internal(set) var bytes = 0
 
   static func += (sum: inout AntiEntropyMetrics, part: AntiEntropyMetrics) {

@@ -29,8 +29,8 @@ extension Settings {
 
     public var rawValue: String { record?.name ?? "leaderless" }
 
-    // These operators are defined explicitly because Swift would otherwise compare the raw values,
-    // which are strings.
+    // Compare engines by index. The default operators would compare the raw values, which are
+    // strings and slower to compare.
     public static func == (one: Engine, two: Engine) -> Bool { one.index == two.index }
     public static func != (one: Engine, two: Engine) -> Bool { one.index != two.index }
 

@@ -10,8 +10,8 @@ public struct EngineRecord: Sendable {
   public let examples: String
   public let details: String
 
-  /// The subject of the engine's one-sentence summary, such as "1 primary" in "1 primary accepts
-  /// writes". If nil, the summary uses the majority size, such as "2 of 3".
+  /// The words that begin the engine's one-sentence summary, such as "1 primary" in "1 primary
+  /// accepts writes". If nil, the summary begins with the size of a majority, such as "2 of 3".
   let who: String?
   /// The main verb phrase of the engine's on-screen summary, such as "accepts writes". The summary
   /// consists of `who`, `does` and `then`, in that order.
@@ -23,8 +23,8 @@ public struct EngineRecord: Sendable {
   /// Whether both sides of a partition may accept writes.
   public let bothSidesWrite: @Sendable (Settings) -> Bool
 
-  /// Returns a text description of a version's timestamp. Nil for engines whose version timestamps
-  /// are ordinary clock times.
+  /// A function that formats a version's timestamp as text. It is nil for engines whose version
+  /// timestamps are ordinary clock times.
   public var version: (@Sendable (Instant) -> String)?
 
   /// The paths of the engine-specific settings that this engine uses. A path that ends in a dot

@@ -28,8 +28,8 @@ let reshufflePeriod: Int64 = 50_000_000
 // Adds and removes nodes while clients keep writing. The code acts as an operator with direct
 // access to the servers, so its commands don't cross the simulated network.
 extension GroupEngine {
-  /// Starts moving servers because a node joins or leaves the cluster. Only one such change runs at
-  /// a time, so the change is queued if another is in progress. Its steps are planned when it
+  /// Starts moving replicas between nodes when a node joins or leaves the cluster. Only one such
+  /// change runs at a time, and later ones are queued. A change's steps are planned only when it
   /// starts.
   mutating func beginReshuffle(
     _ change: Movement.Change, _ servers: inout GroupServers, _ world: inout World
@@ -98,9 +98,9 @@ extension GroupEngine {
     return step
   }
 
-  /// Returns a free slot (server index within the replica group), or nil if there is none. Prefers
-  /// a slot that was never used. Otherwise reuses the oldest removed server's slot, skipping slots
-  /// that a member still refers to.
+  /// Returns a free slot (server index within the replica group), or nil if there is none. A slot
+  /// that was never used is preferred. Otherwise picks the oldest removed server that no member
+  /// still refers to, and reuses its slot.
   private func freeSlot(in group: Int, _ servers: GroupServers) -> Int? {
     let all = servers.groups[group]
     guard all.count == RaftNode.maxServers else { return all.count }
@@ -109,8 +109,8 @@ extension GroupEngine {
       .min().map { servers[$0].slot }
   }
 
-  /// Returns an error message if a replica group would have too many servers, and nil otherwise.
-  /// Each group's count includes the servers that `layout` adds, plus `extra` more.
+  /// Returns an error message if `layout` would give a replica group too many servers, and nil
+  /// otherwise. `extra` is the number of further servers that each group must have room for.
   func slotLimitError(_ layout: [[NodeID]], extra: Int, _ servers: GroupServers) -> String? {
     // Every engine stores sets of servers as fixed-size bit sets, which limits the number of
     // servers in a group.
@@ -124,8 +124,8 @@ extension GroupEngine {
         return "a \(Self.record.name) group can have at most \(limit) servers, "
           + "including servers that have been removed"
       }
-      // Keep two slots in reserve. Members may refer to up to two former leaders indefinitely,
-      // which prevents those leaders' slots from being reused.
+      // Keep two of the group's server slots in reserve. Members may keep referring to up to two
+      // former leaders indefinitely, so those leaders' slots can't be reused.
       if servers.present(group).count + added > limit - 2 {
         return "after servers have been replaced, a group can have at most \(limit - 2) servers"
       }
@@ -157,8 +157,8 @@ extension GroupEngine {
 }
 
 extension World {
-  /// Each host's failure domain (its zone or location). Empty if a group's servers need not be in
-  /// different failure domains.
+  /// Each host's failure domain (its zone or location). Empty if the settings don't require
+  /// replicas to be spread across failure domains.
   var spreadDomains: [Int] {
     switch settings.storage.replicasPerLocation.isEmpty ? settings.ring.spread : .location {
     case .none: []

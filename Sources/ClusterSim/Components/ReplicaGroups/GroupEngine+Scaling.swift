@@ -72,7 +72,8 @@ extension GroupEngine {
     }
     for host in missing where world.hasStarted(host) {
       var step = GroupReshuffle.Step(group: group, from: nil, to: host)
-      // If a server lost its vote in a failover, add it back to the group in its existing slot.
+      // The host may already have a server in this group that stopped being a voter during a
+      // failover. If so, add that server back under its existing index (slot).
       if let server = servers.server(of: group, on: host) {
         if scaling.removals.contains(server) { continue }
         step.slot = servers[server].slot
@@ -81,8 +82,8 @@ extension GroupEngine {
         scaling.additions.append(step)
       }
     }
-    // While the group is still gaining servers, don't remove any full member. The new servers may
-    // be its replacements, and they need to receive the data first.
+    // Don't remove a full member while servers are still being added to the group. The new servers
+    // may be replacing that member, and they must receive the data first.
     let isGrowing = !missing.isEmpty || scaling.additions.contains { $0.group == group }
     scaling.removals += servers.present(group).filter {
       !hosts.contains(servers[$0].host) && !scaling.removals.contains($0)

@@ -73,8 +73,8 @@ extension GroupEngine {
     for server in servers.on(host) { wipe(server, &servers, &world) }
   }
 
-  /// Discards unsynced data from the host's logs and stores. Call this after rolling back
-  /// `UnsyncedWrites`.
+  /// Discards the unsynced data of every replica group server on the host. Call this after undoing
+  /// the writes that the host's `UnsyncedWrites` recorded.
   mutating func loseUnsynced(
     on host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) {

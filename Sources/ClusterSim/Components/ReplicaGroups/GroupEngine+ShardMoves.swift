@@ -1,6 +1,7 @@
 import Formatting
 
-// Splits and moves shards under load. The node that owns the shard directory drives each move.
+// These methods split and move shards while clients keep using them. The node that owns the shard
+// directory coordinates each move.
 extension GroupEngine {
   // MARK: Operator commands
 

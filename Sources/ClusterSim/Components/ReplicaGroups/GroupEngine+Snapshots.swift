@@ -1,9 +1,9 @@
-/// A snapshot of a group's keys that is being sent to a server that cannot catch up from the log.
-/// The snapshot is sent in chunks at `ring.move_rate` keys per second (`storage.clone_rate` during
-/// an `add` or `remove`), and each chunk is sent only after the previous one is stored.
+/// A transfer of a replica group's snapshot to a server that cannot catch up from the log. The
+/// snapshot is sent in chunks at `ring.move_rate` keys per second (`storage.clone_rate` during an
+/// `add` or `remove`). Each chunk is sent only after the previous one is stored.
 ///
-/// The keys themselves travel in the payload of a single message, which is delivered when the last
-/// chunk has arrived.
+/// The chunks only model the transfer time. The actual keys are in a single message, which is
+/// delivered when the last chunk has arrived.
 struct SnapshotStream {
   /// The snapshot's handle in the engine's `payloads`.
   let payload: UInt64
@@ -49,7 +49,8 @@ extension GroupEngine {
     for handle in gone { release(servers.snapshots.remove(handle).payload) }
   }
 
-  /// Acknowledges a stored chunk. After the last chunk, the server installs the snapshot.
+  /// Handles a snapshot chunk at the receiving server, and acknowledges it. After the last chunk,
+  /// the server installs the snapshot.
   mutating func receiveSnapshotChunk(
     _ message: Message, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -114,8 +115,9 @@ extension GroupServers {
     let stream = snapshots[handle]
     snapshots[handle].sentAt = world.now.nanoseconds
     snapshots[handle].lastSentAt = world.now.nanoseconds
-    // After an `add`, `remove` or `resize` action, make the chunk's size proportional to the time
-    // since the previous chunk. This keeps the transfer rate steady even if the round trip is long.
+    // If the groups have been scaled by an `add`, `remove` or `resize` action, make the chunk's
+    // size proportional to the time since the previous chunk. This keeps the transfer rate steady
+    // even if the round trip is long.
     let waited = stream.lastSentAt.map { min(chunkTimeout, world.now.nanoseconds - $0) }
     let (rate, span) =
       !isScaled

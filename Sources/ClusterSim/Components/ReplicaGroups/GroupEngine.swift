@@ -17,8 +17,8 @@ protocol GroupEngine: SendableMetatype {
 
   // MARK: Requests
 
-  /// Returns the server to which a node sends the group's requests, or nil if the node believes
-  /// that no server is available.
+  /// Returns the server to which `node` sends a request for this replica group, or nil if `node`
+  /// believes that no server is available.
   mutating func target(
     in group: Int, isWrite: Bool, at node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
@@ -36,8 +36,8 @@ protocol GroupEngine: SendableMetatype {
 
   // MARK: Servers
 
-  /// Returns the time of the server's next timer, by its host's clock, or `.max` if it has no
-  /// timer. Called after every step of the server's state machine.
+  /// Returns when the server's next timer is due, according to its host's clock. Returns `.max` if
+  /// no timer is set. Called after every step of the server's state machine.
   mutating func nextTime(
     of server: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Int64
@@ -101,14 +101,14 @@ protocol GroupEngine: SendableMetatype {
 
   /// Handles an event that only this engine schedules.
   mutating func due(_ event: Event, _ servers: inout GroupServers, _ world: inout World)
-  /// Called when the machine goes down before its disk is synced.
+  /// Discards the server's unsynced writes. Called when its machine crashes.
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World)
   /// Called when the process on a host dies.
   mutating func forget(_ host: NodeID)
   /// Extends the engine's per-host arrays to cover `count` hosts. Called after a node has joined.
   mutating func addHosts(forHosts count: Int, _ servers: GroupServers)
-  /// Called when a snapshot chunk arrives, so that the receiver does not request a snapshot from
-  /// another server.
+  /// Called when a snapshot chunk arrives. This tells the receiver that the transfer is still
+  /// making progress, so that it doesn't request a snapshot from another server.
   mutating func noteSnapshotProgress(to receiver: Int)
   /// Called when a snapshot chunk is acknowledged, so that the sender extends its timeout.
   mutating func noteSnapshotProgress(
@@ -124,8 +124,8 @@ protocol GroupEngine: SendableMetatype {
     _ world: inout World)
   /// Called twice a second, when metrics are sampled.
   mutating func sampled(_ servers: inout GroupServers, _ world: inout World)
-  /// Updates `latest` with the writes that are logged but not yet applied, so that it holds the
-  /// newest write of each key.
+  /// Updates `latest`, which holds the newest version of each key, with the writes that are logged
+  /// but not yet applied.
   func latestVersionsInLogs(_ latest: inout ContiguousArray<Version>, _ servers: GroupServers)
   /// Calls `body` for each write that is stored in the engine's logs or is in one of its messages.
   func visitVersions(_ servers: GroupServers, _ body: (_ key: UInt32, _ entry: Versioned) -> Void)
@@ -161,7 +161,8 @@ protocol GroupEngine: SendableMetatype {
   mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World)
   /// Called after a shard is split. `parents[i]` is the shard that shard `i` was split from.
   mutating func learn(parents: ContiguousArray<UInt16>)
-  /// Called just before the directory assigns the shard to another group.
+  /// Called just before the shard directory reassigns `shard` from replica group `source` to
+  /// `target`.
   mutating func handOver(
     shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
     _ world: inout World)
@@ -172,8 +173,8 @@ protocol GroupEngine: SendableMetatype {
 
   // MARK: Messages
 
-  // These methods are protocol requirements only so that the compiler specializes them for each
-  // engine.
+  // These methods are protocol requirements only for speed. Declaring them here makes the compiler
+  // specialize them for each engine.
   mutating func retain(_ payload: UInt64)
   mutating func release(_ payload: UInt64)
 }

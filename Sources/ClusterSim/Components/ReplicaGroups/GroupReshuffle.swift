@@ -7,7 +7,7 @@
 /// copies the data to the new server, makes the new server a voter, and then removes the old
 /// server.
 struct GroupReshuffle {
-  /// One step of the plan, which places a new server of one replica group on a node.
+  /// One step of the plan. Each step adds a server on one node to one replica group.
   struct Step {
     let group: Int
     /// The node whose server is being replaced, or nil if this step adds a server to the group.
@@ -108,8 +108,8 @@ struct GroupReshuffle {
     return steps
   }
 
-  /// Ranks the candidate nodes. Running nodes come first, and among them the nodes that host the
-  /// fewest servers.
+  /// Returns the node's rank as a candidate to host a server; lower is better. Running nodes rank
+  /// first, and among them those that host the fewest servers.
   private static func rank(
     _ node: NodeID, _ groups: [[NodeID]], _ running: NodeSet
   ) -> Int {

@@ -13,9 +13,9 @@ struct GroupServers {
     var counts = true
     /// Whether the server has left its group permanently.
     var isRetired = false
-    /// `interval` is the number of the disk sync interval in which the server last wrote to disk.
-    /// `syncedLast` is the server's last log index at the start of that interval. Both are used
-    /// only when `storage.fsync` is off.
+    /// With `storage.fsync` off, the disk is synced at fixed intervals. `interval` identifies the
+    /// interval in which the server last wrote, and `syncedLast` is its last log index at the start
+    /// of that interval.
     var interval: Int64 = -1
     var syncedLast: UInt64 = 0
   }
@@ -30,14 +30,14 @@ struct GroupServers {
   /// A message between servers of a group.
   struct Payload<Content> {
     var content: Content
-    /// The group's keys, if the message is a snapshot.
+    /// For a snapshot message, the replica group's keys and their stored values.
     var keys: [(key: UInt32, entry: Versioned)] = []
   }
 
   private var all: ContiguousArray<Server> = []
   /// `groups[group][slot]` is a server's index in `all`. A slot is a server's position within its
-  /// replica group. Logs and messages refer to slots, so a slot is reused only after every server
-  /// has forgotten its previous occupant.
+  /// replica group. Logs and messages identify servers by slot, so a slot is reused only when no
+  /// server still refers to its previous owner.
   private(set) var groups: [[Int]] = []
   /// The shards that each replica group owned when it was created.
   private(set) var initialShards: [GroupShards] = []
@@ -48,12 +48,13 @@ struct GroupServers {
   /// The reassignment of replica groups that a joining or leaving node has triggered, or nil if
   /// none is in progress.
   var reshuffle: GroupReshuffle?
-  /// The layout that pending `add` and `remove` actions are working toward, or nil if none are
-  /// pending. These actions never run at the same time as a `join` or `decommission`.
+  /// The layout that the replica groups will have once the pending `add` and `remove` actions
+  /// finish, or nil if none are pending. These actions never run at the same time as a `join` or
+  /// `decommission`.
   var scaling: GroupScaling?
-  /// Whether an `add`, `remove` or `resize` action has changed the replica groups. If so, reads
-  /// prefer nearby replicas and avoid lagging ones. Until then, reads use the simpler routing, so
-  /// that existing recordings still replay exactly.
+  /// Whether an `add`, `remove` or `resize` action has changed the replica groups. Only after such
+  /// a change do reads prefer nearby replicas and avoid lagging ones. This keeps routing unchanged
+  /// for existing recordings, which must replay exactly.
   var isScaled = false
   /// The number of servers that were added to or removed from a running group.
   var memberChanges = 0
@@ -67,8 +68,8 @@ struct GroupServers {
   /// The history of leadership changes. It is used only for display.
   var leaderships: [Leadership] = []
   var moves = ShardMoves()
-  /// Each replica group's log positions at the moment the last fault ended. Recovery is measured
-  /// against these positions.
+  /// For each replica group, the log indexes that it had reached when the last fault ended. The
+  /// group counts as recovered once its servers have caught up to these indexes.
   var marks: [[UInt64]] = []
 
   init() {}
@@ -102,8 +103,8 @@ struct GroupServers {
     return all.count - 1
   }
 
-  /// Appends a replica group that has one server on each of the hosts. A group that is added during
-  /// the run starts with no shard.
+  /// Appends a replica group with one server on each of `hosts`. If the run has already started,
+  /// the new group owns no shards at first.
   mutating func addGroup(on hosts: [NodeID]) {
     let group = groups.count
     groups.append([])
@@ -138,7 +139,7 @@ extension GroupServers {
   /// Returns the current servers of a replica group, in the order in which they joined.
   func present(_ group: Int) -> [Int] { groups[group].filter { !all[$0].isRetired }.sorted() }
 
-  /// The servers of a group whose hosts are up.
+  /// Returns the group's servers that are running.
   func running(_ group: Int, _ world: inout World) -> [Int] {
     groups[group].filter { !all[$0].isRetired && world.hosts[all[$0].host.index].state == .up }
   }
@@ -157,8 +158,8 @@ extension GroupServers {
     world.hasGroups ? hosts(ofGroup: world.shardGroup(of: key)) : world.ringReplicas(of: key)
   }
 
-  /// Returns the server that a message is addressed to, or nil if that server has left its replica
-  /// group. Also returns nil if the sender's or the receiver's slot now belongs to another host.
+  /// Returns the server that a message is addressed to. Returns nil if that server has left its
+  /// replica group, or if the sender or the receiver has been replaced by another host.
   func receiver(of message: Message, at slot: UInt8, from sender: UInt8) -> Int? {
     let group = Int(message.key)
     guard group < groups.count, Int(max(slot, sender)) < groups[group].count,
@@ -227,7 +228,7 @@ extension GroupServers {
 
   // MARK: Periodic disk syncs
 
-  /// Syncs everything on the host's disk.
+  /// Flushes all pending writes to the host's disk (fsync).
   mutating func syncDisk(of host: NodeID, _ world: inout World) {
     world.hosts[host.index].unsynced.sync()
     for server in on(host) { all[server].interval = -1 }

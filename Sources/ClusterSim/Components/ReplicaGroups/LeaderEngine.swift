@@ -45,8 +45,8 @@ struct KnownMembers {
   let learners: UInt32
   /// Whether the last membership change has been replicated to a majority.
   let areSettled: Bool
-  /// Whether a majority has stored an entry from this leader. Until then, a membership change begun
-  /// by an earlier leader may still take effect.
+  /// Whether a majority has stored a log entry created by this leader. Until then, a membership
+  /// change begun by an earlier leader may still take effect.
   let areFinal: Bool
   /// Whether the leader is transferring its leadership.
   let hasSuccessor: Bool
@@ -56,8 +56,9 @@ extension LeaderEngine {
   static var reusesSlots: Bool { true }
 
   /// Returns the leader that may change the replica group's membership, or nil if there is none.
-  /// During an `add` or `remove`, only the leader with the newest term qualifies. This matters
-  /// without fencing, when a deposed primary may still be serving but its changes would be lost.
+  /// During an `add` or `remove`, only the leader with the newest term qualifies. Without fencing,
+  /// a deposed primary may still act as leader, and any membership change that it made would be
+  /// lost.
   private func latestLeader(
     of group: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Int? {
@@ -145,7 +146,7 @@ extension LeaderEngine {
     let staying = servers.running(group, &world).filter {
       $0 != server && servers[$0].counts && world.reachable(host, servers[$0].host)
     }
-    // Remove the server only if a majority of the remaining voters is reachable.
+    // Remove the server only if the leader can reach a majority of the voters that would remain.
     guard staying.count > (known.voters.nonzeroBitCount - 1) / 2 else { return false }
     guard server == leader else {
       let voters = known.voters & ~(1 << UInt32(servers[server].slot))
@@ -159,8 +160,8 @@ extension LeaderEngine {
     return false
   }
 
-  /// Starts handing over the leadership of each group that a host leads, so that the host can
-  /// restart. Returns false if it leads no group that another server could take over.
+  /// Starts transferring leadership away from a host, in every group that it leads, so that the
+  /// host can restart. Returns false if no transfer could be started.
   mutating func stepDown(_ host: NodeID, _ servers: inout GroupServers, _ world: inout World)
     -> Bool
   {

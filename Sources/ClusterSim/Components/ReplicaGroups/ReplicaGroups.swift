@@ -28,7 +28,8 @@ struct ReplicaGroups {
     }
   }
 
-  /// Handles a message that has arrived, or that a worker has finished processing.
+  /// Handles a message for the replica groups. It is called either when the message arrives or, if
+  /// the message needs a worker, when the worker has finished with it.
   @inline(never)
   mutating func receive(_ message: Message, _ world: inout World) {
     switch message.kind {
@@ -44,8 +45,7 @@ struct ReplicaGroups {
   }
 
   /// Whether a replica group can serve a request using only its servers on the given side of a
-  /// network partition. This method is not inlined, because inlining would make the caller copy the
-  /// whole `World`.
+  /// network partition. Inlining this method would make the caller copy the whole `World`.
   @inline(never)
   func canServe(
     _ kind: Operation.Kind, _ group: Int, side: NodeSet, _ settings: Settings.Replication
@@ -72,9 +72,9 @@ struct ReplicaGroups {
 }
 
 extension ReplicaGroups {
-  /// Returns the node to which a client sends a request when `client.routing` is `direct`. Only
-  /// nodes that accept the client's connection are candidates. The client picks the newest leader
-  /// of the key's replica group, or goes round-robin if the request needs no leader.
+  /// Returns the node to which a client sends a request when `client.routing` is `direct`. The
+  /// client picks the most recent leader of the key's replica group. If the request needs no
+  /// leader, the client picks nodes round-robin. It skips nodes that refuse its connection.
   @inline(never)
   func directTarget(
     _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World

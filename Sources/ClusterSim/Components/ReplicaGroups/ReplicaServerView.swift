@@ -7,8 +7,8 @@ public struct ReplicaServerView: Sendable, Equatable {
   /// what is on its disk.
   public let isRunning: Bool
   public let role: Role
-  /// Whether the server currently accepts requests. It must be ready and, if fencing is on, must
-  /// hold a lease.
+  /// Whether the server currently accepts requests. That requires `isReady` and, if fencing is on,
+  /// a lease.
   public let isServing: Bool
   /// Whether the primary has replayed its whole log, regardless of whether it holds a lease.
   public var isReady = true
@@ -25,8 +25,8 @@ public struct ReplicaServerView: Sendable, Equatable {
   public var isDivergent = false
   /// Whether the server has no data at all.
   public var isBlank = false
-  /// Whether the server votes and counts toward acknowledgments. This is false for a new server
-  /// until it has caught up.
+  /// Whether the server can vote and its acknowledgments count toward a quorum. This is false for a
+  /// new server until it has caught up.
   public let counts: Bool
   /// The share of an incoming snapshot that has arrived, or nil if none is in flight.
   public let snapshotProgress: Double?

@@ -7,8 +7,8 @@ struct ShardMoves {
     let directoryOwner: UInt16
     let answer: ShardMove.Answer
   }
-  /// A message that a primary delays until no failover can lose its log entries up to index
-  /// `position`.
+  /// A message that a primary holds back until its log is safe up to index `position`, meaning that
+  /// no failover can lose those entries.
   struct HeldMessage {
     let server: Int
     /// The primary's timeline number when it created the message. If the server is no longer the
@@ -25,16 +25,15 @@ struct ShardMoves {
 
   var payloads = SharedSlab<ShardMessage>()
   var pendingReplies = Slab<PendingReply>()
-  /// The messages that primaries are holding back during a shard move. Each is held until its log
-  /// entries can no longer be lost in a failover. A server holds at most one message per request,
-  /// even if the request is retried.
+  /// The messages that primaries are holding back during a shard move. A message is held until no
+  /// failover can lose the log entries that it depends on. A server holds at most one message per
+  /// request, even if the request is retried.
   var heldMessages: [HeldMessage] = []
   var current: ShardMove?
   /// The number of keys that existed when the shard move began. Keys are numbered consecutively, so
   /// any key with this number or a higher one was created during the move.
   var firstNew: UInt32 = 0
-  /// Selects the server to try next when a group's leader is unknown. The servers are tried
-  /// round-robin.
+  /// A round-robin counter that picks the next server to try when a group's leader is unknown.
   var attempt: UInt8 = 0
   /// When the shard move's timer fires, or `.max` if no timer is set. `timerHost` is the host that
   /// set the timer, and `timerEpoch` is that host's epoch.

@@ -1,5 +1,5 @@
-/// A location's load balancer: its web servers, their health and its open requests. None of this
-/// survives a restart: a new balancer considers every server healthy.
+/// The state of a location's load balancer: its web servers, their health and its requests in
+/// flight. A restart resets this state, so a restarted balancer considers every server healthy.
 struct Balancer {
   let host: NodeID
   /// The load balancer's view of each web server, indexed by the server's position in the pool.
@@ -135,7 +135,8 @@ struct BalancedServer {
   /// The numbers of consecutive passed and failed probes.
   var passes = 0
   var failures = 0
-  /// The number of the latest round of health checks in which this server passed or failed.
+  /// The number of the latest health check round that produced a result for this server, whether a
+  /// pass or a failure.
   var lastCheckedRound: UInt32 = 0
   /// The number of requests forwarded to the server since it last responded to a probe or a
   /// request.

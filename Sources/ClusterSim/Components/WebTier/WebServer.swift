@@ -13,14 +13,14 @@ struct WebServer {
   /// Requests lost when the process was killed.
   private(set) var lost = 0
 
-  /// The number of requests currently at this server. `held` counts the requests that occupy a
-  /// worker. `working` counts the requests that are being processed, rather than waiting for the
-  /// cache or the database.
+  /// `present` counts all requests at this server. `held` counts those that occupy a worker.
+  /// `working` counts those that a worker is processing, excluding the ones that are waiting for
+  /// the cache or the database.
   private(set) var present = 0
   private(set) var held = 0
   private(set) var working = 0
-  /// The request counts `present`, `held` and `working`, each integrated over time up to
-  /// `countedTo`. The unit is request-nanoseconds.
+  /// The integrals over time of the request counts `present`, `held` and `working`, up to the time
+  /// `countedTo`. For example, 2 requests that are present for 5ns add 10 to `presentTime`.
   private var presentTime: Int64 = 0
   private var heldTime: Int64 = 0
   private var workingTime: Int64 = 0
@@ -35,8 +35,8 @@ struct WebServer {
   private(set) var lastRate = 0.0
   private(set) var lastP99: Int64?
 
-  /// A snapshot of the counters, taken when the settings, the hash ring or the faults last changed.
-  /// Queue statistics are measured from that moment (see `SteadyPeriod`).
+  /// The values of the queue counters when the settings, the hash ring or the faults last changed.
+  /// Queue statistics cover only the time since that change (see `SteadyPeriod`).
   private var steadyPeriod = (from: Int64(0), heldTime: Int64(0), begun: 0, waited: UInt128(0))
   private var begun = 0
   private var waited = UInt128(0)
@@ -127,9 +127,9 @@ struct WebServer {
     steadyPeriod = (now, heldTime, begun, waited)
   }
 
-  /// Returns statistics of the worker queue since the settings, the ring or the faults last
-  /// changed, or nil if no request has started. The service time is the whole time that a request
-  /// holds its worker.
+  /// Returns statistics of the worker queue since the last change to the settings, the ring or the
+  /// faults. Returns nil if no request has started since then. A request's service time includes
+  /// the time that its worker waits for the cache or database.
   func queueStats(until now: Int64, servers: Int, longest: Int) -> QueueView? {
     let (jobs, length) = (begun - steadyPeriod.begun, now - steadyPeriod.from)
     guard jobs > 0, length > 0 else { return nil }

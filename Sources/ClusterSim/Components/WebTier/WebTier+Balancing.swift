@@ -4,8 +4,8 @@ extension WebTier {
   /// `small` can therefore forward 50,000 requests per second, and rejects any beyond that.
   private static var workPerRequest: Int64 { 40_000 }
 
-  /// Forwards a request to a web server. The request uses some of the load balancer's CPU capacity,
-  /// but the only latency added is one more network hop in each direction.
+  /// Forwards a request to a web server. The work counts against the load balancer's CPU capacity
+  /// but adds no latency. The only added latency is the extra network hop in each direction.
   mutating func balance(_ request: Message, at host: NodeID, _ world: inout World) {
     if world.hosts[host.index].gray { return }
     let location = Int(world.hosts[host.index].location)

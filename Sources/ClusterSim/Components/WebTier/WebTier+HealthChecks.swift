@@ -1,4 +1,5 @@
-// Health checks. A load balancer decides which web servers to use from its own probes alone.
+// This extension implements health checks. A load balancer relies only on its own probes to decide
+// which web servers to use.
 extension WebTier {
   /// Probes every web server in the location, and schedules the end of the round.
   mutating func checkHealth(_ balancer: NodeID, epoch: UInt32, _ world: inout World) {
@@ -24,9 +25,9 @@ extension WebTier {
 
   private static var disabledPollInterval: Int64 { 500_000_000 }
 
-  /// Handles a probe at a web server. If `path.health.probe` is `worker`, the probe needs a free
-  /// worker, although it takes no processing time. It then queues like a request, and is dropped if
-  /// the queue is full.
+  /// Handles a health check probe at a web server. If `path.health.probe` is `worker`, the probe
+  /// waits in the queue for a free worker, like a request, but takes no processing time. It is
+  /// dropped if the queue is full.
   mutating func acceptProbe(_ handle: UInt64, at host: NodeID, _ world: inout World) {
     let path = world.settings.path
     switch path.probe {
@@ -91,7 +92,7 @@ extension WebTier {
     }
   }
 
-  /// Applies a change to the request path settings.
+  /// Applies new `path` settings, which configure the load balancers and web servers.
   mutating func changePath(_ previous: Settings.Path, _ world: inout World) {
     if previous.checks, !world.settings.path.checks {
       for location in balancers.indices { balancers[location].resetHealth() }

@@ -1,4 +1,4 @@
-// The methods below manage the web tier's hosts, including starting and killing them.
+// These methods create the web tier's hosts, and handle a host being started or killed.
 extension WebTier {
   /// The host names: one load balancer per location (`lb1`, `lb2`…), and web servers numbered
   /// across all locations (`web1`, `web2`…).
@@ -119,8 +119,8 @@ extension WebTier {
     }
   }
 
-  /// Whether every load balancer has stopped using the servers that it cannot reach because of the
-  /// fault.
+  /// Whether every load balancer has ejected all servers that the fault makes unreachable from that
+  /// load balancer.
   func pathAvoids(_ fault: ActiveFault) -> Bool {
     balancers.allSatisfy { balancer in
       balancer.servers.allSatisfy {

@@ -72,8 +72,9 @@ struct AdaptiveReplacement: EvictionPolicy {
     }
     let size = Double(recent.count)
     let isBeyond = size > target || (missed == .frequentGhost && size == target)
-    // Also evict from the recent list (ARC's T1) if the frequent list (T2) is empty. This case
-    // arises only if objects were removed by something other than eviction.
+    // If the frequent list (ARC's T2) is empty, evict from the recent list (T1) even if it is
+    // within its target size. This can happen only after objects were removed by something other
+    // than eviction.
     if recent.count > 0 && (isBeyond || frequent.count == 0) {
       let slot = links.removeOldest(of: &recent)
       recentGhosts.remember(keys[Int(slot)], limit: capacity)

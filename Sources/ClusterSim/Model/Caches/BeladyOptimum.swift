@@ -63,7 +63,7 @@ private struct FarthestFirst {
     siftUp(from: heap.count - 1)
   }
 
-  /// Moves a key's next request to the later time `due`.
+  /// Updates the heap when a cached key is requested. `due` is the time of the key's next request.
   mutating func postpone(_ key: UInt32, to due: UInt32) {
     let position = Int(positions[Int(key)])
     heap[position].due = due

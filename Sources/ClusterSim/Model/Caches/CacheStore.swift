@@ -102,7 +102,7 @@ struct CacheStore {
     invalidated += 1
   }
 
-  /// Removes and returns one of the recorded evicted keys.
+  /// Removes a key from the list of evicted keys and returns it. Returns nil if the list is empty.
   mutating func popEvicted() -> UInt32? { evicted.popLast() }
 
   /// Counts a hit for a read that was served from a write-back cache's buffer of dirty keys. If the

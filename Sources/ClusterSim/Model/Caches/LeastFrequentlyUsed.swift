@@ -47,8 +47,8 @@ struct LeastFrequentlyUsed: EvictionPolicy {
     if groups[Int(group)].queue.count == 0 { removeGroup(group) }
   }
 
-  /// Finds or creates the group of objects with this request count. Groups are sorted by count, and
-  /// `before` is the group that must precede this one.
+  /// Finds or creates the group of objects that were requested `count` times. Groups form a list
+  /// sorted by count, and this group belongs just after the group `before`.
   private mutating func group(of count: Int, after before: Int32) -> Int32 {
     let next = before == LinkedNumbers.none ? minGroup : groups[Int(before)].higher
     if next != LinkedNumbers.none, groups[Int(next)].count == count { return next }

@@ -1,13 +1,13 @@
 /// The S3-FIFO eviction policy as implemented in libCacheSim's `S3FIFO.c`, which differs from the
 /// paper.
 ///
-/// Before the first eviction, new objects go to the small queue until it holds 10% of the capacity,
-/// and then to the main queue. Objects are evicted from the small queue, unless it is empty or the
-/// main queue is over its size limit. One eviction never triggers another. The ghost queue (90% of
-/// the capacity) is checked before anything is evicted.
+/// Until the first eviction, new objects fill the small queue to 10% of the capacity and then
+/// overflow into the main queue. An eviction takes from the small queue, unless that queue is empty
+/// or the main queue is over its size limit. One eviction never triggers another. On a miss, the
+/// key is looked up in the ghost queue (90% of the capacity) before anything is evicted.
 ///
-/// In libCacheSim, a small queue of size 1 stores nothing. Here the small queue holds at least two
-/// objects, so the results match libCacheSim only for capacities of 20 and up.
+/// The results match libCacheSim only for capacities of 20 and up. Below that, this version keeps
+/// the small queue at size 2, whereas libCacheSim shrinks it until it stores nothing.
 struct LibraryS3FIFO: EvictionPolicy {
   private var queues = TwoQueues()
   private var ghosts = GhostList()

@@ -2,7 +2,8 @@
 /// numbers. Several lists share one set of links, and each number is in at most one list. No more
 /// memory is allocated once the largest number has been added.
 struct LinkedNumbers {
-  /// The ends and length of one linked list. Its numbers are ordered from oldest to newest.
+  /// The two ends and the length of one linked list. Its elements are in the order in which they
+  /// were added.
   struct List {
     fileprivate(set) var oldest = LinkedNumbers.none
     fileprivate(set) var newest = LinkedNumbers.none
@@ -40,7 +41,7 @@ struct LinkedNumbers {
     list.count += 1
   }
 
-  /// Removes a number from the list that it is in.
+  /// Removes `number` from `list`, which must contain it.
   @inline(__always)
   mutating func remove(_ number: Int32, from list: inout List) {
     let (older, newer) = links[Int(number)]

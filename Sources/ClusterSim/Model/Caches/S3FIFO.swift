@@ -5,7 +5,8 @@
 /// Each object has a hit counter from 0 to 3. Evictions come from S as long as S holds at least 10%
 /// of the capacity. If the oldest object in S was hit more than once, it moves to M and its counter
 /// is cleared. Otherwise it is evicted and its key joins the ghost queue. If a move fills M, then M
-/// evicts too. The oldest object in M is reinserted once for each hit on its counter.
+/// evicts its oldest object too. An object whose counter is above 0 is spared: it is reinserted,
+/// and its counter is decremented.
 struct S3FIFO: EvictionPolicy {
   private var queues = TwoQueues()
   private var ghosts = GhostList()

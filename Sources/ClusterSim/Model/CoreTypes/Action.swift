@@ -27,19 +27,19 @@ public enum Action: Hashable, Sendable {
   case coldCache(location: String?)
   case burst(factor: Double, length: SimDuration)
   case hotKey(share: Double, length: SimDuration)
-  // The actions from here on change the cluster's membership or key placement.
+  // The following actions change the cluster's membership or key placement.
   case join(node: String, location: String?, weight: Int)
   case decommission(node: String)
   /// Splits the range that has the most keys into two. It applies to the `range` scheme.
   case reshard
-  /// Makes the node the leader of a Raft group (numbered from 1). Nil means every group in which
-  /// the node has a server.
+  /// Makes the node the leader of Raft group `group`, numbered from 1. If `group` is nil, the node
+  /// becomes the leader of every group that it belongs to.
   case transfer(node: String, group: Int?)
   /// Promotes the node to primary of `group`. If `group` is nil, the node is promoted in each of
   /// its groups that has lost its primary. If none has, it is promoted in all of its groups.
   case promote(node: String, group: Int?)
-  /// Splits a hot key into `replicas` subkeys to spread its reads. Setting `replicas` to 1 undoes
-  /// the split.
+  /// Splits a hot key into subkeys to spread its reads. `replicas` is the number of subkeys, and 1
+  /// undoes the split.
   case split(key: String, replicas: Int)
   /// Splits a shard in two. Both halves stay in the same replica group. Shards are numbered from 1,
   /// and nil means the busiest shard.
@@ -53,7 +53,7 @@ public enum Action: Hashable, Sendable {
   /// Drains and removes a machine. If `host` names a `MachineKind` instead of a host, the newest
   /// machine of that kind is removed.
   case remove(host: String)
-  /// Restarts a machine with another size. If `host` names a `SystemTier` instead of a host, every
+  /// Resizes a machine, which restarts it. If `host` names a `SystemTier` instead of a host, every
   /// machine in that tier is resized.
   case resize(host: String, size: MachineSize)
   /// An action that only a certain tier offers, such as `purge-queue`.
@@ -144,7 +144,8 @@ extension Action {
     }
   }
 
-  /// Whether both actions kill a host, or both slow a host down by the same factor.
+  /// Whether both actions are kills, or both are slowdowns by the same factor. They may target
+  /// different hosts.
   public func isSameFault(as other: Action) -> Bool {
     switch (self, other) {
     case (.kill, .kill): true
@@ -154,7 +155,7 @@ extension Action {
   }
 }
 
-// Convenience constructors for the faults that the program itself injects.
+// Convenience constructors for faults that are created in code rather than parsed from text.
 extension Action {
   public static func slow(host: String, factor: Int) -> Action {
     .fault(verb: "slow", host: host, amounts: [.factor(factor)])

@@ -5,7 +5,8 @@ public enum Amount: Hashable, Sendable {
   case time(SimDuration)
   /// How far a clock is ahead; negative if it is behind.
   case offset(SimDuration)
-  /// How much faster a clock runs: 1e-6 is one microsecond per second.
+  /// The rate at which a clock runs fast. For example, 1e-6 means that it gains one microsecond per
+  /// second.
   case drift(Double)
 
   public var text: String {

@@ -85,7 +85,7 @@ public enum SystemTier: String, CaseIterable, Sendable {
 
 /// The monthly price of every machine, in dollars. The prices are illustrative, not a vendor's.
 public enum PriceTable {
-  /// A machine with twice the workers costs this many times as much.
+  /// Doubling a machine's number of workers multiplies its price by this factor.
   static let doublingFactor = 2.3
 
   /// The price of a small machine.

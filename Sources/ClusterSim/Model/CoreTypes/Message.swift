@@ -59,10 +59,10 @@ extension MessageKind {
     }
   }
 
-  /// Whether the message always travels over a connection, regardless of `network.transport`. This
-  /// is true of HTTP between clients, load balancers and web servers. Otherwise the network could
-  /// duplicate a write, and the duplicate could wait in a queue and be applied long after the
-  /// client got its response.
+  /// Whether the message always travels over a TCP-like connection, regardless of
+  /// `network.transport`. HTTP messages between clients, load balancers and web servers do. If they
+  /// were datagrams, the network could duplicate a write. The duplicate could then wait in a queue
+  /// and be applied long after the client got its response.
   @inline(__always)
   var isStream: Bool {
     switch self {
@@ -174,8 +174,6 @@ struct Message {
   }
 }
 
-// The meaning of a message's fields depends on its kind. These accessors name each meaning.
-
 // Messages between clients, caches and coordinators reuse the generic fields of `Message`. These
 // accessors give the fields meaningful names.
 extension Message {
@@ -206,7 +204,7 @@ extension Message {
     get { slot == 0 ? nil : Int(slot) - 1 }
     set { slot = newValue.map { UInt8($0 + 1) } ?? 0 }
   }
-  /// The tier that both the sender and the receiver of the message belong to.
+  /// The tier that this message is internal to. Both the sender and the receiver belong to it.
   var tier: UInt16 { other }
 }
 

@@ -3,7 +3,7 @@
 public struct StepView: Equatable, Sendable {
   /// A description of what happened. For a message, it describes the content.
   public let text: String
-  /// The host that acted, or that sent the message.
+  /// The host on which the event happened or, for a message, the host that sent it.
   public let from: NodeID?
   /// The host that received the message.
   public let to: NodeID?

@@ -27,8 +27,8 @@ struct Version: Comparable, Hashable {
 /// `value` then belong to the sibling with the latest timestamp.
 struct Versioned: Hashable {
   var version: Version
-  /// The sibling set's number in the `SiblingTable`; 0 with last-write-wins and for the initial
-  /// value.
+  /// The number of this value's sibling set in the `SiblingTable`. It is 0 for a key's initial
+  /// value, and always 0 under last-write-wins.
   var set: UInt32 = 0
   /// The number of the write operation, counted from 1. Histories show this number as the written
   /// value.

@@ -84,8 +84,8 @@ public struct HostView: Sendable {
   /// sampling interval, or nil if none completed.
   public let p99: Double?
 
-  /// Makes this view show the host as other hosts see it. To them, a host appears healthy even if
-  /// it is slow, is in gray failure or has a skewed clock.
+  /// Removes the faults that other hosts can't see directly from this view: slowness, gray failure
+  /// and clock skew.
   public mutating func hideHostFault() {
     (slowFactor, gray, clockAhead) = (1, false, .zero)
   }
@@ -105,8 +105,8 @@ public struct CacheView: Sendable {
   /// The number of cache misses that waited for another request's database fetch instead of
   /// starting their own.
   public let coalesced: Int
-  /// The number of values that this cache server stored although a newer write of the key had
-  /// already been acknowledged.
+  /// The number of times that this cache server stored a stale value, meaning that a newer write of
+  /// the key had already been acknowledged.
   public let staleFills: Int
   /// For a write-back cache, the number of keys whose latest write the database has not yet
   /// acknowledged.
@@ -129,19 +129,19 @@ public struct FaultTimeline: Sendable {
   public internal(set) var endedAt: Instant?
   /// When a live node first suspected a host that this fault had made unreachable.
   public internal(set) var firstSuspicion: Instant?
-  /// The time at which all live nodes had detected the fault. A node has detected it once it has
-  /// declared dead all the hosts that it can no longer reach because of the fault.
+  /// The time at which the last live node detected the fault. A node detects a fault by declaring
+  /// dead every host that the fault made unreachable to it.
   public internal(set) var agreement: Instant?
-  /// When the last clients stopped using the servers that the fault made unreachable.
+  /// The time by which all clients had stopped using the servers that the fault made unreachable.
   public internal(set) var trafficMoved: Instant?
   /// The time at which recovery was complete: the fault had ended, every live node considered all
   /// reachable nodes alive, and no hints remained.
   public internal(set) var recovered: Instant?
-  /// The number of acknowledged writes that the run had lost by the time the cluster recovered from
-  /// the fault.
+  /// The run's total number of lost acknowledged writes at the time when the cluster recovered from
+  /// this fault.
   public internal(set) var lostWrites = 0
-  /// The number of keys that lost a write when this partition healed. In each case, the last write
-  /// from one side of the partition was overwritten.
+  /// The number of keys that lost a write when this partition healed. A key counts if the last
+  /// write to it on one side of the partition was overwritten.
   public internal(set) var overwrittenWrites = 0
   /// The number of times during the fault that a host was suspected although it was up and
   /// reachable.

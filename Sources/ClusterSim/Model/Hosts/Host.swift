@@ -43,8 +43,8 @@ struct Host {
   /// Random numbers for this host's service times.
   var stream: RandomStream
 
-  /// The host's two worker pools. One pool serves replica requests or, on a cache server, reads.
-  /// The other serves the requests that this host coordinates.
+  /// `workers` serves the requests that this host receives as a replica or, on a cache server, its
+  /// reads. `coordinators` serves the requests that this host coordinates.
   var workers = ServicePool()
   var coordinators = ServicePool()
   /// Events that arrived or fell due while the host was frozen.
@@ -87,8 +87,8 @@ struct Host {
   /// Utilization over roughly the last three seconds. It can exceed 1, because all of a job's work
   /// is counted when the job begins.
   var sustainedUtilization = 0.0
-  /// The total service time of all jobs that the host's workers had started by the last metrics
-  /// sample, in nanoseconds.
+  /// The host's cumulative service time as of the last metrics sample, in nanoseconds. A job counts
+  /// in full as soon as it starts.
   var sampledWork: Int64 = 0
   /// When the host's CPU becomes idle again, in nanoseconds. `World.spend` moves this time forward
   /// as it adds work.
@@ -131,7 +131,7 @@ struct ServicePool {
   /// service time in nanoseconds.
   private(set) var begun = 0
   private(set) var worked: Int64 = 0
-  /// The service time of the jobs started since the last sample, in nanoseconds.
+  /// The total service time of the jobs started since metrics were last sampled, in nanoseconds.
   var recentWork: Int64 = 0
   /// The maximum queue length since `resetCounters`.
   private(set) var maxQueueLength = 0
@@ -203,14 +203,15 @@ struct ServicePool {
 struct HostClock {
   /// How far the clock is ahead of true time, in nanoseconds.
   var offset: Int64 = 0
-  /// The clock's drift rate: how many extra nanoseconds it gains per nanosecond of true time.
+  /// The clock's drift rate, in nanoseconds gained per nanosecond of true time.
   var drift = 0.0
   var since: Int64 = 0
-  /// The total time that the clock gained from drift before the current drift rate was set. It
-  /// affects only the monotonic clock.
+  /// The drift that had accumulated before the current drift rate was set, in nanoseconds. It is
+  /// added only to the monotonic clock.
   var gained: Int64 = 0
 
-  /// Sets or clears the skew, without making the monotonic clock jump.
+  /// Sets the clock's offset and drift rate, without making the monotonic clock jump. Pass 0 for
+  /// both to remove the skew.
   mutating func set(offset: Int64, drift: Double, at now: Int64) {
     self = HostClock(
       offset: offset, drift: drift, since: now, gained: monotonic(at: now) - now)

@@ -19,11 +19,11 @@ public final class ClusterPlacement: Equatable, Sendable {
   private let slotCount: Int
   /// Each member's share of the key space. Empty for the `ring` scheme.
   private let shares: [Double]
-  /// The length of each precomputed preference list.
+  /// The number of nodes in each precomputed preference list.
   let depth: Int
-  /// The tokens that the ring diagram draws, in ascending order. `owners` holds the node that owns
-  /// each token. The `ring` scheme has one token per virtual node. Other schemes have one per key,
-  /// which is the key's hash.
+  /// The tokens that the ring diagram draws, in ascending order. `owners` holds each token's node.
+  /// With the `ring` scheme, there is one token per virtual node. With other schemes, each key's
+  /// hash is drawn as a token.
   public let tokens: ContiguousArray<UInt64>
   public let owners: ContiguousArray<UInt16>
 
@@ -110,7 +110,8 @@ public final class ClusterPlacement: Equatable, Sendable {
       ? self : ClusterPlacement(ring, rules, keys: keys, ranges: ranges, reusing: self)
   }
 
-  /// Compares by identity, because comparing all replicas would take too long.
+  /// Two placements are equal only if they are the same object. Comparing their replica lists would
+  /// take too long.
   public static func == (one: ClusterPlacement, other: ClusterPlacement) -> Bool { one === other }
 
   var memberCount: Int { ring.members.count }
@@ -165,12 +166,13 @@ extension ClusterPlacement {
     changed(rules, keys: keys, ring: ring.removing(node)) { $0.removing(node.rawValue) }
   }
 
-  /// Returns a placement of the same members that uses `rules`.
+  /// Returns a placement with the same nodes, but under different rules.
   func under(_ rules: Rules, keys: KeyTable) -> ClusterPlacement {
     changed(rules, keys: keys, ring: ring) { $0 }
   }
 
-  /// Returns a placement that precomputes at least `depth` replicas for each key.
+  /// Returns a placement in which each key's precomputed preference list has at least `depth`
+  /// nodes.
   func deepened(to depth: Int, keys: KeyTable) -> ClusterPlacement {
     guard depth > rules.depth else { return self }
     var rules = rules
@@ -178,7 +180,7 @@ extension ClusterPlacement {
     return ClusterPlacement(ring.members, rules, keys: keys, ranges: ranges)
   }
 
-  /// Returns a placement with the same members but different ranges.
+  /// Returns a placement with the same members but with these key ranges.
   func with(_ ranges: KeyRanges, keys: KeyTable) -> ClusterPlacement {
     ClusterPlacement(ring, rules, keys: keys, ranges: ranges)
   }
@@ -186,8 +188,8 @@ extension ClusterPlacement {
   private func changed(
     _ rules: Rules, keys: KeyTable, ring: HashRing, _ change: (KeyRanges) -> KeyRanges
   ) -> ClusterPlacement {
-    // If the key ranges are still the initial, even division of the keys, they are recomputed.
-    // Otherwise the existing ranges are kept and adjusted.
+    // If the key ranges are still the initial even split, discard them so that they are computed
+    // afresh. Otherwise apply `change` to the existing ranges.
     let kept = ranges.flatMap { $0.isDivided ? nil : change($0) }
     if rules.depth == self.rules.depth && rules.spread == self.rules.spread
       && rules.replicasPerLocation == self.rules.replicasPerLocation
@@ -232,8 +234,7 @@ extension ClusterPlacement {
   }
 
   /// Returns the expected share of keys that `scheme` would move if the cluster changed from the
-  /// current nodes to those of `target`. Returns nil if `scheme` can't place keys on either set of
-  /// nodes.
+  /// current nodes to those of `target`. Returns nil unless `scheme` supports both sets of nodes.
   public func expectedMove(to target: ClusterPlacement, under scheme: PlacementScheme) -> Double? {
     guard let before = try? Placement(scheme, nodes: nodes, virtualNodes: 1),
       let after = try? Placement(scheme, nodes: target.nodes, virtualNodes: 1)
@@ -266,8 +267,8 @@ private struct ReplicaSelector {
   }
 
   func list(for name: String, count: Int) -> [UInt16] {
-    // To spread replicas over failure domains, the placement scheme must rank all nodes for each
-    // key.
+    // Spreading replicas over failure domains may skip any number of nodes. In that case, ask the
+    // placement scheme for all nodes in preference order, not just the first `count`.
     let isSpread = rules.spread != .none || !rules.replicasPerLocation.isEmpty
     let members = ring.members.count
     let wanted = min(isSpread ? members : count, members)
@@ -278,7 +279,7 @@ private struct ReplicaSelector {
       nodes, ring.domains, replicasPerLocation: rules.replicasPerLocation, count: count)
   }
 
-  /// Returns each member's share of the hash space. If the placement scheme has no hash space,
+  /// Returns each member's share of the hash space. If the placement scheme doesn't hash keys,
   /// returns each member's share of the keys.
   func shares(of replicas: ContiguousArray<UInt16>, depth: Int) -> [Double] {
     if let table { return table.shares }

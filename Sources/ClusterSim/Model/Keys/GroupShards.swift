@@ -7,8 +7,9 @@ struct GroupShards: Equatable {
     /// The shard is being handed over: it serves reads but rejects writes.
     case frozen
   }
-  /// One step of a shard move. A log entry performs each step. Steps are applied in the order
-  /// listed and at most once, so an entry that arrives late changes nothing.
+  /// One step of a shard move, which a replica group performs by applying a log entry. Steps are
+  /// applied at most once and in the order listed here, so a late or duplicate entry changes
+  /// nothing.
   enum Step: UInt8 {
     /// A log entry that changes nothing and serves as a barrier. Once it has been applied, all
     /// earlier entries have been applied too.
@@ -24,18 +25,18 @@ struct GroupShards: Equatable {
   }
   struct Entry: Equatable {
     let shard: Int
-    /// The number of shards that existed when this log entry was proposed. The entry also applies
-    /// to shards that were later split off from `shard`. Their shard numbers are `known` or higher.
+    /// The number of shards that existed when this log entry was proposed. If `shard` has been
+    /// split since then, the entry also applies to the new shards, whose numbers are `known` or
+    /// higher.
     var known = 0
     var ownership: Ownership
     /// The number of the shard's latest move.
     var move: UInt32
-    /// How far this replica group has got in the shard's latest move, as the last step that it
-    /// applied.
+    /// The last step of the shard's latest move that this replica group has applied.
     var step: Step
     /// The number of the move that brought the shard to this replica group, or 0 if the shard has
-    /// never moved. Log indices from different groups are not comparable, so this number is what
-    /// ranks a version written after a move above one written before the move.
+    /// never moved. Versions are ordered by this number first, because log indices from different
+    /// groups can't be compared.
     var generation: UInt32
 
     func isLater(than other: Entry) -> Bool {
@@ -46,9 +47,8 @@ struct GroupShards: Equatable {
   /// The shard that the group owned initially. Nil for a group that was added later, because such a
   /// group starts empty.
   let firstShard: Int?
-  /// The entries that record each shard's state, oldest first. The latest entry of each shard is
-  /// always kept. An older entry is kept as long as it still applies to a child shard that was
-  /// split off.
+  /// The recorded states of the shards, oldest first. Each shard's latest entry is always kept. An
+  /// older entry is kept only while it still describes a shard that was split off from that shard.
   private(set) var entries: [Entry] = []
   /// The highest shard number that has ever appeared in `entries`, or -1 if none has.
   private(set) var maxShard = -1
@@ -83,9 +83,9 @@ struct GroupShards: Equatable {
     entry(of: shard, parents: parents).ownership != .away
   }
 
-  /// Whether a write may be applied to the shard. `known` is the number of shards when the write
-  /// was proposed. The write is refused if this group has since seen a newer shard, because the key
-  /// may belong to that shard and may have moved away with it.
+  /// Whether a write may be applied to the shard. `known` is the number of shards that existed when
+  /// the write was proposed. The write is refused if this group has since learned of a later split,
+  /// because the split may have put the key in a new shard that has moved away.
   func accepts(_ shard: Int, known: Int, parents: ContiguousArray<UInt16>) -> Bool {
     known > maxShard && entry(of: shard, parents: parents).ownership == .owned
   }
@@ -128,8 +128,8 @@ struct GroupShards: Equatable {
     maxShard = max(maxShard, after.shard)
     let next = entries.firstIndex { $0.shard == after.shard && $0.isLater(than: after) }
     entries.insert(after, at: next ?? entries.endIndex)
-    // Drop an entry once it is superseded, that is, once every shard that it applies to has a later
-    // entry.
+    // Remove superseded entries. An entry is superseded once there is a later entry for every shard
+    // that it applies to.
     var limit: Int?
     for index in entries.indices.reversed() where entries[index].shard == after.shard {
       let first = min(entries[index].known, parents.count)

@@ -7,8 +7,8 @@ public enum KeyDistribution: Hashable, Sendable {
   case zipf(theta: Double)
   /// Key 0 gets this share (0...1) of all requests; the other keys share the rest evenly.
   case hot(share: Double)
-  /// Each key is requested as often as it appears in a workload trace. `KeySampler.init(weights:)`
-  /// creates this case.
+  /// Keys are requested in proportion to how often they appear in a workload trace.
+  /// `KeySampler.init(weights:)` creates this case.
   case trace
 }
 
@@ -32,7 +32,7 @@ public struct KeySampler: Sendable {
   private var columns: ContiguousArray<Column> = []
   /// The sum of all the keys' weights. It is used only for Zipf and trace distributions.
   private var total = 0.0
-  /// The weight of each key; used only for traces.
+  /// The weight of each key. Used only if the distribution comes from a recorded trace of requests.
   private var weights: ContiguousArray<Double> = []
 
   /// - Parameters:
@@ -47,7 +47,8 @@ public struct KeySampler: Sendable {
     case .zipf(let theta):
       precondition(theta >= 0)
       let weights = (0..<count).map { PortableMath.power(Double($0 + 1), -theta) }
-      // Sum the smallest weights first, so that rounding does not lose the tail.
+      // Add the smallest weights first. Added to a large sum, they would be lost to floating-point
+      // rounding.
       total = weights.reversed().reduce(0, +)
       columns = Self.aliasTable(weights, total: total)
     case .hot(let share):
@@ -113,8 +114,8 @@ public struct KeySampler: Sendable {
         small.append(high)
       }
     }
-    // The remaining columns of the alias table are full except for rounding error, so they need no
-    // alias.
+    // Each remaining column of the alias table has a probability of 1, apart from rounding error,
+    // so it needs no alias.
     return columns
   }
 }

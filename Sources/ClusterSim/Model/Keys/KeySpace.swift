@@ -1,6 +1,6 @@
-/// A model of the key space for display. All keys are laid out on an axis from 0 to 1, which is
-/// divided into ranges. The keys in one range have the same replicas. Every placement scheme and
-/// engine is described in these same terms.
+/// A model of where keys are stored, for display. The keys lie on an axis from 0 to 1, which is
+/// divided into ranges. All keys in a range have the same replicas. The same model serves every
+/// placement scheme and engine.
 public struct KeySpace: Sendable {
   public enum Form: Sendable {
     /// The key space is a hash ring, and each key range ends at a token.
@@ -49,10 +49,10 @@ public struct Rebalance: Sendable {
   public let joining: NodeID?
   public let leaving: NodeID?
   public let before: ClusterPlacement
-  /// The progress of the rebalance: how many copies of keys must be streamed to new nodes, and how
-  /// many have arrived.
+  /// The progress of the rebalance: how many key replicas must be streamed to their new nodes, and
+  /// how many have arrived.
   public let progress: MovementView
-  /// The time at which the change ended, or nil while keys are still streaming.
+  /// When the rebalance ended, or nil while keys are still being transferred.
   public let endedAt: Instant?
 
   init(_ move: Movement, before: ClusterPlacement, endedAt: Instant?) {

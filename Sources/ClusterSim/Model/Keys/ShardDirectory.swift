@@ -3,9 +3,9 @@
 /// shard is called a tablet.
 ///
 /// A shard's number is never reused, and its lower bound never moves. In a split, the lower half
-/// keeps the old number. The upper half becomes a new shard, whose `parent` is the old shard. So a
-/// node with a stale directory can route requests for the new shard to the parent's group. That
-/// route is correct until the new shard moves.
+/// keeps the old number. The upper half becomes a new shard, whose `parent` is the old shard. A
+/// node that hasn't heard of the split sends the new shard's requests to the parent's group. That
+/// is the right group until the new shard moves.
 struct ShardDirectory: Equatable, Sendable {
   struct Shard: Equatable, Sendable {
     let start: ShardPosition
@@ -15,8 +15,8 @@ struct ShardDirectory: Equatable, Sendable {
   }
 
   let sharding: Settings.Sharding
-  /// The initial number of groups. Keys are hashed modulo this number for the whole run, so that
-  /// adding a group moves only the keys that the group takes over.
+  /// The initial number of replica groups. Key hashes are taken modulo this number even after
+  /// groups are added, so that only the keys that a new group takes over have to move.
   let parts: Int
   var groups: Int
   private(set) var epoch = 1
@@ -79,9 +79,9 @@ struct ShardDirectory: Equatable, Sendable {
     return order[low]
   }
 
-  /// Returns the replica group that owns a shard. If this directory is too stale to list the shard,
-  /// returns the owner of the shard's nearest listed ancestor. The ancestors come from `parents`, a
-  /// newer directory that must list the shard.
+  /// Returns the replica group that owns a shard. This directory may be too stale to list the
+  /// shard. In that case, returns the owner of the shard's nearest ancestor that is listed here.
+  /// `parents` is a newer directory in which to look up ancestors, and it must list the shard.
   func group(of shard: Int, parents: ShardDirectory) -> Int {
     var shard = shard
     while shard >= shards.count { shard = parents.shards[shard].parent }
@@ -113,8 +113,9 @@ struct ShardDirectory: Equatable, Sendable {
   }
 }
 
-/// A key's sort order in the key space that is divided into shards. Hash and functional sharding
-/// sort by group number and then by token. Range sharding sorts by key name, byte by byte.
+/// A key's position in the sorted key space, in which each shard is a range. With hash and
+/// functional sharding, keys are sorted by group number and then by token. With range sharding,
+/// they are sorted by name, byte by byte.
 struct ShardPosition: Comparable, Sendable {
   let part: UInt32
   let token: UInt64

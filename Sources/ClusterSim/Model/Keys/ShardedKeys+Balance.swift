@@ -8,9 +8,9 @@ extension ShardedKeys {
     let target: Int
   }
 
-  /// Returns the next shard move that balances the keys across groups `0..<groups`. Returns nil if
-  /// those groups are within 2% of an even split. Higher-numbered groups are being removed, so they
-  /// give away all their shards.
+  /// Returns the next shard move that helps balance the keys across groups `0..<groups`, or nil if
+  /// they are within 2% of an even split. Any group numbered `groups` or higher is being removed,
+  /// so it gives away all its shards.
   func nextTransfer(toBalance groups: Int) -> Transfer? {
     let sizes = sizes
     var held = [Int](repeating: 0, count: directory.groups)
@@ -30,9 +30,9 @@ extension ShardedKeys {
     } else if wanted <= 0 || !canSplit {
       return Transfer(shard: own[0], keys: nil, target: target)
     }
-    // Prefer to move a whole shard, because a split enlarges the directory. Leave the source group
-    // its fair share of the keys, or the next move would just move them back. This limit doesn't
-    // apply if the group is being removed.
+    // Prefer moving a whole shard to splitting one, because a split enlarges the directory. Unless
+    // the source group is being removed, leave it at least its fair share of the keys. Otherwise
+    // the next move would bring the keys back.
     let limit = min(wanted + tolerance, leaving == nil ? held[source] - share : .max)
     if let whole = own.last(where: { sizes[$0] <= limit && (sizes[$0] > 0 || leaving != nil) }) {
       return Transfer(shard: whole, keys: nil, target: target)

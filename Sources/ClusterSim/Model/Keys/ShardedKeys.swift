@@ -1,8 +1,8 @@
-/// Assigns keys to shards in engines that use replica groups. `directory` is the authoritative
-/// shard directory, but a node may hold a stale copy.
+/// Assigns keys to shards, for storage engines that use replica groups. `directory` is the
+/// authoritative shard directory. Each node has its own copy, which may be stale.
 struct ShardedKeys {
   private(set) var directory: ShardDirectory
-  /// The shard directory that a host uses until it receives a newer one.
+  /// The initial shard directory. A host uses it until the host receives a newer one.
   private var first: ShardDirectory
   /// The latest shard directory that each host has received, or nil if the host has received none.
   private(set) var routes: ContiguousArray<ShardDirectory?> = []
@@ -33,7 +33,8 @@ struct ShardedKeys {
   @inline(__always)
   func group(of key: UInt32) -> Int { directory.shards[Int(shardOfKey[Int(key)])].group }
 
-  /// The number of the group that holds the key according to a node's directory.
+  /// The number of the replica group that stores the key, according to the given node's copy of the
+  /// shard directory.
   @inline(__always)
   func group(of key: UInt32, at node: NodeID) -> Int {
     if directory.epoch == 1 { return group(of: key) }
@@ -102,11 +103,11 @@ struct ShardedKeys {
     routes = []
   }
 
-  /// Returns how many times a shard has moved. This includes its parent's moves before the shard
-  /// was split off.
+  /// Returns how many times a shard has moved. If the shard was split off another shard, the count
+  /// includes that shard's moves before the split.
   func generation(of shard: Int) -> Int { owners[shard].count - 1 }
 
-  /// Returns the replica group that owned the shard after the first `generation` shard moves.
+  /// Returns the replica group that owned the shard after it had moved `generation` times.
   func owner(of shard: Int, generation: Int) -> Int { Int(owners[shard][generation]) }
 
   /// Returns the replica group responsible for a key name, whether or not such a key exists.
@@ -146,9 +147,9 @@ struct ShardedKeys {
 }
 
 extension Settings {
-  /// Places the initial servers of every replica group on the nodes, round-robin. Each node that is
-  /// left empty then takes a server from the busiest node that has more than one. So no node stays
-  /// empty unless there are too few servers.
+  /// Places the initial servers of every replica group on the nodes, round-robin. If a node gets no
+  /// server, one is moved to it from the node that has the most, provided that node keeps at least
+  /// one. A node therefore stays empty only if there are too few servers.
   func placeShards(
     among nodes: [NodeID], _ domains: ContiguousArray<FailureDomain>, _ locations: [String]
   ) -> [[NodeID]] {
@@ -200,8 +201,8 @@ extension Settings.Storage {
   /// Returns the index of the node that hosts a replica group's first server. The group's other
   /// servers go on the following nodes, round-robin.
   ///
-  /// With functional sharding (such as users in one group and orders in another), the first nodes
-  /// are spaced evenly. Given enough nodes, the groups then share no machines.
+  /// With functional sharding (such as users in one group and orders in another), the groups start
+  /// at evenly spaced nodes. If there are enough nodes, no two groups then share one.
   func firstNode(ofGroup group: Int, nodes: Int) -> Int {
     switch sharding {
     case .hash, .range: group

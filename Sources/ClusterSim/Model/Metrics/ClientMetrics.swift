@@ -10,7 +10,7 @@ public enum FailureReason: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   case noAnswer
   /// The request was rejected because a queue was full.
   case overloaded
-  /// No server responded to the client's pings.
+  /// The client had no server to send the request to, because none had responded to its pings.
   case noCoordinator
   /// The load balancer had no healthy web server.
   case noWebServer
@@ -63,8 +63,8 @@ public struct ClientMetrics: Sendable {
   /// A histogram of stale reads. The buckets count the reads that were 1, 2, ..., or 8 or more
   /// acknowledged writes behind.
   public internal(set) var staleByVersions = [Int](repeating: 0, count: AcknowledgedWrites.depth)
-  /// The number of acknowledged writes that lost to a concurrent write. Last-write-wins had already
-  /// discarded each of them by the time it was acknowledged.
+  /// The number of writes that were acknowledged even though last-write-wins had already discarded
+  /// them in favor of a concurrent write.
   public internal(set) var conflicts = 0
   /// Failure counts, indexed by `FailureReason.rawValue`.
   public internal(set) var failures = [Int](repeating: 0, count: FailureReason.allCases.count)
@@ -87,8 +87,7 @@ public struct ClientMetrics: Sendable {
   public var availability: Double? {
     operations == 0 ? nil : Double(ok) / Double(operations)
   }
-  /// The share of operations whose client could reach enough replicas, out of all operations that
-  /// started.
+  /// The share of all started operations whose client could reach enough replicas.
   public var servableShare: Double? { begun == 0 ? nil : Double(servable) / Double(begun) }
   /// The share of successful reads that were stale; nil if no read succeeded.
   public var staleShare: Double? {

@@ -56,8 +56,8 @@ struct DelaySamples {
   }
 
   /// The delay histograms, indexed by message type (write, acknowledgment, read or response) and
-  /// then by pair of locations. Each message type ends with one extra histogram, for replicas on
-  /// the coordinator's own host.
+  /// then by pair of locations. After its last pair, each type has one more histogram, for messages
+  /// between a coordinator and a replica on the same host.
   private var histograms: ContiguousArray<Histogram> = []
   private var locations = 1
 

@@ -11,7 +11,7 @@ struct DisruptionRecord: Sendable {
     var disrupted = 0
   }
 
-  /// A request that takes longer than this has stalled.
+  /// A request counts as stalled if it takes longer than this.
   static let stallTime = SimDuration.seconds(2)
 
   private let start: Instant
@@ -42,9 +42,9 @@ struct DisruptionRecord: Sendable {
     }
   }
 
-  /// Records a failed first attempt as a disruption. An attempt that took `stallTime` or longer is
-  /// recorded at the time it was sent, because the outage may have ended well before the attempt
-  /// failed.
+  /// Records that an operation's first attempt failed. If the attempt took `stallTime` or longer,
+  /// the failure is dated to when it was sent. The outage may have ended well before such an
+  /// attempt timed out.
   @inline(never)
   mutating func attemptFailed(_ operation: Operation, at now: Int64) {
     guard operation.attempt == 0 else { return }

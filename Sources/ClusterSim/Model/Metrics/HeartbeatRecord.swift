@@ -14,8 +14,9 @@ public struct HeartbeatRecord: Sendable {
   /// heartbeat arrived.
   private var silences: ContiguousArray<UInt32> = []
 
-  /// Whether `observer` received heartbeats from `subject` during the second that was `ago` seconds
-  /// ago. An `ago` of 0 means the last complete second. Returns nil if that second is not recorded.
+  /// Whether `observer` received heartbeats from `subject` during one past second. `ago` selects
+  /// the second: 0 is the last complete second, 1 is the one before it, and so on. Returns nil if
+  /// that second is not recorded.
   public func received(_ observer: NodeID, _ subject: NodeID, ago: Int) -> Bool? {
     guard ago < Self.seconds, let row = nodes.firstIndex(of: observer),
       let column = nodes.firstIndex(of: subject)
@@ -23,7 +24,8 @@ public struct HeartbeatRecord: Sendable {
     return silences[row * nodes.count + column] >> UInt32(ago) & 1 == 0
   }
 
-  /// Records the second that has just ended.
+  /// For each pair of nodes, records whether the observer went without a heartbeat from the subject
+  /// during the second that has just ended.
   mutating func record(_ nodes: [NodeID], isSilent: (_ observer: NodeID, _ subject: NodeID) -> Bool)
   {
     guard nodes.count <= Self.maxNodes else { return }

@@ -65,8 +65,8 @@ public struct MetricDefinition<Owner>: Sendable {
   }
 
   /// Defines one metric for each requested statistic of a latency histogram, such as `reads.p50`
-  /// and `reads.p99`. These metrics are left out of the exported metrics file, which has a summary
-  /// of the histogram instead.
+  /// and `reads.p99`. The exported metrics file omits these metrics, because it already summarizes
+  /// the histogram.
   static func latencies(
     _ name: String, _ parts: [String] = ["p50", "p99", "p999"], key: String, _ meaning: String,
     _ histogram: @escaping @Sendable (Owner) -> LatencyHistogram

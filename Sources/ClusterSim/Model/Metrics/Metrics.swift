@@ -10,9 +10,9 @@ public struct Metrics: Sendable {
   /// The oldest are dropped first.
   static let phaseCapacity = 24
 
-  /// The metrics of the run's current phase. A new phase starts when a setting changes, or when a
-  /// period with active faults begins or ends. Counts are recorded only here, so that each response
-  /// updates just one set of metrics. Totals are summed on demand.
+  /// The metrics of the run's current phase. A new phase starts when a setting changes, when the
+  /// first fault begins or when the last active fault ends. For speed, each response updates only
+  /// these metrics. The totals for the run are computed on demand.
   private var current: Phase
   /// The metrics of the run's finished phases, oldest first. Only the most recent phases are kept.
   private var closed: [Phase] = []
@@ -113,15 +113,15 @@ public struct Metrics: Sendable {
   /// The number of the current phase, counted from the start of the run.
   var currentPhase: UInt32 { UInt32(droppedPhases + closed.count) }
 
-  /// Starts a new phase of the metrics. Call this when a fault begins while no other is active, and
-  /// when the last active fault ends.
+  /// Starts a new phase, which is a period whose metrics are reported separately. Call this when
+  /// the cluster goes from no active faults to one, and again when the last fault ends.
   mutating func beginPhase(faultsActive: Bool, at now: Instant) {
     if faultsActive { faultsSeen += 1 }
     begin((faultsActive ? "during" : "after") + (faultsSeen > 1 ? " \(faultsSeen)" : ""), at: now)
   }
 
-  /// Starts a new phase of the metrics because a setting changed, so that the periods before and
-  /// after the change can be compared. Simultaneous changes share one phase.
+  /// Starts a new measurement period (phase) when a setting changes, so that the metrics before and
+  /// after the change can be compared. Simultaneous changes start only one phase.
   mutating func beginPhase(changed setting: String, at now: Instant) {
     guard now > .zero else { return }
     if current.from == now {

@@ -126,7 +126,6 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
     outcome == .pending ? nil : SimDuration(nanoseconds: ended - invoked)
   }
 
-  /// An empty trace.
   init() {
     number = 0
     isRead = false

@@ -5,8 +5,8 @@ public struct Outcomes: Equatable, Sendable {
   /// The number of stale reads. A read is stale if a completed write had already replaced the
   /// returned value when the read began.
   public internal(set) var stale = 0
-  /// The number of reads that were stale by more than `grace`. Staleness is measured from when the
-  /// returned value was overwritten to when the read began.
+  /// The number of reads that returned a value that had been overwritten more than `grace` before
+  /// the read began.
   public internal(set) var staleBeyondGrace = 0
   public internal(set) var failed = 0
   /// Successful reads, whether fresh or stale.
@@ -16,8 +16,8 @@ public struct Outcomes: Equatable, Sendable {
   /// The number of retries. Every attempt after an operation's first attempt is a retry.
   public internal(set) var retries = 0
 
-  /// The grace period for stale reads. The `old_reads` and `old_share` metrics count a read only if
-  /// its value was overwritten longer ago than this.
+  /// The grace period for stale reads. The `old_reads` and `old_share` metrics count a stale read
+  /// only if its value had been out of date for longer than this.
   public static let grace = SimDuration.milliseconds(100)
   public static let slowAfter = SimDuration.milliseconds(100)
 
@@ -54,8 +54,8 @@ public struct Outcomes: Equatable, Sendable {
   }
 }
 
-/// Each location's recent request outcomes. They are kept in fixed time slices, so that a chart of
-/// them scrolls instead of flickering.
+/// Each location's recent request outcomes, counted in time slices with fixed boundaries. A
+/// finished slice never changes, so a chart of the slices scrolls without flickering.
 public struct OutcomeRecord: Equatable, Sendable {
   public static let slice = SimDuration.milliseconds(125)
   /// The number of time slices of history to keep, which together cover 64s.

@@ -1,5 +1,5 @@
-/// An action that has been applied, and the cluster and client metrics from just before that
-/// moment.
+/// An action that has been applied, with a snapshot of the cluster and client metrics taken just
+/// before it.
 public struct PastAction: Sendable {
   public let action: Action
   public let at: Instant
@@ -13,8 +13,8 @@ public struct PastAction: Sendable {
   public let pendingHints: Int
   /// The number of acknowledged writes that had been lost before the action.
   public let lostWrites: Int
-  /// The value of `Simulation.lostWork` just before the action. It includes work that was lost
-  /// outside the database, in tiers such as the message queue.
+  /// The value of `Simulation.lostWork` just before the action. That value counts work lost outside
+  /// the database, such as jobs that the message queue lost.
   public let lostWork: Int
   /// The number of key replicas that joins and decommissions had moved by the time of this action.
   public let keysMoved: Int

@@ -20,8 +20,9 @@ public struct QueryMetrics: Sendable, Equatable {
   public var width: Double? { ok + failed == 0 ? nil : Double(parts) / Double(ok + failed) }
 
   /// The `q` quantile of query latency in nanoseconds, assuming that subquery latencies are
-  /// independent. If each part exceeds t with probability p, then the slowest of K parts exceeds t
-  /// with probability 1 - (1 - p)^K (Dean and Barroso, "The Tail at Scale", CACM 2013).
+  /// independent. If each subquery takes longer than t with probability p, then the slowest of K
+  /// subqueries does so with probability 1 - (1 - p)^K (Dean and Barroso, "The Tail at Scale", CACM
+  /// 2013).
   public func independentLatency(_ q: Double) -> Int64? {
     guard let width else { return nil }
     return partLatency.quantile(PortableMath.power(q, 1 / width))

@@ -1,8 +1,8 @@
 /// A cache of the failure causes found for earlier requests, so that later requests with the same
 /// problem can reuse them.
 struct RecentCauses {
-  /// Caches why requests are backed up at each host. The entries are valid only during the time
-  /// slice that `slice` identifies.
+  /// The cached cause of each host's request backlog. The entries are valid only for the time slice
+  /// in `slice`.
   var backlogs: [NodeID: Cause?] = [:]
   /// The latest cause of failure for each key. A request inherits this cause if it fails while
   /// waiting for another request to fetch the same key.

@@ -84,8 +84,8 @@ public struct LatencyTotals: Sendable, Equatable {
 public struct QueueView: Sendable, Equatable {
   /// Jobs started per second.
   public let rate: Double
-  /// The mean service time and the mean queueing time, in milliseconds. The queueing time is the
-  /// mean queue length divided by the rate (Little's law).
+  /// `service` is the mean service time and `wait` is the mean time spent in the queue, both in
+  /// milliseconds. `wait` is the mean queue length divided by `rate` (Little's law).
   public let service: Double
   public let wait: Double
   public let servers: Int

@@ -66,8 +66,8 @@ struct TraceLedger: Sendable {
     entries[index].trace.hints += 1
   }
 
-  /// Counts a replica repair for an operation, even if the client has abandoned the attempt that
-  /// caused it.
+  /// Counts a read repair in the operation's trace. The repair counts even if the client has given
+  /// up on the attempt that triggered it.
   mutating func repaired(_ number: UInt64) {
     guard let index = index(number), !entries[index].isWritten else {
       unreportedRepairs += 1

@@ -8,8 +8,8 @@ public struct TraceRing: Sendable {
   private static let chunk = TraceChunk.size
 
   private var chunks: ContiguousArray<TraceChunk> = []
-  /// A pointer to each chunk that this `TraceRing` owns exclusively. The entry is nil for a chunk
-  /// that a copy of the ring may share.
+  /// For each chunk, a pointer to its memory if this `TraceRing` is its only owner, or nil if a
+  /// copy of the ring may share it.
   private var owned: ContiguousArray<TraceChunk.Cells?> = []
   /// The number of operations started.
   public private(set) var count: UInt64 = 0
@@ -44,8 +44,8 @@ public struct TraceRing: Sendable {
     (chunks, owned, steps, notable, ledger, capacity) = ([], [], [], [], nil, 0)
   }
 
-  /// Checks which chunks this ring owns exclusively, so that shared chunks are copied on write.
-  /// After copying a ring, call this before modifying it.
+  /// Records which chunks are shared with another copy of the ring, so that they are copied before
+  /// the next write to them. After copying a ring, call this before modifying it.
   mutating func makeUnique() {
     for index in chunks.indices {
       owned[index] = isKnownUniquelyReferenced(&chunks[index]) ? chunks[index].cells : nil
@@ -181,8 +181,8 @@ public struct TraceRing: Sendable {
     body(&trace.pointee)
   }
 
-  /// The capacity of the step buffer, in steps per trace. The buffer is shared, so one trace may
-  /// use more.
+  /// How many steps the step buffer reserves for each trace, on average. All traces share the
+  /// buffer, so one trace may use more.
   private static var stepsPerTrace: Int { 4 }
 
   /// The bit position of the attempt number in an attempt ID. The lower bits hold the trace's

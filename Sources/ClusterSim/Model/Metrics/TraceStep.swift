@@ -13,8 +13,8 @@ public struct TraceStep: Sendable, Equatable {
     /// The Raft server on the host `to` refused the request, because the key's shard has moved away
     /// or is being moved.
     case shardMoves
-    /// The request is sent on to the host `to`. With Raft, the coordinator is trying another
-    /// server. In the web tier, a web server is calling a service.
+    /// The request is forwarded to the host `to`. With Raft, this means that the coordinator is
+    /// trying another server. In the web tier, it means that a web server is calling a service.
     case asked
     /// No Raft leader is known, so the coordinator waits briefly before trying again.
     case noLeader
@@ -32,8 +32,8 @@ public struct TraceStep: Sendable, Equatable {
     case forwarded(worked: Int64)
     /// The web server responds to the load balancer.
     case responded
-    /// `passed` means that the request reached a host in front of the load balancer, such as a CDN
-    /// edge. `returned` means that the response came back to that host.
+    /// `passed` records that the request reached a host before the load balancer, such as a CDN
+    /// edge. `returned` records that the response came back through that host.
     case passed
     case returned
 

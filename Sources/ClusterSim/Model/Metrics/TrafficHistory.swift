@@ -5,7 +5,7 @@ public struct TierTraffic: Sendable, Equatable {
   /// The requests that the CDN, the proxy or the cache answered from its own memory.
   public internal(set) var hits = 0.0
   public internal(set) var rejected = 0.0
-  /// The number of arriving requests that are writes. It is counted only for the database tier.
+  /// The number of incoming writes. Only the database tier counts them.
   public internal(set) var writes = 0.0
 }
 

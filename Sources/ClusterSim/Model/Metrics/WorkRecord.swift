@@ -9,8 +9,8 @@ public struct WorkRecord: Sendable {
   /// Each row is indexed by host number.
   private var rows: [ContiguousArray<UInt32>] = []
 
-  /// Returns the number of requests that a node served during a given second. `ago` counts back
-  /// from the last complete second, which is 0. Returns nil if that second is not recorded.
+  /// Returns the number of requests that a node served in one second, or nil if that second is not
+  /// recorded. An `ago` of 0 means the last complete second, 1 means the second before, and so on.
   public func served(_ node: NodeID, ago: Int) -> Int? {
     guard ago >= 0, ago < rows.count else { return nil }
     let row = rows[rows.count - 1 - ago]

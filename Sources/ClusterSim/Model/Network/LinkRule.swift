@@ -8,7 +8,8 @@ struct LinkRule {
     case delay(Int64)
     /// Datagrams arrive twice with this probability.
     case duplicate(Double)
-    /// Datagrams are delayed by up to this many nanoseconds.
+    /// Each datagram gets a random delay of up to this many nanoseconds, so datagrams can arrive
+    /// out of order.
     case reorder(Int64)
   }
   /// The number of the fault that created this rule. Healing that fault removes the rule.
@@ -22,8 +23,8 @@ struct LinkRule {
     from.contains(sender) && to.contains(receiver)
   }
 
-  /// Makes the rule treat a new host like the existing host `other`. The new host is added to the
-  /// rule's senders, receivers or both, wherever `other` appears.
+  /// Applies the rule to a new host in the same way as to the existing host `other`. If `other` is
+  /// one of the rule's senders, the new host becomes one too, and likewise for receivers.
   mutating func admit(_ host: NodeID, beside other: NodeID) {
     if from.contains(other) { from.insert(host) }
     if to.contains(other) { to.insert(host) }
@@ -55,8 +56,8 @@ struct Network {
     rules.contains { $0.effect == .blocked && $0.covers(sender, receiver) }
   }
 
-  /// Randomly decides whether a message is lost, given the rules and `general`, the loss rate that
-  /// applies to all links.
+  /// Randomly decides whether a message is lost. The message can be lost to a link rule, or to the
+  /// `general` loss rate that applies to all links.
   @inline(__always)
   func loses(
     _ sender: NodeID, _ receiver: NodeID, general: Double, _ stream: inout RandomStream

@@ -5,12 +5,14 @@ struct StreamOrder {
   /// the pairs that exchange messages.
   private static let tableLimit = 512
   private var hosts = 0
-  /// The number of rows and columns in the table, including spare capacity for new hosts.
+  /// The width and height of the square `table`. It includes spare rows and columns for hosts that
+  /// are added later.
   private var dimension = 0
   private var table: ContiguousArray<Int64> = []
   private var recent = Arrivals()
-  /// The older of the two tables that record the last arrival time on each connection. It is
-  /// dropped once all of its messages have arrived, since they can no longer delay later messages.
+  /// The previous generation of `recent`, which records the last arrival time on each connection.
+  /// It is dropped once all of its messages have arrived, because they can no longer delay other
+  /// messages.
   private var older = Arrivals()
 
   private struct Arrivals {
@@ -42,8 +44,8 @@ struct StreamOrder {
     hosts = count
   }
 
-  /// Enlarges the table of host pairs, with room to spare. Enlarging it for every new host took
-  /// most of the startup time in clusters with a few hundred hosts.
+  /// Grows the table of host pairs to hold `larger` hosts, which should leave spare room. Growing
+  /// it once per new host used to take most of the startup time with a few hundred hosts.
   private mutating func widen(to larger: Int) {
     var wide = ContiguousArray<Int64>(repeating: 0, count: larger * larger)
     for from in 0..<hosts {
@@ -79,7 +81,7 @@ struct StreamOrder {
     return arrival
   }
 
-  /// The number of host pairs that are tracked individually. Pairs are tracked this way when there
+  /// The number of host pairs stored in the dictionaries. Dictionaries replace `table` when there
   /// are too many hosts for a table of all pairs.
   var pairsKept: Int { recent.pairs.count + older.pairs.count }
 }

@@ -49,8 +49,8 @@ struct Coordination {
   private(set) var remote: UInt32 = 0
   /// Whether the response has been sent to the requester.
   var replied = false
-  /// The server to blame if the request fails: the last one that it was forwarded to or rejected
-  /// by. `.max` if there is none.
+  /// The server to blame if the request fails. This is the last server that the request was
+  /// forwarded to or that rejected it, or `.max` if there is none.
   var suspect = UInt16.max
 
   init(
@@ -98,7 +98,8 @@ struct Coordination {
     return false
   }
 
-  /// Whether the request goes to this replica or to a fallback node that stands in for it.
+  /// Returns true if the request is sent to `replica`, either directly or through a fallback node
+  /// that stands in for it.
   func isAsked(for replica: NodeID) -> Bool {
     for index in 0..<Int(targetCount) where intendedReplica[index] == replica.rawValue {
       return true
@@ -184,7 +185,7 @@ struct Coordination {
     return true
   }
 
-  /// Records that a target rejected the request because its queue was full.
+  /// Records that the replica at `index` rejected the request because its queue was full.
   mutating func refuse(_ index: Int) {
     guard !hasResponded(index) else { return }
     responded |= 1 << UInt32(index)

@@ -18,7 +18,7 @@ struct Operation {
   let value: UInt64
   /// The coordinator or cache server that the request was sent to.
   var server: UInt16
-  /// With cache-aside caching, the cache server at which the lookup missed.
+  /// With cache-aside caching, the cache server where this operation had a cache miss.
   var missedAt: UInt16?
   /// The cache server whose reply this operation is waiting for, or `.max` if there is none. It is
   /// used only when there are several cache servers.
@@ -46,7 +46,7 @@ struct Operation {
   var trace: UInt64 = 0
   /// The operation's ID in the consistency checker.
   var checkerID: Int32 = -1
-  /// The query that the operation is part of; 0 for none.
+  /// The ID of the multi-key query that this operation is part of, or 0 if there is none.
   var query: UInt64 = 0
   /// The current attempt's hops through the web tier. The route is empty if there is no web tier.
   var route = Route()
@@ -72,8 +72,8 @@ struct CacheFetch {
     /// `get` is a read that missed the cache. `follower` is a read that waits for another request's
     /// database fetch. Both kinds occupy a worker.
     case get, follower
-    /// `put` is a write-through, which occupies a worker. `flush` writes a dirty key to the
-    /// database.
+    /// `put` passes a client's write through to the database, and occupies a cache worker. `flush`
+    /// writes a dirty cache entry to the database.
     case put, flush
   }
   let kind: Kind
@@ -141,8 +141,8 @@ struct ClientGroup {
     return coordinators[nextCoordinator]
   }
 
-  /// Picks a coordinator to replace `last`, which has just failed. Falls back to a coordinator in
-  /// another location if necessary, and to `last` only if no other is reachable.
+  /// Picks a coordinator to replace `last`, which has just failed. Prefers one in this location,
+  /// then one in another location. Picks `last` again only if no other coordinator is reachable.
   mutating func chooseCoordinator(excluding last: UInt16, elsewhere: [NodeID]) -> UInt16? {
     for _ in coordinators.indices {
       if let next = chooseCoordinator(), next != last { return next }

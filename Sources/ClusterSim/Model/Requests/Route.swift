@@ -6,8 +6,8 @@ struct Route {
 
   var hosts: [NodeID] { (0..<Int(count)).map { NodeID(slots[$0]) } }
 
-  /// Records a hop from `sender` to `receiver`. Any hops already recorded after `sender` are
-  /// dropped first, because their responses have come back.
+  /// Records a hop from `sender` to `receiver`. If `sender` called other hosts earlier, those calls
+  /// have returned, so their hops are removed first.
   mutating func extend(from sender: NodeID, to receiver: NodeID) {
     for index in 0..<count where slots[Int(index)] == sender.rawValue {
       count = index + 1

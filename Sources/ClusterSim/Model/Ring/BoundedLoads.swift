@@ -1,7 +1,10 @@
 /// Consistent hashing with bounded loads (Mirrokni, Thorup, Zadimoghaddam, arXiv 1608.01350). With
-/// m keys and a load factor c, no node owns more than `ceil(c * m * share)` keys. The excess goes
-/// to the next node clockwise with spare capacity. Keys are assigned in arrival order. They must be
-/// distinct: a repeated key keeps its owner and must not be assigned again.
+/// m keys and a load factor c, a node owns at most `ceil(c * m * share)` keys, where `share` is its
+/// fraction of the total weight. If a key's node is full, the key goes to the next node clockwise
+/// that has room.
+///
+/// Keys are assigned in arrival order. Assign each key only once: if it occurs again, reuse its
+/// owner.
 public struct BoundedLoads {
   public let capacities: [Int]
   public private(set) var loads: [Int]

@@ -20,8 +20,8 @@ public struct HashRing: Equatable, Sendable {
   public private(set) var tokens: ContiguousArray<UInt64>
   /// The node that owns each token in `tokens`.
   public private(set) var owners: ContiguousArray<UInt16>
-  /// How many replicas are precomputed for each token: the requested depth, or the number of nodes
-  /// if that is smaller.
+  /// The length of each token's precomputed preference list. It is `wantedDepth` or the number of
+  /// nodes, whichever is smaller.
   let depth: Int
 
   private let wantedDepth: Int

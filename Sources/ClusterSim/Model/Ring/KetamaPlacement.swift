@@ -1,24 +1,26 @@
 import CDigest
 
-/// The consistent hash ring ("continuum") of libketama (`ketama.c` of RJ/ketama). Each node gets
-/// `floor(pct * 40 * n)` MD5 digests, where `pct` is its share of the total weight and `n` is the
-/// number of nodes. The digests are those of `name-0`, `name-1` and so on. Each digest gives four
-/// little-endian 32-bit points on the ring. A key hashes to the first four bytes of its MD5, also
-/// little-endian. The key belongs to the first point at or above that hash, wrapping around at the
-/// end.
+/// The consistent hash ring ("continuum") of libketama (`ketama.c` of RJ/ketama).
 ///
-/// As in the C code, `pct` is a float, and the product is a double that is rounded to float. Equal
-/// weights normally give 160 points per node. Because of the rounding, they give 156 in a cluster
+/// Each node gets `floor(pct * 40 * n)` MD5 digests, where `pct` is its share of the total weight
+/// and `n` is the number of nodes. They are the digests of `name-0`, `name-1` and so on, and each
+/// yields four little-endian 32-bit points on the ring. A key's hash is the first four bytes of its
+/// MD5, also little-endian. The key belongs to the first point at or above its hash, wrapping
+/// around at the end.
+///
+/// Rounding matches the C code: `pct` is a float, and the product is computed as a double and then
+/// rounded to a float. Equal weights normally give 160 points per node, but only 156 in a cluster
 /// of 61, 122, 237 or 244 nodes.
 ///
-/// Setting `hash` selects twemproxy's variant (`nc_ketama.c`). It hashes keys with `hash` and omits
-/// the default port 11211 from node names. It also computes every product as a float, which gives
-/// 156 points per node with 25 nodes.
+/// If `hash` is set, twemproxy's variant (`nc_ketama.c`) is used. It hashes keys with `hash`, omits
+/// the default port 11211 from node names, and does all the arithmetic in floats. For example, a
+/// cluster of 25 nodes then gets 156 points per node.
 struct KetamaPlacement: PlacementTable {
   private let hash: KeyHash?
   let points: ContiguousArray<(point: UInt32, node: UInt16)>
   let nodeCount: Int
-  /// The number of nodes with at least one point; a node with a very low weight may have none.
+  /// The number of nodes that have at least one point on the ring. A node with a very low weight
+  /// may have none.
   private let present: Int
 
   init(_ nodes: [PlacementNode], hash: KeyHash? = nil) {

@@ -52,7 +52,7 @@ public struct KeyHash: Equatable, Sendable {
     return KeyBytes(rebasing: key[(start + 1)..<end])
   }
 
-  /// Sign-extends a byte, as C's `char` does on most machines.
+  /// Sign-extends a byte, to match C code on machines where `char` is signed, as it usually is.
   private static func signed(_ byte: UInt8) -> UInt32 {
     UInt32(bitPattern: Int32(Int8(bitPattern: byte)))
   }
@@ -65,8 +65,9 @@ public struct KeyHash: Equatable, Sendable {
     }
   }
 
-  /// Computes the XMODEM CRC-16 in a 32-bit register. The low 16 bits of the result are the
-  /// standard CRC. The high 16 bits keep the overflow that the standard algorithm discards.
+  /// Computes the XMODEM CRC-16 in 32 bits, as twemproxy does. The low 16 bits of the result are
+  /// the standard CRC. The high 16 bits hold bits that the standard algorithm shifts out and
+  /// discards.
   private static func crc16(_ key: KeyBytes) -> UInt32 {
     key.reduce(0) { value, byte in
       var entry = (value >> 8 ^ UInt32(byte)) << 8 & 0xff00

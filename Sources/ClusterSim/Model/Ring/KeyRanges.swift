@@ -2,14 +2,14 @@
 /// cluster runs, like Bigtable's tablets (OSDI 2006 section 5) and HBase's regions. Names are
 /// compared byte by byte.
 ///
-/// A range's other replicas are the owners of the ranges that follow it. If that gives too few
-/// replicas, nodes that own no range are added in order.
+/// A range is stored on its owner and replicated to the owners of the next ranges. If these are too
+/// few, nodes that own no range are used too, in the order in which they joined.
 struct KeyRanges: Equatable, Sendable {
   /// The key name at which each range begins. The first range begins before every name.
   private(set) var starts: [String]
   /// The node that owns each key range.
   private(set) var owners: [UInt16]
-  /// Members in the order in which they were added.
+  /// The cluster's nodes, in the order in which they were added.
   private(set) var members: [UInt16]
   /// Whether the ranges are still as `divided` created them, with one per node and no splits since.
   private(set) var isDivided: Bool

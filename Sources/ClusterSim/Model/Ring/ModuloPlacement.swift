@@ -3,8 +3,8 @@
 /// or removing a node moves almost every key.
 struct ModuloPlacement: PlacementTable {
   let slots: WeightedSlots
-  /// The hash function for keys, or nil to use the ring token. With a hash function, owners match
-  /// twemproxy's `modula` distribution.
+  /// The hash function for keys, or nil to use each key's ring token as its hash. With a hash
+  /// function, keys go to the same nodes as in twemproxy's `modula` distribution.
   let hash: KeyHash?
 
   init(_ nodes: [PlacementNode], hash: KeyHash? = nil) {

@@ -11,7 +11,8 @@ public struct PlacementMoves: Sendable {
   /// The number of keys that moved from one unchanged node to another. An unchanged node is one
   /// that was neither added nor removed.
   public private(set) var betweenExistingNodes = 0
-  /// The total number of replicas of all keys after the change, including each key's first replica.
+  /// The total number of replicas after the change, summed over all keys. The copy on a key's owner
+  /// counts as a replica.
   public private(set) var replicas = 0
   /// The number of replicas that the change places on a node that did not hold the key before.
   public private(set) var replicasMoved = 0
@@ -45,19 +46,19 @@ public struct PlacementMoves: Sendable {
 
   /// Returns the expected share of keys that change owner, from 0 to 1.
   ///
-  /// For `ring`, `ketama` and `rendezvous`, imagine ranking all old and new nodes together for a
-  /// key, clockwise or by score. The key keeps its owner if the top-ranked node belongs to both
-  /// placements. This also holds approximately for `maglev`. For `modulo`, `jump` and `range`, the
-  /// share is derived from the scheme's arithmetic.
+  /// `ring` and `ketama` give a key to the nearest node clockwise, and `rendezvous` gives it to the
+  /// node with the highest score. Apply that rule to the old and new nodes together. The key keeps
+  /// its owner if the winning node is in both placements. The same holds approximately for
+  /// `maglev`. For `modulo`, `jump` and `range`, the share follows from the scheme's arithmetic.
   public static func expectedShare(from old: Placement, to new: Placement) -> Double {
     let oldIndices = Dictionary(
       uniqueKeysWithValues: old.nodes.enumerated().map { ($1.name, $0) })
     let before = new.nodes.map { oldIndices[$0.name] ?? -1 }
     switch new.scheme {
     case .ring, .ketama, .rendezvous, .maglev:
-      // When a node's weight changes, it gains or loses ring points, but its other points stay put.
-      // So a key can keep its owner even if its nearest point was added or removed. That happens if
-      // its nearest point in the other ring belongs to the same node.
+      // Changing a node's weight adds or removes some of its ring points and leaves the rest in
+      // place. A key whose nearest point was added or removed still keeps its owner if its nearest
+      // points before and after belong to the same node.
       var (common, same) = (0, 0.0)
       for (index, node) in new.nodes.enumerated() where before[index] >= 0 {
         let (was, now) = (old.nodes[before[index]].weight, node.weight)
@@ -76,8 +77,8 @@ public struct PlacementMoves: Sendable {
   }
 
   /// Returns the share of keys that keep their owner under modulo placement, where the owner
-  /// depends on the key's hash modulo the bucket count. Checking one period is enough: the old and
-  /// new remainders repeat together after the least common multiple of the two bucket counts.
+  /// depends on the key's hash modulo the bucket count. The pattern of old and new owners repeats,
+  /// so it is enough to check hashes up to the least common multiple of the two bucket counts.
   private static func sameByRemainder(
     _ old: WeightedSlots, _ new: WeightedSlots, _ before: [Int]
   ) -> Double {

@@ -20,8 +20,8 @@ public enum PlacementScheme: String, CaseIterable, Sendable {
 /// A node that keys are placed on.
 public struct PlacementNode: Equatable, Sendable {
   public let name: String
-  /// The node's share of the keys, relative to the other nodes. It is in 1...64, although `ketama`
-  /// allows larger weights.
+  /// The node's relative share of the keys. The range is 1...64, except that `ketama` allows larger
+  /// weights.
   public let weight: Int
 
   public init(_ name: String, weight: Int = 1) {
@@ -101,7 +101,8 @@ public struct Placement: Sendable {
     shares = table.shares
   }
 
-  /// The first `count` distinct nodes for a key, the owner first; all nodes if there are fewer.
+  /// Fills `list` with the first `count` distinct nodes for a key, starting with its owner. If
+  /// there are fewer than `count` nodes, lists them all.
   @inline(__always)
   public func owners(of key: KeyBytes, count: Int, into list: inout [Int]) {
     list.removeAll(keepingCapacity: true)

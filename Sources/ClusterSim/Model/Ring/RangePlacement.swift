@@ -1,13 +1,14 @@
-/// Places keys in sorted ranges of key names, with one range per node, in node order. Names are
-/// compared byte by byte, which for UTF-8 is code point order. A range is replicated to the nodes
-/// that own the ranges after it.
+/// Splits the sorted key names into ranges, and gives one range to each node, in node order. Names
+/// are compared byte by byte, which for UTF-8 is code point order. A range is replicated to the
+/// nodes that own the following ranges.
 ///
-/// If keys are given, the distinct keys are divided among the nodes in proportion to the nodes'
-/// weights. Otherwise, the possible values of a name's first eight bytes are divided into equal
-/// parts. Real key names are spread very unevenly over those values, which is why range-partitioned
-/// stores split their ranges as they grow.
+/// If the caller supplies keys, each node gets a share of the distinct keys in proportion to its
+/// weight. Otherwise, the ranges evenly divide all possible values of a name's first eight bytes.
+/// Real key names are spread very unevenly over those values, which is why range-partitioned stores
+/// split their ranges as they grow.
 struct RangePlacement: PlacementTable {
-  /// The lowest key of each node's range, starting with the second node.
+  /// The lowest key of each node's range. The first node has no entry, because its range has no
+  /// lower bound.
   private let bounds: [[UInt8]]
   let shares: [Double]
 
@@ -19,8 +20,8 @@ struct RangePlacement: PlacementTable {
       sum += node.weight
       let bound = (UInt128(sum) << 64) / UInt128(total)
       var bytes = (0..<8).map { UInt8(truncatingIfNeeded: bound >> (56 - 8 * $0)) }
-      // Drop trailing zero bytes, because a short key name is treated as if it were padded with
-      // zeros.
+      // Trailing zero bytes are redundant, because comparisons treat a shorter key as if it were
+      // padded with zeros.
       while bytes.last == 0 { bytes.removeLast() }
       bounds.append(bytes)
     }

@@ -1,10 +1,10 @@
 /// Rendezvous hashing (Thaler and Ravishankar 1998). Each node gets a score for a key, and the key
 /// is stored on the nodes with the highest scores. The score is `-weight / ln(u)` (Schindelhauer
-/// and Schomaker 2005), where u is a hash of the key and the node in (0, 1).
+/// and Schomaker 2005), where u is a hash of the key and the node, scaled to lie between 0 and 1.
 ///
 /// The hash is `mix(mix(keyToken) ^ nodeToken)`. The tokens are the ring's SHA-1 tokens of the key
 /// and of the node's name. `mix` is SplitMix64's increment followed by its finalizer. To get u,
-/// take the hash's upper 53 bits, add one half and divide by 2^53.
+/// take the hash's upper 53 bits, add 0.5 and divide by 2^53.
 struct RendezvousPlacement: PlacementTable {
   private let tokens: [UInt64]
   private let weights: [Double]

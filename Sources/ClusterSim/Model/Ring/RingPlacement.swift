@@ -1,4 +1,4 @@
-/// The hash ring of the simulated cluster.
+/// Places keys with `HashRing`, the same consistent hashing that the simulated cluster uses.
 struct RingPlacement: PlacementTable {
   let ring: HashRing
 

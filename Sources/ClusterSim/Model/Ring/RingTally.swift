@@ -11,8 +11,8 @@ package struct RingTally {
   /// bounded loads.
   private var placed: ContiguousArray<UInt32> = []
   private var placedAfter: ContiguousArray<UInt32> = []
-  /// The number of keys counted. With bounded loads, only distinct keys count. Otherwise, every
-  /// input line counts.
+  /// The number of keys in the tally. With bounded loads, a key that appears several times in the
+  /// input is counted once. Otherwise it is counted every time.
   package private(set) var count = 0
   /// The number of keys read from the input, including duplicates.
   package private(set) var lines = 0
@@ -84,8 +84,7 @@ package struct RingTally {
     moves?.record(owners, ownersAfter)
   }
 
-  /// Whether the most recently assigned key has different owners after the nodes are added or
-  /// removed.
+  /// Whether adding or removing the nodes changes the owners of the key that was last assigned.
   package var hasMoved: Bool {
     after != nil && owners.map { names[$0] } != ownersAfter.map { namesAfter[$0] }
   }

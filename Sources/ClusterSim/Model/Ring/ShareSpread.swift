@@ -1,9 +1,10 @@
-/// How uneven the nodes' shares of the keys are, relative to their weights.
+/// Measures how unevenly the keys are spread over the nodes, after adjusting for the nodes'
+/// weights.
 public struct ShareSpread: Equatable, Sendable {
   /// The standard deviation of the nodes' ratios of actual share to target share. 0 means perfectly
   /// even.
   public let deviation: Double
-  /// The highest ratio of actual share to target share on any node.
+  /// The largest value of (actual share / target share) among the nodes.
   public let largest: Double
 
   /// - Parameters:

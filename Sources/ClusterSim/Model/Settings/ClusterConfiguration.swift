@@ -59,7 +59,7 @@ public struct ClusterConfiguration: Equatable, Sendable {
 }
 
 extension ClusterConfiguration {
-  /// The nodes' zones with their locations, in order of first mention.
+  /// Each zone and its location, in the order in which the zones first appear in `nodes`.
   public var zones: [(name: String, location: String)] {
     var zones: [(name: String, location: String)] = []
     for node in nodes {

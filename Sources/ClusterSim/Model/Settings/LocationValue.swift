@@ -13,8 +13,8 @@ public struct LocationValue<Value: Equatable & Sendable>: Equatable, Sendable {
 }
 
 extension SettingKind {
-  /// Parses a value per location, such as `{east: 3, west: 2}`. Each value is parsed as this kind
-  /// of setting.
+  /// Parses one value per location, such as `{east: 3, west: 2}`. Each value must be valid for this
+  /// `SettingKind`.
   func byLocation(_ text: String) throws(SettingError) -> [LocationValue<SettingValue>] {
     var values: [LocationValue<SettingValue>] = []
     for part in text.dropFirst().dropLast().split(separator: ",") {

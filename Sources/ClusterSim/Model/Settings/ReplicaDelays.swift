@@ -1,9 +1,10 @@
-/// The source of one-way delays between coordinators and replicas, by kind of message. Delays come
-/// either from the simulated links, or from distributions that Bailis et al. fitted to production
-/// measurements ("Probabilistically Bounded Staleness", VLDB 2012, table 3). A fitted delay covers
-/// everything between coordinator and replica, including work at the replica. It is drawn
-/// independently for each message, as the WARS model assumes. The numbers deliberately duplicate
-/// those in `PublishedFit`, so that the prediction and the simulation share no code.
+/// Selects how the one-way delays between coordinators and replicas are generated. They come either
+/// from the simulated links, or from distributions that Bailis et al. fitted to production
+/// measurements ("Probabilistically Bounded Staleness", VLDB 2012, table 3).
+///
+/// A fitted delay includes both the network and the work at the replica. It is drawn independently
+/// for each message, as the paper's WARS model assumes. The numbers deliberately duplicate those in
+/// `PublishedFit`, so that the prediction and the simulation share no code.
 public enum ReplicaDelays: String, CaseIterable, Sendable {
   case links
   case linkedInSSD = "lnkd-ssd"

@@ -72,7 +72,8 @@ extension SettingCatalog {
       })
   }
 
-  /// Defines the replication factor, as a total or per location.
+  /// Defines a setting for the replication factor. Its value is either a total or a count per
+  /// location.
   static func replicationFactor(_ path: String, _ meaning: String) -> SettingDefinition {
     SettingDefinition(
       path: path, kind: .byLocation(.integer(1...16)), meaning: meaning, live: true,
@@ -94,7 +95,8 @@ extension SettingCatalog {
       })
   }
 
-  /// Defines the number of voters, as a total or per location.
+  /// Defines a setting for the number of voters. Its value is either a total or a count per
+  /// location.
   static func voters(_ path: String, _ meaning: String) -> SettingDefinition {
     SettingDefinition(
       path: path, kind: .byLocation(.integer(0...15)), meaning: meaning, live: false,

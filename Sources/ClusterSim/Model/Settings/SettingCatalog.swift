@@ -368,12 +368,14 @@ extension Settings {
 
 // Recognizes the names that users are likely to guess for a setting.
 extension SettingCatalog {
-  /// Alternative paths that are accepted for a setting because they are unambiguous.
+  /// Other accepted names for a setting, keyed by the setting's path. Only unambiguous names belong
+  /// here.
   static let synonyms = [
     "storage.n": ["storage.replication_factor"]
   ]
 
-  /// Wrong setting names that users often try, each with the settings to suggest instead.
+  /// Names that users often type but that are not settings, such as `rf`. Each entry lists the real
+  /// settings to suggest.
   private static let guesses: [(words: [String], paths: [String])] = [
     (["replicas", "copies", "factor", "rf"], ["storage.n"]),
     (["read_quorum"], ["storage.r"]), (["write_quorum"], ["storage.w"]),
@@ -384,9 +386,9 @@ extension SettingCatalog {
     (["latency"], ["network.local", "network.between"]),
   ]
 
-  /// Returns the setting to change when the user assigns `text` to `path`. Usually that is the
-  /// setting at `path`. But assigning a level such as `quorum` to R or W changes the consistency
-  /// level setting instead, so that the number of required replies follows the replication factor.
+  /// Returns the setting to change when the user assigns `text` to `path`. This is usually the
+  /// setting at `path`. The exception is a level assigned to R or W: `storage.r=quorum` changes
+  /// `storage.read_level`, so that the quorum size adapts if N changes.
   public static func find(_ path: String, for text: String) -> SettingDefinition? {
     guard let definition = find(path) else { return nil }
     return definition.level.flatMap { (try? $0.kind.parse(text)) == nil ? nil : $0 } ?? definition

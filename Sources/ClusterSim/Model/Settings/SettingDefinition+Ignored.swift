@@ -3,7 +3,7 @@ private enum SettingRequirement {
   /// Requires the setting at this path to have one of the listed values. The values are compared as
   /// text.
   case setting(String, [String])
-  /// The setting at the given path must not have this value.
+  /// Requires the setting at this path to differ from the given value.
   case not(String, String)
 
   func holds(in settings: Settings) -> Bool {
@@ -146,8 +146,8 @@ extension SettingDefinition {
 }
 
 extension Settings.Engine {
-  /// If this engine ignores the setting, returns the reason as `only with ENGINE` or `not with
-  /// ENGINE`, whichever is shorter. Otherwise returns nil.
+  /// Explains why this engine ignores the setting, or returns nil if it uses the setting. The text
+  /// is `not with ENGINE` if only one engine ignores it, and `only with ENGINE` otherwise.
   fileprivate func ignores(_ path: String) -> String? {
     guard !uses(path) else { return nil }
     let (users, others) = (

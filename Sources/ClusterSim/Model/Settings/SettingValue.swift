@@ -10,12 +10,13 @@ public enum SettingKind: Equatable, Sendable {
   case flag
   case choice([String])
   case distribution
-  /// A setting that takes either a single value or one value per location. Per-location integers
-  /// add up to the total. For per-location durations, an entry named `default` covers the unlisted
-  /// locations.
+  /// A setting that takes either a single value or one value per location. If the values are
+  /// integers, their sum is the cluster-wide total. If they are durations, an entry named `default`
+  /// applies to every location that isn't listed.
   indirect case byLocation(SettingKind)
 
-  /// The kind of each individual value. For a per-location setting, this unwraps `byLocation`.
+  /// The kind of value, ignoring whether it is set per location. Returns the wrapped kind for
+  /// `byLocation`, and `self` otherwise.
   public var single: SettingKind { if case .byLocation(let kind) = self { kind } else { self } }
 
   /// The allowed range of values, as text for help and error messages.

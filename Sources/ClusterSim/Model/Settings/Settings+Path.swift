@@ -5,8 +5,8 @@ extension Settings {
     /// Web servers per location. With 0 there is no web tier, and clients use the cache and
     /// database directly.
     public var servers = 0
-    /// The number of locations that have servers at the start, beginning with the first location. A
-    /// value of 0 means all locations.
+    /// How many locations start with web servers. For example, 2 means the first two locations, and
+    /// 0 means all of them.
     public var dataCenters = 0
     /// The number of requests that a web server can handle at once. Each request occupies a worker
     /// until its response is sent.
@@ -19,8 +19,9 @@ extension Settings {
     /// How long a web server waits for the cache or database.
     public var timeout = SimDuration.milliseconds(800)
     public var policy = BalancerPolicy.roundRobin
-    /// Whether health checks run. `unhealthy` and `healthy` have the same defaults as in HAProxy
-    /// (`fall` 3, `rise` 2). `checkInterval` is shorter than HAProxy's default of 2s.
+    /// Whether the load balancer runs health checks. The defaults of `unhealthy` (3) and `healthy`
+    /// (2) match HAProxy's `fall` and `rise`. The default `checkInterval` is shorter than HAProxy's
+    /// 2s.
     public var checks = true
     public var probe = HealthProbe.process
     public var checkInterval = SimDuration.milliseconds(1000)
@@ -33,7 +34,7 @@ extension Settings {
     /// Whether there is a web tier.
     public var isEnabled: Bool { servers > 0 }
 
-    /// Whether the location with this index starts with servers, rather than with users only.
+    /// Whether this location has servers when the run starts. If not, it has only users.
     func hasServers(in location: Int) -> Bool {
       !isEnabled || dataCenters == 0 || location < dataCenters
     }

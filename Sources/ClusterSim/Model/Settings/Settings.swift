@@ -19,8 +19,8 @@ public struct Settings: Equatable, Sendable {
 
   public struct Storage: Equatable, Sendable {
     public var engine = Engine.leaderless
-    /// The number of shards, and how keys are assigned to them. The `leaderless` engine ignores
-    /// both settings.
+    /// `shards` is the number of shards, and `sharding` is how keys are assigned to them. The
+    /// `leaderless` engine ignores both settings.
     public var shards = 8
     public var sharding = Sharding.hash
     static let maxShards = 64
@@ -38,18 +38,19 @@ public struct Settings: Equatable, Sendable {
     public var r = 2
     public var w = 2
     public var quorum = Quorum.strict
-    /// Whether a request goes to all N replicas or only to a random subset that is just large
-    /// enough for the quorum.
+    /// Selects the replicas that a request goes to: either all N, or a random subset that is just
+    /// large enough for the quorum.
     public var readTargets = Targets.all
     public var writeTargets = Targets.all
-    /// Whether a read writes its version to W replicas before returning it, as in the ABD algorithm
-    /// (Attiya, Bar-Noy and Dolev).
+    /// Whether a read writes the version that it found back to W replicas before it returns, as in
+    /// the ABD algorithm (Attiya, Bar-Noy and Dolev).
     public var readWriteBack = false
     public var versions = Versions.lastWriteWins
     public var merge = Merge.union
     /// The maximum size of a vector clock; beyond it, the least recently updated entry is dropped.
     public var vectorLimit = 10
-    /// Whether a write is acknowledged only once it is on disk; if not, disks sync periodically.
+    /// If true, a write is synced to disk before it is acknowledged. If false, disks sync
+    /// periodically.
     public var fsync = true
     public var syncInterval = SimDuration.seconds(1)
     public var readLevel = Level.count
@@ -72,8 +73,8 @@ public struct Settings: Equatable, Sendable {
     /// The number of levels below the root of a Merkle tree. The tree has 2^depth leaves.
     public var treeDepth = 8
 
-    /// Whether a replica needs to store only the newest version of each key. False if the replica
-    /// may have to undo unsynced writes or keep concurrent versions.
+    /// Whether a replica can discard every version of a key but the newest. It can't if it must
+    /// keep concurrent versions, or if a crash may roll back unsynced writes.
     @inline(__always)
     var keepsOnlyLatest: Bool { fsync && versions == .lastWriteWins }
   }
@@ -130,8 +131,8 @@ public struct Settings: Equatable, Sendable {
     public var ttlJitter = 0.0
     /// Allows only one fetch per key at a time; other misses wait for its result.
     public var coalesce = false
-    /// For write-back caching, the time between flushes and the maximum number of dirty keys per
-    /// cache server.
+    /// These two settings apply to write-back caching. `flushInterval` is the time between flushes,
+    /// and `dirtyLimit` is the maximum number of dirty keys per cache server.
     public var flushInterval = SimDuration.milliseconds(1000)
     public var dirtyLimit = 1000
   }
@@ -197,11 +198,11 @@ public struct Settings: Equatable, Sendable {
     /// The minimum standard deviation of heartbeat intervals in the phi accrual detector's `normal`
     /// model.
     public var phiMinDeviation = SimDuration.milliseconds(100)
-    /// How much extra time may pass without a heartbeat before the phi accrual detector grows
-    /// suspicious. Only the `normal` model uses it.
+    /// The grace period that the phi accrual detector adds to the expected interval between
+    /// heartbeats. Only the `normal` model uses it.
     public var phiPause = SimDuration.seconds(3)
-    /// The threshold for a long local pause. After a longer pause, a node can't trust its phi
-    /// detector's timing, so it suspends failure detection for this same duration.
+    /// If a node itself is paused for longer than this, its heartbeat timings are unreliable. Its
+    /// phi detector then stops declaring failures for the same length of time.
     public var phiLocalPause = SimDuration.seconds(5)
   }
 
@@ -283,13 +284,14 @@ public struct Settings: Equatable, Sendable {
     /// The maximum number of retries of a failed operation. No retry starts after `timeout` has
     /// passed.
     public var retries = 0
-    /// The timeout of a single attempt. It applies only while retries remain.
+    /// The timeout of a single attempt. The last attempt, which has no retries left, is exempt from
+    /// it.
     public var attemptTimeout = SimDuration.milliseconds(400)
     /// The backoff before the first retry; it doubles with each retry.
     public var retryBackoff = SimDuration.milliseconds(50)
     /// Each backoff before a retry is shortened by a random amount, up to this share of its length.
     public var retryJitter = 0.5
-    /// The number of retries that each new request earns for the retry budget. The clients in a
+    /// The number of retries that each new request adds to the retry budget. The clients in a
     /// location share one budget. If this value is at least `retries`, the budget never runs out.
     public var retryBudget = 10.0
     /// The maximum number of unused retries that a location's retry budget can hold.
@@ -302,7 +304,8 @@ public struct Settings: Equatable, Sendable {
     /// The extra operations per second that misbehaving ("greedy") clients send on top of `rate`.
     /// Each location has one such client.
     public var greedyRate = 0.0
-    /// The share of `rate` that is split among the locations whose weight is 0.
+    /// The share of `rate` that comes from remote locations, meaning those whose traffic weight is
+    /// 0.
     public var remoteShare = 0.0
     public var readShare = 0.9
     public var keys = 1000
@@ -311,9 +314,9 @@ public struct Settings: Equatable, Sendable {
     /// Share of operations that go to the hot key if the distribution is `hot`.
     public var hotShare = 0.5
     public var valueSize = 1024
-    /// Whether the keys are divided among three families, named `users:…`, `orders:…` and
-    /// `products:…`. Consecutive keys rotate through the families. Products get the requests left
-    /// over by `usersShare` and `ordersShare`.
+    /// Whether the keys are divided into three families, with the prefixes `users:`, `orders:` and
+    /// `products:`. Keys are assigned to the families round-robin. `usersShare` and `ordersShare`
+    /// are the shares of requests for the first two families, and products get the rest.
     public var families = false
     public var usersShare = 0.3
     public var ordersShare = 0.3
@@ -331,7 +334,8 @@ public struct Settings: Equatable, Sendable {
     public var verdict = true
     /// The number of most recent operations whose traces are kept.
     public var traces = 4096
-    /// How many older traces of failed, slow or stale operations are kept.
+    /// The number of failed, slow or stale operations whose traces are kept even after they drop
+    /// out of the most recent `traces`.
     public var notable = 512
     /// A request that takes longer than this counts as slow.
     public var slow = SimDuration.milliseconds(100)
@@ -367,7 +371,8 @@ extension Settings {
       }
     }
 
-    /// Whether only replicas in the coordinator's location count.
+    /// Whether this consistency level counts only the responses of replicas in the coordinator's
+    /// location.
     public var isLocal: Bool { self == .localOne || self == .localQuorum }
   }
 }
@@ -414,7 +419,7 @@ extension Settings {
     public var redirect = SimDuration.milliseconds(500)
     /// Log entries kept for lagging replicas. A replica that needs older ones gets a full snapshot.
     public var logLimit = 1000
-    /// Whether a replica needs one of its host's workers to replay a write.
+    /// Whether replaying a write on a replica occupies one of the host's workers.
     public var replayOnWorkers = false
 
     /// Whether only in-sync replicas can be promoted. If so, the hosts that vote on failovers keep
@@ -435,7 +440,7 @@ extension Settings {
     /// renewing its lease there.
     case leaseStore = "lease-store"
     case sentinels
-    /// The primaries of all groups decide on failovers (Redis Cluster).
+    /// The primaries of all replica groups vote on each failover, as in Redis Cluster.
     case masters
     /// The group's replicas decide on failovers together with arbiters (MongoDB).
     case members

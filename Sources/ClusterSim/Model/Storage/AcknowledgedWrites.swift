@@ -2,23 +2,24 @@
 /// observer would. The simulated protocols never read this record.
 ///
 /// An acknowledged write is called an advance if it is newer than all earlier writes to its key.
-/// Each key keeps only its two latest advances, because every checkpoint copies them. About 250,000
-/// older advances are kept in a separate history, which checkpoints share.
+/// Every checkpoint copies this record, so it keeps only the two latest advances per key. About
+/// 250,000 older advances are kept in a separate history, which checkpoints share instead of
+/// copying.
 struct AcknowledgedWrites {
   /// An acknowledged write that advanced its key's latest version. That is, its version is newer
   /// than that of any previously acknowledged write to the key.
   struct Advance {
     var write: Versioned
     var at: Int64
-    /// This write's position among the acknowledged writes that advanced the key's latest version,
-    /// counted from 1.
+    /// The number of times that an acknowledged write has advanced this key's latest version, up to
+    /// and including this write.
     var ordinal: UInt32
     /// Whether the write has been counted as permanently lost.
     var isLost = false
-    /// When this write was overtaken, in nanoseconds, or `.max` if it never was. A write is
-    /// overtaken when a second write begins after its acknowledgment, gets an older timestamp, and
-    /// is acknowledged too. Clients expect the second write to win, but last-write-wins keeps the
-    /// first.
+    /// The time in nanoseconds at which this write was overtaken, or `.max` if it never was. It is
+    /// overtaken if another write starts after this one was acknowledged, gets an older timestamp,
+    /// and is also acknowledged. Clients expect the later write to win, but last-write-wins keeps
+    /// this one.
     var overtakenAt = Int64.max
     var version: Version { write.version }
   }
@@ -39,14 +40,14 @@ struct AcknowledgedWrites {
     return advances[slot(index, counts[index] - 1)].version
   }
 
-  /// The outcome of an acknowledged write.
+  /// What happens to an acknowledged write under last-write-wins.
   enum Outcome {
     case latest
     /// The write is discarded, because a concurrent write with a newer version was acknowledged
     /// first.
     case discarded
-    /// The write is lost to clock skew: a newer version had been acknowledged before this write
-    /// even began.
+    /// The write is lost because of clock skew. A write with a later timestamp had already been
+    /// acknowledged before this write began.
     case lost(winner: Versioned)
   }
 
@@ -68,8 +69,8 @@ struct AcknowledgedWrites {
       let (since, _) = staleness(of: version, frontier: frontier(key), key: key)
       guard since < invoked else { return .discarded }
       let latest = slot(index, counts[index] - 1)
-      // The winning write precedes this one in real time only if it was acknowledged before this
-      // one began.
+      // Check that the winning write came first in real time, which means that it was acknowledged
+      // before this write began.
       if advances[latest].at < invoked {
         hasOvertaken = true
         advances[latest].overtakenAt = min(advances[latest].overtakenAt, now)
@@ -85,9 +86,9 @@ struct AcknowledgedWrites {
     return .latest
   }
 
-  /// Returns the version under which the value in `found` was acknowledged. It can differ from
-  /// `found.version` if the write was retried. If the acknowledgment is no longer on record,
-  /// returns `found.version`.
+  /// Returns the version that the write of `found.value` had when it was acknowledged. This can
+  /// differ from `found.version`, because a retry writes the same value with a new version. Returns
+  /// `found.version` if the acknowledgment is no longer on record.
   func acknowledgedVersion(_ found: Versioned, key: UInt32) -> Version {
     guard found.version > .initial else { return found.version }
     var version = found.version
@@ -111,9 +112,9 @@ struct AcknowledgedWrites {
     return at
   }
 
-  /// Returns when this version was superseded by a write that came later but has an older
-  /// timestamp, in nanoseconds. Returns nil if that never happened. From that time on, reading this
-  /// version counts as stale, even though it is still the highest acknowledged version.
+  /// Returns the time, in nanoseconds, at which a later write with an older timestamp superseded
+  /// this version, or nil if none did. From then on, a read of this version counts as stale, even
+  /// though the version has the highest acknowledged timestamp.
   @inline(__always)
   func overtaken(_ version: Version, key: UInt32) -> Int64? {
     hasOvertaken ? overtakenAt(version, key) : nil
@@ -131,9 +132,9 @@ struct AcknowledgedWrites {
   /// Measures how stale a read was. `version` is what the read returned, and `frontier` is the
   /// newest version acknowledged before the read began.
   ///
-  /// Returns the time in nanoseconds when `version` was overwritten, and how many acknowledged
-  /// versions the read was behind. If the overwriting write is no longer recorded, the time of the
-  /// oldest recorded write is used.
+  /// In the result, `since` is the time in nanoseconds at which `version` was overwritten. If that
+  /// write is no longer recorded, it is the time of the oldest recorded write. `behind` is the
+  /// number of acknowledged versions that the read missed.
   func staleness(of version: Version, frontier: Version, key: UInt32) -> (since: Int64, behind: Int)
   {
     var since = Int64.max

@@ -1,6 +1,5 @@
-/// Tracks acknowledged writes to the same key that were made on opposite sides of a partition. When
-/// the partition heals, only the newest version survives, so the other side's last write is
-/// overwritten.
+/// Tracks conflicting writes: acknowledged writes to the same key on opposite sides of a network
+/// partition. When the partition heals, the newest version overwrites the other side's last write.
 ///
 /// This record is only for reporting. It does not affect the simulation or its state hash.
 struct DivergentWrites {
@@ -14,7 +13,7 @@ struct DivergentWrites {
     /// Whether the write went through consensus or overlapping quorums. Two such writes are always
     /// ordered, so they never count as conflicting.
     let isOrdered: Bool
-    /// The replicas through which other nodes can learn of the write.
+    /// The replicas that can pass this write on to nodes that its coordinator can't reach.
     let relays: [NodeID]
   }
 
@@ -22,11 +21,11 @@ struct DivergentWrites {
   /// `.max` if none is active.
   private(set) var since = Int64.max
   private(set) var latestPartition = 0
-  /// Each key's latest writes, one for each side of a network partition. A write is dropped from
-  /// the list once a later writer could have seen it.
+  /// For each key, the latest write on each side of a network partition. A write is removed from
+  /// the list when the key is written again by a writer that could have seen it.
   private var lastWrites: ContiguousArray<[Write]> = []
-  /// The number of keys that had a write overwritten when a partition healed, summed over all
-  /// partitions.
+  /// The number of keys that lost a write to a conflicting one when a network partition healed. The
+  /// count accumulates over the whole run.
   private(set) var overwritten = 0
 
   mutating func beginPartition(_ fault: Int, at now: Int64) {
@@ -41,8 +40,9 @@ struct DivergentWrites {
     Self.dropKnownWrites(&lastWrites[index], network)
   }
 
-  /// Returns the number of keys on which one side of a healed partition loses its last write to the
-  /// other side. Call this after removing the link fault from `network`.
+  /// Returns the number of keys that lose a write when a partition heals, because both sides wrote
+  /// the key and only one write wins. Call this after removing the partition's rules from
+  /// `network`.
   mutating func heal(_ network: Network) -> Int {
     var keys = 0
     for key in lastWrites.indices where lastWrites[key].count > 1 {
@@ -57,8 +57,8 @@ struct DivergentWrites {
     return keys
   }
 
-  /// Removes each write that was overwritten by a writer who could see it. Such an overwrite is not
-  /// a conflict.
+  /// Removes each write that was overwritten by a later write that could have seen it. Such an
+  /// overwrite is not a conflict.
   private static func dropKnownWrites(_ writes: inout [Write], _ network: Network) {
     let all = writes
     writes.removeAll { write in

@@ -29,9 +29,9 @@ struct HintStore {
   static var window: Int { 64 }
   private static var maxBackoff: Int { 4 }
 
-  /// `targets` lists, in ascending order, every node that this store has held a hint for. `queues`
-  /// holds the matching queues. The list is sparse because, in a 1,000-node cluster, most nodes
-  /// never need a queue.
+  /// `targets` lists, in ascending order, every node that this store has ever held a hint for.
+  /// `queues[i]` holds the hints for `targets[i]`. Other nodes get no queue, because in a
+  /// 1,000-node cluster most never need one.
   private var targets: ContiguousArray<UInt16> = []
   private var queues: ContiguousArray<TargetQueue> = []
   private var sent = Slab<Sent>()
@@ -50,8 +50,8 @@ struct HintStore {
 
   var isEmpty: Bool { count == 0 }
 
-  /// Stores a hint for `target`. `latest` is the result of merging this hint's version with those
-  /// of the earlier hints for the same key.
+  /// Stores a hint for later delivery to `target`. For `latest`, pass the hint's version merged
+  /// with the versions of all earlier hints for the same key.
   mutating func add(_ hint: Hint, for target: NodeID, latest entry: Versioned) {
     let index = index(from: target.rawValue)
     if index == targets.count || targets[index] != target.rawValue {
@@ -65,7 +65,8 @@ struct HintStore {
     isBlocked = false
   }
 
-  /// Returns the newest version of the key in any hint added since the store was last empty.
+  /// Returns the key's newest version among all hints that were added since this store was last
+  /// empty.
   @inline(__always)
   func latest(_ key: UInt32) -> Versioned { latest.get(key) }
 
@@ -82,8 +83,8 @@ struct HintStore {
     }
   }
 
-  /// Marks the store as blocked, so that later checks skip scanning the hints. Call this when no
-  /// hint's target is reachable.
+  /// Records that no hint's target is reachable, so that the hints are not scanned again until
+  /// `unblock()` is called.
   mutating func block() { isBlocked = true }
 
   /// Call this when the target node of a waiting hint may have become reachable again.
@@ -145,7 +146,8 @@ struct HintStore {
     return (sent.insert(Sent(target: target.rawValue, hint: hint, due: due)), hint)
   }
 
-  /// Drops a hint that its target has stored. Returns false for a late or duplicate acknowledgment.
+  /// Deletes a hint once its target has acknowledged it. Returns false for a late or duplicate
+  /// acknowledgment.
   mutating func acknowledged(_ handle: UInt64) -> Bool {
     guard sent.contains(handle) else { return false }
     let queueIndex = queueIndex(sent.remove(handle).target)!
@@ -174,8 +176,8 @@ struct HintStore {
     return removed
   }
 
-  /// Requeues each sent hint whose acknowledgment is overdue at `now`. From then on, the hint's
-  /// target gets fewer hints at a time and a longer timeout.
+  /// Requeues the hints that were sent but not acknowledged in time. The nodes that they were sent
+  /// to then get fewer hints at a time, and a longer timeout.
   mutating func reclaim(before now: Int64) {
     guard firstDue <= now else { return }
     var next = Int64.max

@@ -1,16 +1,16 @@
 /// An acknowledged write that is permanently lost.
 public struct LostWrite: Sendable, Equatable {
   public enum Cause: UInt8, CaseIterable, Sendable {
-    /// Clock skew lost the write. Last-write-wins preferred an older write, which had been
-    /// acknowledged before this one began.
+    /// The write was lost to clock skew. Last-write-wins kept another write that had a later
+    /// timestamp, although that write was acknowledged before this one began.
     case clocks
     /// The write survived only on one disk, which was then wiped.
     case wiped
-    /// The write survived only on one node, which was killed before syncing it to disk.
+    /// The write's only replica was on a node that was killed before syncing it to disk.
     case unsynced
     /// The write survived only as a hint, which expired or exceeded the hint limit.
     case hints
-    /// The write survived only in a message that never arrived.
+    /// The write's last remaining copy was in a message that never arrived.
     case message
     /// The write was dirty in the memory of a write-back cache server that died.
     case cache
@@ -20,7 +20,7 @@ public struct LostWrite: Sendable, Equatable {
     case splitBrain
     /// In multi-primary replication, a concurrent write with a later timestamp won.
     case conflict
-    /// The write was overwritten when a client retried an older write.
+    /// A client retried an older write, and the retry overwrote this one.
     case repeated
     /// The write was still in a message queue that was purged or lost its memory.
     case queue

@@ -1,6 +1,6 @@
-/// The history of acknowledged writes, except for each key's two most recent entries, which are in
-/// `AcknowledgedWrites`. A write is recorded only if it advanced its key's latest version. The
-/// oldest entries are dropped first.
+/// The older history of acknowledged writes. `AcknowledgedWrites` holds each key's two latest
+/// writes, and this holds the earlier ones. A write is recorded only if its version was newer than
+/// the key's latest acknowledged version. The oldest entries are dropped first.
 ///
 /// Without this history, a read that is a hundred versions behind would seem only two versions
 /// behind, and only two of a hundred lost writes would be found.
@@ -50,7 +50,7 @@ struct OlderAdvances {
     }
   }
 
-  /// Marks a key's entries that are newer than `version` as permanently lost.
+  /// Marks every recorded write to the key that is newer than `version` as permanently lost.
   mutating func markLost(newerThan version: Version, key index: Int) {
     var number = index < last.count ? last[index] : 0
     while let (chunk, offset) = position(of: number) {

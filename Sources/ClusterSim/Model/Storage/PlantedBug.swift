@@ -16,8 +16,8 @@ package enum PlantedBug: CaseIterable {
   case hintForgottenWhenSent
   /// Anti-entropy sends the older of two versions, and the replica keeps it.
   case antiEntropySendsOlder
-  /// When replicas order two versions, they compare the coordinators first and the timestamps
-  /// second.
+  /// Replicas order two versions by coordinator ID first and timestamp second, instead of the other
+  /// way around.
   case comparesNodeFirst
   /// If two versions have the same timestamp, each replica keeps the version that reached it first.
   case tieByArrival
@@ -25,7 +25,8 @@ package enum PlantedBug: CaseIterable {
   case cacheKeepsOverwritten
   /// Reads do not write back even though `storage.read_write_back` is on.
   case omitsWriteBack
-  /// Concurrent versions are merged as if the one with the later clock had replaced the other.
+  /// Merging two concurrent versions keeps only the one with the later timestamp, instead of
+  /// keeping both as siblings.
   case joinDropsSibling
 
   // A replica group keeps serving a shard that it has given away. The bug surfaces when a node with

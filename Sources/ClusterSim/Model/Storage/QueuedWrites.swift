@@ -1,8 +1,9 @@
 /// Tracks each write that goes through the message queue, from when it is queued until shortly
 /// after the database stores it.
 ///
-/// A queued write is acknowledged before it has a version, so `AcknowledgedWrites` can't tell when
-/// a read misses it. This type covers that gap, until the write gets a version.
+/// A queued write is acknowledged before the database gives it a version. Until then,
+/// `AcknowledgedWrites` can't detect the stale reads that miss the write, so this type detects them
+/// instead.
 struct QueuedWrites {
   struct Write {
     let key: UInt32
@@ -11,7 +12,8 @@ struct QueuedWrites {
     var storage: Storage?
   }
 
-  /// Records when the client received the queue's acknowledgment. `at` is in nanoseconds.
+  /// The message queue's acknowledgment of a write. `at` is when the client received it, in
+  /// nanoseconds.
   struct Acknowledgment {
     let at: Int64
     let location: UInt8
@@ -27,9 +29,11 @@ struct QueuedWrites {
     let at: Int64
   }
 
-  /// Each key's writes, in the order in which they were queued. Never iterate this dictionary.
+  /// Each key's writes, in the order in which they were queued. Never iterate over this dictionary,
+  /// because its order is not deterministic.
   private var byKey: [UInt32: [Write]] = [:]
-  /// The keys of the stored writes, in the order in which they were stored.
+  /// The keys of the queued writes that have reached the database, in the order in which they
+  /// reached it.
   private var stored = Fifo<(key: UInt32, at: Int64)>()
 
   var isEmpty: Bool { byKey.isEmpty }
@@ -45,8 +49,8 @@ struct QueuedWrites {
     byKey[key, default: []].append(Write(key: key, value: value))
   }
 
-  /// Records that a client was told that its write succeeded. Returns nil if the write is no longer
-  /// tracked, for example because the queue lost it.
+  /// Marks a queued write as acknowledged to its client, and returns the write. Returns nil if the
+  /// write is no longer tracked, for example because the queue lost it.
   mutating func acknowledge(_ operation: Operation, at now: Int64) -> Write? {
     let key = operation.key
     guard let index = byKey[key]?.lastIndex(where: { $0.value == operation.value }) else {

@@ -1,8 +1,9 @@
-/// The keys on one node's disk, by key number. Keeps the newest version of each.
+/// The keys on one node's disk, indexed by key number. The store keeps the newest version of each
+/// key.
 ///
-/// The store is a dense array with a slot for every key number up to the highest, or a sorted list
-/// if it holds few keys. In a 1,000-node cluster each node stores only a small share of the keys,
-/// so nearly all slots would be empty.
+/// A store with many keys uses an array with a slot for every key number. A store with few keys
+/// uses a sorted list to save memory. In a 1,000-node cluster, for example, each node stores so few
+/// of the keys that nearly all array slots would be empty.
 struct ReplicaStore {
   private struct Item {
     var key: UInt32
@@ -17,9 +18,8 @@ struct ReplicaStore {
   /// The number of stored keys.
   private(set) var count = 0
 
-  /// The threshold for switching representations. The store changes from the dense array to the
-  /// sorted list when the array has this many slots per stored key. It changes back at half that
-  /// ratio.
+  /// The store switches from a dense array to a sorted list once the array has this many slots per
+  /// stored key. It switches back when an array would need only half as many.
   private static var maxSlotsPerKey: Int { 16 }
 
   @inline(__always)

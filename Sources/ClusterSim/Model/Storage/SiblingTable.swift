@@ -13,8 +13,8 @@ struct SiblingTable {
     var node: NodeID
     var counter: UInt32
     var past: VectorClock
-    /// The version's full vector clock, or nil if `past` was not truncated. The simulated database
-    /// itself sees only the truncated clock.
+    /// The version's vector clock before it was truncated to give `past`, or nil if nothing was
+    /// truncated. The simulated database uses only `past`.
     var untruncatedPast: VectorClock?
     /// When the write was acknowledged to a client; nil until then.
     var acknowledged: Int64?
@@ -111,19 +111,20 @@ struct SiblingTable {
     return siblings[Int(newer)]!.past.knows(sibling.node, sibling.counter)
   }
 
-  /// Merges two sets of siblings, dropping each version that a member of the other set replaces.
+  /// Merges two sets of siblings. A version is dropped if a surviving version in the other set
+  /// supersedes it.
   ///
-  /// A version that has itself been replaced does not replace others. This matters when clocks are
-  /// truncated: if C replaces B and B replaces A, C's clock may have no record of A. The merge must
-  /// give the same result whether or not this replica ever saw B.
+  /// Only surviving versions count, which matters when clocks are truncated. Suppose that C
+  /// supersedes B and B supersedes A, but C's clock has no record of A. Merging {A, C} with {B}
+  /// then keeps A, just as if the outdated B had never arrived.
   mutating func join(_ left: UInt32, _ right: UInt32) -> UInt32 {
     if left == right || right == 0 { return left }
     if left == 0 { return right }
     let (both, ownLeft, ownRight) = Self.compared(ids(left), ids(right))
     if ownRight.isEmpty { return left }
     if ownLeft.isEmpty { return right }
-    // Siblings in the same set never replace each other, so compare only the versions that are in
-    // exactly one of the two sets.
+    // A sibling never supersedes another sibling in the same set. So versions that are in both sets
+    // are always kept, and only the others need to be compared.
     let own = ownLeft + ownRight
     var stays = ContiguousArray<Bool?>(repeating: nil, count: own.count)
     func isKept(_ index: Int) -> Bool {
@@ -173,8 +174,7 @@ struct SiblingTable {
     return newest
   }
 
-  /// Compares two sibling sets. Returns the versions in `other` that are missing from `set`, except
-  /// those that `set` has already superseded.
+  /// Returns the versions in the sibling set `other` that `set` neither contains nor supersedes.
   func missing(in set: UInt32, of other: UInt32) -> [Sibling] {
     ids(other).filter { !covers(set, id: $0) }.map { siblings[Int($0)]! }
   }
@@ -187,8 +187,8 @@ struct SiblingTable {
     }
   }
 
-  /// A hash of a set's members that tells different sets apart. It does not depend on the members'
-  /// order, and is the same in every run.
+  /// Returns a hash of the versions in a sibling set. The hash does not depend on their order, and
+  /// is the same in every run.
   func hash(_ set: UInt32) -> UInt64 {
     ids(set).reduce(0) { sum, id in
       let version = siblings[Int(id)]!.write.version

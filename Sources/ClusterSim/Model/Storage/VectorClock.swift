@@ -18,8 +18,8 @@ public struct VectorClock: Equatable, Sendable {
   /// node is still missing. They are sorted by node and counter.
   public private(set) var dots: ContiguousArray<Entry> = []
 
-  /// Returns the highest counter up to which this clock has seen all of a node's writes, or 0 if
-  /// there is none.
+  /// Returns the highest `n` such that this clock has seen the node's writes 1 through `n` without
+  /// a gap. Returns 0 if it hasn't seen write 1.
   public func counter(of node: NodeID) -> UInt32 {
     entries.first { $0.node == node }?.counter ?? 0
   }
@@ -67,8 +67,8 @@ public struct VectorClock: Equatable, Sendable {
     closeGap(node)
   }
 
-  /// Folds a node's dots (writes seen out of order) into its counter, as far as no earlier write is
-  /// missing. For example, counter 3 with dots 4 and 6 becomes counter 4 with dot 6.
+  /// Merges a node's dots (writes seen out of order) into its counter, stopping at the first
+  /// missing write. For example, counter 3 with dots 4 and 6 becomes counter 4 with dot 6.
   private mutating func closeGap(_ node: NodeID) {
     while let index = dots.firstIndex(where: { $0.node == node }),
       dots[index].counter <= counter(of: node) + 1
@@ -86,8 +86,8 @@ public struct VectorClock: Equatable, Sendable {
     for dot in other.dots { add(dot.node, dot.counter, at: dot.raised) }
   }
 
-  /// Shrinks the vector clock to `limit` items by dropping the least recently updated counters and
-  /// individual writes. Returns how many it dropped.
+  /// Shrinks the vector clock to at most `limit` items, counting both `entries` and `dots`. The
+  /// least recently updated items are dropped first. Returns the number dropped.
   mutating func truncate(to limit: Int) -> Int {
     var dropped = 0
     while entries.count + dots.count > limit {

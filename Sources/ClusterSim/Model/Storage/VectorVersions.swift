@@ -9,8 +9,8 @@ struct VectorVersions {
   /// For each location and key, whether a client is currently writing back a merge of concurrent
   /// versions.
   private var merging: ContiguousArray<ContiguousArray<Bool>> = []
-  /// For each key, the set of acknowledged versions that no other acknowledged version has
-  /// replaced.
+  /// For each key, the ID of its set of acknowledged versions. A version leaves the set when
+  /// another acknowledged version replaces it.
   private var acknowledged: ContiguousArray<UInt32> = []
   var metrics = SiblingMetrics()
 
@@ -25,7 +25,8 @@ struct VectorVersions {
     contexts[location][Int(key)] = table.join(contexts[location][Int(key)], set)
   }
 
-  /// Starts a merge by a client in the location. Returns false if one is in progress for the key.
+  /// Records that a client in `location` has begun merging the key's siblings. Returns false if a
+  /// client there is already merging them.
   mutating func beginMerge(_ location: Int, _ key: UInt32) -> Bool {
     while merging.count <= location { merging.append([]) }
     Self.grow(&merging[location], to: Int(key), with: false)

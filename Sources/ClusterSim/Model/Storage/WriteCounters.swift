@@ -1,5 +1,6 @@
-/// How many writes this node has coordinated for each key. The counters survive even a wiped disk,
-/// so that no version number is reused (Riak solves this with actor epochs).
+/// The number of writes that this node has coordinated for each key. The simulator keeps these
+/// counters even if the node's disk is wiped, so that no version number is reused. (Riak prevents
+/// such reuse with actor epochs.)
 struct WriteCounters {
   private var counters: ContiguousArray<UInt32> = []
 

@@ -18,9 +18,9 @@ struct ArrivalColumns {
   private var means: ContiguousArray<Float> = []
   /// The variance of each host's heartbeat intervals, in nanoseconds squared.
   private var variances: ContiguousArray<Float> = []
-  /// The number of heartbeat intervals recorded for each host. The count saturates instead of
-  /// overflowing. This is harmless, because counts above half the phi detector's window size are
-  /// all treated alike.
+  /// The number of heartbeat intervals recorded for each host. The count stops at its maximum
+  /// instead of overflowing. This is harmless, because the phi detector treats all counts above
+  /// half its window size alike.
   private var counts: ContiguousArray<UInt16> = []
 
   var bytes: Int { counts.count * 10 }

@@ -44,7 +44,7 @@ struct BeliefCensus {
     add(table, 1)
   }
 
-  /// Removes a stopped member's beliefs about other hosts from the counts.
+  /// Subtracts a member's beliefs about other hosts from the counts. Called when the member stops.
   mutating func leave(_ table: MembershipTable, now: Int64) {
     memberNanoseconds = memberTime(now: now)
     countedTo = now

@@ -12,7 +12,8 @@ struct GossipPayload {
 /// A whole membership table sent in a message. It shares memory with the sender's table until the
 /// sender changes that table.
 struct WholeTable {
-  /// The belief and counter of each host, packed as in `HeartbeatColumns`.
+  /// For each host, the sender's belief about it and its heartbeat counter, packed into one word as
+  /// in `HeartbeatColumns`.
   let beats: ContiguousArray<UInt32>
   let opinions: Opinions
   let memberList: MemberList

@@ -1,8 +1,9 @@
-/// A membership table's heartbeat data, stored in columns indexed by host, at eight bytes per host.
-/// A cluster of n nodes holds n² entries, and tables are merged column by column.
+/// A membership table's heartbeat data, stored as parallel arrays (columns) indexed by host. An
+/// entry takes only eight bytes, which matters because a cluster of n nodes holds n² of them.
+/// Tables are merged one column at a time.
 ///
-/// Timestamps are stored as indexes into the array `moments`. There are few distinct timestamps,
-/// because all the counters that one message increases get the same timestamp.
+/// A timestamp is stored as an index into the array `moments`. That array stays small, because all
+/// counters that are updated by one message share a timestamp.
 struct HeartbeatColumns {
   /// Each host's state, with the belief (alive, suspect or dead) in the top 2 bits and the
   /// heartbeat counter in the rest. With a heartbeat every 10ms, the counter lasts for four months.
@@ -16,7 +17,7 @@ struct HeartbeatColumns {
   private var held: ContiguousArray<UInt16> = []
   /// The distinct timestamps. They are sorted, so that comparing indexes compares times.
   private var moments: ContiguousArray<Int64> = []
-  /// When `moments` grows to this size, the timestamps that no host refers to are removed from it.
+  /// The size at which `moments` is compacted by removing the timestamps that no host refers to.
   private var momentLimit = 256
 
   static var counterMask: UInt32 { 1 << 30 - 1 }
@@ -59,7 +60,8 @@ struct HeartbeatColumns {
     if let heldSince { setHeld(beats.count - 1, heldSince) }
   }
 
-  /// Marks a host as a cluster member. The host must already have an entry in the table.
+  /// Starts tracking a host's heartbeats, with a counter of 0. The host must already have an entry
+  /// in the table.
   mutating func begin(_ index: Int, now: Int64) {
     let moment = moment(now)
     beats[index] = 0
@@ -104,8 +106,8 @@ struct HeartbeatColumns {
     for index in held.indices where held[index] != Self.noMoment { held[index] = 0 }
   }
 
-  /// The time of the least recent heartbeat among the hosts believed alive, excluding `me`. Returns
-  /// nil if there are no such hosts.
+  /// Returns when the longest-silent host's last heartbeat arrived. Only hosts believed alive
+  /// count, and `me` is excluded. Returns nil if there are no such hosts.
   func oldestRise(except me: Int) -> Int64? {
     var oldest = Self.noMoment
     beats.withUnsafeBufferPointer { beats in
@@ -121,9 +123,9 @@ struct HeartbeatColumns {
     return oldest == Self.noMoment ? nil : moments[Int(oldest)]
   }
 
-  /// Merges the heartbeat counters from another node's table, `remote`, keeping the higher counter
-  /// for each host that this node believes alive. Skips this node (`me`) and hosts that `remote`
-  /// marks as having left.
+  /// Merges the heartbeat counters from another node's table, `remote`. For each host that this
+  /// node believes alive, the higher counter wins. Skips this node (`me`) and any host that has
+  /// left the cluster according to `remote`.
   mutating func merge(_ remote: ContiguousArray<UInt32>, except me: Int, now: Int64) {
     let moment = moment(now)
     let own = (beats[me], rises[me])
@@ -213,9 +215,9 @@ struct HeartbeatColumns {
     return newMoment(now)
   }
 
-  /// Returns the index of a timestamp that may be out of order, inserting the timestamp if it is
-  /// new. Such timestamps occur because a new table starts with its members' join times, which are
-  /// unsorted.
+  /// Returns the index of `time` in the sorted timestamps, inserting it if it is new. `time` may be
+  /// earlier than the latest timestamp, because a new table is filled with its members' join times
+  /// in no particular order.
   private mutating func number(of time: Int64) -> UInt16 {
     if moments[moments.count - 1] == time { return UInt16(moments.count - 1) }
     let position = moments.firstIndex { $0 >= time }!
@@ -244,8 +246,8 @@ struct HeartbeatColumns {
     return UInt16(moments.count - 1)
   }
 
-  /// Removes unused timestamps when the table of timestamps is full. This always frees a 16-bit
-  /// index, because there are at most 20,000 hosts and each uses at most two timestamps.
+  /// Removes the unused timestamps from `moments` when it is full. The rest always fit 16-bit
+  /// indexes, because there are at most 20,000 hosts and each uses at most two timestamps.
   private mutating func compactMoments() {
     guard moments.count >= momentLimit else { return }
     var isReferenced = ContiguousArray(repeating: false, count: moments.count)

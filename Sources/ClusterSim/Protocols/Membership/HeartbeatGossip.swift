@@ -9,7 +9,7 @@ struct GossipEntry {
 /// Records that a node's heartbeat counter has increased.
 struct Rise: Equatable {
   let node: NodeID
-  /// When the node's heartbeat counter last increased before this rise, in nanoseconds.
+  /// The time of the previous increase in the node's heartbeat counter, in nanoseconds.
   let before: Int64
 }
 
@@ -55,10 +55,10 @@ struct HeartbeatGossip {
     if let peer = table.deadPeer(&stream) { targets.append(peer) }
   }
 
-  /// Builds a gossip message. It carries the whole membership table if that fits in `packet`
-  /// entries. Otherwise it starts with this node's own entry. The peers whose heartbeat counters
-  /// increased most recently fill up to half of the packet. Consecutive peers from a random index
-  /// fill the rest.
+  /// Builds a gossip message of at most `packet` entries. If the whole membership table fits, the
+  /// message carries all of it. Otherwise the message starts with this node's own entry. Up to half
+  /// of it then goes to the peers whose heartbeat counters increased most recently. The rest is a
+  /// run of consecutive table entries that starts at a random index.
   func snapshot(
     of table: MembershipTable, packet: Int, stream: inout RandomStream
   ) -> GossipPayload {
@@ -139,9 +139,9 @@ struct HeartbeatGossip {
     return Array(candidates.prefix(count))
   }
 
-  /// The peer count above which a node stops shuffling its whole peer list to choose whom to ask
-  /// about a suspect. Instead, it draws random peers one at a time. In a 5,000-node cluster,
-  /// shuffling on every suspicion took two thirds of the run time.
+  /// A node asks a few random peers to confirm a suspicion. Up to this many peers, it picks them by
+  /// shuffling the whole peer list. With more, it draws them one at a time. In a 5,000-node
+  /// cluster, shuffling on every suspicion took two thirds of the run time.
   private static var drawingLimit: Int { 256 }
 
   /// Picks `count` random live peers to ask about a suspected node. Returns nil if it can't find

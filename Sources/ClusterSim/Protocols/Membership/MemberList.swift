@@ -29,7 +29,7 @@ final class MemberList: Sendable {
     node.index < joined.count && joined[node.index] != Self.notMember
   }
 
-  /// When a member joined.
+  /// Returns the time at which the member joined.
   func joined(_ node: NodeID) -> Int64 { joined[node.index] }
 
   /// Returns the list with `node` added.

@@ -1,9 +1,10 @@
 /// One node's view of all other members (van Renesse et al. 1998). Two nodes' tables may disagree,
-/// and a node knows only its own.
+/// and a node can read only its own.
 ///
-/// All tables share one member list. A table stores only what differs from the initial state, which
-/// is alive with no heartbeat yet. Per-member data grows as n² in a cluster of n nodes and
-/// dominates memory, so it is allocated only if heartbeats are counted.
+/// All tables share one member list. Each member starts as alive with no heartbeat, and a table
+/// stores only the differences from that state. In a cluster of n nodes, the tables' per-member
+/// data grows as n² and takes most of the memory. It is therefore allocated only if the protocol
+/// uses heartbeat counters.
 struct MembershipTable {
   /// A copy of everything that the table knows about one member.
   struct Entry {
@@ -12,13 +13,13 @@ struct MembershipTable {
     /// When this node last saw the member's heartbeat counter increase, on this node's clock.
     var rose: Int64
     var belief: Belief
-    /// False for hosts that are not members, such as caches and clients.
+    /// Whether the host is a cluster member. Caches and clients, for example, are not.
     var known: Bool
   }
 
   private(set) var me: NodeID
-  /// This node's current incarnation number. The node's own entry in the table holds the
-  /// incarnation that it last gossiped.
+  /// This node's current incarnation number. It can be newer than the number in the node's own
+  /// table entry, which is the one that the node last gossiped.
   var incarnation: UInt32
   /// The number of peers that are believed dead, and the number that are suspected.
   private(set) var deadCount = 0
@@ -28,14 +29,15 @@ struct MembershipTable {
 
   private(set) var memberList: MemberList
   private var ownIndex = 0
-  /// The time at which the table was created or last reset. If a member has never sent a heartbeat,
-  /// its silence is measured from this time, or from its join time if it joined later.
+  /// The time at which the table was created or last reset. For a member that has never sent a
+  /// heartbeat, the timeout runs from this time or from when it joined, whichever is later.
   private var since: Int64
 
-  /// This node's beliefs about other hosts, where they differ from the initial state.
+  /// This node's beliefs about other hosts. Only beliefs that differ from the initial state are
+  /// stored.
   ///
-  /// Once `columns` is allocated, the alive, suspect and dead states are stored there. This
-  /// property then holds only incarnation numbers that differ from the default. The default is 0
+  /// Once `columns` is allocated, it stores whether each host is alive, suspect or dead. This
+  /// property then holds only the incarnation numbers that differ from the default, which is 0
   /// before a member's first heartbeat and 1 afterward.
   private(set) var opinions = Opinions()
 
@@ -51,8 +53,8 @@ struct MembershipTable {
     ownIndex = self.memberList.nodes.firstIndex(of: me)!
   }
 
-  /// Returns a copy of this table for `node` to use as its own. The table must be newly created,
-  /// and the copy shares its memory. `index` is the index of `node` in `memberList`.
+  /// Returns a copy of this table that belongs to `node`. Call this only on a newly created table.
+  /// The copy shares its storage with the original. `index` is the index of `node` in `memberList`.
   func owned(by node: NodeID, index: Int) -> MembershipTable {
     var table = self
     table.me = node
@@ -131,9 +133,9 @@ struct MembershipTable {
   @inline(__always)
   func isAlive(_ node: NodeID) -> Bool { node == me || belief(node) == .alive }
 
-  /// Whether this node still sends messages to `node`. True if `node` is believed to be alive or
-  /// suspect. Also true if `node` is unknown, because an address on disk may refer to a node that
-  /// left before this node restarted.
+  /// Whether this node still sends messages to `node`. It does if it believes `node` alive or
+  /// suspect. It also does if `node` is unknown, which happens when an address saved on disk
+  /// belongs to a node that left before this one restarted.
   @inline(__always)
   func isNotDead(_ node: NodeID) -> Bool {
     if node.index < columns.count {
@@ -223,14 +225,16 @@ struct MembershipTable {
     }
   }
 
-  /// Returns the incarnation number that a node is assumed to have, given its heartbeat counter. If
-  /// the real number differs, it is stored in `opinions`.
+  /// Returns the default incarnation number for a node with this heartbeat counter: 0 before its
+  /// first heartbeat, and 1 afterward. `opinions` stores a node's incarnation only if it differs
+  /// from this default.
   @inline(__always)
   static func defaultIncarnation(_ counter: UInt32) -> UInt32 { counter == 0 ? 0 : 1 }
 
   /// Merges all entries of a gossip message in one pass, with the same result as calling `see` for
-  /// each entry. Returns false if the caller must merge the entries one by one instead. That is
-  /// necessary if an entry has a non-default incarnation or if the two member lists differ.
+  /// each entry. This fast path requires that both tables have the same member list and only
+  /// default incarnation numbers. Otherwise it returns false, and the caller must merge the entries
+  /// one by one.
   mutating func merge(
     _ remote: WholeTable, now: Int64, _ changes: inout [BeliefChange]
   ) -> Bool {
@@ -244,8 +248,9 @@ struct MembershipTable {
     return true
   }
 
-  /// Merges another node's whole membership table in one pass, if that is possible. Calls `risen`
-  /// for each node whose heartbeat counter increased.
+  /// A fast path that merges another node's whole membership table in one pass. Returns false,
+  /// without merging, if the fast path doesn't apply, as when the member lists differ. Calls
+  /// `risen` for each node whose heartbeat counter increased.
   mutating func merge(
     _ remote: WholeTable, now: Int64, _ changes: inout [BeliefChange], _ risen: (Rise) -> Void
   ) -> Bool {
@@ -287,16 +292,17 @@ struct MembershipTable {
     return columns.merge(entries, from: first, except: me.index, now: now, risen)
   }
 
-  /// Resets all timestamps when the failure detector is switched. Otherwise the new detector could
-  /// suspect a node for silence from before the switch. Beliefs about nodes are kept.
+  /// Resets all timestamps when the user switches failure detectors. Otherwise the new detector
+  /// could suspect a node because of heartbeats missed before the switch. Each node's status
+  /// (alive, suspect or dead) is kept.
   mutating func restartAges(now: Int64) {
     since = now
     columns.restartAges(now: now)
     opinions.restartAges(now: now)
   }
 
-  /// The time of the least recent heartbeat among peers believed alive. Nil if there are no such
-  /// peers, or if heartbeats are not counted.
+  /// The oldest of the last-heartbeat times of the peers that are believed alive. Nil if there are
+  /// no such peers, or if the failure detector doesn't use heartbeats.
   var oldestRise: Int64? { columns.isEmpty ? nil : columns.oldestRise(except: me.index) }
 
   /// The number of bytes that this table adds to each copy of the simulation. The member list is

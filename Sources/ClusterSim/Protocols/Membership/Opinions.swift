@@ -75,8 +75,8 @@ struct Opinions {
     }
   }
 
-  /// Grows the array to include `index`. Capacity is reserved explicitly, because an array would
-  /// otherwise double its memory.
+  /// Grows the array to include `index`. The capacity grows in steps of 128 elements, because the
+  /// default doubling would waste memory.
   private static func grow(_ index: Int, in column: inout ContiguousArray<UInt32>) {
     if index < column.count { return }
     if index >= column.capacity { column.reserveCapacity((index | 127) + 1) }

@@ -3,13 +3,14 @@ struct Rumor: Equatable {
   var about: NodeID
   var belief: Belief
   var incarnation: UInt32
-  /// The node that raised the suspicion. It is recorded because a suspicion can be confirmed only
-  /// by a different node.
+  /// The node that raised the suspicion. Receivers need it because only suspicions from other nodes
+  /// count as confirmations.
   var from: NodeID
 }
 
 extension Rumor {
-  /// Creates a rumor from a node's belief about a member, which may be the node itself.
+  /// Creates a rumor that says what `table` currently believes about `member`. The member may be
+  /// the table's own node.
   @inline(__always)
   init(about member: NodeID, from: NodeID, _ table: MembershipTable) {
     self.init(
@@ -20,14 +21,14 @@ extension Rumor {
 }
 
 /// The membership updates (rumors) that a node is still spreading. Each is sent a limited number of
-/// times (SWIM, section 4.1). The least-sent rumors go first, and ties go to the newest. A rumor
-/// reports what the node believes when it is sent, not when it was queued.
+/// times (SWIM, section 4.1). The least-sent rumors go first, and ties go to the newest. A rumor's
+/// content is not stored: it is the node's belief at the time of sending.
 struct RumorQueue {
   private struct Item {
     let about: NodeID
     let from: NodeID
-    /// The sort key. Rumors with lower keys are sent first. The top 8 bits hold the number of times
-    /// that the rumor has been sent, and the remaining bits hold its age.
+    /// The sort key: rumors with lower keys are sent first. The top 8 bits count how often the
+    /// rumor has been sent. The other 24 bits are lower for newer rumors.
     var order: UInt32
 
     static let sentOnce: UInt32 = 1 << 24
@@ -101,8 +102,8 @@ struct RumorQueue {
       isSorted = false
       return
     }
-    // The rumors in `taken` have now been sent once more. Reinsert them at a lower priority than
-    // the rumors that have been sent fewer times.
+    // Put the rumors in `taken` back into the queue. Their send counts have gone up, so they go
+    // behind the rumors that have been sent fewer times.
     var end = items.count
     items.append(contentsOf: taken)
     items.withUnsafeMutableBufferPointer { all in

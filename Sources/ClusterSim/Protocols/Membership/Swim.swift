@@ -1,16 +1,16 @@
 /// The SWIM failure detector (Das, Gupta, Motivala, DSN 2002) on one node, with the Lifeguard
 /// extensions (Dadgar, Phillips, Currey, arXiv 1707.00788) if `lifeguard` is on.
 ///
-/// The node pings one member every period. If no ack arrives within `ping_timeout`, it asks
-/// `indirect` other members to ping the target. If no ack arrives by the end of the period, it
-/// suspects the target. A suspect that does not refute in time is declared dead. Changes are
-/// piggybacked on these messages as rumors, and only the suspect itself increments its incarnation.
-/// Members declared dead are occasionally pinged and told of their status, so that a healed
-/// partition is detected.
+/// The node pings one member every period. If no ack arrives within `ping_timeout`, it asks other
+/// members to ping the target (`indirect` says how many). If no ack arrives by the end of the
+/// period, it suspects the target. A suspect that does not refute the suspicion in time is declared
+/// dead. Membership changes are piggybacked on these messages as rumors. Only the suspect itself
+/// increments its incarnation number. Members declared dead are occasionally pinged and told of
+/// their status, so that a healed partition is detected.
 ///
 /// Lifeguard adds three things. A node scores its own health from the nacks that it receives. A
-/// suspicion times out sooner as more nodes confirm it. A message to a suspect carries that
-/// suspicion first.
+/// suspicion times out sooner as more nodes confirm it. Any message to a suspect starts by telling
+/// it that it is suspected.
 struct Swim {
   /// The node's score of its own health under Lifeguard, from 0 (healthy) to 8. Protocol periods
   /// and timeouts are multiplied by the score plus one.
@@ -42,9 +42,9 @@ struct Swim {
   private var stream: RandomStream
 
   static let worstHealth = 8
-  /// The percentage of `ping_timeout` that a node waits for an ack when it pings on another node's
-  /// behalf. It then sends a nack, early enough to arrive before the protocol period ends
-  /// (Lifeguard, section IV-A).
+  /// How long a node waits for an ack when it pings on another node's behalf, as a percentage of
+  /// `ping_timeout`. If no ack comes, it sends a nack, which then still arrives before the protocol
+  /// period ends (Lifeguard, section IV-A).
   private static let nackPercent: Int64 = 80
   /// The number of independent confirmations at which the suspicion timeout reaches its minimum
   /// (Lifeguard's K). The `Suspicion` type has no room for a higher count.
@@ -178,8 +178,8 @@ struct Swim {
   }
 
   /// Sends a packet with piggybacked rumors. If this node believes that the receiver is dead, the
-  /// first rumor tells the receiver so. With Lifeguard on, a suspected receiver is told in the same
-  /// way.
+  /// first rumor says so, which lets the receiver refute it. With Lifeguard on, the same applies to
+  /// a receiver that is only suspected.
   private mutating func send(
     _ packet: SwimPacket, _ table: MembershipTable, _ turn: inout SwimTurn
   ) {
@@ -326,8 +326,8 @@ extension Swim {
   /// a million suspicions during a partition.
   struct Suspicion {
     let subject: NodeID
-    /// The first three nodes that suspected this member, kept so that no node is counted twice. The
-    /// fourth node needn't be stored, because confirmations after the fourth node's are ignored.
+    /// The first three nodes that suspected this member, kept so that no node is counted twice.
+    /// Counting stops at the fourth node, so that node needn't be stored.
     private var from: (NodeID, NodeID, NodeID)
     /// Packs two values: the low 2 bits hold the number of confirmations, and the other bits hold
     /// the suspicion's start time.

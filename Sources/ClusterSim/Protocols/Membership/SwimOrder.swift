@@ -11,16 +11,16 @@ struct SwimOrder {
 
   /// The order in which peers are pinged in this round, if the cluster is small.
   private var peers: ContiguousArray<NodeID> = []
-  /// The order in which host indexes are pinged in this round, if the cluster is large. Hosts that
-  /// are not peers are skipped.
+  /// For a large cluster, a permutation of the host indexes that gives this round's ping order.
+  /// Hosts that are not peers are skipped.
   private var numbers: KeyedPermutation?
-  /// The members that joined during the current round of pings, sorted by `position`. A newcomer is
-  /// pinged just before the host that has the same position in `numbers`.
+  /// The members that joined during the current round of pings, sorted by `position`. Each is
+  /// pinged just before the host at that position in the ping order, `numbers`.
   private var newcomers: ContiguousArray<(node: NodeID, position: Int)> = []
   private var position = 0
 
-  /// Inserts a new member at a random position in the ping order. The current round may already
-  /// have passed that position.
+  /// Inserts a new member at a random position in the ping order. If the current round of pings is
+  /// already past that position, the member is not pinged until the next round.
   mutating func learn(_ node: NodeID, _ stream: inout RandomStream) {
     if let numbers {
       guard node.index >= numbers.count else { return }
@@ -31,8 +31,8 @@ struct SwimOrder {
     } else if !peers.isEmpty {
       let chosen = stream.below(peers.count + 1)
       peers.insert(node, at: chosen)
-      // If the new member was inserted before the current position in the ping order, advance the
-      // position. Otherwise the member pinged last would be pinged again.
+      // An insertion before the current position shifts the later members by one. Advance the
+      // position too, or the member that was just pinged would be pinged again.
       if chosen < position { position += 1 }
     }
   }

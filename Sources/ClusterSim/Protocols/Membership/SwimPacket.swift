@@ -22,7 +22,7 @@ struct SwimPacket {
 enum SwimTimer: Equatable {
   /// The next protocol period begins.
   case period
-  /// The direct ping of this probe has timed out.
+  /// The direct ping with this sequence number was not acknowledged in time.
   case answer(sequence: UInt32)
   /// The timer for checking whether any suspicion has timed out.
   case suspicion

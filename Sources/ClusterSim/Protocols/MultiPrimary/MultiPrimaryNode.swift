@@ -18,7 +18,7 @@ struct PeerMessage: Equatable {
     /// `snapshot` carries the sender's keys to a primary that cannot catch up from the log.
     /// `snapshotRequest` asks for a snapshot.
     case snapshot, snapshotRequest
-    /// The reply to `snapshotRequest` from a primary that has no data either.
+    /// The reply to `snapshotRequest` when the primary that was asked has no data to send.
     case noSnapshot
   }
   var kind: Kind
@@ -60,7 +60,7 @@ struct MultiPrimaryNode {
     /// The log index of the last entry that was trimmed from this primary's log.
     var base: UInt64 = 0
     var entries: ContiguousArray<PeerEntry> = []
-    /// The last log position received from each primary in the group.
+    /// The last log index received from each primary in the group.
     var received = [UInt64](repeating: 0, count: MultiPrimaryNode.maxServers)
     /// Whether the primary has no data, because its disk is new or was wiped.
     var isBlank = false
@@ -82,18 +82,19 @@ struct MultiPrimaryNode {
   var next: [UInt64]
   var match: [UInt64]
   var released: UInt64 = 0
-  /// A bit mask of the primaries to which a snapshot is being sent. Entries after the snapshot must
-  /// stay in the log.
+  /// A bit mask of the primaries that this one is sending a snapshot to. The log must keep the
+  /// entries that follow the snapshot.
   var snapshotTargets: UInt32 = 0
-  /// A timeout for each snapshot that is being sent to another primary, as a countdown in
-  /// heartbeats. A stalled snapshot counts as lost when its countdown runs out.
+  /// For each primary that is being sent a snapshot, the number of heartbeat intervals left until
+  /// the transfer times out. When the count runs out, the snapshot is considered lost.
   var snapshotBeatsLeft = [Int](repeating: 0, count: MultiPrimaryNode.maxServers)
   var heartbeatDue: Int64
   /// The peer from which this primary has requested a snapshot. `silentBeats` counts the heartbeat
   /// intervals since the last chunk arrived.
   var source: Int?
   var silentBeats = 0
-  /// A bit mask of the other primaries that also have no data.
+  /// A bit mask of the other primaries whose disks are blank. This primary uses it while its own
+  /// disk is blank too.
   var blankPeers: UInt32 = 0
 
   init(me: UInt8, peers: UInt32, disk: Disk, options: PrimaryReplicaOptions, now: Int64) {
@@ -133,7 +134,8 @@ struct MultiPrimaryNode {
   var others: UInt32 { peers & ~(1 << UInt32(me)) }
   private var sources: UInt32 { disk.snapshotSources & others }
 
-  /// Requests a snapshot from one primary, and moves on to the next if nothing arrives.
+  /// Requests a snapshot from another primary. If that primary doesn't respond in time, asks the
+  /// next one.
   private mutating func requestSnapshot(_ effects: inout [PeerEffect]) {
     silentBeats += 1
     let candidates = sources == 0 ? others : sources
@@ -220,9 +222,8 @@ struct MultiPrimaryNode {
       next[from] = max(next[from], message.position + 1)
       trim()
     case .behind:
-      // Don't start another snapshot while one is in flight, because the snapshot in flight already
-      // contains the data that the peer lacks. A snapshot that restarted on every heartbeat would
-      // never finish.
+      // Don't start another snapshot while one is in flight. The one in flight already has the data
+      // that the peer lacks, and if every heartbeat restarted the transfer, it would never finish.
       if snapshotTargets >> UInt32(from) & 1 == 1, snapshotBeatsLeft[from] > 0 { return }
       snapshotTargets &= ~(1 << UInt32(from))
       match[from] = message.position
@@ -241,8 +242,8 @@ struct MultiPrimaryNode {
       if others & ~blankPeers != 0 {
         silentBeats = Self.snapshotTimeoutBeats
       } else if peers.trailingZeroBitCount == Int(me) {
-        // No primary in the group has any data. The first primary therefore starts empty, and the
-        // others get a snapshot from it.
+        // No primary in the group has any data. This primary has the lowest index, so it starts
+        // with an empty database, and the others get a snapshot from it.
         disk.isBlank = false
       }
     case .snapshot:
@@ -270,7 +271,7 @@ struct MultiPrimaryNode {
           kind: .snapshot, from: me, to: UInt8(slot), position: last, received: disk.received)))
   }
 
-  /// Trims the log to its last `log_limit` entries once it has grown to more than twice that. A
+  /// Once the log has more than twice `log_limit` entries, trims it to the last `log_limit`. A
   /// primary that returns from an outage can catch up from the remaining entries. If it is further
   /// behind, it needs a snapshot.
   private mutating func trim() {

@@ -1,18 +1,20 @@
 /// A sortable number that orders the writes to a key. It packs three parts, from most to least
-/// significant: the shard's generation (how often the shard has moved), the timeline of the primary
-/// that accepted the write, and the write's log index.
+/// significant: the shard's generation (how many times the shard has moved), the timeline of the
+/// primary that accepted the write, and the write's log index.
 ///
-/// The generation comes first because each replica group numbers its own log, and a write made
-/// after a move is always newer.
+/// The generation comes first because log indexes from different replica groups can't be compared.
+/// A write made after a move must sort after every write made before it.
 public struct LogPosition: Equatable, Sendable {
   static let positionBits: Int64 = 30
   static let timelineBits: Int64 = 25
-  /// A shard can move at most this many times, because a version has no room to encode more moves.
+  /// A shard can move at most this many times. Each version encodes its shard's move count, and has
+  /// no bits for a higher count.
   static let maxGeneration = 255
 
   public let generation: UInt8
-  /// Packs a timeline number and the server that started the timeline, in the same format as
-  /// `PrimaryReplicaNode.Disk`. Each promotion of a primary starts a new timeline.
+  /// The timeline number and the server that started the timeline, packed as in
+  /// `PrimaryReplicaNode.Disk`. A timeline is like a Raft term: each promotion of a primary starts
+  /// a new one.
   let timelineAndAuthor: UInt32
   public let position: UInt64
 

@@ -35,7 +35,8 @@ struct PrimaryReplicaMessage {
   /// In a `voteReply` message, the highest timeline number that the sender has voted for or
   /// followed.
   var promised: UInt32 = 0
-  /// For `voteReply`, whether the vote is granted. For `vote`, whether the failover is manual.
+  /// In a `voteReply` message, true means that the vote is granted. In a `vote` message, true means
+  /// that the failover is manual.
   var flag = false
   /// For `behind` and `voteReply`, whether the sender's disk has no data.
   var isBlank = false
@@ -63,8 +64,8 @@ enum PrimaryReplicaEffect: Equatable {
   /// The server has started an election by asking the other servers which of them should become the
   /// primary.
   case electionStarted
-  /// The election ended without a promotion, because a member is still in contact with the primary
-  /// or too few members responded.
+  /// The election ended without a promotion. If `heard` is true, some member is still in contact
+  /// with the primary. Otherwise too few members responded.
   case electionCanceled(heard: Bool)
   case promoted
   /// The promoted server has replayed its log and now accepts requests.
@@ -99,8 +100,8 @@ struct PrimaryReplicaOptions {
   var shipDelay: Int64 = 20_000_000
   var semiSyncTimeout: Int64 = 10_000_000_000
   var heartbeat: Int64 = 100_000_000
-  /// Whether fencing is on. If so, a promotion needs a majority, and a primary stops serving once
-  /// it has gone for `lease` without hearing from a majority.
+  /// Whether fencing is on. With fencing, a promotion needs a majority, and a primary stops serving
+  /// if it hasn't heard from a majority for the duration of `lease`.
   var fencing = true
   var lease: Int64 = 1_000_000_000
   /// How long a server waits for the other servers' log positions during an election.

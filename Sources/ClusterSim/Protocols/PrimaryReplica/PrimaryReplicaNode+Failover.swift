@@ -71,8 +71,8 @@ extension PrimaryReplicaNode {
       if grants {
         if role == .primary {
           demote(to: nil, now, &effects)
-          // Schedule this server's own election, in case the candidate dies before a new primary is
-          // promoted.
+          // Plan to start an election on this server, in case the current candidate dies before a
+          // new primary is promoted.
           resumesAt = now + 5 * options.heartbeat
         }
         disk.timeline = message.timeline
@@ -110,8 +110,8 @@ extension PrimaryReplicaNode {
     if election!.isComplete(dead: dead) { finishElection(now, &effects) }
   }
 
-  /// If `other` is the most up-to-date log seen in this election, switches to that log's set of
-  /// voters. Sends a vote request to each of them that hasn't been asked yet.
+  /// If `other` is the most up-to-date log seen in this election, makes that log's `voters` the
+  /// election's voters. Then sends a vote request to each voter that hasn't been asked yet.
   private mutating func adoptVoters(
     _ other: LogStatus, voters: UInt32, _ effects: inout [PrimaryReplicaEffect]
   ) {
@@ -139,8 +139,8 @@ extension PrimaryReplicaNode {
       disk.timeline = election.timeline
       lastContact = now
     }
-    // Remember this election's timeline number whoever wins, so that this server never reuses it
-    // for a new timeline.
+    // Record this election's timeline number, no matter who wins, so that this server never reuses
+    // it for a new timeline.
     seen = max(seen, election.timeline)
     if election.best.slot == me {
       becomePrimary(election.timeline, with: election.granted, now, &effects)
@@ -154,8 +154,8 @@ extension PrimaryReplicaNode {
   }
 
   /// Makes this server the primary and starts a new timeline. Requests wait until the server has
-  /// replayed its log, and until enough replicas have acknowledged that log to satisfy the
-  /// replication mode.
+  /// replayed its log and enough replicas have acknowledged that log. The replication mode
+  /// determines how many are enough.
   mutating func becomePrimary(
     _ timeline: UInt32, with slots: UInt32, _ now: Int64,
     _ effects: inout [PrimaryReplicaEffect]

@@ -34,9 +34,9 @@ extension PrimaryReplicaNode {
       && isReplicated(max(disk.log.membership.from, promotedAt), byMajorityOf: voters)
   }
 
-  /// The voters from before the last membership change, while they could still elect a primary.
-  /// During that time, a write needs a majority of both the old and the new voters (joint
-  /// majorities: Ongaro, section 4.3).
+  /// The voters from before the last membership change, or nil once they can no longer elect a
+  /// primary that misses the change. Until then, a write needs a majority of both the old and the
+  /// new voters (joint majorities: Ongaro, section 4.3).
   ///
   /// This becomes nil once a majority of the new voters has logged the change. Every majority of
   /// the old voters then includes a server that knows of the change, and an election uses the most
@@ -56,7 +56,7 @@ extension PrimaryReplicaNode {
     return count > slots.nonzeroBitCount / 2
   }
 
-  /// Returns the last log position that a majority of the given servers have received. `slots` is a
+  /// Returns the highest log index that a majority of the given servers have received. `slots` is a
   /// bit mask of those servers.
   func position(ofMajorityOf slots: UInt32) -> UInt64 {
     var positions: [UInt64] = []
@@ -74,8 +74,8 @@ extension PrimaryReplicaNode {
       (new ^ voters).nonzeroBitCount == 1
     else { return false }
     syncSet = (syncSet | new & ~voters) & new
-    // A removed server keeps receiving the log until it is shut down. Otherwise it would think that
-    // its primary had failed.
+    // A removed server becomes a learner, so that it keeps receiving the log until it is shut down.
+    // Otherwise it would conclude that its primary had failed.
     learners = learners & ~new | voters & ~new
     disk.log.append(
       LogRecord(

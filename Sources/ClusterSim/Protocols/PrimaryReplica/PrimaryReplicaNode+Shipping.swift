@@ -115,7 +115,8 @@ extension PrimaryReplicaNode {
     completeHandOver(now, &effects)
   }
 
-  /// Handles a replica whose log ends before the shipped entries, or diverges from this log.
+  /// Handles a replica's report that it can't append the entries that it was sent. Its log either
+  /// ends before those entries or has diverged from this server's log.
   mutating func receiveBehind(
     _ message: PrimaryReplicaMessage, now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) {
@@ -181,8 +182,8 @@ extension PrimaryReplicaNode {
       }
       return best
     case .majority:
-      // The result is never below `promotedAt`, so that a new primary can serve reads without
-      // waiting for a majority.
+      // Return at least `promotedAt`, the index of this primary's first entry, so that a new
+      // primary can serve reads without waiting for a majority.
       var positions: [UInt64] = []
       Self.each(voters) { positions.append($0 == Int(me) ? last : progress[$0].match) }
       return max(promotedAt, positions.sorted(by: >)[majorityWriteSize - 1])
@@ -210,7 +211,7 @@ extension PrimaryReplicaNode {
       position += 1
       if position <= last {
         if disk.log.timeline(at: position) == entry.timeline { continue }
-        // This server's log has a conflicting entry from another primary at this position. Only a
+        // This server has a conflicting entry from another primary at this log index. Only a
         // snapshot can replace that entry, so reply with `behind`.
         reply(.behind, message, last, &effects)
         return
@@ -224,8 +225,8 @@ extension PrimaryReplicaNode {
     _ message: PrimaryReplicaMessage, now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) {
     guard accepts(message, now, &effects) else { return }
-    // Ignore the snapshot if this server's log already reaches at least as far. Installing it could
-    // drop entries that the server has acknowledged.
+    // Ignore the snapshot if this server's log already includes everything in it. Installing the
+    // snapshot could drop entries that the server has acknowledged.
     if !disk.isBlank, disk.log.lastTimeline == message.timeline, last >= message.position {
       reply(.shipped, message, last, &effects)
       return
@@ -238,8 +239,8 @@ extension PrimaryReplicaNode {
     reply(.shipped, message, message.position, &effects)
   }
 
-  /// Returns whether this server accepts the message's sender as its primary. If it does and was
-  /// itself the primary, it steps down.
+  /// Returns whether this server accepts the message's sender as its primary. A server that was the
+  /// primary itself steps down when it accepts.
   private mutating func accepts(
     _ message: PrimaryReplicaMessage, _ now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) -> Bool {
@@ -297,7 +298,7 @@ extension PrimaryReplicaNode {
     min(voters.nonzeroBitCount, (voters.nonzeroBitCount + options.arbiters) / 2 + 1)
   }
 
-  /// Whether the in-sync set is large enough to accept writes.
+  /// Whether enough replicas are in sync for the primary to accept writes.
   var hasEnoughInSync: Bool {
     options.mode != .sync || (syncSet | 1 << UInt32(me)).nonzeroBitCount >= options.minInSync
   }

@@ -10,9 +10,9 @@ struct PrimaryReplicaNode {
 
   /// The state that survives a crash.
   struct Disk {
-    /// The highest timeline that the server has written, followed or voted for. Each promotion of a
-    /// primary starts a new timeline. The top 28 bits are the timeline's number, and the low 4 bits
-    /// identify the server that chose that number.
+    /// The highest timeline that the server has written in, followed or voted for. A timeline is
+    /// like a Raft term: each promotion of a primary starts a new one. The top 28 bits are the
+    /// timeline's number, and the low 4 bits identify the server that chose that number.
     var timeline: UInt32
     var log: ReplicationLog
     /// On a replica, this is the last log index that was replayed. On the primary, it is the last
@@ -30,10 +30,10 @@ struct PrimaryReplicaNode {
     var next: UInt64 = 1
     /// The highest log index that the other server has acknowledged.
     var match: UInt64 = 0
-    /// The log index after which the primary began sending entries to this server. Until the server
-    /// acknowledges a later index, all entries sent after this one count as in flight.
+    /// The log index from which the primary started replicating to this server. Entries sent after
+    /// this index count as in flight until the server acknowledges them.
     var start: UInt64 = 0
-    /// When the primary sent the latest message that the other server has acknowledged.
+    /// The send time of the primary's latest message that the other server has acknowledged.
     var ackedAt = Int64.min
     /// The deadline for the snapshot in flight. The snapshot is resent if it has made no progress
     /// by then. Nil if no snapshot is in flight.
@@ -48,10 +48,9 @@ struct PrimaryReplicaNode {
     var granted: UInt32
     var wasHeard = false
     var best: LogStatus
-    /// The most advanced log found so far in this election. A vote counts only if this log lists
-    /// the server as a voter. The candidate's own list of voters is unsafe to use, because it may
-    /// be several membership changes out of date. A majority of that list might not overlap a
-    /// current majority.
+    /// The most up-to-date log reported so far in this election. Only the voters listed in this log
+    /// count toward the majority. The candidate's own list of voters may be several membership
+    /// changes old, so a majority of that list might not overlap a current majority.
     var mostAdvanced: LogStatus
     var voters: UInt32
 
@@ -59,7 +58,8 @@ struct PrimaryReplicaNode {
     var needed: Int { voters.nonzeroBitCount / 2 + 1 }
     func isComplete(dead: UInt32) -> Bool { voters & ~responded & ~dead == 0 }
   }
-  /// How far a server's log reaches. An election promotes the server whose log is furthest ahead.
+  /// The timeline and index of the last entry in a server's log. An election promotes the server
+  /// with the most up-to-date log.
   struct LogStatus {
     var slot: UInt8
     var isBlank: Bool
@@ -87,13 +87,13 @@ struct PrimaryReplicaNode {
   var progress = ContiguousArray(repeating: Progress(), count: PrimaryReplicaNode.maxServers)
   /// A bit mask of the servers whose acknowledgments a write waits for in synchronous mode.
   var syncSet: UInt32 = 0
-  /// The last log index that may be trimmed. Later entries must be kept, because they were written
-  /// after the last disk sync.
+  /// The highest log index that may be trimmed. Later entries have not been synced to disk yet, so
+  /// they must be kept.
   var trimFloor = UInt64.max
   /// Whether the caller is in the middle of replaying the log entry that `unreplayed` returns.
   var isReplaying = false
   /// `released` is the highest log index that may be sent to replicas. `commit` is the highest log
-  /// index that enough replicas have acknowledged for the replication mode.
+  /// index that has as many acknowledgments as the replication mode requires.
   var released: UInt64 = 0
   var commit: UInt64 = 0
   /// The log index of the first entry that this server wrote as primary. Requests wait until that
@@ -120,8 +120,8 @@ struct PrimaryReplicaNode {
   var seen: UInt32 = 0
   /// The server does not start an election before this time.
   var heldOffUntil = Int64.min
-  /// When a former primary will start an election, unless it first hears from another primary. This
-  /// is set after a primary restarts or steps down.
+  /// The time at which this server, a former primary, will start an election unless it hears from
+  /// another primary first. It is set when a primary restarts or steps down.
   var resumesAt: Int64?
   var successor: UInt8?
   var handoverDeadline: Int64 = 0
@@ -207,8 +207,8 @@ struct PrimaryReplicaNode {
     role == .primary && isReady && !isFenced && (!options.fencing || holdsLease(now: now))
   }
 
-  /// Whether the primary holds a lease. It does if a majority of the servers have acknowledged a
-  /// message that the primary sent within the last lease period.
+  /// Whether the primary holds a lease. This requires acknowledgments from a majority of the
+  /// voters, each for a message that was sent less than one lease period ago.
   func holdsLease(now: Int64) -> Bool {
     var count = 0
     Self.each(voters) { slot in

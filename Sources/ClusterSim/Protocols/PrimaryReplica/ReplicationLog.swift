@@ -8,12 +8,12 @@ struct LogRecord: Equatable {
     /// A membership change. From this entry on, the group's voters are the servers in the bit mask
     /// `value`.
     case membership
-    /// A step of a shard move. This kind reuses the record's fields: `value` is the move's number,
-    /// `key` is the shard, and `coordinator` is the step. `tag` is the number of shards at that
-    /// time. For an `own` step, `tag` also holds how many times the shard has moved.
+    /// A step of a shard move. Such an entry reuses the record's fields: `value` holds the move's
+    /// number, `key` the shard, `coordinator` the step, and `tag` the total number of shards. In an
+    /// `own` step, `tag` also encodes how many times the shard has moved.
     case shard
     /// The entry stores a key that arrived as part of a shard move. `tag` holds the timestamp of
-    /// the key's version, and `coordinator` holds the version's node.
+    /// the key's version, and `coordinator` holds the node that created that version.
     case adopt
   }
   var timeline: UInt32
@@ -48,26 +48,26 @@ struct ReplicationLog {
     /// A bit mask of the servers that vote.
     var voters: UInt32
   }
-  /// The shards that the replica group owns, starting at log index `from`.
+  /// The shards that the replica group owns from log index `from` onward.
   struct Holding {
     var from: UInt64
     var shards: GroupShards
   }
-  /// The position of the last entry that was trimmed from the log, or 0 if none has been.
+  /// The log index of the last entry that was trimmed from the log, or 0 if none has been.
   private(set) var base: UInt64 = 0
   private(set) var timelines: [Timeline]
   /// The history of the group's membership changes. It is never trimmed, because a restarted server
   /// must know whose votes count.
   private(set) var memberships: [Membership]
-  /// The history of which shards the replica group has held. It reaches back to `base`, the last
-  /// trimmed log index, because a server may have replayed the log only that far.
+  /// The history of which shards the replica group has held. It is kept back to log index `base`,
+  /// because a server may not have replayed any entries after that.
   private(set) var holdings: [Holding]
   /// For each shard, the shard that it was split from.
   var parents: ContiguousArray<UInt16> = []
   private var entries: ContiguousArray<LogRecord> = []
-  /// Whether a new log entry must be synced to disk before it is acknowledged, even if
-  /// `storage.fsync` is off. Membership changes and the entries of a shard move (its steps and
-  /// keys) need this in every replication mode.
+  /// Whether the log has a new entry that must be synced to disk right away, even if
+  /// `storage.fsync` is off. This applies to membership changes and to the entries of a shard move,
+  /// in every replication mode.
   var needsSync = false
 
   /// - Parameters:
@@ -139,7 +139,8 @@ struct ReplicationLog {
     while holdings.count > 1, holdings[1].from <= base { holdings.removeFirst() }
   }
 
-  /// Drops the entries after `position`, because they had not been synced to disk.
+  /// Drops the entries after log index `position`. Use it for entries that were lost because they
+  /// had not been synced to disk.
   mutating func truncate(after position: UInt64) {
     guard position < last else { return }
     entries.removeLast(Int(last - max(base, position)))
@@ -177,13 +178,14 @@ struct ReplicationLog {
   }
 }
 
-// Derives a replica group's shards from the group's log, in the same way as its membership.
+// A replica group's shards are derived from its log, just as its membership is.
 extension ReplicationLog {
   /// The shards that the group holds according to the latest log entry, even if that entry is not
   /// replicated yet.
   var shards: GroupShards { holdings[holdings.count - 1].shards }
 
-  /// Returns the group's shards as of log index `position`, which must not have been trimmed.
+  /// Returns the group's shards as of log index `position`. The log must not have been trimmed past
+  /// that index.
   func shards(at position: UInt64) -> GroupShards {
     (holdings.last { $0.from <= position } ?? holdings[0]).shards
   }
@@ -215,7 +217,7 @@ extension ReplicationLog {
 }
 
 extension LogRecord {
-  /// Creates the log entry for a step of a shard move. The primary fills in the entry's `timeline`
+  /// Creates the log entry that records one step of a shard move. The primary fills in `timeline`
   /// and `writtenAt` when it appends the entry.
   static func step(_ command: ShardCommand) -> LogRecord {
     LogRecord(

@@ -2,9 +2,9 @@
 struct RaftEntry: Equatable {
   enum Kind: UInt8 {
     case noop, put, read, voters
-    /// The kinds of log entry that are used to move a shard. `shard` is a step of the move. `adopt`
-    /// carries a moved key. `recall` records a write that the shard's old replica group had already
-    /// applied.
+    /// These entries move a shard between replica groups. `shard` records one step of the move.
+    /// `adopt` carries one of the shard's keys. `recall` identifies a write that the old group
+    /// already applied, so that the new group won't apply it again.
     case shard, adopt, recall
   }
   /// The result of applying a write. The write is refused if the replica group no longer owns the
@@ -16,18 +16,19 @@ struct RaftEntry: Equatable {
   /// The host that received the request. In an entry of kind `shard`, this field holds the step of
   /// the shard move instead.
   var host: UInt16 = 0
-  /// The key of a put, or the shard of a `shard` entry.
+  /// For a `put` entry, the key that it writes. For a `shard` entry, the shard's number.
   var key: UInt32 = 0
   /// For a put, the shard that the proposer believed the key to be in.
   var shard: UInt16 = 0
-  /// Until the entry is applied, this is the number of shards that existed when it was proposed.
-  /// Applying a put overwrites it with the number of times that the put's shard has moved.
+  /// This field has two uses. Before the entry is applied, it holds the number of shards that
+  /// existed when the entry was proposed. After a put is applied, it holds the number of times that
+  /// the key's shard has moved.
   var stamp: UInt16 = 0
   /// The entry's value, whose meaning depends on its kind. It is the write's sequence number, a bit
   /// mask of the voters, or the number of a shard move.
   var value: UInt64 = 0
-  /// The handle that the proposing server uses to find the client's request. Entries of kind
-  /// `adopt` and `recall` store a version's timestamp here instead.
+  /// A handle with which the server that proposed this entry finds the client's request. In `adopt`
+  /// and `recall` entries, this field holds a version's timestamp instead.
   var tag: UInt64 = 0
 }
 
@@ -35,9 +36,9 @@ extension RaftEntry {
   /// A version's timestamp holds the log index in this many low bits. See `versionTime(at:)`.
   static var indexBits: UInt64 { 36 }
 
-  /// Returns the timestamp of the version that an applied put creates. The low bits hold the log
-  /// index and the high bits hold how many times the shard has moved, so writes made after a shard
-  /// move are always newer.
+  /// Returns the version timestamp for the value that this entry writes at log index `index`. The
+  /// low bits hold the index and the high bits count the shard's moves, so a write after a move is
+  /// always newer than one before it.
   func versionTime(at index: UInt64) -> UInt64 { UInt64(stamp) << RaftEntry.indexBits | index }
 }
 
@@ -103,7 +104,8 @@ struct RaftLog {
     entries.last { $0.kind == .voters }.map { UInt32(truncatingIfNeeded: $0.value) }
   }
 
-  /// The set of voters as of `index`; nil if no entry up to there sets one.
+  /// Returns the voters as of log index `index`, as a bit mask. Returns nil if the log has no
+  /// membership entry at or before that index.
   func voters(upTo index: UInt64) -> UInt32? {
     guard index > base else { return nil }
     return entries[..<Int(index - base)].last { $0.kind == .voters }
@@ -120,8 +122,8 @@ struct RaftDisk {
   var log = RaftLog()
   /// A bit mask of the voters as of the last log entry covered by the snapshot.
   var baseVoters: UInt32
-  /// A digest of all log entries covered by the snapshot. It stands in for the snapshot of the
-  /// state machine.
+  /// A hash of all log entries that the snapshot covers. The simulation stores this in place of the
+  /// state machine's actual contents.
   var baseDigest = StateHash()
   var baseWrites = RaftWrites()
   var baseShards = GroupShards(group: 0)

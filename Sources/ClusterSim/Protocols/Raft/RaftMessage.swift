@@ -16,11 +16,11 @@ struct RaftMessage {
   /// The term of the entry at `index`.
   var indexTerm: UInt32 = 0
   /// In an `append` message, the leader's commit index. In an `appendReply` that rejects the
-  /// entries, the index that did not match.
+  /// entries, the log index at which the follower's log didn't match the leader's.
   var commit: UInt64 = 0
-  /// These two fields are used in `append` messages and their replies. `round` numbers the leader's
-  /// rounds of leadership confirmation for ReadIndex reads. `sentAt` is the send time on the
-  /// leader's clock, which is used for leases.
+  /// These two fields are used in `append` messages and their replies. `round` identifies the round
+  /// of messages in which the leader confirms that it still leads, for ReadIndex reads. `sentAt` is
+  /// the send time on the leader's clock, which is used for leases.
   var round: UInt64 = 0
   var sentAt: Int64 = 0
   /// In a reply, this is true if the request was granted. In a vote request, it is true if the
@@ -55,17 +55,18 @@ enum RaftEffect {
 /// The options of one Raft group. Durations are in nanoseconds on the server's own clock.
 struct RaftOptions {
   enum Reads: UInt8 { case log, readIndex, lease }
-  /// Each election timeout is drawn from this range.
+  /// Each election timeout is a random value between `electionMin` and `electionMax`, in
+  /// nanoseconds.
   var electionMin: Int64 = 150_000_000
   var electionMax: Int64 = 300_000_000
   var heartbeat: Int64 = 50_000_000
   /// Whether a server asks for votes before it increments its term (Pre-Vote, in section 9.6 of
   /// Ongaro's dissertation).
   var preVote = false
-  /// Whether time is counted in whole heartbeat ticks, as in etcd. Each server's clock ticks at a
-  /// different offset. After hearing from its leader, a server ignores vote requests until it has
-  /// counted enough ticks for the shortest election timeout. A candidate may therefore increment
-  /// its term at a moment when it cannot win.
+  /// Whether servers measure time in whole heartbeat ticks, as in etcd. The servers' ticks are not
+  /// aligned. After hearing from its leader, a server ignores vote requests for the shortest
+  /// election timeout, counted in its own ticks. A candidate may therefore start an election while
+  /// the others are still ignoring vote requests.
   var ticks = false
   var reads = Reads.readIndex
   /// The length of a lease, in thousandths of the shortest election timeout.

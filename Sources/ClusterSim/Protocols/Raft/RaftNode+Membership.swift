@@ -7,16 +7,18 @@ extension RaftNode {
   }
 
   /// Whether the leader has committed an entry in its own term. Until then, starting a membership
-  /// change is unsafe: an older change could still commit too, and two majorities might not
-  /// overlap. Ongaro published this correction to his dissertation in 2015.
+  /// change is unsafe. An earlier leader's change could still commit, and the two configurations'
+  /// majorities might not overlap. Ongaro added this rule in 2015, as a correction to his
+  /// dissertation.
   var hasCommittedInTerm: Bool {
     commit >= disk.log.base && disk.log.term(at: commit) == term
   }
 
   func isLearner(_ slot: Int) -> Bool { learners >> UInt32(slot) & 1 == 1 }
 
-  /// Starts replicating to a non-voting server, or returns false if that is not possible yet.
-  /// Replication begins with a snapshot, because the initial data is not in any log.
+  /// Adds a learner (a non-voting server) and starts replicating to it. Returns false if this
+  /// server can't do that yet. Replication begins with a snapshot, because the cluster's initial
+  /// data is not in any log.
   mutating func addLearner(_ slot: Int, now: Int64, _ effects: inout [RaftEffect]) -> Bool {
     guard role == .leader, hasCommittedInTerm, peers >> UInt32(slot) & 1 == 0 else { return false }
     compact()

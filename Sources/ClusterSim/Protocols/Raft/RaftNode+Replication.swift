@@ -1,7 +1,8 @@
 // Raft's log replication, snapshots and pipelining (Ongaro's dissertation, 3.5, 3.6.2, 5 and
 // 10.2.2).
 extension RaftNode {
-  /// Sends every other server the entries that it lacks, or a heartbeat.
+  /// Sends each of the other servers the log entries that it lacks, or a heartbeat if it lacks
+  /// none.
   mutating func broadcast(_ now: Int64, _ effects: inout [RaftEffect]) {
     for slot in 0..<Self.maxServers
     where slot != Int(me) && peers >> UInt32(slot) & 1 == 1 {
@@ -75,9 +76,9 @@ extension RaftNode {
   }
 
   /// Rejects a message from a leader with an older term. The reply must not echo the message's
-  /// round number, which the leader uses to confirm reads. By the time the reply arrives, the
-  /// sender may be the leader of the new term. An echoed round number would then confirm reads that
-  /// no majority has confirmed.
+  /// round number, which a leader uses to confirm its leadership before it serves a read. By the
+  /// time the reply arrives, the old leader may have won the new term. It would then mistake the
+  /// echo for a current confirmation, and could serve reads without a majority.
   private func refuse(_ message: RaftMessage, _ effects: inout [RaftEffect]) {
     effects.append(
       .send(

@@ -27,7 +27,7 @@ struct RaftNode {
   let me: UInt8
   var options: RaftOptions
 
-  // This state survives a crash.
+  // `disk` holds the state that survives a crash.
   var disk: RaftDisk
 
   // The state below is lost in a crash.
@@ -82,8 +82,8 @@ struct RaftNode {
     digest = disk.baseDigest
     writes = disk.baseWrites
     shards = disk.baseShards
-    // The server may have confirmed a leader's lease before it crashed, so act as if it had just
-    // heard from that leader.
+    // Before it crashed, the server may have promised not to vote during a leader's lease. To keep
+    // that promise, act as if the server had just heard from the leader.
     if options.reads == .lease, disk.term > 0 { lastContact = now }
     resetElectionTimer(now, &stream)
   }
@@ -151,7 +151,8 @@ struct RaftNode {
     return acknowledged { progress[$0].ackedAt >= limit } >= majority
   }
 
-  /// Counts the voters that pass `test`. If this server is a voter, it counts without being tested.
+  /// Counts the voters for which `test` returns true. This server always counts itself if it is a
+  /// voter.
   func acknowledged(_ test: (Int) -> Bool) -> Int {
     var count = 0
     for slot in 0..<Self.maxServers where voters >> UInt32(slot) & 1 == 1 {

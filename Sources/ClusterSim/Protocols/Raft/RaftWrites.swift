@@ -25,8 +25,8 @@ struct RaftWrites {
       number: UInt32(truncatingIfNeeded: number), key: key, time: time)
   }
 
-  /// Records a write that another replica group applied. Does nothing if the write's slot already
-  /// holds a newer write.
+  /// Records a write that another replica group applied, so that this group won't apply it again.
+  /// Does nothing if that would overwrite the record of a newer write.
   mutating func recall(_ number: UInt64, key: UInt32, time: UInt64) {
     if !slots.isEmpty, UInt64(slots[Int(number % UInt64(Self.window))].number) > number { return }
     note(number, key: key, time: time)

@@ -19,11 +19,11 @@ struct ShardCommand {
   let step: GroupShards.Step
   let move: UInt32
   let request: UInt64
-  /// The shard's generation (its total number of moves) after this move. Only the `own` step uses
-  /// it. That step makes the target group the owner.
+  /// The generation that the shard will have after this move, which is its total number of moves.
+  /// It is used only by the `own` step, which makes the target group the owner.
   let generation: UInt32
-  /// The total number of shards at the time the command was sent. The shard that is moving can't be
-  /// split until the move ends.
+  /// The number of shards that existed when the command was sent. The moving shard itself is never
+  /// split during its move.
   let known: Int
 }
 
@@ -34,8 +34,8 @@ struct ShardCopyRequest {
   let shard: Int
   let source: Int
   let target: Int
-  /// The host to send the keys to. The owner of the shard directory believes that this host leads
-  /// the shard's new replica group.
+  /// The host to send the keys to. It leads the shard's new replica group, as far as the host that
+  /// manages the shard directory knows.
   let to: UInt16
   let cursor: UInt32
   let limit: Int
@@ -52,8 +52,8 @@ struct CopyBatch {
   let move: UInt32
   let shard: Int
   let target: Int
-  /// The host that owns the shard directory. Once the batch is stored, `answer` is sent to this
-  /// host.
+  /// The host that owns the shard directory. The receiver sends `answer` to this host after storing
+  /// the batch.
   let directoryOwner: UInt16
   let answer: ShardMove.Answer
   var entries: [RaftEntry] = []
@@ -84,7 +84,7 @@ public struct ShardMoveView: Sendable, Equatable {
   }
 
   public let number: Int
-  /// The shard's number. In this view, shards and replica groups are numbered from 1.
+  /// The shard's number. This number and the group numbers `from` and `to` start at 1.
   public let shard: Int
   public let from: Int
   public let to: Int

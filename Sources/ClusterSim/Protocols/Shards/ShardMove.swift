@@ -3,9 +3,10 @@
 /// takes the current time and returns effects for the caller to carry out. Any request may be lost,
 /// retried or answered twice, and the groups' leaders may change.
 ///
-/// Until the `release` step, the move can be canceled without a trace. After that step, the target
-/// group has all the data in its own log, and the move runs to completion however long that takes.
-/// As a result, two groups never serve the shard at the same time, and the shard is never lost.
+/// Until the `release` step, the move can be canceled and has no lasting effect. After that step,
+/// the target group has all the data in its own log, and the move runs to completion however long
+/// that takes. As a result, two groups never serve the shard at the same time, and the shard is
+/// never lost.
 struct ShardMove {
   enum Phase: UInt8 {
     case receive, copy, freeze
@@ -28,10 +29,10 @@ struct ShardMove {
     case flip
     case ended(moved: Bool)
   }
-  /// A replica group's reply to a request from the shard move.
+  /// A replica group's reply to a request that was sent as part of a shard move.
   ///
-  /// In the reply to a copy request, `next` is the first key not sent yet, or nil if all were sent.
-  /// `index` is the last log index that the group had applied when it read the keys.
+  /// If the request was to copy keys, `next` is the first key not sent yet, or nil if all were
+  /// sent. `index` is the last log index that the group had applied when it read the keys.
   struct Answer: Equatable {
     var request: UInt64
     var next: UInt32?
@@ -103,7 +104,8 @@ struct ShardMove {
     }
   }
 
-  /// Sends the request that is due, and cancels the move if it has stalled.
+  /// Called when the move's timer fires. Cancels the move if it has stalled, and then sends or
+  /// resends the request for the current phase.
   mutating func fire(now: Int64, _ effects: inout [Effect]) {
     guard !isOver, now >= due else { return }
     if canBeCanceled, now - progressAt > stallTimeout {
@@ -188,7 +190,7 @@ struct ShardMove {
     due = .max
   }
 
-  /// Sends the request of the current phase, for the first time or again.
+  /// Sends or resends the request for the move's current phase.
   private mutating func sendRequest(_ now: Int64, _ effects: inout [Effect]) {
     isThrottled = false
     sentAt = now

@@ -15,8 +15,8 @@ struct Inquiry {
     options.isEmpty ? nil : options[Int(turn % UInt64(options.count))]
   }
 
-  /// A copy of this inquiry with a rehashed `turn`, so that the two make independent pseudo-random
-  /// choices.
+  /// A copy of this inquiry with a different `turn`, the number that drives pseudo-random choices.
+  /// The copy's choices are thus independent of the original's.
   var reshuffled: Inquiry {
     var other = self
     other.turn = ((turn &+ 1) &* 0x9E37_79B9_7F4A_7C15) >> 32
@@ -37,13 +37,13 @@ extension Cause {
   var isBlocking: Bool { kind == .unresponsive || kind == .unreachable }
 }
 
-// Determines the cause of each failed request, during the simulation event in which the request
-// fails. The host that gave up on the request reports where the failure happened. Only the hosts
-// and links that the request needed are examined.
+// These methods find the cause of each failed request, in the same simulation event as the failure.
+// They start from the place of failure, as reported by the host that gave up on the request. They
+// examine only the hosts and links that the request needed.
 //
 // The methods are `mutating` so that calling them doesn't copy the simulation.
 extension Simulation {
-  /// How long after its end a fault can still be blamed for what it left behind.
+  /// How long after a fault has ended it can still be blamed for a failed request or a stale read.
   private static var aftermath: SimDuration { .seconds(10) }
 
   @inline(never)
@@ -94,8 +94,9 @@ extension Simulation {
       if host == world.writeQueue?.host, let cause = backlog(at: host) { return cause }
       if world.hosts[host.index].machineKind == .edge { return overload(of: host, inquiry) }
       if world.hosts[host.index].kind == .tier { return Cause(.rateLimited, host: host) }
-      // A web server or cache may have no queue at all. It then rejects requests as soon as all its
-      // workers are busy.
+      // Look for what the host's workers are waiting on. For a web server or cache, do so even if
+      // nothing is queued. Such a host may have no queue, and then rejects requests as soon as all
+      // its workers are busy.
       let isWaiting =
         world.hosts[host.index].kind != .storage || hasQueue(host) && !isSaturated(host)
       return (isWaiting ? backlog(at: host) : nil) ?? overload(of: host, inquiry)
@@ -137,8 +138,8 @@ extension Simulation {
     return nil
   }
 
-  /// Finds the cause of a timeout by following the request's route. Definite causes take priority
-  /// over merely likely ones.
+  /// Finds the cause of a timeout by examining each hop of the request's route. A cause that is
+  /// certain is preferred to one that is only likely.
   private mutating func timeoutCause(of operation: Operation, _ inquiry: Inquiry) -> Cause? {
     var route = [world.clients[Int(operation.location)].host] + operation.route.hosts
     if route.count == 1 { route.append(NodeID(operation.server)) }
@@ -173,8 +174,8 @@ extension Simulation {
     return isCoalescing ? recentCauses.byKey[operation.key] : nil
   }
 
-  /// Finds why a tier held up a request, by looking for a faulty or saturated host that the tier
-  /// depends on.
+  /// Finds why a request was delayed at a tier. It looks for a faulty or saturated host of that
+  /// tier that the request depended on.
   mutating func tierCause(_ inquiry: Inquiry, at host: NodeID, caller: NodeID) -> Cause? {
     let tier = world.hosts[host.index].tier
     let isCalled = world.calledTiers.contains(tier)
@@ -182,8 +183,9 @@ extension Simulation {
     let entryPoints = world.entryPoints.joined()
     var causes: [Cause] = []
     for other in world.tierHosts where world.hosts[other.index].tier == tier {
-      // Decide whether the request depends on this host. A request needs every service in its
-      // location, but only the one entry point that it went through.
+      // Decide whether the request depends on the host `other`. In a tier that is called, such as
+      // the services, it depends on every host in the caller's location. Among the entry points, it
+      // depends only on the one that it went through.
       let isNeeded =
         isCalled
         ? world.hosts[other.index].location == location
@@ -212,9 +214,9 @@ extension Simulation {
     return Cause(.noServer, host: server, fault: fault)
   }
 
-  /// Finds a second fault that exposed the request to `cause`. Such a fault took out either a cache
-  /// that would have served the request or a server that could have replaced the faulty one, or it
-  /// made an earlier attempt fail.
+  /// Finds a second fault without which the request could have avoided `cause`. There are three
+  /// cases. The fault disabled a cache that would have served the request, it disabled a server
+  /// that could have replaced the faulty one, or it made an earlier attempt fail.
   private mutating func contributingFault(to cause: Cause, of operation: Operation) -> Int? {
     guard let fault = cause.fault, let host = cause.host else { return nil }
     let others = faults(since: world.now.nanoseconds).filter { $0.timeline.number != fault }
@@ -249,8 +251,8 @@ extension Simulation {
         \.isBlocking)
       if lost.count * 2 > successors.count { found.append(inquiry.reshuffled.pick(lost)?.fault) }
     case .unresponsive, .slow, .packetLoss, .overloaded:
-      // Check one peer at random, so that the chance of blaming a peer's fault is proportional to
-      // the share of peers that are unavailable or also slow.
+      // A fault on a peer may have contributed too. Check only one random peer, so that a peer's
+      // fault is blamed more often the more peers are unavailable or slow.
       if let peer = inquiry.reshuffled.pick(peers(of: host, key: operation.key)),
         let obstacle = obstacle(from: client, to: peer, inquiry),
         obstacle.isBlocking || obstacle.kind == .slow && [.slow, .overloaded].contains(cause.kind)
@@ -267,7 +269,7 @@ extension Simulation {
     return inquiry.pick(found.compactMap { $0 }.filter { !irrelevant.contains($0) })
   }
 
-  /// The other hosts that can do the work of `host` for this key.
+  /// Returns the other hosts that could serve a request for `key` in place of `host`.
   private mutating func peers(of host: NodeID, key: UInt32) -> [NodeID] {
     let (kind, location) = (world.hosts[host.index].kind, world.hosts[host.index].location)
     let replicas = kind == .storage ? groups.servers.replicaNodes(of: key, world) : []
@@ -315,7 +317,8 @@ extension Simulation {
     return inquiry.pick(severe) ?? inquiry.pick(causes)
   }
 
-  /// Returns the active or recently ended fault that makes `sender` avoid `host`.
+  /// Returns the cause that makes `sender` avoid `host`, if it is an active fault or one that ended
+  /// recently.
   mutating func recentObstacle(from sender: NodeID, to host: NodeID) -> Cause? {
     let since = (world.now - Self.aftermath).nanoseconds
     let found = faults(since: since).compactMap { fault in

@@ -8,8 +8,8 @@ extension Simulation {
   mutating func databaseCause(
     _ inquiry: Inquiry, at coordinator: NodeID, target: NodeID? = nil, reason: FailureReason? = nil
   ) -> Cause? {
-    // Look back only as long as the coordinator could have waited. That is its timeout, or zero if
-    // it rejected the request for lack of replicas.
+    // Ignore faults from before the coordinator started waiting. It waited for at most its timeout,
+    // or not at all if it rejected the request for lack of replicas.
     let wait = reason == .notEnoughReplicas ? .zero : world.settings.storage.timeout
     var inquiry = inquiry
     inquiry.since = max(inquiry.since, (world.now - wait - Outcomes.slowAfter).nanoseconds)
@@ -54,8 +54,8 @@ extension Simulation {
       level == .eachQuorum
       && !world.isAvailableOnRing(inquiry.kind, key: inquiry.key, location: Int(location))
     if missing.count > spare || lacksLocation {
-      // With a sloppy quorum, the coordinator uses other nodes in place of missing replicas as soon
-      // as it knows that they are missing.
+      // With a sloppy quorum, the coordinator replaces any replica that it knows is unavailable. So
+      // blame a replica that the coordinator still believes is alive.
       if world.settings.storage.quorum == .sloppy, reason != .notEnoughReplicas,
         !level.isLocationAware
       {
@@ -78,8 +78,8 @@ extension Simulation {
 
   // MARK: Replica groups
 
-  /// Returns the leader that the coordinator believes must serve the request, or nil if any server
-  /// can serve it.
+  /// Returns the leader to which the coordinator would send the request, or nil if the request
+  /// doesn't need a leader.
   private mutating func leader(for inquiry: Inquiry, at coordinator: NodeID) -> NodeID? {
     let group = world.shardGroup(of: inquiry.key)
     if let engine = groups.engine as? PrimaryReplicaEngine {
@@ -108,8 +108,8 @@ extension Simulation {
     if missing.count > spare, isRaft || leader == nil {
       return noQuorum(missing, spare: spare, inquiry).with(isRaft ? .noQuorum : .noReplica)
     }
-    // Check the request's actual target first. It may be a former leader that was replaced after
-    // the request was sent.
+    // First check the server that the request was actually sent to. It may have been the leader
+    // then, but have been replaced since.
     if let target, let cause = missing.first(where: { $0.host == target }) {
       return isRaft || leader != nil ? cause.with(.noLeader) : cause
     }
@@ -134,7 +134,8 @@ extension Simulation {
     let leadership = groups.servers.leaderships.last {
       $0.host == leader && $0.group == world.shardGroup(of: inquiry.key) + 1 && $0.until == nil
     }
-    // Slowness explains neither an immediate rejection nor a request sent to a former leader.
+    // Don't blame a slow host if the request was rejected immediately or was sent to a former
+    // leader.
     let mayBeSlowness = leadership != nil && reason != .notEnoughReplicas
     let delays = [ownTrouble, replication].compactMap { $0 }
     if let cause = delays.first(where: { $0.kind != .slow || mayBeSlowness }) { return cause }
@@ -147,9 +148,9 @@ extension Simulation {
     if target == nil, let cause = falseSuspicion(of: [leader], by: coordinator) { return cause }
     let isSteady = reason == .timeout && world.now - (leadership?.from ?? world.now) > .seconds(2)
     var fault = recentObstacle(from: coordinator, to: leader)?.fault
-    // Also look for a fault between the leader and a follower. In Raft, a follower that misses
-    // heartbeats can depose the leader. A follower may also be a former leader that some nodes
-    // still send requests to.
+    // Also look for a fault on the link from the leader to each follower. In Raft, a follower that
+    // misses heartbeats can depose the leader. The follower could also be a former leader to which
+    // some nodes still send requests.
     for follower in followers where (isRaft || !isSteady) && fault == nil {
       fault = recentObstacle(from: leader, to: follower)?.fault
     }
@@ -219,8 +220,8 @@ extension Simulation {
     return cause.with(.noQuorum).with(contributingFault: other?.fault)
   }
 
-  /// Returns a false suspicion as the cause if `observer` believes that one of these working nodes
-  /// is down. Otherwise returns nil.
+  /// Returns a `falseSuspicion` cause if `observer` has declared one of `nodes` dead, and nil
+  /// otherwise. The caller passes only nodes that are in fact working.
   private mutating func falseSuspicion(of nodes: [NodeID], by observer: NodeID) -> Cause? {
     guard let table = world.members[observer.index]?.table,
       let node = nodes.first(where: { !table.isNotDead($0) })

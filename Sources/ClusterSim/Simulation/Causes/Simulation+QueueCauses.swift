@@ -5,7 +5,8 @@ extension Simulation {
   /// if it is not waiting for one.
   private typealias Wait = (server: NodeID?, key: UInt32, kind: Operation.Kind)
 
-  /// How many of a host's waiting requests are examined.
+  /// The maximum number of requests that are sampled from a host's queue to find out why they are
+  /// waiting.
   private static var sampleSize: Int { 24 }
 
   /// The utilization at which a host counts as saturated.
@@ -31,8 +32,8 @@ extension Simulation {
     return waiting > 0 && (isBusy || waiting * 2 >= world.settings.host.queue)
   }
 
-  /// Returns the cause of a host's backlog, or nil if it has none. The cause is computed once per
-  /// time slice.
+  /// Returns the cause of a host's backlog, or nil if it has no backlog. The result is cached
+  /// briefly in `recentCauses`.
   mutating func backlog(at host: NodeID) -> Cause? {
     if let known = recentCauses.backlogs[host] { return known }
     let cause = findBacklog(at: host)
@@ -55,7 +56,8 @@ extension Simulation {
     let behind = causes.filter { $0.kind != .distance }
     let utilization = world.hosts[host.index].utilization
     if behind.count * 2 > waits.count {
-      // A fault that began during an overload is blamed only if it holds up most of the workers.
+      // If the system was already overloaded when a fault began, blame that fault only if it blocks
+      // most of the workers.
       let later = faultsAfterOverloadBegan
       let earlier = behind.filter { $0.kind == .overloaded || $0.fault.map(later.contains) != true }
       let likely = earlier.count * 3 >= behind.count ? earlier : behind
@@ -68,7 +70,8 @@ extension Simulation {
     }) {
       return busier
     }
-    // A busy node's queue comes and goes, so it may be empty although most workers wait for the node.
+    // Most of this server's workers may be waiting for a saturated storage node whose queue happens
+    // to be empty right now. Check the node's utilization instead of its queue.
     let needed = waits.filter { $0.server.map { world.hosts[$0.index].kind != .tier } ?? false }
       .map { groups.servers.replicaNodes(of: $0.key, world) }
     if world.hosts[host.index].kind == .web, needed.count * 2 > waits.count,
@@ -114,7 +117,8 @@ extension Simulation {
   /// queued, in nanoseconds.
   mutating func queueLagCause(since: Int64) -> Cause {
     let queue = world.writeQueue!.host
-    // Even without a fault, writes wait briefly in the queue.
+    // Writes always wait briefly in the queue, so blame a short wait on the queue itself rather
+    // than on a fault.
     guard world.now.nanoseconds - since > Outcomes.grace.nanoseconds else {
       return Cause(.queue, host: queue)
     }
@@ -163,8 +167,9 @@ extension Simulation {
       let services = world.tierHosts.last { world.calledTiers.contains(world.hosts[$0.index].tier) }
       webTier.calls.visit { _, call in
         guard call.web == host.rawValue, call.began > 0 else { return }
-        // A request that hasn't been forwarded yet is either being processed or waiting for the
-        // services tier. Count it as being processed until all busy workers are accounted for.
+        // A request that hasn't been forwarded yet is either being processed here or waiting for
+        // the services tier. Assume that the first `working` such requests are being processed, and
+        // that the rest are waiting.
         if call.sentTo == .max { working -= 1 }
         let server = call.sentTo != .max ? NodeID(call.sentTo) : working < 0 ? services : nil
         waits.append((server, call.key, call.isRead ? .read : .write))
@@ -203,7 +208,8 @@ extension Simulation {
     recentCauses.overload.flatMap { world.now - $0.upperBound < .seconds(2) ? $0.lowerBound : nil }
   }
 
-  /// The numbers of the active faults that are too recent to have caused the current overload.
+  /// The numbers of the active faults that began more than 1s after the current overload did, and
+  /// so can't have caused it.
   var faultsAfterOverloadBegan: [Int] {
     guard let start = overloadStart else { return [] }
     return injected.activeFaults.filter { $0.timeline.at > start + .seconds(1) }.map(
@@ -224,8 +230,9 @@ extension Simulation {
     for fault in faults(since: ((canOutlast ? start : world.now) - .seconds(2)).nanoseconds) {
       let cause = Cause(.overloaded, host: host, fault: fault.timeline.number)
       let isActive = fault.timeline.isActive
-      // A fault counts as the trigger even if it began up to a second after the overload's recorded
-      // start. A few failures just before the fault can make that start too early.
+      // Allow the triggering fault to begin up to a second after the overload's recorded start. A
+      // few unrelated failures just before the fault can make the overload appear to start earlier
+      // than it did.
       let isTrigger = fault.timeline.at <= start + .seconds(1)
       switch fault.effect {
       case .degraded:

@@ -1,12 +1,13 @@
-// A machine that restarts for a resize is as unavailable as a killed one, so failed requests can be
-// blamed on the restart as they would be on a fault. In other respects a restart is not a fault,
-// and it can't be healed.
+// A machine is unavailable while it restarts for a resize, so failed requests can be blamed on the
+// restart, just as on a fault. Otherwise a restart is not treated as a fault. For example, it can't
+// be healed.
 extension Simulation {
-  /// The planned restarts of machines, oldest first. Their numbers are negative, so that they can't
-  /// be mistaken for faults.
+  /// The planned restarts of machines, oldest first. Restarts have negative ID numbers, so that
+  /// they never clash with the numbers of faults.
   public var restarts: [FaultTimeline] { injected.restarts.map(\.timeline) }
 
-  /// Everything that a `Cause` can blame.
+  /// The timelines of all faults and of all restarts after a resize. A `Cause` can blame any of
+  /// these.
   public var faultsAndRestarts: [FaultTimeline] { faults + restarts }
 
   mutating func recordRestart(of host: NodeID, as size: MachineSize) {

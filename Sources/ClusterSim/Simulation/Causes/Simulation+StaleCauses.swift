@@ -1,10 +1,10 @@
 extension StaleRead {
-  /// Whether the read is more stale than normal replication or cache lag would explain. Staleness
-  /// is the age, at `time`, of the write that the read missed.
+  /// Whether the read was too stale to be explained by normal replication or cache lag. Staleness
+  /// is measured from the acknowledgment of the missed write to `time`.
   fileprivate func isLong(at time: Int64) -> Bool { time - since > Outcomes.grace.nanoseconds }
 }
 
-// Why a read returned a stale value.
+// These methods find out why a read returned a stale value.
 extension Simulation {
   mutating func staleCause(of operation: Operation, _ read: StaleRead) -> Cause {
     let faults = faults(since: read.since)
@@ -30,8 +30,8 @@ extension Simulation {
     of operation: Operation, _ read: StaleRead, _ faults: [ActiveFault]
   ) -> Cause {
     if read.isOvertaken, world.settings.storage.engine == .primaryReplica {
-      // A replicated log doesn't order writes by timestamp, so clock skew can't be the cause. The
-      // write must have been lost because a deposed primary accepted it.
+      // A replicated log doesn't order writes by timestamp, so clock skew can't explain this stale
+      // read. The read must have missed a write that a deposed primary accepted.
       let fault = faults.first(where: \.isDetectable)?.timeline
       let isSplit = fault?.isActive == true && !world.settings.replication.fencing
       return Cause(isSplit ? .replica : .lostWrite, fault: fault?.number)
@@ -57,7 +57,8 @@ extension Simulation {
     if wasRefilledStale(operation, read, at: last) {
       return replicaCause(of: operation, read, faults)
     }
-    // A write-back cache keeps a write to itself for up to one flush interval, even without a fault.
+    // Even without a fault, a write-back cache may wait up to one flush interval before it sends a
+    // write to the database.
     let isUnflushed =
       world.hosts[read.writer.index].kind == .cache
       && operation.invoked - read.since < world.settings.cache.flushInterval.nanoseconds
@@ -157,8 +158,8 @@ extension Simulation {
         switch fault.obstacle(from: read.writer, to: host) {
         case .unreachable? where isLong || host == reader || host.rawValue == operation.coordinator:
           return cause
-        // Blame an unresponsive host only if it has recovered or it handled the write. A replica
-        // that is still down can't have served the read.
+        // Blame an unresponsive host only if it handled the write or has since recovered. A replica
+        // that is still down can't have served the stale read.
         case .unresponsive? where isLong && (!fault.timeline.isActive || host == read.writer):
           found = cause
         case .packetLoss?, .slow?: if isLong, isBehind { found = found ?? cause }

@@ -1,7 +1,7 @@
 /// Predicts the database's read or write latency under the current workload, by Monte Carlo
-/// simulation over the measured delays. The latency is the client's round trip plus the wait for as
-/// many replica responses as the consistency level requires. This follows the order statistics of
-/// the WARS model (Bailis et al., VLDB 2012, 4.1).
+/// simulation using the measured message delays. A request's latency is the client's round trip
+/// plus the wait for the k-th fastest replica, where the consistency level determines k. This
+/// follows the WARS model (Bailis et al., VLDB 2012, 4.1).
 public struct LatencyForecast: Sendable, Equatable {
   /// The mean latency in milliseconds. `error` is its margin of error, which is two standard errors
   /// of the Monte Carlo trials.
@@ -9,8 +9,8 @@ public struct LatencyForecast: Sendable, Equatable {
   public let error: Double
   /// The mean latency in milliseconds for each client location, or nil if no trial there succeeded.
   public let byLocation: [Double?]
-  /// The milliseconds that the write-back round trip adds to a read, or 0 if reads don't write
-  /// back.
+  /// The extra latency in milliseconds when a read writes its result back to the replicas before it
+  /// returns. It is 0 if reads don't do this.
   public let writeBack: Double
 }
 
@@ -33,8 +33,9 @@ struct TrialMean {
 }
 
 extension ForecastSampler {
-  /// Simulates one request. Returns its latency in nanoseconds and, for a read, the time that a
-  /// write-back would add. Returns nil if the consistency level can't be met.
+  /// Simulates one request, or returns nil if its consistency level can't be met. `first` is the
+  /// request's latency in nanoseconds. For a read, `second` is the extra time that a write-back
+  /// would take.
   mutating func latency(
     of simulation: Simulation, reads: Bool
   ) -> (location: Int, first: Double, second: Double?)? {
@@ -88,9 +89,9 @@ extension ForecastSampler {
       return (location, first, nil)
     }
     guard writeBackQuorum > 1 else { return (location, first, 0) }
-    // Assume that too few replicas returned the latest version, so the read must write it back to
-    // all other replicas. Each of those replicas counts toward the write quorum when its
-    // acknowledgment or its late read response arrives, whichever is first.
+    // Assume that too few replicas returned the latest version, so the read writes it back to all
+    // the others. Each of them counts toward the write quorum as soon as it acknowledges the
+    // write-back or, if earlier, as soon as its response to the original read arrives.
     let current = min(needed, writeBackQuorum - 1)
     let end = answers[needed - 1].at
     let ackTimes = answers.indices.dropFirst(current).map { index in

@@ -1,14 +1,14 @@
 /// Predicts the share of stale reads for the current workload, using the WARS model (Bailis et al.,
 /// VLDB 2012, sections 4.1 and 5.1) and Monte Carlo trials over the measured delays.
 ///
-/// Each trial draws a key as the workload would, and simulates one write and one read of it. Both
-/// go to a coordinator that the clients currently use. Each delay is sampled for its message type
-/// and pair of locations. The trial yields c, how long after the write ends a read must start in
-/// order to see it.
+/// Each trial draws a key as the workload would, and simulates one write and one read of that key.
+/// Both go to a coordinator that the clients currently use. Each delay is sampled for its message
+/// type and pair of locations. The trial yields a duration `c`: a read is stale if it starts less
+/// than `c` after the write ends.
 ///
-/// Writes to a key complete as a Poisson process with rate l, so a read starts within c of the last
-/// write with probability 1 - e^(-l c). The forecast is the mean of this probability over all
-/// trials.
+/// Writes to a key complete as a Poisson process with rate `r`, so a read starts within `c` of the
+/// last write with probability `1 - exp(-r * c)`. The forecast is the mean of this probability over
+/// all trials.
 public struct StalenessForecast: Sendable, Equatable {
   /// The share of quorum reads that are stale, from 0 to 1.
   public let stale: Double

@@ -1,13 +1,15 @@
-/// The harm that an action did to clients, such as failed requests and stale reads. It is measured
-/// from this action to the next, against a baseline: a copy of the run without the action. The cost
-/// is the harm in the real run minus the harm in the baseline. Repairing a fault doesn't count as
-/// the next action, because the baseline applies the repair too.
+/// The harm that an action did to clients, such as failed requests and stale reads. The cost is the
+/// harm in the real run minus the harm in the baseline, a fork without the action. It is measured
+/// until the next action. Repairing a fault doesn't end the measurement, because the baseline gets
+/// the repair too.
 public struct ActionCost: Sendable {
-  /// The action whose cost is measured. Several setting changes that are applied at the same
-  /// moment, such as R and W, are measured together. So is a fault that is planned for several hosts.
+  /// The actions whose combined cost is measured. Usually there is one. There are several if
+  /// settings change at the same moment, such as R and W, or if one planned fault hits several
+  /// hosts.
   public internal(set) var actions: [Action]
   public let at: Instant
-  /// The time of the next action, after which the cost no longer changes.
+  /// The time of the user's next action, or nil if there hasn't been one. The cost of this action
+  /// is measured only up to that time.
   public internal(set) var frozenAt: Instant?
   /// The time up to which the run has been compared with a copy that omits the action.
   public private(set) var comparedUntil: Instant
@@ -59,8 +61,9 @@ public struct ActionCost: Sendable {
   public var lostWrites: Finding { batchFinding(\.writes) }
   public var overwrittenWrites: Finding { batchFinding(\.overwritten) }
 
-  /// Whether the action no longer affects clients. At least 10 seconds must have been compared, and
-  /// the runs with and without the action must have had nearly the same recent outcomes.
+  /// Whether the action has stopped affecting clients. This is true once the runs with and without
+  /// the action have been compared for at least 10 seconds and their recent outcomes are nearly the
+  /// same.
   var isOver: Bool { comparedUntil - at >= .seconds(10) && recent < 1 }
 
   private func finding(_ metric: KeyPath<Loss, Int>) -> Finding {
@@ -68,9 +71,9 @@ public struct ActionCost: Sendable {
     let (cost, baseline) = (loss[keyPath: metric], baselineLoss[keyPath: metric])
     guard abs(cost) > Self.noiseThreshold else { return .none }
     // Estimate the noise in two ways and use the smaller result, because either can be too high.
-    // The first estimate uses the difference between the runs, and mistakes a short spike of harm
-    // for noise. The second uses the baseline alone, and mistakes a change in load for noise even
-    // if both runs have it.
+    // The estimate from the difference between the two runs is inflated by a short spike of real
+    // harm. The estimate from the baseline alone is inflated by a change in load, even one that
+    // affects both runs equally.
     let measured = min(
       differenceNoise.standardError(metric), 2.0.squareRoot() * baselineNoise.standardError(metric))
     let counted = (2 * Double(baseline)).squareRoot()
@@ -78,9 +81,10 @@ public struct ActionCost: Sendable {
     return Double(abs(cost)) > 3 * error ? .cost(cost) : .withinNoise
   }
 
-  /// Decides whether an action changed a metric that jumps in batches. Lost writes do, for example
-  /// when a partition heals. The noise is therefore estimated from the counts themselves. If the
-  /// baseline lost no writes, every loss is attributed to the action.
+  /// Decides whether an action changed a metric that rises in sudden jumps. For example, many
+  /// writes are lost at once when a partition heals. For such a metric, the noise is estimated from
+  /// the total counts, not from changes per second. If the baseline lost no writes, every loss is
+  /// attributed to the action.
   private func batchFinding(_ metric: KeyPath<Loss, Int>) -> Finding {
     guard isCompared else { return .notCompared }
     let (actual, baseline) = (actualLoss[keyPath: metric], baselineLoss[keyPath: metric])
@@ -89,8 +93,9 @@ public struct ActionCost: Sendable {
     return isClear || baseline == 0 ? .cost(actual - baseline) : .withinNoise
   }
 
-  /// Extends the comparison with the baseline, the run without the action, up to the time `end`.
-  /// `actual` and `baseline` are the harm to clients in each run since the action.
+  /// Extends the period over which the run is compared with its baseline (the fork without the
+  /// action) to the time `end`. `actual` and `baseline` are the harm to clients in each since the
+  /// action.
   mutating func extend(to end: Instant, actual: Loss, baseline: Loss) {
     let difference = actual - baseline - loss
     if end - comparedUntil == .seconds(1) {
@@ -103,8 +108,9 @@ public struct ActionCost: Sendable {
   }
 }
 
-/// Estimates the noise in the harm that is measured each second. It uses the changes from one
-/// second to the next, so that steady harm doesn't count as noise.
+/// Estimates the random variation in the number of failed, stale and slow requests per second. It
+/// uses the changes from one second to the next, so that a steady rate of failures doesn't count as
+/// noise.
 private struct Noise: Sendable {
   private var seconds = 0
   private var latest = Loss()

@@ -11,8 +11,8 @@ public struct Counterfactuals {
     var baseline: Fork?
     /// The cumulative harm to clients in the main run, recorded just before the action was applied.
     let lossBefore: Loss
-    /// Whether the action is a setting, or a change that was made while a fault was active. The
-    /// baseline of the latest fault repeats such actions.
+    /// Whether the action changes a setting, or is any other non-fault action taken while a fault
+    /// was active. Such actions are also applied to the latest fault's baseline fork.
     let isAdjustment: Bool
     /// Samples of the main run's total harm to clients. The baseline (the fork without the action)
     /// may lag behind the main run, so each sample waits here until the baseline reaches the
@@ -21,20 +21,20 @@ public struct Counterfactuals {
   }
 
   private var entries: [Entry] = []
-  /// The last whole second of simulated time that the main run has reached.
+  /// The main run's simulated time, rounded down to whole seconds.
   private var second = 0
   /// The sorted times of the planned actions, computed on first use.
   private var planned: [Instant]?
 
-  /// A copy of the run that has the same faults but makes the opposite CAP trade-off between
-  /// consistency and availability. The copy starts at the latest action.
+  /// A fork that has the same faults as the run but makes the opposite CAP trade-off between
+  /// consistency and availability. The fork starts at the latest action.
   private var oppositeCAPFork: Fork?
   public private(set) var recovery = Recovery()
   public private(set) var past = ChartBackfill()
 
-  /// The number of extra simulations that must fit in memory. Three copies of the run are needed:
-  /// one without the latest action, one without the latest fault, and `oppositeCAPFork`. Each copy
-  /// counts twice, because it also keeps its starting state.
+  /// The number of extra simulations that must fit in memory. Three forks are needed: one without
+  /// the latest action, one without the latest fault, and `oppositeCAPFork`. Each fork counts
+  /// twice, because it also keeps its starting state.
   fileprivate static let forksNeeded = 6
   private static let maxEntries = 64
 
@@ -43,7 +43,8 @@ public struct Counterfactuals {
   /// The applied actions, oldest first, with their costs.
   public var costs: [ActionCost] { entries.map(\.cost) }
 
-  /// Returns the cluster as it would be without this action, or nil if that is not being simulated.
+  /// Returns the baseline for an action: a fork of the simulation in which the action never
+  /// happened. Returns nil if no such fork is running.
   public func baseline(without cost: ActionCost) -> Simulation? {
     entries.last { $0.cost.at == cost.at && $0.cost.actions == cost.actions }?.baseline?.simulation
   }
@@ -65,7 +66,8 @@ public struct Counterfactuals {
   public func oppositeCAPRun(
     _ simulation: Simulation, minAge: SimDuration = .milliseconds(500)
   ) -> Simulation? {
-    // Cold caches are ignored, because they refill at different times in the two runs.
+    // Lists a run's active faults, to check that both runs have the same ones. Cold-cache faults
+    // are left out, because the caches refill at different times in the two runs.
     func faults(_ run: Simulation) -> [Action] {
       run.activeFaultTimelines.map(\.action).filter {
         if case .coldCache = $0 { false } else { true }
@@ -102,8 +104,8 @@ public struct Counterfactuals {
       if action.endsFault { recovery.begin() }
       return
     }
-    // Each action starts a baseline fork. Unfinished forks pile up if actions arrive faster than
-    // the forks can run, for example during a seek.
+    // Count the forks that are still running, because they use memory. Each action starts a
+    // baseline fork, so forks pile up when actions come quickly, for example during a seek.
     let unfinished = entries.count { !$0.pending.isEmpty }
     let fits = before.hasRoom(forForks: max(Self.forksNeeded, unfinished + 2))
     let opposite = after.settings.oppositeCAPSettings
@@ -112,8 +114,8 @@ public struct Counterfactuals {
     let isFault = after.injected.nextFault > before.injected.nextFault
     let isAdjustment = action.isSetting || !isFault && !after.injected.activeFaults.isEmpty
     if isAdjustment, let latestFault { entries[latestFault].baseline?.schedule(step) }
-    // Settings that change together have one cost, and so has a fault that is planned for several
-    // hosts at once.
+    // Combine simultaneous actions into one cost entry if they are all setting changes, or if they
+    // are the same fault scheduled on several hosts.
     if let last = entries.last?.cost, last.at == now,
       action.isSetting && last.actions[0].isSetting || earlier.last?.isSameFault(as: action) == true
     {
@@ -144,8 +146,8 @@ public struct Counterfactuals {
     entries[latest].cost.frozenAt = now
   }
 
-  /// Queues a comparison of the main run's current state with the latest action's baseline, which
-  /// is the fork without that action.
+  /// Records the main run's harm to clients so far, to be compared with the latest action's
+  /// baseline once that fork reaches the same time.
   private mutating func requestComparison(at now: Instant, _ simulation: Simulation) {
     guard let entry = entries.last, entry.baseline != nil,
       now >= entry.pending.last?.at ?? entry.cost.comparedUntil
@@ -162,8 +164,8 @@ public struct Counterfactuals {
     if simulation.injected.activeFaults.isEmpty { oppositeCAPFork = nil }
   }
 
-  /// Restores the state saved in a checkpoint. Call this when the main run is rewound. The chart's
-  /// backfill (`past`) is kept.
+  /// Restores the state from a checkpoint, except for the chart data in `past`. Call this when the
+  /// main run is rewound.
   public mutating func rewind(to earlier: Counterfactuals) {
     let past = past
     self = earlier
@@ -183,7 +185,7 @@ public struct Counterfactuals {
 
   // MARK: Running the forks
 
-  /// Whether any comparison run has yet to catch up with the main run.
+  /// Whether any fork has yet to catch up with the main run.
   public var isBehind: Bool { laggingEntry != nil || lags(oppositeCAPFork) }
 
   private var laggingEntry: Int? {
@@ -222,9 +224,8 @@ public struct Counterfactuals {
     dropFinishedBaselines()
   }
 
-  /// Drops each comparison run whose action already has its final cost. The run that omits the
-  /// latest fault is kept even after later adjustments, because the dashboard shows it next to
-  /// the main run.
+  /// Drops the baseline fork of each action whose cost has been fully measured. The latest fault's
+  /// baseline is always kept, because the dashboard shows it next to the main run.
   private mutating func dropFinishedBaselines() {
     let latestFault = latestFault
     for index in entries.indices.dropLast()
@@ -235,8 +236,7 @@ public struct Counterfactuals {
 }
 
 extension Simulation {
-  /// Whether the cluster is small enough to simulate the extra copies that measure an action's
-  /// cost.
+  /// Whether the cluster is small enough to run the forks that measure an action's cost.
   public var canFork: Bool { hasRoom(forForks: Counterfactuals.forksNeeded) }
 
   /// Whether another run has the same faults, node count and settings.
@@ -248,10 +248,11 @@ extension Simulation {
   }
 }
 
-// Advances the main run. Callers must use these methods rather than run the simulation directly, so
-// that the comparison runs learn of every action and every elapsed second.
+// These methods advance the main run. Use them instead of running the simulation directly, so that
+// the forks learn of every action and every elapsed second.
 extension Counterfactuals {
-  /// Applies an action now, and starts a copy of the run without the action for comparison.
+  /// Applies an action now, and starts a baseline for comparison. The baseline is a fork of the run
+  /// without the action.
   public mutating func inject(
     _ action: Action, _ simulation: inout Simulation
   ) throws(ActionError) {

@@ -1,12 +1,12 @@
-/// Describes whether and when service returns to normal while the fault is still active.
+/// Describes whether and when the cluster recovers from a fault that is never healed.
 public struct Settlement: Equatable, Sendable {
   /// How long each location's clients were disrupted. The value is zero if they were unaffected,
   /// and nil if they are still disrupted.
   public var recoveryTimes: [SimDuration?] = []
   /// The share of all requests that still fail or stall at the end of the simulated period.
   public var lastingShare = 0.0
-  /// Whether some clients remain without any service. If this is false, any lasting disruption is
-  /// only a slowdown or a partial failure.
+  /// Whether some clients still get no service at all at the end of the simulated period. If false,
+  /// any remaining disruption is only a slowdown or a partial failure.
   public var staysDown = false
   /// The indices of the locations in which almost no request succeeds at the end of the simulated
   /// period.
@@ -20,7 +20,8 @@ public struct Settlement: Equatable, Sendable {
   }
 }
 
-// Tells a pause from an outage by running the fork until it is clear whether the clients recover.
+// These methods find out whether a disruption is temporary or lasting. They run the fork until it
+// is clear whether the clients recover.
 extension Fork {
   /// The cluster counts as recovered once clients have been served normally for this long.
   static let quietTime = SimDuration.seconds(10)
@@ -47,8 +48,8 @@ extension Fork {
   public mutating func settle(normalShares: [Double] = [], events: Int = Fork.slice) -> Bool {
     let settings = start.settings
     let first = simulation.eventsProcessed
-    // If this fork added a fault that failure detectors can notice, keep simulating until all
-    // timeouts have had time to expire. Clients may be unaffected until then.
+    // Failure detectors may notice a fault that this fork added, and clients may feel no effect
+    // until they do. In that case, keep simulating until all timeouts have had time to expire.
     let startsTimers = simulation.injected.activeFaults.contains {
       $0.timeline.number >= start.injected.nextFault && $0.isDetectable
     }
@@ -105,9 +106,9 @@ extension Fork {
     return record.slices
   }
 
-  /// Returns when the disruption to clients ended, or zero if there was none. The end is the last
-  /// disrupted request in the last abnormal second. A second is abnormal if its share of disrupted
-  /// requests is clearly above `normalShare`.
+  /// Returns when the disruption to clients ended, or zero if there was none. It finds the last
+  /// second in which the share of disrupted requests was clearly above `normalShare`, and returns
+  /// the time of the last disrupted request in it.
   private static func endOfDisruption(
     _ slices: [DisruptionRecord.Slice], beyond normalShare: Double
   ) -> SimDuration {
@@ -119,8 +120,8 @@ extension Fork {
       // request in 500.
       let tolerance = max(4 * expected.squareRoot(), Double(second.total.sent) / 500)
       guard Double(second.total.disrupted) > expected + tolerance else { continue }
-      // After a quiet period, ignore a second in which at most 2% of requests are disrupted. That
-      // is random noise, not a continuation of the earlier disruption.
+      // Once the cluster has been calm for `quietTime`, ignore a second in which at most 2% of
+      // requests are disrupted. That is random noise, not a continuation of the earlier disruption.
       let followsQuiet = OutcomeRecord.slice * first >= end + quietTime
       if followsQuiet, 50 * second.total.disrupted <= second.total.sent { continue }
       end = OutcomeRecord.slice * (second.lastIndex { $0.disrupted > 0 }! + 1)

@@ -10,8 +10,8 @@ public struct Fork {
   /// An action that the fork applies at a scheduled time.
   struct Step: Sendable {
     var planned: TimedAction
-    /// For a `heal` action, the action that started the fault to be healed. A fault number can't be
-    /// used, because the numbers differ between forks.
+    /// If the step is a `heal`, the action that started the fault to heal. The fault is identified
+    /// by its action because fault numbers differ between forks.
     var healedFault: Action?
   }
 

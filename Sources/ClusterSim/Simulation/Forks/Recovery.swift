@@ -1,11 +1,11 @@
 /// Counts the keys whose replicas differ, once a second, during and after a fault. It also projects
 /// the count ahead until the replicas converge.
 public struct Recovery {
-  /// The simulated second at which `counts` begins.
+  /// The simulated time of the first entry in `counts`, in seconds.
   public private(set) var start = 0
   public private(set) var counts: [Int] = []
-  /// The projected number of keys with differing replicas in each coming second. The numbers come
-  /// from a copy of the run that is simulated ahead.
+  /// A forecast, for each coming second, of how many keys will have replicas that disagree. It
+  /// comes from a fork that runs ahead of the main run.
   public private(set) var ahead: [Int] = []
   /// When all replicas converge, or nil if that is not known yet or takes more than a minute.
   public private(set) var convergedAt: Instant?
@@ -62,10 +62,10 @@ public struct Recovery {
 /// Simulated request outcomes for the period before the run began, so that the chart never starts
 /// empty. The outcomes come from an identical cluster in which no actions are applied.
 public struct ChartBackfill {
-  /// How far the chart's simulated history extends before the start of the run.
+  /// The length of the period before the start of the run that the backfill covers.
   public static let span = SimDuration.seconds(30)
-  /// The request outcomes for the period of length `span` just before the run starts, or nil until
-  /// they are computed.
+  /// The simulated request outcomes that fill the chart for the 30 seconds (`span`) before the run
+  /// starts. Nil until they have been computed.
   public private(set) var outcomes: OutcomeRecord?
 
   @OnHeap private var fork: Fork?
@@ -76,8 +76,8 @@ public struct ChartBackfill {
   mutating func advance(_ simulation: Simulation) -> Bool {
     guard !isDone else { return false }
     if fork == nil {
-      // The backfill only keeps the chart from starting empty, so skip it unless there is plenty of
-      // memory.
+      // The backfill needs a second simulation and only keeps the chart from starting empty. Skip
+      // it unless there is plenty of memory.
       guard simulation.hasRoom(forForks: 10) else {
         isDone = true
         return false

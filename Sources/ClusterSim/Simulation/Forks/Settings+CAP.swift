@@ -1,14 +1,15 @@
 extension Settings.Storage {
-  /// Whether the numbers R and W, rather than named consistency levels, set the quorum sizes.
+  /// Whether the quorum sizes are given as the numbers R and W. False if they come from named
+  /// consistency levels, or if the engine is not leaderless.
   public var usesNumericQuorum: Bool {
     engine == .leaderless && readLevel == .count && writeLevel == .count
   }
 }
 
 extension Settings {
-  /// The actions that reverse the cluster's trade-off between availability and consistency. With
-  /// quorums, they switch between R=W=1 and majorities. With a primary, they toggle fencing. The
-  /// list is empty if the cluster has no such setting.
+  /// The actions that switch the cluster from favoring availability to favoring consistency, or the
+  /// reverse. A quorum store switches between R=W=1 and majority quorums. Primary-replica
+  /// replication toggles fencing. For other clusters the list is empty.
   public var oppositeCAPSettings: [Action] {
     if storage.usesNumericQuorum {
       let quorum = storage.r > 1 || storage.w > 1 ? 1 : storage.n / 2 + 1

@@ -1,12 +1,12 @@
 // Opens and closes data centers. A location without a data center has only users, who are served by
 // the closest location that has one.
 extension Simulation {
-  /// The kinds of machines that a data center has besides the database. CDN edges are not included,
-  /// because they are located with the users. Neither is the message queue, which runs only in the
-  /// first location.
+  /// The kinds of machines that a data center has besides the database. The list omits CDN edges,
+  /// which run near the users, and the message queue, which runs only in the first location.
   private static let dataCenterKinds: [MachineKind] = [.sessionStore, .service, .cache, .web]
 
-  /// Removes the servers of the locations that `path.data_centers` excludes, before the run starts.
+  /// Removes the servers from every location that is not listed in `path.data_centers`. Called
+  /// before the run starts.
   mutating func emptyUnusedLocations() {
     for location in world.clients.indices where !world.settings.path.hasServers(in: location) {
       let machines = Self.dataCenterKinds.flatMap { world.machines($0, in: location) }
@@ -25,16 +25,17 @@ extension Simulation {
       }
     }
     guard !world.staying(.web, in: location).isEmpty else { return false }
-    // If the load balancer was killed on its own rather than in an outage, the data center counts
-    // as closed until the load balancer is replaced.
+    // A location whose load balancer was killed has no data center until the load balancer is
+    // replaced. An outage of the whole location is the exception: the data center still counts as
+    // existing.
     let balancer = world.balancerHosts[location]
     let host = world.hosts[balancer.index]
     return host.state != .killed || host.phase != .serving || isInOutage(balancer)
   }
 
-  /// Opens a data center with the same machines as the first one, and with replicas of the data.
-  /// `name` is its location, which is created if it doesn't exist. If `name` is nil, the data
-  /// center opens in the first location without one, or else in a new location.
+  /// Adds a data center that has the same set of machines as the first data center, including
+  /// replicas of the data. `name` is the location to put it in, which is created if needed. If
+  /// `name` is nil, uses the first location that has no data center, or else a new location.
   mutating func addDataCenter(_ name: String?) throws(ActionError) {
     let model = world.clients.indices.first(where: hasDataCenter) ?? 0
     let names = world.locationNames

@@ -1,10 +1,10 @@
 import Formatting
 
-// Decides where `add` and `remove` put the database's servers. With replica groups, each action
-// edits the target layout, and `GroupEngine+Scaling.swift` then moves the data. A leaderless ring
-// has no separate replicas or shards, so `replica` and `shard` both mean one node.
+// Decides which nodes host the database's servers after an `add` or `remove` action. With replica
+// groups, each action edits the target layout, and `GroupEngine+Scaling.swift` then moves the data.
+// On a leaderless ring, `add replica` and `add shard` do the same thing: they add one node.
 extension Simulation {
-  /// Whether a database node is still starting, or data is being copied to or from one.
+  /// Whether any database node is still starting, or is sending or receiving data in a rebalance.
   var isDatabaseChanging: Bool {
     movement != nil || !ring.startingNodes.isEmpty
       || world.storageNodes.contains { world.hosts[$0.index].ringRole == .leaving }
@@ -36,8 +36,8 @@ extension Simulation {
     }
   }
 
-  /// Adds groups on dedicated machines, in the same locations and zones as the first group's
-  /// machines. The new primaries are placed in `location`.
+  /// Adds `count` replica groups, each on its own new machines. The machines go in the same
+  /// locations and zones as the first group's. The new primaries are placed in `location`.
   mutating func addShards(_ count: Int, in location: Int?) throws(ActionError) {
     guard world.hasGroups else { return try addRingNodes(count, in: location) }
     var layout = try editableLayout()
@@ -97,7 +97,8 @@ extension Simulation {
     }
   }
 
-  /// Starts moving keys to each new node of the leaderless ring that has finished booting.
+  /// Starts moving keys to the new nodes that have finished booting. This applies only to the
+  /// leaderless engine's hash ring.
   mutating func joinStartedNodes() {
     for node in ring.startingNodes where world.hasStarted(node) {
       ring.startingNodes.removeAll { $0 == node }
@@ -147,9 +148,9 @@ extension Simulation {
 
   // MARK: Removing
 
-  /// Removes a node and its replica, undoing `add replica` or `add shard`. If the node hosts
-  /// replicas of several groups and enough other nodes remain, those replicas move to other nodes
-  /// instead.
+  /// Removes a node, which undoes `add replica` or `add shard`. The node's replica is normally
+  /// dropped. If the node hosts replicas of several groups and enough other nodes remain, those
+  /// replicas move to other nodes instead.
   mutating func removeNode(_ node: NodeID) throws(ActionError) {
     let name = world.name(node)
     guard stayingNodes.contains(node) else { throw ActionError("\(name) is already leaving") }
@@ -157,8 +158,8 @@ extension Simulation {
     var layout = try editableLayout()
     let own = layout.indices.filter { layout[$0].contains(node) }
     if own.count == 1, layout[own[0]].count == 1, layout.count > 1, whyKeysCannotMove == nil {
-      // Only the last replica group can be removed. So move this node's group onto the last group's
-      // machines, and then remove the last group.
+      // Only the highest-numbered replica group can be removed. Move this node's group onto that
+      // group's machines, and then remove that group.
       layout.swapAt(own[0], layout.count - 1)
       layout.removeLast()
     } else {
@@ -167,8 +168,8 @@ extension Simulation {
     try setLayout(layout, removing: [node])
   }
 
-  /// Removes one replica from each replica group that has the most replicas. The newest replica
-  /// that isn't the leader is removed.
+  /// Shrinks each of the largest replica groups by one, by removing its newest replica other than
+  /// the leader.
   mutating func removeNewestReplica() throws(ActionError) {
     guard world.hasGroups else { return try removeRingNode(stayingNodes.last!) }
     var layout = try editableLayout()
@@ -205,8 +206,8 @@ extension Simulation {
     try setLayout(layout, removing: nodes)
   }
 
-  /// Removes `nodes` from their replica groups in `layout`. A removed replica is normally not
-  /// replaced. Another node replaces it if the group would otherwise be empty, or if
+  /// Removes `nodes` from their replica groups in `layout`. A group normally just gets smaller.
+  /// Another node takes over the replica if the group would otherwise be empty, or if
   /// `keepingReplicas` is set and there are enough other nodes.
   private func vacate(
     _ nodes: [NodeID], keepingReplicas: Bool, in layout: inout [[NodeID]]
@@ -285,15 +286,15 @@ extension Simulation {
     if let owner = world.directoryOwner, !world.hosts[owner.index].isRunning {
       return "\(world.name(owner)) owns the shard directory and is not running; recover it first"
     }
-    // A shard can move only a limited number of times. Stop at half of that limit, because moves
-    // that are already planned may need the rest.
+    // The simulator limits how many times a shard can move. Refuse new changes once a shard has
+    // used half of its moves, because changes that are already planned may need the other half.
     guard sharded.directory.shards.indices.allSatisfy({ sharded.generation(of: $0) < maxMoves / 2 })
     else { return "a shard has moved as many times as the simulator allows; start a new run" }
     return nil
   }
 
-  /// Starts moving the replica groups to the nodes given in `layout`. The nodes in `nodes` leave
-  /// the cluster, and so does any other node that no longer hosts a replica.
+  /// Starts moving the replica groups to the nodes given in `layout`. The nodes passed as
+  /// `removing` leave the cluster, and so does any other node that no longer hosts a replica.
   private mutating func setLayout(
     _ layout: [[NodeID]], removing nodes: [NodeID] = []
   ) throws(ActionError) {
@@ -320,8 +321,8 @@ extension Simulation {
     updateSettings(for: layout)
   }
 
-  /// Throws if removing servers would make a group unavailable, or if the removal would have to
-  /// wait for a repair.
+  /// Throws if removing servers would make a group unavailable, or if the removal can't finish
+  /// until a server that is down comes back.
   private func checkRemovals(from before: [[NodeID]], to layout: [[NodeID]]) throws(ActionError) {
     let settings = world.settings
     for (group, hosts) in zip(groups.servers.groups.indices, before) {
@@ -331,8 +332,9 @@ extension Simulation {
       let down = members.filter { !world.hosts[$0.index].isRunning }
       let staying = members.filter(wanted.contains)
       let needsMajority = settings.storage.engine == .raft || settings.replication.options.fencing
-      // Refuse to remove a member if too many others are down. With multi-primary replication, one
-      // is too many, because that server may have writes that no other server has.
+      // Refuse to remove a member while too many of the group's members are down. With
+      // multi-primary replication, refuse if any member is down, because it may hold writes that no
+      // other server has.
       let isBlocked =
         settings.storage.engine == .multiPrimary || down.count == members.count
         || needsMajority && down.count * 2 >= members.count

@@ -155,8 +155,8 @@ extension Simulation {
     case .web: return webTier.isIdle(host.webIndex)
     case .cache: return host.workers.busy == 0 && caches.servers[host.cacheIndex].dirty.count == 0
     case .tier: return (tiers[Int(host.tier)] as? any ScalableTier)?.isIdle(id, world) ?? true
-    // Don't wait for these hosts to become idle. A database node or load balancer receives requests
-    // for as long as it runs.
+    // Treat these hosts as idle. A database node or load balancer receives requests for as long as
+    // it runs, so waiting for it to become idle would never end.
     case .storage, .balancer, .clients, .voter: return true
     }
   }

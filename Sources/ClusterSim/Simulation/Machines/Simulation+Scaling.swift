@@ -57,8 +57,8 @@ extension Simulation {
     let candidates = location.map { [$0] } ?? usualLocations(of: kind)
     // If the tier has no machines yet, add `count` machines to each candidate location.
     if world.staying(kind).isEmpty { count *= candidates.count }
-    // By default a web server has more workers than even the largest machine size. When adding the
-    // first web servers, replace that default with the worker count of size `large`.
+    // The default number of workers per web server exceeds that of the largest machine size. When
+    // the first web servers are added, lower it to the worker count of a `large` machine.
     if kind == .web, world.webServers.isEmpty,
       world.settings.path.workers == Settings().path.workers
     {
@@ -90,8 +90,8 @@ extension Simulation {
       kind == .edge ? $0 == location : world.servingLocations[$0] == location
     }.reduce(0) { $0 + world.clients[$1].weight }
     let count = world.staying(kind, in: location).count
-    // A location without users gets one machine, so that it is ready if users arrive. It never gets
-    // a second one.
+    // The location with the lowest result gets the next machine. A location without users therefore
+    // gets one machine, in case users arrive, and then ranks last.
     return count == 0 ? 0 : users > 0 ? Double(count) / users : .infinity
   }
 
@@ -132,15 +132,15 @@ extension Simulation {
     return host
   }
 
-  /// Starts the location's load balancer if it hasn't been started yet, or was removed along with
+  /// Starts the location's load balancer if it was never started, or if it was removed along with
   /// the last web server.
   private mutating func startBalancer(in location: Int) {
     for host in webTier.addMissingBalancers(&world) { admit(host) }
     bringBack(world.balancerHosts[location])
   }
 
-  /// Restarts a load balancer or message queue that was removed along with its last web server or
-  /// consumer.
+  /// Restarts a load balancer or message queue that was removed. A load balancer is removed with
+  /// its last web server, and a queue with its last consumer.
   private mutating func bringBack(_ host: NodeID) {
     guard world.hosts[host.index].state == .left else { return }
     world.hosts[host.index].phase = .serving

@@ -1,10 +1,11 @@
 /// A kind of server and its metrics. The metrics can be read for a single server or for all servers
 /// of that kind.
 public struct ServerKind: Sendable {
-  /// The prefix that conditions use for the metrics of this kind of server, such as `cache` in
-  /// `cache.hits`.
+  /// The prefix of this server kind's metrics when they are written in a condition, such as `cache`
+  /// in `cache.hits`.
   public let name: String
-  /// The prefix in the metrics file, as in `cache_hits{server="c-east"}`.
+  /// The prefix of this kind of server's metric names in the metrics file, such as `cache` in
+  /// `cache_hits{server="c-east"}`.
   public let metric: String
   public let label: String
   public let hosts: @Sendable (Simulation) -> [NodeID]

@@ -80,7 +80,7 @@ extension Simulation {
     .count("faults", "faults injected so far") { $0.faults.last?.number ?? 0 },
   ]
 
-  /// The metrics of the log-based engines and their shards.
+  /// The metrics of the storage engines that replicate a log, including their shard metrics.
   private static let logs: [MetricDefinition<Simulation>] = [
     .count("lost_writes.failover", "writes lost because a promoted replica did not have them") {
       $0.lostWrites.count(.failover)

@@ -8,8 +8,8 @@ extension Simulation {
     fileprivate let placements: [Int]
     fileprivate let storage: Settings.Storage
     fileprivate let workload: Settings.Workload
-    /// Two flags for each pair of replica group and client location: whether the group can serve
-    /// reads, and whether it can serve writes. The array is flat.
+    /// Whether each replica group can serve each location's clients. The flat array is ordered by
+    /// group and then by location, with two flags per pair: one for reads and one for writes.
     fileprivate let groups: [Bool]
   }
 
@@ -67,7 +67,8 @@ extension Simulation {
     return (min(1, reads), clients.splits.isEmpty ? min(1, writes) : min(1, writes / written))
   }
 
-  /// The share of keys (not of requests) that are available to the location.
+  /// Returns the shares of all keys that clients in the location can read and write. Every key
+  /// counts equally, however often it is requested.
   public func availableKeys(location: Int) -> (reads: Double, writes: Double) {
     var world = world
     var reads = 0

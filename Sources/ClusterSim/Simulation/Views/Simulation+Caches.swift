@@ -1,4 +1,5 @@
-/// A cache server's hit ratio, compared with the optimum and with predictions.
+/// A cache server's measured hit ratio, alongside the best possible hit ratio and the predicted
+/// ones.
 public struct CacheOutlook: Sendable {
   /// `requests` is the number of recent requests (at most 20,000), and `hits` is how many of them
   /// were cache hits.
@@ -7,8 +8,8 @@ public struct CacheOutlook: Sendable {
   /// The maximum number of hits that any eviction policy could have achieved on the recent
   /// requests, assuming no expiration or invalidation.
   public let optimalHits: Int
-  /// The LRU hit ratio that Che's approximation predicts for the current key distribution and
-  /// capacity, if nothing expires or is dropped.
+  /// The LRU hit ratio that Che's approximation predicts for the current key distribution and cache
+  /// capacity, assuming no expiration or invalidation.
   public let lru: Double?
   public let fifo: Double?
 

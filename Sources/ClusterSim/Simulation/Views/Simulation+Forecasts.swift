@@ -78,7 +78,7 @@ extension Simulation {
     return weights == 0 ? nil : sum / weights
   }
 
-  /// `levelAvailability` considers only this many of the most popular keys.
+  /// The maximum number of keys that `levelAvailability` examines. It takes the most popular keys.
   private static var maxAvailabilityKeys: Int { 2000 }
 
   // MARK: Replicas
@@ -96,9 +96,8 @@ extension Simulation {
       (world.settings.host.writeService.mean
         + (world.settings.storage.fsync ? world.settings.host.syncService.mean : 0)) / 1e9
     let lag = ship + oneWayDelay + work
-    // Estimate the shortest time from a write on the primary to the same client's next read on a
-    // replica. The acknowledgment must reach the client, and then the read must reach the replica
-    // and be served.
+    // Estimate how soon after a write on the primary the same client can read from a replica. First
+    // the acknowledgment travels to the client, then the read travels to the replica and is served.
     let roundTrips =
       2 * (oneWayDelay + meanClientDelay) + world.settings.host.readService.mean / 1e9
     let window = max(0, lag - roundTrips)
@@ -112,7 +111,7 @@ extension Simulation {
       stale: world.settings.replication.reads == .any ? stale * shareOfReplicas(engine.nodes) : 0)
   }
 
-  /// Returns the share of reads that a replica serves instead of the primary. The share is averaged
+  /// Returns the share of reads that are served by a replica rather than by the primary, averaged
   /// over all replica groups and active coordinators.
   private func shareOfReplicas(_ nodes: ContiguousArray<PrimaryReplicaNode>) -> Double {
     let totalWeight = world.clients.reduce(0) { $0 + $1.weight }
@@ -170,10 +169,9 @@ extension Simulation {
   /// acknowledgment, read and response).
   public static var minDelaySamples: Int { 200 }
 
-  /// Predicts the share of stale reads, or returns nil if no prediction is possible. The engine
-  /// must be `leaderless`, reads must not write values back, and the consistency levels must not be
-  /// location-aware. Every location must have a coordinator, and enough delays must have been
-  /// measured.
+  /// Predicts the share of stale reads. Returns nil unless the engine is `leaderless`, read
+  /// write-back is off, and the consistency levels ignore locations. Also returns nil if a location
+  /// has no coordinator, or if too few message delays have been measured.
   public func stalenessForecast(trials: Int) -> StalenessForecast? {
     guard world.settings.storage.engine == .leaderless, !world.settings.storage.readWriteBack,
       let r = world.settings.storage.readLevel.requiredReplies(
@@ -184,7 +182,7 @@ extension Simulation {
       DelaySamples.Leg.allCases.allSatisfy({ world.delays.count($0) >= Self.minDelaySamples })
     else { return nil }
     var sampler = ForecastSampler(self)
-    // Every read quorum overlaps every write quorum, so no read can be stale.
+    // If R + W > N, every read quorum overlaps every write quorum, so no read can be stale.
     if r + w > world.settings.storage.n {
       return StalenessForecast(
         stale: 0, error: 0, trials: 0, delays: DelaySamples.Leg.allCases.map { sampler.mean($0) })
@@ -248,8 +246,8 @@ extension Simulation {
     }
   }
 
-  /// Returns statistics of a storage node's worker queue since the settings, the ring or the faults
-  /// last changed, or nil if no job has started.
+  /// Returns statistics of a storage node's worker queue. They cover the time since the last change
+  /// to the settings, the ring or the faults. Returns nil if no job has started in that time.
   public func queueStats(of node: NodeID) -> QueueView? {
     let pool = world.hosts[node.index].workers
     let length = Double((world.now - steadyStart.since).nanoseconds)

@@ -35,7 +35,7 @@ public struct RaftServerView: Sendable, Equatable {
 public struct RaftGroupView: Sendable, Equatable {
   /// The group's number, counted from 1 as in all user-facing output.
   public let number: Int
-  /// The running leader of the newest term; nil if there is none.
+  /// The running leader with the highest term, or nil if no leader is running.
   public let leader: NodeID?
   /// The leader's term, or else the newest term of any server.
   public let term: Int
@@ -91,7 +91,8 @@ public struct ReplicationMetrics: Sendable, Equatable {
 /// Multi-primary metrics since the start of the run, summed over all groups.
 public struct MultiPrimaryMetrics: Sendable, Equatable {
   public let groups: Int
-  /// The number of primaries that are running and have data. `primaries` counts all of them.
+  /// The number of primaries that are running and have data. `primaries` is the total number of
+  /// primaries.
   public let serving: Int
   public let primaries: Int
   public let forwarded: Int
@@ -101,11 +102,11 @@ public struct MultiPrimaryMetrics: Sendable, Equatable {
   /// conflict's outcome is final. If the write was acknowledged, it also counts as a lost write.
   /// Nil with vector clocks, which keep both writes.
   public let conflicts: Int?
-  /// The number of writes that could still be lost in a conflict. A write counts while some primary
-  /// still stores it or has not received it yet.
+  /// The number of writes that could still be lost in a conflict. These are the writes that some
+  /// primary still stores or has not received yet.
   public let open: Int
-  /// The number of writes that are no longer checked for loss, because too many writes were being
-  /// tracked.
+  /// The number of writes that the check for lost writes stopped tracking because it was tracking
+  /// too many.
   public let untracked: Int
   /// Keys whose versions currently differ between the primaries.
   public let divergentKeys: Int
@@ -144,7 +145,7 @@ extension Simulation {
       commit: views.map(\.commit).max() ?? 0, servers: views)
   }
 
-  /// Whether the host of a group's server is up.
+  /// Whether the host that runs this server is up.
   func isRunning(_ server: Int) -> Bool {
     world.hosts[groups.servers[server].host.index].state == .up
   }

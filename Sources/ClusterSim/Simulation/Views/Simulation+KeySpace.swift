@@ -8,7 +8,8 @@ extension Simulation {
     0..<min(world.settings.workload.keys, world.keys.count, Self.maxKeysDrawn)
   }
 
-  /// The rebalance in progress, or else the last one. Nil in engines with groups.
+  /// The rebalance in progress, or else the last one. Nil if the storage engine uses replica
+  /// groups.
   public var rebalance: Rebalance? {
     ring.move.map { Rebalance($0, before: world.placement, endedAt: nil) } ?? ring.lastRebalance
   }
@@ -17,9 +18,9 @@ extension Simulation {
   /// rebalance is in progress.
   public var targetPlacement: ClusterPlacement { world.pendingPlacement ?? world.placement }
 
-  /// Returns the key ranges and their replicas under a placement. Engines with replica groups
-  /// ignore the placement and use their shard directory instead. The cost is linear in the number
-  /// of tokens or keys.
+  /// Returns the key ranges and their replicas under `placement`. If the engine uses replica
+  /// groups, the ranges come from the shard directory and `placement` is ignored. This takes time
+  /// linear in the number of tokens or keys.
   public func keySpace(_ placement: ClusterPlacement) -> KeySpace {
     if let sharded = world.sharded { return shardSpace(sharded) }
     switch placement.scheme {

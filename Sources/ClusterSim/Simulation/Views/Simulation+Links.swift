@@ -1,4 +1,5 @@
-// Describes the links between locations, and which keys are available to clients over those links.
+// These methods describe the links between locations, and which keys clients can access over those
+// links.
 extension Simulation {
   /// Returns the state of the links from one location's nodes to another's. `from` and `to` are
   /// location indexes.
@@ -84,8 +85,8 @@ extension Simulation {
     KeySpace.position(ofToken: world.keys.tokens[Int(key)])
   }
 
-  /// The running nodes that this location can't reach. Its clients don't see the writes that those
-  /// nodes accept.
+  /// Returns the running nodes that this location can't reach. Clients in the location don't see
+  /// writes that those nodes accept.
   private func unreachable(from location: Int) -> NodeSet {
     let side = world.reach[location]
     return NodeSet(

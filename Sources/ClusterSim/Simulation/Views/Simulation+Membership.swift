@@ -10,21 +10,22 @@ extension Simulation {
         ? SimDuration(nanoseconds: members.longestSilence) : nil)
   }
 
-  /// The approximate size of all membership tables, in bytes. Each checkpoint costs this much
-  /// memory once the run continues and changes the tables.
+  /// The approximate size of all membership tables, in bytes. A checkpoint shares the tables at
+  /// first, but costs this much extra memory once the run has modified them.
   public var membershipTableBytes: Int {
     world.storageNodes.reduce(0) { $0 + (world.members[$1.index]?.bytes ?? 0) }
   }
 
-  /// An estimate of the `membership.suspect_after` needed to avoid false suspicions, for the
+  /// Estimates how long `membership.suspect_after` must be to avoid false suspicions, given the
   /// current settings and cluster size.
   public var neededSuspectAfter: SimDuration {
     world.settings.membership.neededSuspectAfter(
       nodes: world.storageNodes.reduce(0) { $0 + (world.isMember($1) ? 1 : 0) })
   }
 
-  /// How long a node's heartbeat counter must stay unchanged before the node counts as silent. This
-  /// is longer than gossip takes in a healthy cluster, and shorter than the suspicion timeout.
+  /// How long a node's heartbeat counter must stay unchanged before the node counts as silent. The
+  /// threshold is longer than a heartbeat takes to spread through a healthy cluster, and shorter
+  /// than the suspicion timeout.
   static let silenceThreshold = SimDuration.seconds(1)
 
   /// Whether `observer` has had no recent heartbeat from `subject`.
@@ -42,8 +43,8 @@ extension Simulation {
     heartbeats = noted(heartbeats)
   }
 
-  /// Returns a copy of `heartbeats` with the latest second added. This method is not `mutating`,
-  /// because Swift would then copy the whole simulation for each pair of nodes.
+  /// Returns a copy of `heartbeats` that also covers the last second. If this method mutated the
+  /// record in place, Swift would copy the whole simulation once for each pair of nodes.
   private func noted(_ heartbeats: HeartbeatRecord) -> HeartbeatRecord {
     var heartbeats = heartbeats
     heartbeats.record(world.storageNodes) { isSilent($1, to: $0) }
@@ -52,7 +53,8 @@ extension Simulation {
 
   // MARK: Predictions
 
-  /// Returns how long an unconfirmed SWIM suspicion lasts in a cluster with this many members.
+  /// Returns how long SWIM suspects a node before declaring it dead, if no other node confirms the
+  /// suspicion. `members` is the cluster's size.
   public func suspicionTimeout(members: Int) -> SimDuration {
     SimDuration(
       nanoseconds: Swim.suspicionTimeout(

@@ -2,16 +2,16 @@ import Consistency
 
 // Records a run's operation history, its event log, and the keys that clients read.
 extension Simulation {
-  /// Starts recording the history. Once `limit` lines are buffered, new lines are rejected and the
-  /// old ones are kept. With `includeTraces`, each completion also lists the nodes contacted and
-  /// their responses.
+  /// Starts recording the operation history. Once `limit` lines are buffered, further lines are
+  /// dropped. With `includeTraces`, the line for a completed operation also lists the nodes
+  /// contacted and their responses.
   public mutating func recordHistory(limit: Int, includeTraces: Bool = true) {
     guard clients.recorder == nil else { return }
     clients.recorder = RunRecorder(limit: limit)
     if includeTraces { world.traces.ledger = TraceLedger() }
   }
 
-  /// Removes and returns the lines recorded since the last call, in time order.
+  /// Removes and returns the history records added since the last call, in time order.
   public mutating func drainHistory() -> [OperationRecord] {
     clients.historyRecords(clients.recorder?.drain() ?? [], &world)
   }
@@ -30,8 +30,9 @@ extension Simulation {
   /// The number of history lines that were dropped because the buffer was full.
   public var historyRefused: Int { clients.recorder?.dropped ?? 0 }
 
-  /// The numbers of hints and repairs that are missing from the exported history, because they
-  /// happened too late or belonged to no client operation. Nil if traces are not recorded.
+  /// How many hints and repairs are missing from the exported history. They are missing if they
+  /// happened after their operation was exported, or belong to no client operation. Nil if traces
+  /// are not recorded.
   public var unrecordedRepairs: (hints: Int, repairs: Int)? {
     world.traces.ledger.map { ($0.unreportedHints, $0.unreportedRepairs) }
   }

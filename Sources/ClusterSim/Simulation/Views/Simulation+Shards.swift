@@ -1,6 +1,6 @@
 /// A shard's directory entry and its traffic.
 public struct ShardView: Sendable, Equatable {
-  /// Shards and groups are numbered from 1, as in all user-facing output.
+  /// The shard's number. Shard and group numbers start at 1 here, as in all user-facing output.
   public let number: Int
   public let group: Int
   /// A description of the shard's keys, such as `from user:3` or `orders:`.

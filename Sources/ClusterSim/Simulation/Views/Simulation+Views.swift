@@ -1,7 +1,7 @@
 /// The current state of the one-way links from one location's storage nodes to another location's
 /// storage nodes. The two locations may be the same.
 public struct LinksView: Sendable, Equatable {
-  /// The number of sender-receiver pairs of nodes.
+  /// The number of one-way links, one for each (sender, receiver) pair of nodes.
   public let pairs: Int
   /// The number of (sender, receiver) pairs in which the sender's messages are blocked.
   public let blocked: Int
@@ -10,7 +10,7 @@ public struct LinksView: Sendable, Equatable {
   /// The one-way latency without faults, in nanoseconds. It is the base latency plus the mean
   /// jitter. Nil if delays come from published measurements instead of the link settings.
   public let latency: Double?
-  /// The largest delay that faults add, in nanoseconds.
+  /// The largest extra delay caused by faults, in nanoseconds.
   public let added: Int64
 
   public var isHealthy: Bool { blocked == 0 && degraded == 0 }
@@ -21,8 +21,8 @@ extension Simulation {
   public var messageCounts: MessageCount { world.messageCount }
 
   public func host(_ id: NodeID) -> HostView {
-    // Only a storage node can have hints waiting for it. Skip the count for other hosts, because it
-    // visits every node.
+    // Count pending hints only if this host is a storage node. No hints are addressed to other
+    // hosts, and counting them would visit every node.
     let isStorage = world.hosts[id.index].kind == .storage
     return host(
       id,

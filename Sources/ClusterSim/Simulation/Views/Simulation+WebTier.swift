@@ -5,13 +5,14 @@ public struct WebServerView: Sendable {
   public let host: NodeID
   public let location: Int
   public let workers: Int
-  /// The number of requests that occupy a worker. `working` counts the requests being processed,
-  /// and `queued` counts the requests still waiting for a worker.
+  /// The number of requests that occupy a worker. Of these, `working` counts those that are being
+  /// processed rather than waiting for the cache or the database. `queued` counts the requests that
+  /// have no worker yet.
   public let inService: Int
   public let working: Int
   public let queued: Int
-  /// The mean share of workers that were occupied by a request, over the whole run. `workingShare`
-  /// counts only the workers that were processing a request rather than waiting.
+  /// The mean share of workers that held a request, over the whole run. This includes workers that
+  /// were only waiting for a response. `workingShare` excludes them.
   public let utilization: Double
   public let workingShare: Double
   // The number of requests that reached this web server. This counter and those below are totals
@@ -37,9 +38,9 @@ public struct WebServerView: Sendable {
   /// Whether the server is out of rotation because it failed health checks. This is false if a
   /// planned change took it out.
   public let isEjected: Bool
-  /// The number of consecutive health checks that have failed while the server is in rotation, or
-  /// passed while it is out of rotation. At `threshold`, the server is ejected or returned to
-  /// rotation.
+  /// How many health checks in a row contradict the server's current status: failures while it is
+  /// in rotation, or passes while it is ejected. When the count reaches `threshold`, the status
+  /// flips.
   public let probes: Int
   public let threshold: Int
   public let open: Int

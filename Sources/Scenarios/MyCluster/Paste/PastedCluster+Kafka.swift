@@ -1,11 +1,13 @@
 import Formatting
 
-// `kafka-topics --describe` prints a line for each topic, followed by one for each partition.
+// Parses the output of `kafka-topics --describe`, which has a line for each topic, followed by a
+// line for each of its partitions.
 extension PastedCluster {
   private struct TopicLine {
     private let words: [Substring]
 
-    /// Old versions of Kafka print no space after a field's colon, so one is inserted.
+    /// Splits a line into words. Inserts a space after each colon first, because old versions of
+    /// Kafka print `Leader:1` instead of `Leader: 1`.
     init(_ line: some StringProtocol) { words = String(line).replacing(":", with: ": ")[...].words }
 
     subscript(field: String) -> Substring? {

@@ -1,7 +1,8 @@
 import ClusterSim
 import Formatting
 
-// `nodetool status` of Cassandra and ScyllaDB prints one table for each data center.
+// Parses the output of `nodetool status` (Cassandra and ScyllaDB), which has one table for each
+// data center.
 extension PastedCluster {
   private struct Row {
     let state: Substring
@@ -12,8 +13,8 @@ extension PastedCluster {
     var hostID: Substring = ""
     var rack: Substring?
 
-    /// Parses one node's row of `nodetool status`. Anything before the node's state, such as a
-    /// log's timestamp, is skipped.
+    /// Parses one node's row of `nodetool status`. Skips any text before the state column (such as
+    /// `UN`), for example a log timestamp.
     init?(_ line: Substring) {
       let all = line.words
       let start = all.indices.dropLast().first {
@@ -60,9 +61,9 @@ extension PastedCluster {
         current = dataCenters.firstIndex { $0.name == name }!
       }
       guard let row = Row(line), !dataCenters.isEmpty || row.rack != nil else {
-        // A new table begins here. Later rows are checked for duplicates only against earlier
-        // tables, because identical rows within one table are different nodes with masked
-        // addresses.
+        // This line may start a new table. From here on, a row is a duplicate only if it appeared
+        // in an earlier table. Identical rows within one table are different nodes whose addresses
+        // were masked.
         if !dataCenters.isEmpty, dataCenterName(line) != nil || line.contains("Address") {
           earlierRows = dataCenters[current].rows
         }
@@ -161,8 +162,8 @@ extension PastedCluster {
       notes.append("the token counts are not in the paste, so the default num_tokens is used")
       return
     }
-    // Express each token count as a node weight times `ring.vnodes`. A weight can be at most 16,
-    // and `ring.vnodes` at most 4,096.
+    // Convert each node's token count to a weight, such that the count is the weight times
+    // `ring.vnodes`. A weight can be at most 16, and `ring.vnodes` at most 4,096.
     let exact = (1...min(fewest, 4096)).last { unit in tokens.allSatisfy { $0 % unit == 0 } }!
     let unit = most / exact <= 16 ? exact : min(4096, max(fewest, most / 16))
     for (index, count) in tokens.enumerated() {

@@ -58,8 +58,8 @@ extension PastedCluster {
       )
     }
     let count = nodes.count
-    // A failed Redis master that owns no hash slots has been replaced, and will rejoin as a
-    // replica.
+    // Keep a failed Redis master even if it owns no hash slots. It has been replaced by a failover
+    // and will rejoin as a replica.
     nodes.removeAll { node in
       if node.servesSlots { return false }
       if node.flags.contains("handshake") || node.flags.contains("noaddr") { return true }

@@ -94,8 +94,8 @@ public struct PastedCluster: Equatable, Sendable {
 
   mutating func noteRepeated(_ count: Int) { note(count, "row", "repeated; counted once") }
 
-  /// Sets the nodes. If some nodes share a machine, each machine becomes a zone, so that the loss
-  /// of a machine is tested.
+  /// Sets the cluster's nodes. If several nodes run on the same machine, each machine is modeled as
+  /// a zone, so that the zone outage test covers losing a machine.
   mutating func setNodes(_ nodes: [(label: String, address: String)]) {
     let hosts = nodes.map { Self.host(of: $0.address) }
     layout.nodes = nodes.map { .init(label: $0.label) }

@@ -4,7 +4,7 @@ struct PastedTable {
   let rows: [[String]]
   /// The number of rows whose cell count differs from the number of column titles.
   let unreadableRows: Int
-  /// For each row, how many times the header has been repeated above that row.
+  /// For each row, the number of repeated header lines that appear above it.
   let repetitions: [Int]
 
   /// Parses a table from pasted lines. Returns nil unless a header row has all the `wanted` column
@@ -44,9 +44,9 @@ struct PastedTable {
     unreadableRows = cells[(head + 1)...].count { $0.count != titles.count }
   }
 
-  /// Returns how many `|` characters a full row has, or 0 if unknown. The count comes from the `+`
-  /// characters in the table's border. A row's last character can't be trusted, because the user
-  /// may have typed a remark after the final `|`.
+  /// Returns the number of `|` characters in a complete row, or 0 if unknown. This counts the `+`
+  /// characters in the table's border. Checking that a row ends with `|` would not work, because
+  /// the user may have typed a remark after it.
   private static func bars(_ lines: PastedLines) -> Int {
     var (maxCount, runningCount) = (0, 0)
     for line in lines.lines {

@@ -110,8 +110,8 @@ extension MultiPrimaryEngine {
     var left = ContiguousArray<OpenWrite>()
     var vanished: [OpenWrite] = []
     for write in open[group] {
-      // Don't judge a recent write yet, because its acknowledgment may still be in flight to the
-      // client.
+      // Don't check a recent write for loss yet, because its acknowledgment may still be on its way
+      // to the client.
       let isYoung =
         write.acknowledgedAt == nil
         && world.now.nanoseconds - write.writtenAt < 2 * world.settings.client.timeout.nanoseconds
@@ -155,9 +155,9 @@ extension MultiPrimaryEngine {
     }
   }
 
-  /// Whether a vanished write survives as a duplicate that a client retry created. If so, the write
-  /// is not lost. The duplicate counts if it is still stored, is still tracked, or was overwritten
-  /// normally.
+  /// Whether a write that has disappeared from every primary was written again by a client's retry.
+  /// If so, the write is not lost. The duplicate counts if it is still stored, is still tracked, or
+  /// was overwritten normally.
   ///
   /// If the original write was acknowledged, this also marks a tracked duplicate as acknowledged.
   private mutating func survivesAsDuplicate(

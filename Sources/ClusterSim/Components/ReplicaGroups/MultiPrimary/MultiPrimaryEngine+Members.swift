@@ -22,8 +22,8 @@ extension MultiPrimaryEngine {
     from sender: Int, to receiver: Int, _ servers: inout GroupServers, _ world: inout World
   ) { nodes[sender].noteSnapshotProgress(to: servers[receiver].slot) }
 
-  /// Advances one step of a membership change. Returns nil when the step is complete: the new
-  /// primary is serving, and the outgoing primary's writes have reached all other primaries.
+  /// Advances a step that replaces one primary with another. Returns nil once the new primary is
+  /// serving and the outgoing primary's writes have reached all other primaries.
   mutating func advance(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle
@@ -35,7 +35,8 @@ extension MultiPrimaryEngine {
     let backlog = nodes[newcomer].disk.isBlank ? nil : lag(of: newcomer, at: world.now, servers)
     servers.recordLag(step, backlog: backlog, at: world.now)
     guard servers[newcomer].counts else {
-      // The new primary accepts requests once it is at most one batch behind the others.
+      // Let the new primary accept requests once it lags the others by at most one batch of log
+      // entries.
       var step = step
       let options = nodes[newcomer].options
       let isFollowing = servers.scaling != nil && backlog?.entries ?? .max <= options.window

@@ -1,8 +1,8 @@
 /// The `multi-primary` storage engine, in which every server accepts writes.
 struct MultiPrimaryEngine: GroupEngine {
-  /// A write that is being tracked to detect its loss. A client legitimately replaces it by writing
-  /// the same key at a primary that still stores it. If it disappears from all primaries in any
-  /// other way, it counts as lost.
+  /// A write that is tracked in case it gets lost. It is not lost if a client overwrites it at a
+  /// primary that still stores it. If it disappears from all primaries in any other way, it counts
+  /// as lost.
   struct OpenWrite {
     var key: UInt32
     var entry: Versioned
@@ -24,24 +24,23 @@ struct MultiPrimaryEngine: GroupEngine {
     var isByClocks = false
     var gone: LostWrite.Cause?
   }
-  /// The maximum number of writes per replica group to track for possible loss. Beyond this, the
-  /// oldest are no longer tracked.
+  /// The maximum number of writes that each replica group tracks in `open` to detect lost writes.
+  /// Above this limit, the oldest writes are no longer tracked.
   static let openLimit = 16_384
 
   var nodes: ContiguousArray<MultiPrimaryNode> = []
-  /// For each replica group, the writes whose fate is still unknown: each may yet turn out to be
-  /// replaced or lost.
+  /// For each replica group, the writes that may still turn out to be overwritten or lost.
   var open: [ContiguousArray<OpenWrite>]
   /// For each server that is leaving, the time at which it stopped accepting requests. Such a
   /// server stays until its writes have been replicated to the other primaries.
   var leavesSince: [Int: Int64] = [:]
-  /// For each server, how far it had replicated the other servers' logs when its current disk sync
-  /// interval began. See `GroupServers.Server.interval`.
+  /// For each server, the last log index that it had received from each other primary as of its
+  /// last disk sync. A crash rolls back to these indexes. See `GroupServers.Server.interval`.
   var syncedReceived: [Int: [UInt64]] = [:]
   var payloads = SharedSlab<GroupServers.Payload<PeerMessage>>()
   var effects: [PeerEffect] = []
-  /// A round-robin counter. It picks the primary for a request that arrives at a node that hosts no
-  /// primary.
+  /// A round-robin counter for choosing a primary. It is used when a request arrives at a node that
+  /// is not a primary itself.
   var turn = 0
 
   var entriesShipped = 0
@@ -49,8 +48,8 @@ struct MultiPrimaryEngine: GroupEngine {
   /// The number of writes, acknowledged or not, that were discarded in favor of a concurrent write.
   var conflicts = 0
   var untrackedWrites = 0
-  /// The values of writes that a later, non-concurrent write overwrote. A client retry may write
-  /// such a value again. If that duplicate is then discarded, it does not count as a lost write.
+  /// Values that were overwritten normally, by a later write that was not concurrent. If a client's
+  /// retry writes such a value again and that duplicate is discarded, no write has been lost.
   var replacedValues = RecentValues()
 
   init(_ servers: inout GroupServers, _ world: inout World) {

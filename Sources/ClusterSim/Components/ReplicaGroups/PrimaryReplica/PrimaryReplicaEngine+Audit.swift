@@ -51,8 +51,8 @@ extension PrimaryReplicaEngine {
     servers.present(group).contains { isLogged(entry, server: $0, world) }
   }
 
-  /// Whether the server's log has the entry, or has the same write at another position because the
-  /// client retried it.
+  /// Whether the server's log has the entry. The same write at another log index counts too,
+  /// because a client retry can log a write twice.
   private func isLogged(
     _ entry: AcknowledgedEntry, server: Int, _ world: World
   ) -> Bool {
@@ -61,8 +61,8 @@ extension PrimaryReplicaEngine {
       || !world.retriedWrites.isEmpty && log.contains(value: entry.value)
   }
 
-  /// Called after a disk in the group loses data. Reports a write as lost if it is no longer in any
-  /// log.
+  /// Reports each tracked write that is no longer in any server's log as lost. Called after a disk
+  /// in the replica group loses data.
   mutating func auditLosses(
     group: Int, _ cause: LostWrite.Cause, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -94,9 +94,10 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Hands a shard's acknowledged writes over to the audit of the shard's new replica group. Called
-  /// once all of the shard's data has been copied from the old group's primary. Each write's log
-  /// index becomes the index of the entry that made the new group the shard's owner.
+  /// Transfers the tracking of a shard's acknowledged writes to the shard's new replica group,
+  /// which checks them for loss from now on. Called once all of the shard's data has been copied
+  /// from the old group's primary. Each write is then tracked under the log index of the entry that
+  /// made the new group the shard's owner.
   mutating func handOver(
     shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
     _ world: inout World

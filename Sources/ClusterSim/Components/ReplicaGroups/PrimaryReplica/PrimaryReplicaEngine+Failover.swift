@@ -98,7 +98,7 @@ extension PrimaryReplicaEngine {
     of primary: NodeID, group: Int, timeline: UInt32, at node: NodeID,
     _ servers: inout GroupServers, _ world: inout World
   ) {
-    // The primary may have left the group meanwhile, or the group may have been removed.
+    // By now, the primary may have left its replica group, or the group may have been removed.
     guard group < addresses.count, timeline > addresses[group][node.index].pendingTimeline,
       let server = servers.server(of: group, on: primary)
     else { return }
@@ -145,9 +145,9 @@ extension PrimaryReplicaEngine {
 
   // MARK: Manual promotion
 
-  /// Promotes a node to primary in replica group `number`. If `number` is nil, the node takes over
-  /// the groups whose primary it believes to be dead. If there are none, it takes over every group
-  /// in which it is a replica.
+  /// Promotes a node to primary of replica group `number`. If `number` is nil, promotes the node in
+  /// each group whose primary it believes to be dead. If there is no such group, promotes the node
+  /// in every group in which it is a replica.
   mutating func promote(
     _ nodeName: String, _ number: Int?, _ action: Action, _ who: LogEntry.Kind,
     _ servers: inout GroupServers, _ world: inout World

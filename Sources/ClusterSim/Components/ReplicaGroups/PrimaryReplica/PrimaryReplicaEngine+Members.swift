@@ -1,6 +1,6 @@
 // Adds and removes servers, and checks whether a replica group has recovered from a fault.
 extension PrimaryReplicaEngine {
-  /// Adds an empty server without a vote.
+  /// Adds a non-voting server that has no data yet.
   mutating func initializeServer(_ server: Int, _ servers: inout GroupServers, _ world: inout World)
   {
     var log = ReplicationLog(
@@ -40,10 +40,10 @@ extension PrimaryReplicaEngine {
       areFinal: node.membershipIsSettled, hasSuccessor: node.successor != nil)
   }
 
-  /// Returns a bit mask of the slots that must not be reused yet. A slot is a server's index within
-  /// its replica group. The mask covers the server's peers, and any former primary whose log
-  /// entries the server may still replay. It always includes slot 0, because
-  /// `replication.fail_back` returns to the original primary.
+  /// Returns a bit mask of the slots that this server still refers to, and that therefore must not
+  /// be reused. A slot is a server's index within its replica group. The mask includes the server's
+  /// peers, and any former primary whose log entries the server may still replay. It always
+  /// includes slot 0, the original primary, which `replication.fail_back` may promote again.
   func slots(knownTo server: Int) -> UInt32 {
     let node = nodes[server]
     let current = node.disk.log.timeline(at: node.applied + 1)

@@ -141,8 +141,8 @@ extension PrimaryReplicaEngine {
   }
 
   /// Records which pending writes have reached a replica, based on the log index that the replica
-  /// reported. Only exported histories need this record. Call this before the primary handles the
-  /// report and replies to clients.
+  /// acknowledged. This is needed only to export the history. Call it before the primary handles
+  /// the acknowledgment and replies to clients.
   @inline(never)
   mutating func noteReplicatedWrites(
     _ message: PrimaryReplicaMessage, _ server: Int, from host: NodeID,

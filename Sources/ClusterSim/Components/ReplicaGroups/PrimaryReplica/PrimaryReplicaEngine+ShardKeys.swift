@@ -1,8 +1,8 @@
-// Applies the log entries of a shard move. They make a server store the keys of an incoming shard,
-// or drop the keys of an outgoing one.
+// The methods below apply the log entries of a shard move. Such an entry tells a server to store
+// the keys of an incoming shard, or to drop the keys of an outgoing one.
 extension PrimaryReplicaEngine {
-  /// Whether a later shard move gave the key to another replica group that also has a server on
-  /// this host. If so, the key's value on the host's disk belongs to that other group.
+  /// Whether the key has since moved to another replica group that also has a server on this host.
+  /// The servers on a host share one disk, so the key's value there now belongs to the other group.
   @inline(never)
   func isSuperseded(
     _ key: UInt32, _ generation: UInt32, by server: Int, _ servers: inout GroupServers,
@@ -62,8 +62,8 @@ extension PrimaryReplicaEngine {
     syncDisk(with: server, appliedTo: position, &servers, &world)
   }
 
-  /// Moves the keys received during a shard move into the host's store, once the replica group has
-  /// the whole shard.
+  /// Writes the keys that were staged during a shard move to the host's disk. Called once the
+  /// replica group has received the whole shard.
   private mutating func applyStaged(
     _ generation: UInt32, _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -75,9 +75,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Drops the keys that no server on this host owns anymore. It keeps a key that the shard
-  /// directory assigns to another server on this host, because that server is about to replay the
-  /// shard move.
+  /// Drops the keys that no server on this host owns anymore. A key is kept if the shard directory
+  /// assigns it to another server on this host. That server will own the key as soon as it replays
+  /// the shard move from its log.
   private mutating func dropUnserved(
     by server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -109,8 +109,8 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Installs a snapshot of the group's keys. It skips any key that has since moved to another
-  /// group with a server on this host.
+  /// Installs a snapshot of the group's keys. Skips keys that have since moved to another group on
+  /// this same host.
   mutating func installShardContents(
     _ contents: [(key: UInt32, entry: Versioned)], _ server: Int, _ servers: inout GroupServers,
     _ world: inout World

@@ -1,6 +1,6 @@
-// Moves shards between replica groups. The log replicates each step of a move and the moved keys,
-// just as it replicates writes. A move always replicates synchronously: a primary confirms a step
-// only when the step's log entries would survive any failover.
+// Moves shards between replica groups. Each step of a move, and each moved key, goes through the
+// replication log like a write. A move is always replicated synchronously: the primary confirms a
+// step only when the step's log entries would survive any failover.
 extension PrimaryReplicaEngine {
   static var maxShardMoves: Int { LogPosition.maxGeneration }
 
@@ -25,9 +25,10 @@ extension PrimaryReplicaEngine {
   /// Returns the reason why the replica group rejects a request for the key, or nil if the group
   /// serves the key.
   ///
-  /// A primary stops serving a shard as soon as the entry that releases the shard is in its log. It
+  /// A primary stops serving a shard as soon as it logs the entry that gives up the shard. It
   /// starts serving a new shard only after applying the entry that grants ownership, because the
-  /// keys are not on its disk until then. A replica decides from the entries that it has replayed.
+  /// keys are not on its disk until then. A replica considers only the entries that it has
+  /// replayed.
   func shardRefusal(_ key: UInt32, isRead: Bool, _ server: Int, _ world: inout World)
     -> GroupRefusal?
   {
@@ -64,8 +65,8 @@ extension PrimaryReplicaEngine {
     var position = log.shardsChangedAt
     if !log.shards.hasApplied(command.step, of: command.move, command.shard) {
       let step = LogRecord.step(command)
-      // Ignore a step of the shard move that arrives out of order. Applying the step would change
-      // nothing, so don't confirm it.
+      // If a step of the shard move arrives out of order, applying it would change nothing. Ignore
+      // it, and send no acknowledgment.
       guard log.wouldApply(step), let written = propose([step], server, &servers, &world) else {
         return
       }
@@ -88,8 +89,8 @@ extension PrimaryReplicaEngine {
     return position
   }
 
-  /// Sends the next keys of a moving shard from its old replica group to its new one. The keys are
-  /// sent only once a failover can no longer lose them.
+  /// Sends the next batch of a moving shard's keys from the old replica group to the new one. The
+  /// old group first waits until the keys are replicated well enough to survive a failover.
   mutating func serve(
     _ order: ShardCopyRequest, at host: NodeID, directoryOwner: UInt16,
     _ servers: inout GroupServers,
@@ -151,8 +152,8 @@ extension PrimaryReplicaEngine {
 
   // MARK: Messages that wait for durability
 
-  /// Delays a message until no failover can lose the server's log entries up to index `position`.
-  /// The message is dropped if the server is no longer the primary by then.
+  /// Holds a message until the server's log entries up to index `position` would survive any
+  /// failover. The message is dropped if the server stops being the primary first.
   private mutating func holdUntilDurable(
     _ content: ShardMessage, _ request: UInt64, at position: UInt64, _ server: Int, to host: UInt16,
     _ servers: inout GroupServers, _ world: inout World

@@ -59,8 +59,8 @@ extension PrimaryReplicaEngine {
     let host = servers[server].host
     guard !nodes[server].isReplaying, let entry = nodes[server].unreplayed else { return }
     nodes[server].isReplaying = true
-    // The keys of a new shard are loaded in bulk, so replaying a whole batch takes only as long as
-    // one write.
+    // A new shard's keys are loaded in bulk. Only one log entry per batch takes time to replay, so
+    // a whole batch costs as much as one write.
     let isInBatch =
       entry.kind == .adopt && servers.isScaled
       && !nodes[server].applied.isMultiple(of: UInt64(nodes[server].options.batch))
@@ -156,9 +156,9 @@ extension PrimaryReplicaEngine {
     arm(server, &servers, &world)
   }
 
-  /// Syncs the host's disk. Only the entries up to log index `applied` have had their keys written
-  /// so far, even if later entries are already marked as applied. A crash therefore rolls the
-  /// server back to `applied`.
+  /// Syncs the host's disk, and makes `applied` the log index to which a crash rolls the server
+  /// back. Later entries may already be marked as applied, but their writes have not reached the
+  /// key-value store yet.
   mutating func syncDisk(
     with server: Int, appliedTo applied: UInt64, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -180,8 +180,8 @@ extension PrimaryReplicaEngine {
       switch entry.kind {
       case .put:
         storeLoggedEntry(entry, at: position, server, &servers, &world)
-        // Reply to the client, because enough replicas have now acknowledged the entry for the
-        // replication mode.
+        // The entry is committed, meaning that it has as many acknowledgments as the replication
+        // mode requires. Reply to the client.
         if let request = servers.removePending(entry.tag, at: server) {
           servers.reply(request, logged(entry, at: position, server, servers), &world)
         }

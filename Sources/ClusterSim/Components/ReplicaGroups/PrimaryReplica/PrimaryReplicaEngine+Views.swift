@@ -15,7 +15,8 @@ extension PrimaryReplicaEngine {
     allowsStaleReads: {
       if $0.storage.n == 1 { return false }
       if $0.replication.reads == .any || !$0.replication.fencing { return true }
-      // A replica that is promoted to primary may lack writes that the old primary acknowledged.
+      // Unless replication is synchronous, a promoted replica may lack acknowledged writes. Nil
+      // means that reads can be stale only after a failover.
       return $0.replication.mode == .sync ? false : nil
     },
     bothSidesWrite: { !$0.replication.fencing },
@@ -28,9 +29,8 @@ extension PrimaryReplicaEngine {
     },
     settings: ["replication.", "storage.fsync", "storage.sync_interval", "ring.move_rate"])
 
-  /// Returns a number by which the versions of one key can be sorted. The number is the version's
-  /// log position. It needs no tiebreaker, because a log position also identifies the primary that
-  /// wrote the version.
+  /// Returns a number that orders the versions of one key. It is the version's position in the log,
+  /// which also identifies the primary that wrote it. Two different versions therefore never tie.
   static func ordinal(of version: Version) -> Int64 { version.time }
 
   func views(of group: Int, _ servers: GroupServers, _ world: World) -> [ReplicaServerView] {
@@ -67,9 +67,9 @@ extension Settings.Engine {
 }
 
 extension PrimaryReplicaNode {
-  /// Returns the replication lag at log index `position`: the number of later entries in the
-  /// primary's log, and the age of the oldest one. If both the primary and this replica have
-  /// trimmed that entry, the nearest remaining entry gives the age.
+  /// Returns the replication lag of a replica whose log ends at index `position`. `entries` is the
+  /// number of entries that it is missing, and `age` is the age of the oldest one. If both logs
+  /// have trimmed that entry, the age of the nearest remaining entry is used.
   func lag(from position: UInt64, behind primary: ReplicationLog, at now: Instant) -> (
     entries: Int, age: SimDuration
   ) {
@@ -89,8 +89,8 @@ extension ReplicationLog {
     position > base && position <= last ? self[position].writtenAt : nil
   }
 
-  /// Returns the index of the last log entry in `timeline`, capped at `position`. Returns 0 if the
-  /// log doesn't have that timeline.
+  /// Returns the log index of the last entry in `timeline`, but no more than `position`. Returns 0
+  /// if the log doesn't have that timeline.
   func end(of timeline: UInt32, upTo position: UInt64) -> UInt64 {
     guard let index = timelines.firstIndex(where: { $0.number == timeline }) else { return 0 }
     let end = index + 1 < timelines.count ? timelines[index + 1].from - 1 : last

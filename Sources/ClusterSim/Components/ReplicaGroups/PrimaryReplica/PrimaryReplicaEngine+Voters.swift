@@ -1,6 +1,5 @@
-/// The state of the voters, which are the hosts that vote on failovers. It is used when
-/// `replication.decider` leaves failover decisions to the voters instead of to a group's own
-/// replicas.
+/// The state of the voters, which are the hosts that vote on failovers. This state is used only if
+/// `replication.decider` says that voters decide failovers, rather than a group's own replicas.
 ///
 /// The voters' messages are not simulated. Instead, the simulation checks twice a second which
 /// servers are in contact with which voters. Two hosts are in contact if both are running and no
@@ -16,8 +15,8 @@ struct VoterState {
   var lastContact: [Instant] = []
 }
 
-// Implements failover, fencing and in-sync replica sets for clusters in which a majority of voting
-// hosts makes these decisions.
+// The methods below handle failover, fencing and in-sync replica sets when dedicated voter hosts,
+// such as Redis Sentinels, decide them by majority.
 extension PrimaryReplicaEngine {
   /// Tells the failover voters, if there are any, about a new group. The group's first server is
   /// its primary.
@@ -96,9 +95,10 @@ extension PrimaryReplicaEngine {
     for server in servers.present(group) where server != primary && servers[server].counts {
       guard silence(of: server, at: now) < settings.lease else { continue }
       let slot = servers[server].slot
-      // With a lease store, a killed replica is dropped after a different timeout than an
-      // unresponsive one. This models Patroni (a PostgreSQL failover manager), which notices a
-      // closed connection at its next check but an unresponsive one only after a timeout.
+      // With a lease store, a killed replica leaves the in-sync set after `inSyncTimeout`, but an
+      // unresponsive one leaves after `lease`. This models Patroni (a PostgreSQL failover manager),
+      // which notices a closed connection at its next check but an unresponsive one only after a
+      // timeout.
       let isKilled = world.hosts[servers[server].host.index].state == .killed
       let limit =
         settings.decider == .leaseStore && !isKilled ? settings.lease : settings.inSyncTimeout
@@ -112,8 +112,8 @@ extension PrimaryReplicaEngine {
       }
     }
     let slots = (kept + joining).prefix(settings.maxInSync - 1).reduce(bit(of: primary), |)
-    // When a replica joins the in-sync set, new writes wait for it immediately. It can be promoted
-    // only once it also has all earlier writes.
+    // New writes wait for a replica as soon as it joins the in-sync set. But the voters may promote
+    // that replica only once it also has all earlier writes.
     voterState!.inSync[group] = slots & (voterState!.inSync[group] | complete)
     guard slots != node.syncSet else { return }
     let names = servers.present(group).filter { slots & bit(of: $0) != 0 }

@@ -23,14 +23,15 @@ struct PrimaryReplicaEngine: LeaderEngine {
   static let auditLimit = 65_536
 
   var nodes: ContiguousArray<PrimaryReplicaNode> = []
-  /// For each group, the acknowledged writes that are not known to be in every log.
+  /// For each group, the acknowledged writes that may not have reached every server's log yet.
   var audits: [ContiguousArray<AcknowledgedEntry>] = []
-  /// For each group, the start time of the first election since the last promotion, or nil if there
-  /// has been no election.
+  /// For each group, when the first attempt to elect a new primary began. It is nil if there has
+  /// been no attempt since the last promotion.
   var electionBegan: [Instant?] = []
   /// For each server, the keys received so far from a shard that is moving to the server's group.
-  /// They are added to the host's store only when the whole shard has arrived. Before that, the
-  /// shard's old group may have a server on the same host that still writes those keys.
+  /// They join the host's store only once the whole shard has arrived. They are kept apart until
+  /// then because a server of the shard's old group may run on the same host and still write those
+  /// keys.
   var staged: [Int: ReplicaStore] = [:]
   /// The primary that each host routes to, indexed by group and then by host.
   var addresses: [ContiguousArray<Address>] = []
@@ -98,10 +99,11 @@ struct PrimaryReplicaEngine: LeaderEngine {
     world.topologyChanged()
   }
 
-  /// Wipes the server's disk, except for three facts that are also recorded elsewhere. The timeline
-  /// number is kept so that the server never reuses one. Whether the server was the primary is kept
-  /// so that a former primary starts an election. The group's list of shards is kept because it is
-  /// also in the shard directory.
+  /// Wipes the server's disk, but keeps three facts that a real cluster also records elsewhere:
+  ///
+  /// The timeline number, so that the server never reuses one. Whether the server was the primary,
+  /// so that it starts an election if it was. The group's shards, which the shard directory also
+  /// lists.
   mutating func wipe(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     let previous = nodes[server].disk
     nodes[server].disk = PrimaryReplicaNode.Disk(
@@ -115,8 +117,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
     auditLosses(group: servers[server].group, .wiped, &servers, &world)
   }
 
-  /// Call this before a server writes to its disk. On the first write after a disk sync, it saves
-  /// the state to which a crash would roll back.
+  /// Call this before a server writes to its disk. The first call after each disk sync saves the
+  /// disk's state, so that a crash can roll back to it.
   mutating func noteDiskChange(
     _ server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
@@ -133,9 +135,9 @@ struct PrimaryReplicaEngine: LeaderEngine {
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     nodes[server].disk.log.truncate(after: servers[server].syncedLast)
     nodes[server].applied = min(nodes[server].applied, nodes[server].trimFloor)
-    // Reset the disk sync interval, so that the first write after a restart saves a new rollback
-    // point even within the same interval. Otherwise the log could be trimmed past the point to
-    // which the next crash rolls back.
+    // Forget the current disk sync interval, so that the first write after the restart always saves
+    // a new rollback point. Otherwise log trimming could remove entries that are needed to roll
+    // back after the next crash.
     servers[server].interval = -1
     auditLosses(group: servers[server].group, .unsynced, &servers, &world)
   }
@@ -177,7 +179,7 @@ public struct Failover: Sendable, Equatable {
   /// The time at which the old primary became unavailable. It is nil for a planned handover, or if
   /// the primary was wrongly suspected.
   public internal(set) var failedAt: Instant?
-  /// When a replica first started an election.
+  /// The time at which the first replica started an election.
   public let detectedAt: Instant?
   public let promotedAt: Instant
   /// When the new primary began to accept requests.

@@ -4,7 +4,7 @@ extension RaftEngine {
   {
     let group = servers[server].group
     if initialVoters[group] >> UInt32(servers[server].slot) & 1 == 1 { initialVoters[group] = 0 }
-    // The server starts with no voters and learns them from the leader.
+    // The new server starts with an empty list of voters, and learns the real list from the leader.
     addNode(server, voters: 0, servers, &world)
   }
 
@@ -143,8 +143,8 @@ extension RaftEngine {
     _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     let running = servers.running(group, &world)
-    // Without a majority of running servers, the group cannot elect a leader. That is due to
-    // another fault, so it doesn't count against this fault's recovery.
+    // If most of the servers are down, the group cannot elect a leader. Some other fault is the
+    // cause of that, so report that the group has recovered from the fault in question.
     guard running.count > servers.hosts(ofGroup: group).count / 2 else { return true }
     let leaders = running.filter { nodes[$0].role == .leader }
     guard let leader = leaders.max(by: { nodes[$0].term < nodes[$1].term }) else { return false }

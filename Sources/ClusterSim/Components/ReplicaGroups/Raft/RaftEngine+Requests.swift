@@ -4,7 +4,8 @@ extension RaftEngine {
     nodes[server].role == .leader ? nodes[server].term : nil
   }
 
-  /// Requests wait for a leader, because a Raft group may elect one before they time out.
+  /// If a Raft group has no leader, requests wait instead of failing, because the group may elect
+  /// one before they time out.
   static var awaitsLeader: Bool { true }
   static func request(isRead: Bool) -> MessageKind { .raftRequest }
 
@@ -26,11 +27,11 @@ extension RaftEngine {
   }
 
   /// Returns the host that `node` believes to be the Raft group's leader, or nil if there is no
-  /// candidate.
+  /// host to try.
   ///
   /// If `node` hosts one of the group's servers, the first choice is the leader that this server
-  /// follows. The second is the last leader that `node` was told about. Failing that, it goes
-  /// round-robin through the voters that it has not declared dead.
+  /// follows. The second choice is the last leader that `node` was told about. Failing that, `node`
+  /// goes round-robin through the voters that it has not declared dead.
   func leader(
     of group: Int, knownTo node: NodeID, attempt: UInt8, _ servers: inout GroupServers,
     _ world: inout World
@@ -44,8 +45,8 @@ extension RaftEngine {
       if hint != .max { target = NodeID(hint) }
     }
     if let target, table.isNotDead(target) { return target }
-    // No live leader is known, so try the group's servers in turn. Include this node's own server
-    // only in the first attempt, because that server doesn't know the leader either.
+    // No live leader is known, so try the group's servers in turn. Skip this node's own server on
+    // retries, because it doesn't know the leader either.
     let usable = servers.hosts(ofGroup: group).filter {
       table.isNotDead($0) && ($0 != node || attempt == 0)
     }
@@ -95,9 +96,9 @@ extension RaftEngine {
     servers.refuse(request, reason ?? refusal(of: request, &world), leader: leader, &world)
   }
 
-  /// Records which pending writes a follower has replicated, based on its Raft match index. This is
-  /// needed only for exported histories. Call it before the leader handles the follower's reply and
-  /// responds to clients.
+  /// Records which pending writes a follower has replicated, according to its Raft match index.
+  /// Only exported histories need this. Call it before the leader processes the follower's reply,
+  /// because the leader may then respond to the clients.
   @inline(never)
   mutating func noteReplicatedWrites(
     _ message: RaftMessage, _ server: Int, from host: NodeID, _ servers: inout GroupServers,

@@ -7,8 +7,8 @@ extension RaftEngine {
     for server in nodes.indices { nodes[server].parents = parents }
   }
 
-  /// Whether any server on the host still needs the key. Each server checks its own group's log to
-  /// see whether the group owns the key's shard.
+  /// Whether any server on the host still needs the key. A server needs it if, according to that
+  /// server's log, its replica group owns the key's shard.
   func keeps(
     _ key: UInt32, on host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
@@ -34,8 +34,8 @@ extension RaftEngine {
   func refusal(of request: GroupServers.Pending, _ world: inout World) -> GroupRefusal {
     switch shardEntry(of: request.key, request.server, &world).ownership {
     case .away: .moved
-    // If the group owns the shard and still refuses a write, the write was proposed with an
-    // outdated shard directory. Such a write may be retried.
+    // If the group owns the shard but refused the write, the write was proposed with an outdated
+    // shard directory. It is safe to retry.
     case .frozen, .receiving, .owned: request.isRead ? .notLeader : .frozen
     }
   }
@@ -85,7 +85,7 @@ extension RaftEngine {
     propose([entry], server, owing: answer, to: directoryOwner, &servers, &world)
   }
 
-  /// Rejects a request because the host no longer has a server of the group.
+  /// Rejects a request because the host no longer belongs to the replica group.
   private mutating func refuse(
     _ request: UInt64, _ group: Int, at host: NodeID, directoryOwner: UInt16,
     _ servers: inout GroupServers,
@@ -97,8 +97,8 @@ extension RaftEngine {
       &world)
   }
 
-  /// Proposes a batch of log entries whose last entry is a step of a shard move. `answer` is sent
-  /// to the directory owner once that entry is applied.
+  /// Proposes a batch of log entries. The last entry must record a step of a shard move. Once that
+  /// entry is applied, `answer` is sent to the node that owns the shard directory.
   private mutating func propose(
     _ entries: [RaftEntry], _ server: Int, owing answer: ShardMove.Answer,
     to directoryOwner: UInt16,

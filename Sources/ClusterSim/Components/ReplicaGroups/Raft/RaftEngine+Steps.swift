@@ -141,8 +141,8 @@ extension RaftEngine {
     if let before { countMoved(payload, before, nodes[server], &world) }
   }
 
-  /// Updates the counts of moved keys and bytes after a new server receives data. Both snapshot
-  /// keys and logged writes are counted.
+  /// Adds the data that a new server has just received to the metrics for moved keys and bytes.
+  /// Each key in a snapshot counts as one moved key, and so does each write in the log.
   private mutating func countMoved(
     _ payload: GroupServers.Payload<RaftMessage>, _ before: RaftNode, _ after: RaftNode,
     _ world: inout World

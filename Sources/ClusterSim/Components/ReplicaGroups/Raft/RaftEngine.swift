@@ -28,8 +28,8 @@ struct RaftEngine: LeaderEngine {
 
   /// The initial number of servers in the first Raft group.
   let size: Int
-  /// For each group, a bit mask of the slots of its initial servers. The mask is cleared when one
-  /// of those slots is reused.
+  /// For each Raft group, a bit mask of the slots that its initial servers occupy. The whole mask
+  /// is cleared once a new server reuses one of those slots.
   var initialVoters: [UInt32] = []
   var groups: Int { initialVoters.count }
 
@@ -79,11 +79,11 @@ struct RaftEngine: LeaderEngine {
     nodes[server].parents = previous.parents
   }
 
-  /// Wipes the server's term, vote and log. Raft does not tolerate this, because the server may
-  /// then vote twice in one term.
+  /// Erases the server's term, vote and log. This breaks Raft's safety guarantees, because the
+  /// server may then vote twice in one term.
   mutating func wipe(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
-    // An initial member knows the group's original voters. A later member learns them from the
-    // leader.
+    // After a wipe, a server that was in the group from the start still knows the original voters.
+    // A server that joined later learns the voters from the leader.
     let group = servers[server].group
     let isInitialMember = initialVoters[group] >> UInt32(nodes[server].me) & 1 == 1
     nodes[server].disk = RaftDisk(
