@@ -118,6 +118,18 @@ import Testing
     try Self.expect("stampede", "+4 S +8 Y +8", says: "No response", not: "Cache overloaded")
   }
 
+  @Test func burstThatAnotherReplaces_isNotOver() throws {
+    try Self.expect("burst-overload", "+13 B +2", says: "Traffic is", not: "burst is over")
+  }
+
+  @Test func hotKeyThatEndedBeforeAnOverload_isNotNamed() throws {
+    try Self.expect("burst-overload", "+10 H +4 U +2", says: "Traffic is 4x", not: "was hot")
+  }
+
+  @Test func transfersThatTheBankLost_areExplained() throws {
+    try Self.expect("power-failure", "+15", says: "acknowledged transfers before fsync")
+  }
+
   // MARK: Rows and bars
 
   @Test func keysWithNoReachableReplica_doNotMakeTheDatabaseCP() throws {

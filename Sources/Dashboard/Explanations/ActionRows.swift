@@ -277,11 +277,14 @@ struct ActionRows {
     case .partition(let shape): return .strong("partition ") + partitionLabel(shape, simulation)
     case .restart(let host): return .strong("restart \(host)")
     case .heal(let number):
-      switch simulation.faults.first(where: { $0.number == number })?.action {
+      let fault = simulation.faults.first { $0.number == number }
+      switch fault?.action {
       case .burst?: return .strong("end the burst")
       case .hotKey?: return .strong("end the hot key")
       case .partition?:
-        let remains = simulation.activeFaultTimelines.contains(where: \.action.isPartition)
+        let remains = simulation.activeFaultTimelines.contains {
+          $0.action.isPartition && $0.at < fault?.endedAt ?? .zero
+        }
         return .strong(remains ? "heal a partition" : "heal the partition")
       case let healed: return .strong(healed?.host.map { "heal \($0)" } ?? "heal")
       }

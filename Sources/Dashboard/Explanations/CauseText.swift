@@ -6,12 +6,14 @@ import Scenarios
 /// settings.
 struct CauseText {
   private let finding: Diagnosis.Finding
+  private let faults: [FaultTimeline]
   private let scene: Scene
   private var simulation: Simulation { scene.simulation }
   private var settings: Settings { scene.settings }
 
   init(_ finding: Diagnosis.Finding, _ scene: Scene) {
     self.finding = finding
+    faults = finding.faults.map(scene.simulation.continuation)
     self.scene = scene
   }
 
@@ -82,12 +84,12 @@ struct CauseText {
   }
 
   private var fault: FaultTimeline? {
-    finding.faults.first(where: \.isActive) ?? finding.faults.first
+    faults.first(where: \.isActive) ?? faults.first
   }
   private var isActive: Bool { fault?.isActive ?? false }
   private var isPartition: Bool { isActive && fault!.action.isPartition }
   private var isLoad: Bool { fault?.action.record?.group == .load }
-  private var state: String { FaultText.state(of: finding.faults, simulation) }
+  private var state: String { FaultText.state(of: faults, simulation) }
   private var because: String { fault == nil ? "" : " (\(state))" }
   private var host: HostView? { finding.hosts.first.map(simulation.host) }
   private var hosts: String { FaultText.list(finding.hosts.sorted().map(scene.name)) }
@@ -154,10 +156,12 @@ struct CauseText {
         "only one side can reach \(quorum) of a key",
       ].prefix(needed * 2 > replicas ? 2 : 1) + ["a side reaches too few replicas"]
     }
-    let affected = failing.filter { scene.usable[$0] == worst }.map { names[$0] }
     let who =
-      affected.count == names.count || affected.count > 3 ? "clients" : FaultText.list(affected)
-    let keys = worst == 0 ? "any key" : "\(NumberFormat.percent(1 - worst)) of keys"
+      failing.count == names.count || failing.count > 3
+      ? "clients" : FaultText.list(failing.map { names[$0] })
+    let best = failing.map { scene.usable[$0] }.max()!
+    let least = best == worst ? "" : NumberFormat.percent(1 - best) + " to "
+    let keys = best == 0 ? "any key" : "\(least)\(NumberFormat.percent(1 - worst)) of keys"
     return ["\(who) can't reach \(quorum) for \(keys)", "\(who) can't reach \(quorum)"]
   }
 
@@ -184,7 +188,7 @@ struct CauseText {
       let change = "requests arrived during " + (isRaft ? "elections" : "a change of primary")
       return [change + because, change]
     }
-    let isPartition = isPartition && finding.faults.allSatisfy(\.action.isPartition)
+    let isPartition = isPartition && faults.allSatisfy(\.action.isPartition)
     let role = isRaft ? "leader" : "primary"
     if isPartition, !isRaft, scene.leaders.isSplit {
       return [
@@ -255,7 +259,7 @@ struct CauseText {
         ]
     }
     if gray > 0 || views.contains(where: { $0.kind != host.kind })
-      || !finding.faults.allSatisfy(\.isActive)
+      || !faults.allSatisfy(\.isActive)
     {
       return ["requests went to \(hosts)\(because)", "requests went to \(hosts)"]
     }
@@ -267,7 +271,7 @@ struct CauseText {
       return ["requests depend on \(hosts), and \(state)", "requests depend on \(hosts)"]
     default:
       let them = views.count == 1 ? "it" : "them"
-      return finding.faults.contains { $0.trafficMoved == nil }
+      return faults.contains { $0.trafficMoved == nil }
         ? [
           "requests keep going to \(hosts) until health checks take \(them) out of rotation",
           "requests still go to \(hosts)",

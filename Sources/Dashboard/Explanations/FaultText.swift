@@ -158,6 +158,16 @@ extension [String] {
   }
 }
 
+extension Simulation {
+  /// The active fault that replaced this one, or else the fault itself. A burst that a new burst has
+  /// replaced must not be described as over.
+  func continuation(of fault: FaultTimeline) -> FaultTimeline {
+    activeFaultTimelines.first {
+      $0.at == fault.endedAt && $0.action.verb == fault.action.verb && $0.host == fault.host
+    } ?? fault
+  }
+}
+
 extension FaultTimeline {
   /// The name of the one host that the fault or restart affects, if there is one.
   var host: String? { if case .resize(let host, _) = action { host } else { action.host } }

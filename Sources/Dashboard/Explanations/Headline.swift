@@ -26,12 +26,14 @@ struct Headline {
 
   // MARK: What happened
 
+  private var blamed: [FaultTimeline] { diagnosis.blamedFaults.map(simulation.continuation) }
+
   /// Alternative phrases that name the cause of the problem, from longest to shortest. Empty if
   /// there is no cause to name.
   private var subjects: [String] {
     if scene.hidesCause { return diagnosis.affectsClients ? ["Something is wrong"] : [] }
     if diagnosis.affectsClients {
-      let blamed = diagnosis.blamedFaults
+      let blamed = blamed
       if !blamed.isEmpty { return wordings(of: blamed) }
       guard let main = diagnosis.mainFailures.first, main.share > 0.5 else {
         return scene.situation.isRepaired ? ["Healed"] : []
@@ -89,7 +91,7 @@ struct Headline {
     let (failed, stale) = (percent(diagnosis.failedShare), percent(diagnosis.staleShare))
     let failing = Phrase.bold("\(failed) of requests are failing.", .failed)
     let fail = Phrase.bold("\(failed) of requests fail.", .failed)
-    let blamed = scene.hidesCause ? [] : diagnosis.blamedFaults
+    let blamed = scene.hidesCause ? [] : blamed
     // If the named faults didn't cause the stale reads, say where those reads come from.
     let isUnrelated = !blamed.isEmpty && diagnosis.staleReads.first?.faults.isEmpty == true
     let source = isUnrelated ? " (\(diagnosis.staleSource!))" : ""

@@ -21,9 +21,9 @@ struct Why {
     let all = Array(groups.joined())
     guard !all.isEmpty else {
       // The headline reports failed requests even when they are too rare to need an explanation.
-      // Explain them anyway if an active fault caused them.
+      // Explain them anyway if a fault caused them, unless every fault has been repaired.
       if lostWrites == nil, !scene.isMeasuring, let rare = diagnosis.failures.first,
-        rare.faults.contains(where: \.isActive)
+        !rare.faults.isEmpty, !scene.disruptions.isEmpty
       {
         return [line([rare], width: width)]
       }
@@ -69,6 +69,7 @@ struct Why {
   /// Explains why acknowledged writes were lost. It ignores writes that were lost before the
   /// current faults began.
   private var lostWrites: [String]? {
+    if scene.hasLostWork, let lostTransfers { return lostTransfers }
     guard scene.hasLostWork, let loss = simulation.lostWrites.latest.last,
       loss.at >= scene.episodeStart ?? .zero
     else {
@@ -94,6 +95,16 @@ struct Why {
       case .repeated: "A client's retry of an older write overwrote a newer one."
       }
     return [text]
+  }
+
+  /// Explains the transfers that the bank lost in a crash, if nothing else was lost.
+  private var lostTransfers: [String]? {
+    let mode = SettingCatalog.find("path.bank.synchronous")!.text(in: scene.settings)
+    guard ["off", "normal"].contains(mode), simulation.lostWrites.latest.isEmpty,
+      simulation.lostWork.count == 1, simulation.faults.contains(where: { $0.host == "bank" })
+    else { return nil }
+    let reason = "acknowledged transfers before fsync, and then it crashed."
+    return ["With synchronous=\(mode), the bank " + reason, "The bank " + reason]
   }
 
   /// Explains why requests succeed despite the active faults, or how the replicas catch up after

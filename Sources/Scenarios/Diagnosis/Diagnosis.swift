@@ -150,6 +150,9 @@ public struct Diagnosis: Sendable {
     // cause of the rarer symptom could be left out.
     let separate = Self.blame(failed, faults) + Self.blame(stale, faults)
     let involved = faults.filter { fault in
+      // Without retries to sustain it, a fault that ended before these requests contributed little.
+      let end = fault.endedAt.map(Self.slice) ?? .max
+      guard end >= window.lowerBound || outcomes.retries > 0 else { return false }
       let own = noticed.filter {
         [$0.cause.fault, $0.cause.contributingFault].contains(fault.number)
       }
