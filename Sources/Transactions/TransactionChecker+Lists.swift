@@ -77,7 +77,8 @@ extension TransactionChecker {
       guard let write = write(read.step.key, value) else { continue }
       if outcome(write.transaction) == .aborted {
         find(.g1a, [read.transaction, Int(write.transaction)]) {
-          "T1 \($0.read(read.step)) with \($0.history.names.text(value)) from T2, which was aborted"
+          "T1 \($0.read(read.step)), but \($0.history.names.text(value)) was appended by T2, "
+            + "which was aborted"
         }
         return
       }

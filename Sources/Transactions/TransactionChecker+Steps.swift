@@ -53,7 +53,7 @@ extension TransactionChecker {
     // already read or written.
     if history.model == .register, !isFirst, agrees { return }
     if isFirst, let write = write(step.key, last(step)), write.transaction == transaction {
-      find(.futureRead, [transaction]) { "T1 \($0.read(step)), which T1 itself wrote later" }
+      find(.futureRead, [transaction]) { "T1 \($0.read(step)) before writing that value itself" }
     }
     checkSource(step, of: transaction)
     guard let version = version(step) else { return }
@@ -112,7 +112,7 @@ extension TransactionChecker {
           "T1 and T2 both read \($0.key(state.key)) "
             + (state.value == NameTable.none
               ? "in its initial state"
-              : "when \($0.history.names.text(state.value)) was its newest value")
+              : "when its latest value was \($0.history.names.text(state.value))")
             + ", and both wrote to it"
         }
       }

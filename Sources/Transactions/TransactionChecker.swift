@@ -128,7 +128,7 @@ public struct TransactionChecker {
           throw HistoryProblem(
             line: transaction.line, column: 1,
             "\(history.names.text(step.value)) was already written to key \(key) on line \(line)",
-            expected: "each value only once per key, so that a read shows which write it saw")
+            expected: "unique values for each key, so that every read can be traced to one write")
         }
         if writer[Int(step.key)] == number { writes[last[Int(step.key)]]!.isLast = false }
         writes[code] = Write(transaction: Int32(number), isLast: true)

@@ -73,7 +73,7 @@ struct TransactionEvents {
         history.transactions[begun].steps = event.steps
       } else if outcome == .committed, !history.transactions[begun].steps.isEmpty {
         throw HistoryProblem(
-          line: event.line, column: 1, "a committed transaction lists no reads or writes",
+          line: event.line, column: 1, "a transaction's commit event lists no reads or writes",
           expected: "a :value field with the result of each read")
       }
     }

@@ -37,7 +37,7 @@ enum LatencyPrediction {
       }
     } else {
       inputs.append(
-        "no prediction yet: it needs \(Simulation.minDelaySamples) delay samples per message type")
+        "no prediction until each message type has \(Simulation.minDelaySamples) delay samples")
     }
     return Prediction(
       name: reads ? "read_latency" : "write_latency",
@@ -78,7 +78,7 @@ enum LatencyPrediction {
       case .localQuorum: "the time to complete a \(leg) to a majority of the local replicas"
       case .eachQuorum: "the time to complete a \(leg) to a majority in every location"
       }
-    return "the mean of the sum of two delays: the client's round trip, and " + wait
+    return "the mean of X + Y, where X is the client's round trip and Y is " + wait
       + (writesBack
         ? "; a read with a write-back also waits until W replicas have the value"
         : "")

@@ -41,7 +41,7 @@ enum QueuePrediction {
         .init("the workers can keep up", load < Double(queue.servers)),
         PredictionCatalog.steadyLoad(queue, capacity: host.queue, simulation),
         .init(
-          "the queue was measured for long enough",
+          "the measurement period is long enough",
           PredictionCatalog.isLongEnough(queue, simulation)),
         PredictionCatalog.hasNoRetries(simulation),
         PredictionCatalog.noFaults(simulation),

@@ -19,7 +19,7 @@ enum ReplicaPrediction {
     let failovers = simulation.failovers.count { $0.failedAt != nil }
     let count = simulation.lostWrites.count(.failover) + metrics.unserved
     return Prediction(
-      name: "lost_at_failover", title: "writes lost at a failover", unit: .ratio,
+      name: "lost_at_failover", title: "writes lost per failover", unit: .ratio,
       measured: failovers == 0 ? nil : Double(count) / Double(failovers),
       predicted: forecast.lost,
       formula: "w D, where w is a shard's write rate and D is the replication delay (ship_delay). "
@@ -43,8 +43,8 @@ enum ReplicaPrediction {
       ],
       caveat:
         "The prediction is a mean: the number of writes lost in one failover is Poisson "
-        + "distributed. Writes in flight when the primary died still reach the replicas, and "
-        + "writes that the dead node coordinated itself were never acknowledged.",
+        + "distributed. Writes that are in flight when the primary dies still reach the replicas. "
+        + "Writes for which the dead primary was also the coordinator are never acknowledged.",
       error: failovers == 0 ? nil : 2 * (forecast.lost / Double(failovers)).squareRoot())
   }
 

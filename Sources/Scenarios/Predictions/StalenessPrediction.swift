@@ -30,8 +30,8 @@ enum StalenessPrediction {
             + "\(NumberFormat.percent(forecast.error, decimals: 3))")
     } else {
       inputs.append(
-        "no prediction: it needs the leaderless engine, numeric R and W, no read write-back, and "
-          + "\(Simulation.minDelaySamples) delay samples per message type")
+        "no prediction: the model needs the leaderless engine, numeric R and W, no read "
+          + "write-back, and \(Simulation.minDelaySamples) delay samples per message type")
     }
     return Prediction(
       name: "stale_reads", title: "stale quorum reads", unit: .share,
@@ -40,8 +40,8 @@ enum StalenessPrediction {
       predicted: forecast?.stale,
       formula: "the mean of 1 - e^(-w t), where w is the key's write rate and t is how long reads "
         + "can miss an acknowledged write. Here t = min(W - R) - max(W + A), where W, A and R are "
-        + "the one-way delays of the write, its ack and the read. The minimum is over the read "
-        + "quorum, and the maximum is over the write quorum.",
+        + "the one-way delays of the write, its ack and the read (not quorum sizes). The minimum "
+        + "is over the read quorum, and the maximum is over the write quorum.",
       source: "WARS latency model (Bailis et al., Probabilistically Bounded Staleness, VLDB 2012, "
         + "sections 4.1 and 5.1)",
       inputs: inputs,
@@ -57,8 +57,8 @@ enum StalenessPrediction {
           simulation.storageNodes.allSatisfy { !simulation.host($0).isSkewed }),
         .init("no keys are being rebalanced", simulation.movement == nil),
       ],
-      caveat: "The model considers only the latest write to a key. With concurrent writes, an "
-        + "older one may arrive late. The model also ignores read repair and caches.",
+      caveat: "The model considers only the latest write to a key. When writes overlap, an "
+        + "earlier write may arrive late. The model also ignores read repair and caches.",
       error: forecast?.error)
   }
 

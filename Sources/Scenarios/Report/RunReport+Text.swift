@@ -18,7 +18,7 @@ extension RunReport {
     lines += ["", "Verdict"] + summary(run, linearizable: verdict.linearizable)
     lines += ["", "Clients"] + clients(simulation)
     lines += [
-      "", "Per location and phase (answerable: requests for keys with a reachable quorum)",
+      "", "Results by location and phase (answerable = a quorum for the key is reachable)",
     ]
     lines += phases(run)
     lines += ["", "Nodes"] + nodes(simulation)

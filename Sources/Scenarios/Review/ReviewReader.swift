@@ -21,9 +21,9 @@ struct ReviewReader {
       Field("lessons", .map(.record(cardFields)), "the topic's lessons, by name"),
       Field(
         "tour", .anyOf([.list(.text), .map(.text)]),
-        "the lessons in order; each may map to a sentence that introduces the next lesson"),
+        "the lessons in order, as a list or as `lesson: sentence that introduces the next lesson`"),
       Field("summary", .list(.text), "the paragraphs shown at the end of the learning path"),
-      Field("statements", .list(.record(statementFields)), "claims that an experiment tests"),
+      Field("statements", .list(.record(statementFields)), "claims to test by experiment"),
       Field(
         "terms", .map(.anyOf([.text, .record(termFields)])), "terms with their definitions",
         aliases: ["words"]),
@@ -34,7 +34,7 @@ struct ReviewReader {
     "a lesson's entry",
     [
       Field("term", .text, "the term that the lesson teaches", isRequired: true),
-      Field("teaser", .text, "menu text that replaces the lesson's `about`", aliases: ["line"]),
+      Field("teaser", .text, "menu text to show instead of `about`", aliases: ["line"]),
       Field(
         "keywords", .list(.text), "extra terms for the menu's search", aliases: ["also"]),
       Field("takeaway", .text, "the lesson's main point", aliases: ["keep"]),
@@ -47,9 +47,9 @@ struct ReviewReader {
     "a term",
     [
       Field("means", .text, "the definition, in one sentence", isRequired: true),
-      Field("keywords", .list(.text), "other names of the term"),
+      Field("keywords", .list(.text), "synonyms for the term"),
       Field("see", .text, "the most closely related lesson, scenario or command"),
-      Field("simulated", .flag, "false if the simulator doesn't model the term"),
+      Field("simulated", .flag, "false if the simulator doesn't model this concept"),
     ])
 
   private static let questionFields = FieldTable(
@@ -67,14 +67,14 @@ struct ReviewReader {
         Field("why", .text, "the explanation", isRequired: true),
         Field(
           "setup", .record(ScenarioReader.setupFields),
-          "overrides of this scenario's cluster and settings, applied to every compared cluster",
+          "changes to this scenario's cluster and settings that apply to all compared clusters",
           aliases: ["fresh"]),
         Field("do", LessonReader.actions, "actions to run in each of the compared clusters"),
         Field("measure", .map(.text), "the metric to compare, as `label: metric`"),
-        Field("compare", .map(.record(sideFields)), "the two to five clusters to compare, by name"),
+        Field("compare", .map(.record(sideFields)), "2 to 5 named clusters to compare"),
         Field(
           "varies", .list(.text),
-          "what differs between the first and last cluster; needed if more than one thing does"),
+          "the differences between the first and last clusters; required if there are several"),
         Field("larger", .text, "the cluster for which `measure` should be larger, or `neither`"),
         Field(
           "tradeoff", .map(.text), "a second metric that shows the trade-off, as `label: metric`",
@@ -228,7 +228,7 @@ struct ReviewReader {
     guard let index = [first.name, last.name, "neither"].firstIndex(of: name) else {
       throw reader.fail(
         larger.position,
-        "larger: '\(name)' is not the first or the last cluster in `compare`; expected "
+        "larger: '\(name)' is neither the first nor the last cluster in `compare`; expected "
           + "'\(first.name)', '\(last.name)' or 'neither'")
     }
     let known = ActionNames(of: first.cluster)
@@ -261,7 +261,8 @@ struct ReviewReader {
   ) throws(ScenarioError) -> (String, Metric) {
     let entries = try reader.entries(node, "`\(name)`", example: "stale reads")
     guard entries.count == 1 else {
-      throw reader.fail(node.position, "`\(name)` takes exactly one entry, written `label: metric`")
+      throw reader.fail(
+        node.position, "`\(name)` must have exactly one entry, in the form `label: metric`")
     }
     let value = entries[0].value
     let text = try reader.scalar(value, "a metric")

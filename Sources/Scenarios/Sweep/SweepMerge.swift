@@ -36,7 +36,7 @@ public struct SweepMerge {
     else {
       throw Self.problem(
         file, lines.count + 1,
-        "the final `{\"shard\": …}` line is missing: the file is truncated or not a sweep shard")
+        "the final `{\"shard\": …}` line is missing: the file is truncated or is not a sweep shard")
     }
     if let identity, let one = identity["build"], let other = sweep["build"], one != other {
       throw Self.problem(

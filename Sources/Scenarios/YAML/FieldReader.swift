@@ -65,7 +65,7 @@ struct FieldReader {
 
   private func unknown(_ key: String, _ table: FieldTable) -> String {
     if Int(key) != nil {
-      return "'\(key)' is not a field; if it is part of a decimal, write 0.5 rather than 0,5"
+      return "unknown field '\(key)'; if you meant a decimal number, use a point (0.5, not 0,5)"
     }
     let (what, word) = ("field of \(table.what)", Sanitized.line(key))
     if let advice = table.advice(word) { return "unknown \(what) '\(word)'; \(advice)" }
@@ -124,7 +124,7 @@ struct FieldReader {
   func list(_ node: YAMLNode, _ what: String, limit: Int) throws(ScenarioError) -> [YAMLNode] {
     guard case .sequence(let items) = node.content else {
       throw fail(
-        node.position, "\(what) must be a list with a line `- …` for each entry, not \(node.kind)")
+        node.position, "\(what) must be a list, not \(node.kind); start each entry with `- `")
     }
     guard items.count <= limit else {
       throw fail(items[limit].position, "\(what) has more than \(limit) entries")

@@ -109,7 +109,8 @@ package struct YAMLParser {
       return YAMLNode(position: event.position, content: .scalar(text, style))
     case .alias(let name):
       guard let node = anchors[name] else {
-        throw fail(event.position, "`*\(Sanitized.line(name))` has no anchor in this file")
+        throw fail(
+          event.position, "the alias `*\(Sanitized.line(name))` refers to an undefined anchor")
       }
       // Count the nodes of the aliased value in full, because nested YAML aliases can expand a
       // document exponentially.
@@ -163,7 +164,8 @@ package struct YAMLParser {
     var entries: [YAMLNode.Entry] = []
     for source in value.items ?? [value] {
       guard let fields = source.entries else {
-        throw fail(position, "`<<` needs a mapping or a list of mappings, not \(source.kind)")
+        throw fail(
+          position, "the merge key `<<` needs a mapping or a list of mappings, not \(source.kind)")
       }
       entries += fields
     }
@@ -269,7 +271,7 @@ extension YAMLParser {
       case "did not find expected key", "did not find expected '-' indicator",
         "did not find expected <document start>":
         "; the fields of a mapping must begin in the same column"
-      case "could not find expected ':'": "; a field is written `name: value`"
+      case "could not find expected ':'": "; write each field as `name: value`"
       default: ""
       }
     let space = noBreakSpace.map {
