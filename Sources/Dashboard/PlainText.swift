@@ -12,7 +12,7 @@ public enum PlainText {
     let simulation = scene.simulation
     let recent = simulation.metrics.recentTotal
     let time =
-      scene.state.isPaused ? "Paused" : "Running at speed \(AppReducer.short(scene.state.speed))"
+      scene.state.isPaused ? "Paused" : "Running at \(AppReducer.short(scene.state.speed))x speed"
     var lines = [
       Headline(scene).phrase().text,
       "\(time), time \(NumberFormat.clock(scene.now)), seed \(simulation.configuration.seed). "

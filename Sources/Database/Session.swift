@@ -69,7 +69,8 @@ public struct Session: ~Copyable {
         guard rows.count < Self.rowLimit else {
           throw DatabaseError(
             code: SQLITE_TOOBIG,
-            message: "query returns over \(Self.rowLimit) rows; is a join missing its condition?")
+            message: "query returns more than \(Self.rowLimit) rows; "
+              + "is a join missing its condition?")
         }
         rows.append((0..<sqlite3_column_count(statement)).map { Self.column($0, statement) })
       case SQLITE_DONE:

@@ -71,7 +71,7 @@ final class StatementCache {
     if hasMore {
       sqlite3_finalize(statement)
       throw DatabaseError(
-        code: SQLITE_ERROR, message: "more than one SQL statement; give one at a time")
+        code: SQLITE_ERROR, message: "more than one SQL statement; run one statement at a time")
     }
     return statement
   }

@@ -125,8 +125,7 @@ public struct KeyReader: ~Copyable {
     pass.rest = start..<end
     guard lineCount <= maxLines else {
       throw ReadError(
-        "has more than \(counted(maxLines, "line")); keep the first ones with `head -n \(maxLines)`"
-      )
+        "has more than \(counted(maxLines, "line")); shorten it with `head -n \(maxLines)`")
     }
   }
 

@@ -131,7 +131,7 @@ private struct Player<Database: Engine> {
     let action = schedule.steps[step].action
     if failed.contains(current) {
       playback.steps[step] = .init(
-        outcome: action == .abort ? .ok : .aborted, note: "the transaction already failed")
+        outcome: action == .abort ? .ok : .aborted, note: "the transaction has already failed")
       if action.endsTransaction { finished.insert(current) }
       return
     }

@@ -25,7 +25,7 @@ extension Schedule {
       } else {
         guard first.first == "T", first.count < 10, Int(first.dropFirst()) != nil else {
           throw reader.error(
-            "\(reader.quotedLast) is not a transaction",
+            "invalid transaction name \(reader.quotedLast)",
             "a line that starts with T1, T2, … or `rows`")
         }
         // An explicit `begin` is optional, because a transaction begins with its first step.
@@ -50,7 +50,8 @@ extension Schedule {
     }
     if steps.isEmpty {
       throw ScheduleError(
-        line: 1, column: 1, problem: "there are no steps", expected: "a line such as `T1 read 1`")
+        line: 1, column: 1, problem: "the schedule has no steps",
+        expected: "a line such as `T1 read 1`")
     }
   }
 
@@ -60,10 +61,10 @@ extension Schedule {
       guard let id = Int32(word), reader.next() == "=",
         let value = reader.next().flatMap({ Int32($0) })
       else {
-        throw start.error("`\(word)` is not a row", "ID=VALUE, such as `1=10`")
+        throw start.error("invalid row definition at `\(word)`", "ID=VALUE, such as `1=10`")
       }
       guard !rows.contains(where: { $0.id == Int(id) }) else {
-        throw reader.error("row \(id) is given twice", "unique row ids")
+        throw reader.error("duplicate row id \(id)", "unique row ids")
       }
       guard rows.count < 1000 else { throw reader.error("more than 1000 rows", "fewer rows") }
       rows.append(Row(id: Int(id), value: Int(value)))

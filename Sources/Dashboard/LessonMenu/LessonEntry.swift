@@ -101,7 +101,7 @@ extension LessonEntry {
   public static let onCallShift: LessonEntry = {
     var shift = LessonEntry(
       id: "night", title: "A night on call", topic: "On call",
-      about: "Fix a random incident without undo, and get a score.", minutes: 2, steps: 1)
+      about: "Resolve a random incident (no undo) and get a score.", minutes: 2, steps: 1)
     shift.isOnCallShift = true
     shift.fields = [.text(shift.title, 60)]
     return shift

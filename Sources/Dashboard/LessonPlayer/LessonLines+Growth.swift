@@ -64,14 +64,15 @@ extension LessonLines {
     if scene.state.isPaused { return lines("Paused. Enter continues.", .soft) }
     if let budget = lesson.budget, simulation.monthlyPrice > budget {
       let excess = NumberFormat.dollars(simulation.monthlyPrice - budget)
-      return lines("\(excess) over budget. u undoes a change, R restarts the stage.", Style(.stale))
+      return lines(
+        "\(excess) over budget. Press u to undo or R to restart the stage.", Style(.stale))
     }
     if simulation.isChanging { return lines("Applying your change…", .soft) }
     if let held = held(step) { return lines("Holding: \(held)", Style(.fresh)) }
     if let bottleneck = simulation.bottleneck {
       return lines("The bottleneck is now \(bottleneck.title).", .soft)
     }
-    return lines("No bottleneck now. + speeds up time.", .soft)
+    return lines("No bottleneck now. Press + to speed up time.", .soft)
   }
 
   private mutating func addReport(_ report: StageReport, conclusion: String, rows: Int) {

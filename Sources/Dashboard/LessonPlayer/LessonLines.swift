@@ -186,9 +186,9 @@ struct LessonLines {
     let text =
       switch detour {
       case .did(let action):
-        "\(ActionRows.label(action, scene.simulation).text): not part of this step."
+        "'\(ActionRows.label(action, scene.simulation).text)' is not part of this step."
       case .ended(let action):
-        "\(ActionRows.label(action, scene.simulation).text): keep it active for this step."
+        "'\(ActionRows.label(action, scene.simulation).text)' must stay active in this step."
       }
     return lines(text, Style(.stale), mark: "○")
       + keys(("u", "undo"), ("R", "restart the step"))
@@ -267,7 +267,7 @@ struct LessonLines {
   /// Lines that list the keyboard shortcuts for finding the fault.
   private var clues: [Line] {
     if lesson.trace.subject != nil {
-      return keys(("Q", "what queries cost")) + keys((",", "all settings")).dropFirst()
+      return keys(("Q", "show query costs")) + keys((",", "all settings")).dropFirst()
     }
     let servers = scene.simulation.hasWebTier ? "9 z" : "3 z"
     return keys(("w", "which requests fail")) + keys((servers, "what each server does")).dropFirst()

@@ -161,7 +161,7 @@ enum NodeGridView {
       if !isDetectedByAll(scene) {
         takeaway = [
           .strong("Gossip can't cross the partition."),
-          .strong("Each side detects failures alone."),
+          .strong("Sides detect failures separately."),
         ]
       }
     }

@@ -177,7 +177,7 @@ extension AppReducer {
   /// Sets one or more of N, R and W, and selects the last field that was set.
   mutating func setQuorum(_ changes: [(field: QuorumField, value: Int)]) {
     if let lesson = context.lesson, lesson.isPaused || lesson.step?.design != nil {
-      return say(.note, "The cluster can't be changed at this point of the lesson.")
+      return say(.note, "The cluster can't be changed at this point in the lesson.")
     }
     let storage = simulation.settings.storage
     for (field, value) in changes {

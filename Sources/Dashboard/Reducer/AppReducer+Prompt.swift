@@ -149,7 +149,7 @@ extension AppReducer {
       guard line.offer == nil else { return commands.append(.openWith([change])) }
       state.line = line
       state.line?.offer =
-        "This setting needs a cluster restart. Press Enter to restart (b undoes it)."
+        "This change restarts the cluster. Press Enter to apply it (undo with b)."
       return
     } else if FaultCatalog.find(parts[0]) == nil {
       let known =
@@ -176,7 +176,7 @@ extension AppReducer {
     case "speed":
       let text = rest.hasPrefix("x") ? String(rest.dropFirst()) : rest
       guard let speed = Double(text), (0.1...100).contains(speed) else {
-        return "'\(rest)' is not a speed from 0.1 to 100"
+        return "invalid speed '\(rest)'; expected a number from 0.1 to 100"
       }
       state.speed = speed
     case "follow":

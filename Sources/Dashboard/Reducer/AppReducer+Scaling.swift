@@ -67,7 +67,8 @@ extension AppReducer {
     let current = simulation.rampTarget ?? simulation.settings.workload.rate
     let next = up ? Self.rates.first { $0 > current } : Self.rates.last { $0 < current }
     guard let rate = next else {
-      return say(.note, "This shortcut can't take traffic past \(NumberFormat.rate(current)).")
+      return say(
+        .note, "Traffic is set to \(NumberFormat.rate(current)); this shortcut goes no further.")
     }
     inject(.ramp(rate: rate, length: .seconds(3)))
   }

@@ -200,7 +200,7 @@ extension AppReducer {
           .note,
           simulation.canFork
             ? "No other fork yet. Rewind with [ and change something to create one."
-            : "Run too large to fork automatically. Rewind with [ and make a change."
+            : "This run is too large to fork automatically. Rewind ([) and make a change."
         )
       }
       commands.append(intent == .switchFork ? .switchFork : .compareForks)

@@ -32,7 +32,7 @@ struct RingCaption {
         [.strong("preview"), Phrase(count), .soft("per node")],
         [
           .strong("Preview: \(count) per node."),
-          .key("Enter") + .soft(" applies this and restarts."),
+          .key("Enter") + .soft(" restarts with this setting."),
         ])
     } else if Self.showsSides(scene) {
       self = Self.sides(scene)
@@ -105,7 +105,7 @@ struct RingCaption {
     var lines: [Phrase] = [.bold(who, .failed), Phrase("\(percent(some)) of keys")]
     var sentences: [Phrase] = [.bold(who + ".", .failed)]
     if all < some || some == 0 {
-      lines.append(.soft("down a replica"))
+      lines.append(.soft("lost a replica"))
       sentences.append(Phrase("\(percent(some)) of the keys have a replica down."))
     }
     if all > 0 {

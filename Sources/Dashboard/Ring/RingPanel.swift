@@ -88,7 +88,7 @@ enum RingPanel: Panel {
         "Shards", [note + (marks.hasLeaders ? ", ★ \(scene.leaders.word)" : ""), note, shards]
       )
     }
-    let tiles = ["one tile per key; the number is its owner", "key → owner"]
+    let tiles = ["one tile per key, labeled with its owner", "key → owner"]
     switch scene.simulation.placement.scheme {
     case .ring:
       let count = scene.state.previewTokens ?? scene.settings.ring.vnodes
@@ -106,7 +106,7 @@ enum RingPanel: Panel {
       )
     case .modulo: return ("Hash mod N", tiles)
     case .range:
-      return ("Key ranges", ["keys in sorted order; the number is the owner", "sorted keys"])
+      return ("Key ranges", ["sorted keys, each labeled with its owner", "sorted keys"])
     case .jump: return ("Jump hash", tiles)
     case .rendezvous: return ("Rendezvous hash", tiles)
     case .maglev: return ("Maglev hash", tiles)
@@ -183,7 +183,7 @@ enum RingPanel: Panel {
       let bands = bands.reduce(Phrase()) { $0 + " " + .bold(names[$1], .location($1)) }
       return .longest(
         [
-          .soft("available keys, outer to inner band:") + bands,
+          .soft("available keys (outer band first):") + bands,
           .soft("bands, outer first:") + bands,
         ], within: width)
     }

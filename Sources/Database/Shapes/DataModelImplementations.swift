@@ -1,7 +1,7 @@
 /// The relational model: one table per kind of record, with indexes. The database does the joins.
 struct RelationalModel: DataModel {
   static let name = "tables"
-  static let useCases = "ad hoc queries; transactions"
+  static let useCases = "ad hoc queries and transactions"
   private let users: RecordStore<User>
   private let friendships: RecordStore<[Int]>
   private let posts: RecordStore<Post>
@@ -42,7 +42,7 @@ struct RelationalModel: DataModel {
 /// The key-value model. Values are opaque to the database, so the client has to search them.
 struct KeyValueModel: DataModel {
   static let name = "key-value"
-  static let useCases = "lookups by key: sessions, carts, caches"
+  static let useCases = "lookups by key, such as for sessions, carts and caches"
   private let users: RecordStore<User>
   private let posts: RecordStore<Post>
 
@@ -131,7 +131,7 @@ struct DocumentModel: DataModel {
 /// The columnar model, which stores all values of one column together.
 struct ColumnarModel: DataModel {
   static let name = "columns"
-  static let useCases = "aggregates over all rows: analytics"
+  static let useCases = "analytics queries that aggregate all rows"
   private let names: RecordStore<Text>
   private let friendships: RecordStore<[Int]>
   private let authors: RecordStore<Int>

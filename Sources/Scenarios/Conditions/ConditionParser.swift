@@ -77,7 +77,7 @@ struct ConditionParser {
     let token = try expect("a duration after 'for', such as 3s")
     guard case .success(let duration) = SimDuration.parse(token.text), duration > .zero,
       duration <= .seconds(3600)
-    else { throw unexpected(token, "a duration up to 3600s, such as 3s") }
+    else { throw unexpected(token, "a duration of up to 3600s, such as 3s") }
     if let extra = tokens.next() {
       throw LineError(
         column: extra.column, message: "'for \(token.text)' must be the last part of a condition")

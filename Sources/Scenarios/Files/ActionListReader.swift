@@ -124,7 +124,7 @@ struct ActionListReader {
   private func actions(in item: YAMLNode, _ names: ActionNames?) throws(ScenarioError) -> [Action] {
     let parts = try fields(item).entries.filter { $0.key != "at" && $0.key != "after" }
     guard let part = parts.first else {
-      throw reader.fail(item.position, "an action must say what to do, such as `kill: n3`")
+      throw reader.fail(item.position, "this entry has no action; add one, such as `kill: n3`")
     }
     if parts.count > 1 {
       throw reader.fail(
