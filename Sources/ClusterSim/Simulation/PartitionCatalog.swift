@@ -88,14 +88,15 @@ public enum PartitionShape: Hashable, Sendable {
     let (half, majority) = ((nodes + 1) / 2, nodes / 2 + 1)
     let halves = [half, nodes - half].map { counted($0, "node") }
     switch self {
-    case .halves: return ("halves", "\(halves[0]) split from \(nodes - half).", halves)
+    case .halves:
+      return ("halves", "\(halves[0]) on one side, \(nodes - half) on the other.", halves)
     case .majorityMinority:
       return (
-        "majority ╱ minority", "\(majority) nodes split from \(nodes - majority).",
+        "majority ╱ minority", "\(majority) nodes on one side, \(nodes - majority) on the other.",
         ["majority", "minority"]
       )
     case .isolate(let node):
-      return ("\(node) alone", "\(node) can't reach any host.", [node, "the rest"])
+      return ("\(node) alone", "\(node) can't reach any other host.", [node, "the rest"])
     case .bridge(let node):
       return (
         "bridge", "Only \(node) still reaches both sides.", ["half", "half, except \(node)"]

@@ -58,7 +58,7 @@ extension Simulation {
       return "\(key) = \(trace.value): \(describeFailure(trace))"
         + (trace.outcome == .info ? "; the write may still take effect" : "")
     }
-    return "\(key) = \(trace.value), written. \(responder(trace)) acknowledged it in \(took)"
+    return "wrote \(key) = \(trace.value). \(responder(trace)) acknowledged it in \(took)"
       + replicaCountText(trace).map { " with \($0)" }.joined()
   }
 
@@ -83,14 +83,14 @@ extension Simulation {
       switch trace.failure {
       case .notEnoughReplicas?:
         world.hasGroups
-          ? "rejected, no reachable node can serve the key"
-          : "rejected, too few replicas are reachable"
+          ? "rejected; no reachable node can serve the key"
+          : "rejected; too few replicas are reachable"
       case .timeout?:
-        world.hasGroups ? "timed out" : "timed out, too few replicas replied"
+        world.hasGroups ? "timed out" : "timed out; too few replicas replied"
       case .noAnswer?, nil: "no response"
-      case .overloaded?: "rejected, a queue was full"
+      case .overloaded?: "rejected; a queue was full"
       case .noCoordinator?: "no server is reachable"
-      case .noWebServer?: "rejected, no web server is healthy"
+      case .noWebServer?: "rejected; no web server is healthy"
       }
     return why + " (\(Self.rounded(trace.ended - trace.invoked)))"
   }

@@ -11,14 +11,16 @@ struct BankDatabase: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.bank.rate", \.tiers.bank.rate, 0...1000,
-      "money transfers per second in the example bank database; 0: disabled", live: false),
+      "money transfers per second in the example bank database; 0 disables the database",
+      live: false),
     SettingCatalog.choice(
       "path.bank.synchronous", \.tiers.bank.synchronous,
       "when the database syncs to disk. full: after each transfer; normal: periodically; off: never"
     ),
     SettingCatalog.flag(
       "path.bank.reorders", \.tiers.bank.reorders,
-      "the disk reorders unsynced writes, so an arbitrary subset of them survives a power failure"),
+      "whether the disk reorders unsynced writes, so that an arbitrary subset of them survives a "
+        + "power failure"),
     SettingCatalog.bytes(
       "path.bank.disk", \.tiers.bank.disk, 1 << 19...1 << 30,
       "size of the disk; each transfer adds about 13 bytes, and a full disk rejects transfers"

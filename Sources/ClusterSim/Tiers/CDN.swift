@@ -10,7 +10,7 @@ struct CDN: ScalableTier {
   static let settings = [
     SettingCatalog.integer(
       "path.cdn.edges", \.tiers.cdn.edges, 0...1000,
-      "CDN edge servers per location; 0: no CDN", live: false),
+      "CDN edge servers per location; 0 disables the CDN", live: false),
     SettingCatalog.span(
       "path.cdn.ttl", \.tiers.cdn.ttl, "how long an edge server caches an object",
       SettingCatalog.longSpan),

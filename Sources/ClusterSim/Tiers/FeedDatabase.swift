@@ -7,9 +7,10 @@ struct FeedDatabase: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.feed.rate", \.tiers.feed.rate, 0...2000,
-      "requests per second to the example social network database; 0: disabled", live: false),
+      "requests per second to the example social network database; 0 disables the database",
+      live: false),
     SettingCatalog.flag(
-      "path.feed.index", \.tiers.feed.index, "whether posts have an index on their author"),
+      "path.feed.index", \.tiers.feed.index, "whether posts are indexed by author"),
     SettingCatalog.choice(
       "path.feed.copy", \.tiers.feed.denormalization,
       "when precomputed feeds are updated. with_post: on each post; later: once a second; "

@@ -24,17 +24,17 @@ struct MessageQueue: ScalableTier {
       "maximum number of jobs in the queue; a full queue rejects new jobs"),
     SettingCatalog.flag(
       "path.queue.durable", \.tiers.queue.durable,
-      "jobs are stored on disk; if off, killing the queue loses them"),
+      "whether jobs are stored on disk; if they are not, killing the queue loses them"),
     SettingCatalog.flag(
       "path.queue.idempotent", \.tiers.queue.idempotent,
-      "consumers skip jobs that are already done, so a redelivery has no effect"),
+      "whether consumers skip jobs that are already done, so that a redelivery has no effect"),
     SettingCatalog.flag(
       "path.queue.writes", \.tiers.queue.writes,
-      "client writes are queued and acknowledged at once; a consumer stores them later",
+      "whether client writes are queued, acknowledged immediately, and stored later by a consumer",
       live: false),
     SettingCatalog.distribution(
       "path.queue.write_service", \.tiers.queue.writeService,
-      "service time that a consumer spends on a queued write before sending it to the database"),
+      "how long a consumer works on a queued write before sending it to the database"),
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("deliveries", "jobs delivered to consumers, including redeliveries", \.deliveries),

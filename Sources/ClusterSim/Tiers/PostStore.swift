@@ -7,7 +7,8 @@ struct PostStore: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.posts.rate", \.tiers.posts.rate, 0...100,
-      "queries per second to the example database of users and posts; 0: disabled", live: false),
+      "queries per second to the example database of users and posts; 0 disables the database",
+      live: false),
     SettingCatalog.choice(
       "path.posts.shape", \.tiers.posts.shape, "data model of the posts database"),
     SettingCatalog.choice(

@@ -8,7 +8,8 @@ struct ReverseProxy: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.proxy.servers", \.tiers.proxy.servers, 0...2,
-      "reverse proxies per location; 0: no proxy; 2: an active-standby pair", live: false),
+      "reverse proxies per location; 0 disables the proxy, and 2 runs an active-standby pair",
+      live: false),
     SettingCatalog.choice(
       "path.proxy.tls", \.tiers.proxy.tls,
       "the connection handshake: plain TCP, TLS or QUIC; the 0-RTT variants save a round trip by "
@@ -16,15 +17,15 @@ struct ReverseProxy: Tier {
     ),
     SettingCatalog.span(
       "path.proxy.keep_alive", \.tiers.proxy.keepAlive,
-      "how long an idle connection stays open; 0s: a new connection for each request",
+      "how long an idle connection stays open; with 0s, each request opens a new connection",
       .zero...(.seconds(3600))),
     SettingCatalog.span(
       "path.proxy.cache", \.tiers.proxy.cache,
-      "how long the proxy caches a response; 0s: no caching",
+      "how long the proxy caches a response; 0s disables caching",
       .zero...(.seconds(3600))),
     SettingCatalog.number(
       "path.proxy.limit", \.tiers.proxy.limit, 0...1_000_000,
-      "requests per second allowed for each client; 0: no limit"),
+      "requests per second allowed for each client; 0 means no limit"),
     SettingCatalog.flag(
       "path.proxy.compress", \.tiers.proxy.compress,
       "compress responses to a quarter of their size, at twice the CPU time per request"),

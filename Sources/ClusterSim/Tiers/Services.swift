@@ -403,14 +403,15 @@ extension Services {
     ),
     SettingCatalog.number(
       "path.services.retry_budget", \.tiers.services.retryBudget, 0...10,
-      "maximum ratio of retries to original calls; a value of path.services.retries or more "
-        + "disables this limit"),
+      "maximum ratio of retries to original calls; the limit has no effect if it is greater than "
+        + "or equal to path.services.retries"),
     SettingCatalog.flag(
       "path.services.breaker", \.tiers.services.breaker,
       "circuit breaker: a caller stops calling a service if 50% or more of recent calls fail"),
     SettingCatalog.share(
       "path.autoscaler.target", \.tiers.services.target,
-      "utilization that the autoscaler aims for by adding or removing pods; 0% disables it"),
+      "utilization that the autoscaler aims for by adding or removing pods; 0% disables "
+        + "autoscaling"),
     SettingCatalog.span(
       "path.autoscaler.start_up", \.tiers.services.startUp, "how long a new pod takes to start",
       .zero...(.seconds(3600))),

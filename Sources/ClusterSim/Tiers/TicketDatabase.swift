@@ -8,7 +8,8 @@ struct TicketDatabase: Tier {
   static let settings = [
     SettingCatalog.integer(
       "path.tickets.rate", \.tiers.tickets.rate, 0...500,
-      "purchases per second in the example ticket sales database; 0: disabled", live: false),
+      "purchases per second in the example ticket sales database; 0 disables the database",
+      live: false),
     SettingCatalog.span(
       "path.tickets.think", \.tiers.tickets.think, "how long a buyer takes to pick a seat",
       .milliseconds(1)...(.seconds(10))),

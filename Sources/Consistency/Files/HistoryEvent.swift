@@ -107,7 +107,7 @@ extension HistoryEvent {
   ) throws(SyntaxError) {
     guard seen & 1 << field.rawValue == 0 else {
       throw SyntaxError(
-        start, "\(forms.spelled("\(field)")) is given twice", expected: "each field once")
+        start, "\(forms.spelled("\(field)")) is given twice", expected: "unique field names")
     }
     seen |= 1 << field.rawValue
     let offset = forms.at

@@ -2,7 +2,7 @@
 public enum UncheckedHistory: String, Sendable {
   case broadcast = "Maelstrom's broadcast workload"
   case counter = "a counter or set workload, such as Maelstrom's g-counter, pn-counter or g-set"
-  case kafka = "a Kafka workload of Maelstrom or Jepsen"
+  case kafka = "Maelstrom's or Jepsen's Kafka workload"
   case echo = "Maelstrom's echo workload"
   case uniqueIDs = "Maelstrom's unique-ids workload"
   case queue = "a queue workload"

@@ -74,7 +74,7 @@ public enum PublishedFit: String, CaseIterable, Sendable {
     case .linkedInDisk: "LinkedIn's Voldemort on spinning disks"
     case .yammer: "Yammer's Riak, with the Pareto shape (3.5) used for the PBS paper's results"
     case .yammerAsPrinted: "Yammer's Riak, with the Pareto shape (3.35) printed in the PBS paper"
-    case .wideArea: "like lnkd-disk, but each replica is in its own data center, 75ms apart"
+    case .wideArea: "like lnkd-disk, but the replicas are in separate data centers, 75ms apart"
     }
   }
 }

@@ -119,7 +119,7 @@ public struct HistoryChecker: Sendable {
       let value = values[found].map { OverlapChart.visible($0.text, limit: 24) } ?? "nil"
       let note =
         writers.first.map {
-          "\(value) was written only by process \($0.process) in line \($0.line), and that write "
+          "\(value) was written only by process \($0.process) on line \($0.line), and that write "
             + "failed. If its outcome is unknown, as after a timeout, record it as `info`."
         } ?? "Nobody wrote \(value)."
       if !notes.contains(note) { notes.append(note) }

@@ -31,7 +31,7 @@ public enum VerdictText {
     if verdict.keysViolated > 0 {
       parts.append("violated on \(verdict.keysViolated) of \(keys) keys")
     }
-    if unknown > 0 { parts.append("too many states to check on \(unknown) of \(keys) keys") }
+    if unknown > 0 { parts.append("\(unknown) of \(keys) keys had too many states to check") }
     if verdict.keysWithSiblings > 0 {
       parts.append("reads returned siblings on \(verdict.keysWithSiblings) of \(keys) keys")
     }
@@ -61,8 +61,8 @@ public enum VerdictText {
       ? count == 1 ? "what this operation" : "what these \(count) operations"
       : "what these operations and those before them"
     var text =
-      "\(name(violation.key)) is not linearizable: no order explains \(these) returned (of "
-      + "\(violation.outOf) operations in total):\n"
+      "\(name(violation.key)) is not linearizable (\(violation.outOf) operations in total). "
+      + "No order explains \(these) returned:\n"
     for row in OverlapChart.rows(violation.operations) { text += "  \(row)\n" }
     for note in violation.notes { text += "  \(note)\n" }
     return text

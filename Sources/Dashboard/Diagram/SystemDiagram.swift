@@ -87,7 +87,7 @@ struct SystemDiagram {
     let entries = outline.machines.filter { $0.tier == entry }
     let built = names.indices.filter { location in entries.contains { $0.location == location } }
     var box = dotted(
-      .dataCenter, ["Second data center", "Data center"], "survives an outage", "for outages")
+      .dataCenter, ["Second data center", "Data center"], "survives an outage", "redundancy")
     if built.count > 1 {
       var list = Phrase()
       for location in built {
@@ -143,7 +143,7 @@ struct SystemDiagram {
     case .web: dotted(id, ["Web servers", "Web"], "run the app")
     case .sessions:
       dotted(id, ["Session store", "Sessions"], isOn ? "now sticky" : "shared logins", "logins")
-    case .services: dotted(id, ["Services"], "split the app", "app logic")
+    case .services: dotted(id, ["Services"], "microservices", "app logic")
     case .cache: dotted(id, ["Cache"], "hot reads")
     case .queue: dotted(id, ["Queue"], "async writes", "writes")
     case .database: dotted(id, ["Database", "DB"])

@@ -81,10 +81,10 @@ enum SystemPanel: Panel {
   /// `A` would add, and includes the diagram's legend.
   private static func notes(_ scene: Scene) -> [Phrase] {
     guard scene.state.focus == id else { return [.soft("bars: how busy")] }
-    let legends = ["bars: how busy; dotted: not there yet", "dotted: not there yet"].map(
+    let legends = ["bars: how busy; dotted: not added yet", "dotted: not added yet"].map(
       Phrase.soft)
     let box = scene.diagramOutline.resolve(scene.state.diagram).box
-    var offer: Phrase = .key("(") + " " + .key(")") + " less or more traffic"
+    var offer: Phrase = .key("(") + " " + .key(")") + " lower/raise traffic"
     if box != .users {
       guard let kind = box.machineKind(scene.settings) else { return legends }
       offer = .key("A") + " add \(kind.phrase(count: 1, scene.settings))"

@@ -47,8 +47,8 @@ enum Definitions {
     ("heartbeats", "a square for each second with a heartbeat, a dot for each second without one."),
     (
       "state",
-      "each node's status as seen by the node in the panel title; press o for another view. "
-        + "'Unreachable' means the node is running, but no message reaches it."
+      "each node's status as seen by the node in the panel title; press o to see the selected "
+        + "node's view. 'Unreachable' means the node is running, but no message reaches it."
     ),
     ("ops/s of a node", "the reads and writes this node serves as a replica."),
     (
@@ -60,7 +60,7 @@ enum Definitions {
   ].map { Entry(group: "On the screen", term: $0.0, meaning: $0.1) }
 
   private static let details: [Entry] = [
-    ("p50, p99", "the latency that 50% (the median) or 99% of responses stayed within."),
+    ("p50, p99", "50% (the median) or 99% of responses took at most this long."),
     (
       "quorum cost",
       "the extra latency of waiting for more than one replica: the price of consistency when there "
@@ -101,7 +101,7 @@ enum Definitions {
     ),
     (
       "workers, busy",
-      "a worker is busy while it handles a request, even while it waits for the cache or database."
+      "a worker is busy while it handles a request, including any wait for the cache or database."
     ),
     (
       "retries, over budget",

@@ -67,7 +67,7 @@ extension Simulation {
       \.antiEntropyMetrics.bytes),
     .count(
       "keys_moved", key: "moved_keys", metric: "moved_keys",
-      "replicas of keys moved because nodes joined or left", \.keysMoved),
+      "key replicas moved because nodes joined or left", \.keysMoved),
     .count("moved_bytes", "bytes moved because nodes joined or left", \.bytesMoved),
     .count("events", "simulation events processed", \.eventsProcessed),
     .count("messages.sent", metric: "messages{state=sent}", "messages sent", \.messageCounts.sent),
@@ -123,7 +123,7 @@ extension Simulation {
     .gauge("hints", "hints waiting for delivery", \.hintsWaiting),
     .init(
       "replicas_converged", .yesOrNo,
-      "all replicas of every key are equal, except for keys being written now"
+      "whether all replicas of every key are equal, ignoring keys that are being written"
     ) { $0.replicasConverged ? 1 : 0 },
     .gauge("divergent_keys", "keys whose replicas differ now") { $0.divergentKeys() },
     .gauge("faults.active", "faults that are still active") { $0.faults.count(where: \.isActive) },

@@ -99,7 +99,7 @@ extension Simulation {
       return StepView("runs anti-entropy with another node", from: event.node)
     case .cacheFlush: return StepView("flushes dirty keys to the database", from: event.node)
     case .serverTimer, .replay:
-      return StepView("works on its replication log", from: event.node)
+      return StepView("runs a replication task", from: event.node)
     case .groupRetry: return StepView("looks for the leader again", from: event.node)
     case .logAnnounce: return StepView("announces that it is the leader", from: event.node)
     case .addressMoves: return StepView("now routes requests to the new leader", from: event.node)
@@ -107,7 +107,7 @@ extension Simulation {
       return StepView("copies data to another node", from: event.node)
     case .movement: return StepView("Data moves to its new owner")
     case .healthRound:
-      return StepView("health-checks its web servers", from: event.node)
+      return StepView("checks web server health", from: event.node)
     case .tier: return StepView("runs a scheduled task", from: event.node)
     case .arrival: return StepView("A client sends a request")
     case .clientRetry: return StepView("A client retries or gives up")

@@ -43,7 +43,7 @@ extension Simulation {
     let directory = world.sharded!.directory
     let start = directory.shards[shard].start
     switch directory.sharding {
-    case .range: return start.name.isEmpty ? "from first key" : "from \(start.name)"
+    case .range: return start.name.isEmpty ? "from the first key" : "from \(start.name)"
     case .hash:
       return "hash mod \(directory.parts) = \(start.part)"
         + (start.token > 0 ? ", upper part" : "")
