@@ -71,7 +71,7 @@ struct Arguments: Sendable {
     // Reject an empty path now. Otherwise the command would do all of its work and only then fail
     // with "no such file".
     if shown == "FILE", value.isEmpty {
-      throw Failure("--\(option.name): expected the name of a file")
+      throw Failure("--\(option.name): expected a file name")
     }
     if !option.choices.isEmpty, !option.choices.contains(value) {
       let message = Nearest.message("value", value, among: option.choices)

@@ -22,8 +22,8 @@ enum HelpText {
       !firstCommands.contains { $0.words[0] == name }
     }
     return "\nStart here:\n" + table(firstCommands.map { ($0.words, $0.summary) })
-      + "\nMore commands (`clustertop COMMAND --help` describes each):\n" + names(others)
-      + "\nOptions (`clustertop explain commands` describes each):\n"
+      + "\nMore commands (`clustertop COMMAND --help` describes each one):\n" + names(others)
+      + "\nOptions (`clustertop explain commands` describes each one):\n"
       + names(dashboard.options.map { "--\($0.name)" }) + "\n\(dashboard.notes)\n"
   }
 

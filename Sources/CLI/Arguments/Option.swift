@@ -42,5 +42,5 @@ extension Option {
     "color", choices: ["auto", "rgb", "256", "16", "mono"],
     "colors to use; auto follows NO_COLOR, COLORTERM and TERM")
   static let help = Option("help", "show this help (also -h)")
-  static let version = Option("version", "show version and build")
+  static let version = Option("version", "show version and build information")
 }

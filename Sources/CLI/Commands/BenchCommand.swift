@@ -6,7 +6,7 @@ extension Option {
   static let size = Option(
     "size", value: "N", "run only this input size (a number of events, nodes or screen cells)")
   static let operations = Option(
-    "operations", value: "N", "how many operations to run, instead of the default")
+    "operations", value: "N", "number of operations to run (each benchmark has its own default)")
 }
 
 extension Command {

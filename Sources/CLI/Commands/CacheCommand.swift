@@ -14,7 +14,7 @@ extension Option {
 extension Command {
   static let cache = Command(
     "cache", operands: "TRACE", count: 1...1,
-    "Compares cache eviction policies with the optimal one on a trace of requests",
+    "Replays a request trace to compare cache eviction policies with the optimum",
     options: [.policies, .sizes, .column, .bits, .textOrJSON],
     notes: """
       TRACE is a file with one key per line, or - for standard input. It can also be the output of
@@ -48,7 +48,7 @@ enum ComparedPolicy: Equatable, Sendable {
   var meaning: String {
     switch self {
     case .online(let policy): policy.meaning
-    case .optimum: "evicts the object that is next requested farthest in the future (Belady's MIN)"
+    case .optimum: "evicts the object whose next request is farthest in the future (Belady's MIN)"
     }
   }
 }

@@ -15,7 +15,7 @@ extension Option {
   static let failedCas = Option(
     "failed-cas", choices: CheckOptions.FailedCas.allCases.map(\.rawValue),
     "a failed compare-and-set is ignored (`drop`, the default, as in Knossos) or proves "
-      + "that the value differed (`observed`)")
+      + "that the key did not hold the expected value (`observed`)")
   static let nilRead = Option(
     "nil-read", choices: CheckOptions.NilRead.allCases.map(\.rawValue),
     "a read of nil means that the value was nil (`value`, the default) or is unknown "

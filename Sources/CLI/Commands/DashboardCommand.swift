@@ -40,7 +40,7 @@ extension Command {
     "", operands: "[SCENARIO]", count: 0...1,
     "Simulates a cluster in your terminal and lets you inject faults",
     options: screenOptions + [.printConfig, .printTheme, .probe],
-    notes: "SCENARIO is a file or a built-in name. On screen, ? lists the keys and q quits.",
+    notes: "SCENARIO is a file or a built-in name. Press ? to list the keys and q to quit.",
     run: { arguments throws(Failure) in
       if arguments.has(.printConfig) {
         try Descriptor.print(
@@ -92,7 +92,7 @@ extension Command {
     })
 
   static let grow = Command(
-    "grow", "Guides you from one server to millions of users, on a budget",
+    "grow", "Guides you through scaling one server to millions of users, on a budget",
     options: screenOptions,
     notes: "At each stage you predict the bottleneck, change the system, and measure the effect.",
     run: { arguments throws(Failure) in

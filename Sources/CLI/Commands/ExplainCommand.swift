@@ -55,7 +55,7 @@ enum Explanation {
       let value = setting.text(in: Settings())
       return "\(setting.standardPath): \(setting.meaning)\n  default \(value), allowed: "
         + "\(setting.kind.range)"
-        + (setting.live ? "" : "\n  can't change while the cluster runs")
+        + (setting.live ? "" : "\n  can't be changed while the cluster is running")
     }
     if let metric = MetricCatalog.find(name) { return "\(metric.standardForm): \(metric.meaning)" }
     if let action = FaultCatalog.find(name) {

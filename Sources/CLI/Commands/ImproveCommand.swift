@@ -14,11 +14,12 @@ extension Command {
     "Shows which change would help most, with its capacity, price and catch",
     options: [.changeTime, .seed, .set, .textOrJSON],
     notes: """
-      Each way to add or resize machines is tried in a fork of the cluster. Its capacity is the
+      Each way to add or resize machines is tried in a fork of the cluster. A fork's capacity is the
       highest request rate at which the scenario's availability and latency objectives hold and no
       queue keeps growing. Without such objectives, 99% of requests must succeed with a p99 of at
-      most 400ms. The cheapest change that meets the demand comes first; if none does, the one with
-      the largest capacity. The scenario's own actions happen only up to --at.
+      most 400ms. The cheapest change that meets the demand is listed first. If no change meets the
+      demand, the one with the largest capacity is listed first. Scenario actions that are scheduled
+      after the --at time are skipped.
       """,
     run: { arguments throws(Failure) in try ImproveCommand(arguments).run() })
 }
@@ -41,7 +42,8 @@ private struct ImproveCommand {
   func run() throws(Failure) -> Int32 {
     if scenario.configuration.trace?.repeats == false {
       throw Failure(
-        "\(scenario.name): the trace would run out during the load tests; let it repeat")
+        "\(scenario.name): the trace would run out during the load tests; "
+          + "set `trace_end: repeat` in the scenario's workload")
     }
     var simulation: Simulation
     do { simulation = try Simulation(scenario.configuration) } catch {
@@ -113,14 +115,14 @@ private struct ImproveCommand {
     ]
     let backlog = study.goal.limitsReplicaLag ? "queue or replica lag" : "queue"
     lines +=
-      rows + ["", "capacity: the most req/s with \(study.goal.text) and no growing \(backlog)"]
+      rows + ["", "capacity: the highest req/s with \(study.goal.text) and no growing \(backlog)"]
     if study.ranking.contains(where: { $0.testedRate != nil }) {
-      lines.append("10,000+ and the like: the goal still held at the highest rate that was tested")
+      lines.append("A plus sign after a capacity means the goal was met at the highest rate tested.")
     }
     if let first = actionsLeftOut.first {
       lines.append(
-        "Left out: \(counted(actionsLeftOut.count, "later action")) of the scenario, starting with "
-          + "\(first.action.text) at \(first.at). A later --at includes them.")
+        "Skipped \(counted(actionsLeftOut.count, "later action")) in the scenario, starting with "
+          + "\(first.action.text) at \(first.at). To include later actions, increase --at.")
     }
     return lines.map { $0 + "\n" }.joined()
   }
@@ -131,7 +133,7 @@ private struct ImproveCommand {
       return change.catches.contains(lag) ? ", but \(lag.text)." : "."
     }
     if let baseline = study.baseline, baseline.meetsDemand {
-      return "The system carries its load" + ending(baseline)
+      return "The system meets the demand" + ending(baseline)
     }
     var cause = study.bottleneck.map { "The bottleneck is \($0.title). " } ?? ""
     if let baseline = study.baseline, [.replicaLag, .queueBacklog].contains(baseline.limit) {

@@ -32,7 +32,7 @@ extension Command {
     "Asks five questions about your own cluster and prints a scenario file",
     options: answers.map(\.option),
     notes: """
-      Without options, it asks interactively. Enter accepts the default in brackets.
+      Without options, the command is interactive. Press Enter to accept the default in brackets.
       The databases are:
       \(productLists.map { "  \($0)" }.joined(separator: "\n"))
       To answer the first two questions automatically, pipe in your database's status output:
@@ -118,7 +118,7 @@ extension Command {
   private static func paste(to cluster: inout UserCluster) throws(Failure) -> Bool {
     var input = try InputFile("-")
     guard let bytes = try input.readAll(limit: PastedCluster.limit) else {
-      throw Failure("standard input: too long; expected output such as that of `nodetool status`")
+      throw Failure("standard input: too long; expected status output, as from `nodetool status`")
     }
     let text = String(decoding: bytes, as: UTF8.self)
     guard text.contains(where: { !$0.isWhitespace }) else { return false }

@@ -115,7 +115,9 @@ extension Command {
     let parts = text.split(separator: "x").map { Int($0) }
     guard parts.count == 2, let width = parts[0], let height = parts[1],
       (1...500).contains(width), (1...200).contains(height)
-    else { throw Failure("--size: '\(text)' is not a size such as 120x40, at most 500x200") }
+    else {
+      throw Failure("--size: invalid size '\(text)'; expected WxH up to 500x200, such as 120x40")
+    }
     return Size(width: width, height: height)
   }
 
@@ -126,13 +128,13 @@ extension Command {
     for word in words {
       if word.count > 1, word.hasPrefix("+") {
         guard let seconds = Double(word.dropFirst()), (0...86_400).contains(seconds) else {
-          throw Failure("--keys: '\(word)' is not a time such as +15, which waits 15 seconds")
+          throw Failure("--keys: invalid wait '\(word)'; expected a number of seconds, such as +15")
         }
         steps.append(.wait(.seconds(seconds)))
       } else {
         guard let key = Key(word) else {
           throw Failure(
-            "--keys: '\(word)' is not a key name such as K, ^P, F1, Enter, Esc or Space")
+            "--keys: unknown key '\(word)'; expected a name such as K, ^P, F1, Enter, Esc or Space")
         }
         steps.append(.press(key))
       }

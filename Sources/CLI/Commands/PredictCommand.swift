@@ -117,7 +117,7 @@ private struct PredictCommand {
     var times: [Double] = []
     for part in text.split(separator: ",", omittingEmptySubsequences: false) {
       guard let time = Double(part.trimmed), time >= 0, time <= 1e12, times.count < 1000 else {
-        throw Failure("--t: '\(part)' is not a number of milliseconds, as in --t 0,5,10")
+        throw Failure("--t: invalid time '\(part)'; expected milliseconds, as in --t 0,5,10")
       }
       times.append(time)
     }

@@ -75,7 +75,7 @@ struct RingCommand {
 
   init(_ arguments: Arguments) throws(Failure) {
     guard let list = arguments.text(.nodes) else {
-      throw Failure("--nodes is missing; write `clustertop ring --nodes a,b,c=2`")
+      throw Failure("--nodes is missing; list the nodes, as in `clustertop ring --nodes a,b,c=2`")
     }
     let file: ServerPool?
     do { file = try ServerPool(file: list, pool: arguments.text(.pool)) } catch {

@@ -155,7 +155,7 @@ private struct RisksCommand {
     }
     var lines = [
       "\(scenario.name), seed \(scenario.configuration.seed): each failure starts at \(at); "
-        + "impact over the next \(span) vs. a run without the failure"
+        + "its impact is measured for \(span), relative to a run without the failure"
     ]
     if let healthy, 1 - healthy >= RiskStudy.notableFailedShare {
       lines.insert(
@@ -186,7 +186,7 @@ private struct RisksCommand {
         return "objective missed even without a failure: \(objective.text)"
       }
       let causes = risks.filter { $0.cost!.missedObjectives.contains(objective) }.map(\.text)
-      return causes.isEmpty ? nil : "objective missed with \(Self.list(causes)): \(objective.text)"
+      return causes.isEmpty ? nil : "objective missed after \(Self.list(causes)): \(objective.text)"
     }
   }
 

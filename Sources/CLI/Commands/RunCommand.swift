@@ -23,7 +23,7 @@ extension Command {
     "Runs a scenario headless and prints a report",
     options: [.length, .seed, .set, .textOrJSON, .history, .events, .metrics, .trace],
     notes: """
-      SCENARIO is a file, - for standard input, or a name that `clustertop scenarios` lists.
+      SCENARIO is a file, - for standard input, or a name from `clustertop scenarios`.
       Regular files are written atomically; pipes and devices are written during the run. If FILE
       is `-` or /dev/stdout, that output is printed instead of the report. Only one option can use
       standard output. For a file named `-`, write `./-`.

@@ -102,8 +102,8 @@ private struct SwarmTally {
     return """
       \(runs.count) runs, \(failed) failed
       \(sum(\.operations)) operations, \(sum(\.events)) events, state \(hash.hex)
-      \(runs.count(where: \.claimsNoLoss)) runs must lose no writes, \
-      \(runs.count(where: \.claimsLinearizable)) must be linearizable
+      \(runs.count(where: \.claimsNoLoss)) runs were expected to lose no writes, \
+      \(runs.count(where: \.claimsLinearizable)) were expected to be linearizable
       \(sum(\.lostWrites)) acknowledged writes lost in \(runs.count { $0.lostWrites > 0 }) runs \
       whose settings allow data loss
 

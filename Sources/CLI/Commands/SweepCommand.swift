@@ -134,7 +134,7 @@ extension Command {
     if ends.count == 1, let only = ends[0] { return only...only }
     guard ends.count == 2, let low = ends[0], let high = ends[1], low <= high else {
       throw ScenarioError(
-        file: "--seeds", message: "'\(text)' is not a range of seeds, such as 1-1000")
+        file: "--seeds", message: "invalid seeds '\(text)'; expected a range such as 1-1000")
     }
     return low...high
   }

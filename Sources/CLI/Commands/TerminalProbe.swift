@@ -79,7 +79,7 @@ struct TerminalProbe {
     let meaning =
       switch environment.effectiveDepth {
       case .mono: "none, because of NO_COLOR, --color mono or a terminal without color"
-      case .eight: "8, according to TERM; set another TERM if the terminal supports more"
+      case .eight: "8, according to TERM; change TERM if the terminal supports more"
       case .sixteen: "16, because of --color 16 or TERM"
       case .indexed: "256; try --color rgb if the terminal supports more"
       case .direct: "24-bit; try --color 256 if the rgb gradient below is not smooth"
@@ -112,7 +112,7 @@ struct TerminalProbe {
     pair(
       "locale",
       environment.isUTF8 ? "UTF-8" : "not UTF-8, so only ASCII is sent; try LC_ALL=C.UTF-8")
-    pair("glyphs", environment.glyphs.rawValue + "; --glyphs changes it to braille, block or ascii")
+    pair("glyphs", environment.glyphs.rawValue + "; use --glyphs to choose braille, block or ascii")
     pair("ascii", "+ alive  ? suspect  x dead  |-----|  .:-=+*#")
     guard environment.isUTF8, options.glyphs != .ascii else { return }
     pair("block", "● alive  ? suspect  ✗ dead  ├─────┤  ▁▂▃▄▅▆▇█")

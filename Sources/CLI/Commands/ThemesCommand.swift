@@ -10,7 +10,7 @@ extension Command {
     "themes", "Lists the themes with samples", options: [.color],
     notes: """
       Put your own base16 or btop themes into ~/.config/clustertop/themes.
-      Samples have colors only on a terminal, and not if NO_COLOR is set.
+      Samples are shown in color only if the output is a terminal and NO_COLOR is not set.
       """,
     run: { arguments throws(Failure) in
       let depth = ThemeSample.depth(arguments.text(.color) ?? "auto")

@@ -109,7 +109,7 @@ struct KeyFile: ~Copyable {
     }
     let digits = String(key[offset], radix: 16, uppercase: true)
     throw Failure(
-      "\(name):\(line):\(column): the byte 0x\(digits) is not UTF-8 text; keys must be UTF-8 "
+      "\(name):\(line):\(column): the byte 0x\(digits) is not valid UTF-8; keys must be UTF-8 "
         + "so that they can be printed")
   }
 }

@@ -45,7 +45,7 @@ struct RingReport {
     var text = before.scheme.rawValue
     if let hash = before.hash { text += " by \(hash.function.rawValue)" }
     if before.scheme == .ring { text += ", \(virtualNodes) virtual nodes per unit of weight" }
-    text += isSample ? ", shares of the whole key space\n\n" : ", \(keysText)\n\n"
+    text += isSample ? "; shares refer to the whole key space\n\n" : ", \(keysText)\n\n"
     text += table.text
     if let spread {
       text += "\nratio of actual to target share: standard deviation \(formatted(spread.deviation))"
@@ -62,8 +62,8 @@ struct RingReport {
       return ""
     }
     return """
-      \(hash.function.rawValue) has only \(hash.valueCount) values in twemproxy, but the ketama \
-      ring has 2^32 positions, so nearly all keys go to one node; use --hash crc32a or \
+      \(hash.function.rawValue) produces only \(hash.valueCount) distinct values in twemproxy, but \
+      the ketama ring has 2^32 positions, so nearly all keys go to one node; use --hash crc32a or \
       --scheme modulo
 
       """

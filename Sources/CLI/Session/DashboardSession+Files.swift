@@ -39,7 +39,7 @@ extension DashboardSession {
       let picture = SVGPicture(shown, theme.theme).text(title: "clustertop: \(scenarioName)")
       let path = try StateFolder.write(name + ".svg", picture)
       try StateFolder.write(name + ".txt", shown.withoutColor.text)
-      state.message = Message(.done, "picture saved to \(path), with a text version beside it")
+      state.message = Message(.done, "picture saved to \(path), and also as a .txt file")
     } catch {
       state.message = Message(.error, "picture not saved: \(error.message)")
     }

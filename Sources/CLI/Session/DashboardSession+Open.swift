@@ -116,7 +116,7 @@ extension DashboardSession {
 
   mutating func returnToCluster() {
     guard let last = previousClusters.popLast() else {
-      state.message = Message(.note, "There is no previous cluster. O opens another one.")
+      state.message = Message(.note, "No previous cluster. Press O to open a cluster.")
       return
     }
     longTask = nil
@@ -125,7 +125,7 @@ extension DashboardSession {
     scenarioName = last.scenarioName
     state = last.state
     state.overlays = []
-    state.message = Message(.done, "back in \(scenarioName), as you left it")
+    state.message = Message(.done, "Returned to \(scenarioName) as you left it")
     pacer.reset()
   }
 }
