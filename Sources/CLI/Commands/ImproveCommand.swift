@@ -117,7 +117,8 @@ private struct ImproveCommand {
     lines +=
       rows + ["", "capacity: the highest req/s with \(study.goal.text) and no growing \(backlog)"]
     if study.ranking.contains(where: { $0.testedRate != nil }) {
-      lines.append("A plus sign after a capacity means the goal was met at the highest rate tested.")
+      lines.append(
+        "A plus sign after a capacity means the goal was met at the highest rate tested.")
     }
     if let first = actionsLeftOut.first {
       lines.append(
