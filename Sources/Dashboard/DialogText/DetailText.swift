@@ -189,7 +189,8 @@ enum DetailText {
         "\(NumberFormat.age(silence)) without a heartbeat from a running node; "
           + "suspect_after is \(limit)"
           + (isNear
-            ? ": raise it\(needed > limit ? " to \(needed)" : ""), or use the SWIM detector" : ""),
+            ? ": raise the limit\(needed > limit ? " to \(needed)" : ""), or use the SWIM detector"
+            : ""),
         Style(isNear ? .strong : .text))
     }
   }
@@ -209,7 +210,7 @@ enum DetailText {
     writer.pair(
       "siblings",
       "\(simulation.keysWithSiblings()) keys have siblings now; "
-        + "the peak was \(metrics.maxSiblings) per key; "
+        + "the peak was \(metrics.maxSiblings) versions of one key; "
         + "\(NumberFormat.count(metrics.readsWithSiblings)) reads returned siblings")
     writer.pair(
       "merges",

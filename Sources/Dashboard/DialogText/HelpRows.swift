@@ -43,7 +43,7 @@ enum HelpRows {
     // A single help row covers all the digit keys.
     case .panel(1):
       (row.key, row.text) = (
-        "1-9", "Go to a panel: 2 ring, 3 gossip, 4 quorum, 5 cache, 8 latency, 9 system."
+        "1-9", "Go to a panel (2: ring, 3: gossip, 4: quorum, 5: cache, 8: latency, 9: system)."
       )
     case .panel, .move: row.isHiddenUntilSearch = true
     default: break

@@ -42,7 +42,7 @@ enum PathText {
     func name(_ id: NodeID?) -> String { id.map { simulation.host($0).name } ?? "nobody" }
     switch (trace.failure, steps.last?.kind) {
     case (.overloaded?, .queueFull?):
-      return "the queue of \(name(steps.last!.by)) was full"
+      return "the queue on \(name(steps.last!.by)) was full"
     case (.noAnswer?, nil):
       return (simulation.host(server).kind == .balancer ? "load balancer " : "")
         + "\(name(server)) never received the request"
@@ -72,7 +72,7 @@ enum PathText {
       for step in steps {
         if case .begun(let waited) = step.kind, waited * 2 > trace.ended - trace.invoked {
           return
-            "the request waited \(NumberFormat.duration(nanoseconds: waited)) in the queue of "
+            "the request waited \(NumberFormat.duration(nanoseconds: waited)) in the queue on "
             + name(step.by)
         }
       }
@@ -162,7 +162,7 @@ enum PathText {
       "health checks",
       path.checks
         ? "every \(path.checkInterval), timeout \(path.checkTimeout); out of rotation after "
-          + "\(path.unhealthy) failed checks, back in after \(path.healthy) passed"
+          + "\(path.unhealthy) failed checks, back in rotation after \(path.healthy) successes"
         : "off (path.health.checks)")
     writer.pair("forwarded", "\(NumberFormat.count(view.forwarded)), \(view.open) in progress")
     writer.pair(

@@ -37,7 +37,7 @@ enum RaftText {
     if let metrics = scene.simulation.raftMetrics {
       writer.heading("All groups")
       writer.pair(
-        "with a leader",
+        "groups with a leader",
         "\(metrics.led) of \(metrics.groups); \(counted(metrics.elections, "election")) so far")
       writer.pair("leader transfers", "\(metrics.transfers)")
       writer.pair(
@@ -69,7 +69,7 @@ enum RaftText {
     let leaderless = running.filter { $0.leader == nil }.map { scene.name($0.host) }
     if !leaderless.isEmpty {
       writer.pair(
-        "without a leader",
+        "nodes with no leader",
         leaderless.joined(separator: " ") + ": requests to them fail or time out",
         Style(.failed, .bold))
     }

@@ -112,7 +112,8 @@ enum ReplicaText {
       }
       writer.pair(
         scene.name(arrival.host),
-        "at \(NumberFormat.clock(arrival.began)), \(arrival.keys) keys, snapshot loaded after "
+        "joined at \(NumberFormat.clock(arrival.began)), received \(arrival.keys) keys, "
+          + "snapshot loaded after "
           + "\(after(arrival.copiedAt)), peak lag \(arrival.maxLagEntries) entries, "
           + "caught up after \(after(arrival.countsAt))", column: 12)
     }
@@ -133,7 +134,7 @@ enum ReplicaText {
     }
     if let metrics = scene.simulation.replicationMetrics {
       writer.pair(
-        "not being served",
+        "unavailable writes",
         "\(scene.simulation.unservedWrites(ofGroup: index)) acknowledged writes are missing from "
           + "the current primary but still exist on another node")
       unknown(metrics.auditDropped, &writer)

@@ -72,11 +72,11 @@ enum WhyText {
       writer.pair("end", "ok\(time): \(what)", Style(.fresh))
     case .fail:
       writer.pair(
-        "end", "failed\(time): \(trace.failure?.name ?? "-"), it had no effect",
+        "end", "failed\(time): \(trace.failure?.name ?? "-"); the request had no effect",
         Style(.failed))
     case .info:
       writer.pair(
-        "end", "unknown\(time): \(trace.failure?.name ?? "-"), it may still be applied",
+        "end", "unknown\(time): \(trace.failure?.name ?? "-"); the request may still be applied",
         Style(.strong))
     }
     if trace.isStale {
@@ -145,7 +145,7 @@ enum WhyText {
       let text: (String, Style) =
         switch step.kind {
         case .failed(let reason): ("the attempt on \(to) fails: \(reason.name)", Style(.strong))
-        case .retried: ("the client retries at \(to)", .text)
+        case .retried: ("the client retries the request on \(to)", .text)
         case .overBudget: ("no more retries: client.retry_budget is used up", Style(.failed))
         case .notLeader: ("\(to) replies 'not the leader' to \(by)", Style(.strong))
         case .shardMoves:
@@ -183,8 +183,9 @@ enum WhyText {
       case .found(let version):
         let what =
           version < 0
-          ? "not found" : version == latest ? "the latest version seen" : "a stale version"
-        words.append("\(what) at +\(after)ms")
+          ? "key not found"
+          : version == latest ? "the latest version among the responses" : "a stale version"
+        words.append("responded at +\(after)ms: \(what)")
         if version < latest { style = Style(.stale) }
       }
       if asked.reply != .none, trace.repliedAt > 0, asked.repliedAt > trace.repliedAt {
@@ -192,9 +193,9 @@ enum WhyText {
       }
       if !asked.counts { words.append("new replica, not yet counted in the quorum") }
       if asked.intendedReplica != asked.node {
-        words.append("fallback for \(simulation.host(asked.intendedReplica).name), stores a hint")
+        words.append("fallback for \(simulation.host(asked.intendedReplica).name), storing a hint")
       }
-      if asked.repaired { words.append("repaired by the read") }
+      if asked.repaired { words.append("updated by read repair") }
       writer.pair(simulation.host(asked.node).name, words.joined(separator: "; "), style)
     }
     if Int(trace.targetCount) > trace.targets.count {
@@ -218,7 +219,7 @@ enum WhyText {
         "\(simulation.host($0.node).name) could not serve this key and rejected the request"
       } ?? "\(coordinator) considered all of the key's replicas dead"
     case (_, .notEnoughReplicas?):
-      return "\(coordinator) could reach too few replicas for \(quorum)"
+      return "\(coordinator) could not reach enough replicas for \(quorum)"
     case (_, .timeout?) where simulation.settings.storage.engine != .leaderless:
       return "the key's replica group did not respond to \(coordinator) in time"
     case (_, .timeout?):

@@ -26,7 +26,7 @@ enum ConsistencyMenu {
     }
     add(
       "Linearizability",
-      "every read sees the last write, and all clients see one order",
+      "every read sees the latest write, and all clients see the same order",
       checker.linearizable, since ?? "")
     for guarantee in SessionGuarantee.allCases {
       let violations = checker.breaches(guarantee)
@@ -85,7 +85,7 @@ enum ConsistencyMenu {
     case .readYourWrites: "a client sees its own writes"
     case .monotonicReads: "a client's reads never go back in time"
     case .monotonicWrites: "a client's writes apply in order"
-    case .writesFollowReads: "a client's writes follow what it read"
+    case .writesFollowReads: "a client's writes apply after what it read"
     }
   }
 }

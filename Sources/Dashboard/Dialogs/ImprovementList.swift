@@ -149,7 +149,7 @@ struct ImprovementList: Dialog {
   private var placeholder: String {
     results.isTooLarge
       ? "The cluster is too large to fork live. Try clustertop improve."
-      : "Measuring the system as it is…"
+      : "Measuring the current system…"
   }
 
   private func drawTitle(_ canvas: inout Canvas) {
@@ -161,7 +161,7 @@ struct ImprovementList: Dialog {
       + .strong(NumberFormat.rate(results.demand))
     let method: Phrase = .soft(
       results.progress < 1
-        ? "measuring… \(NumberFormat.percent(results.progress))" : "each tried in a fork")
+        ? "measuring… \(NumberFormat.percent(results.progress))" : "each change tested in a fork")
     let note = Phrase.longest(
       [method + .soft(" · ") + standing, results.progress < 1 ? method : standing],
       within: canvas.width - end - 4)
@@ -238,16 +238,18 @@ struct ImprovementList: Dialog {
   /// The details of the selected change: the command that applies it, followed by its drawbacks.
   private var details: Phrase {
     guard let selected else { return "" }
-    if isTopRowPending { return .strong("Still measuring. Enter works once the best is known.") }
+    if isTopRowPending {
+      return .strong("Still measuring. Enter works once the best change is known.")
+    }
     if row == 0, selected.action == nil, isInGrowthStage {
       return .strong(
         selected.meetsDemand
           ? "No change is needed. Close this list, and give the system time to catch up."
-          : "No single affordable change helps. Close this list: i hints, n skips.")
+          : "No single affordable change helps. Press Esc, then i (hint) or n (skip).")
     }
     var lead: Phrase =
       selected.action.map { .strong(":\($0.text)") }
-      ?? .strong(selected.meetsDemand ? "The system carries its load." : "As it is:")
+      ?? .strong(selected.meetsDemand ? "The system handles its load." : "Current system:")
     if selected.helps, !selected.meetsDemand { lead = lead + Phrase(" is not enough alone.") }
     return selected.catches.enumerated().reduce(lead) { phrase, entry in
       phrase + .soft(entry.offset == 0 ? "  " : "; ")

@@ -24,7 +24,7 @@ struct NodeDialog: Dialog {
   var keys: [(key: String, does: String)] {
     [
       ("K", host.state == .killed ? "restart" : "kill"), ("S", "slow"), ("L", "lossy link"),
-      ("Y", "gray failure"), ("o", "view as node"), ("↑ ↓", "another node"), ("Esc", "close"),
+      ("Y", "gray failure"), ("o", "node's view"), ("↑ ↓", "another node"), ("Esc", "close"),
     ]
   }
   func height(width: Int) -> Int { max(14, min(others.count, 24) + 4) + Self.ringHeight }
@@ -95,7 +95,7 @@ struct NodeDialog: Dialog {
     if scene.settings.storage.engine == .leaderless {
       rows += [
         (
-          "hints awaited", NumberFormat.count(host.hintsAwaited), "missed writes, held by peers",
+          "pending hints", NumberFormat.count(host.hintsAwaited), "missed writes, held by peers",
           Double(host.hintsAwaited) / keys
         ),
         (

@@ -39,7 +39,7 @@ enum OpenMenu {
   /// that says what it demonstrates.
   private static let featured: [(file: String, name: String)] = [
     ("default", "Eight nodes, three replicas"), ("thousand-nodes", "A thousand nodes"),
-    ("global-write", "Three data centers"), ("web-shop", "Web shop, DNS to database"),
+    ("global-write", "Three data centers"), ("web-shop", "Full-stack web shop"),
     ("failover-async", "Failover loses writes"), ("split-brain", "Split brain"),
     ("multi-primary-conflict", "Write conflicts"), ("raft-dc-outage", "Raft loses a data center"),
     ("gray-failure", "Gray failure"), ("hot-key", "Hot key"), ("stampede", "Cache stampede"),

@@ -49,7 +49,7 @@ struct QueriesDialog: Dialog {
     }
     let first = 2 * measured.queries.count + 2
     canvas.hline(0, first - 1, canvas.width)
-    canvas.text(1, first, "By data model (ms)", .strong)
+    canvas.text(1, first, "Time by model (ms)", .strong)
     let names = canvas.width < 90 ? 21 : 29
     let column = max(8, (canvas.width - names - 1) / DataModels.all.count)
     for (index, model) in DataModels.all.enumerated() {

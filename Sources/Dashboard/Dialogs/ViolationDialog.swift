@@ -25,7 +25,7 @@ struct ViolationDialog: Dialog {
   }
   var width: Int { 112 }
   var keys: [(key: String, does: String)] {
-    (last == nil ? [] : [("Enter", "last request in detail")])
+    (last == nil ? [] : [("Enter", "inspect last request")])
       + [("↑ ↓", "another key"), ("Esc", "back")]
   }
   func height(width: Int) -> Int {
@@ -152,7 +152,8 @@ struct ViolationDialog: Dialog {
       }
       if let newer {
         return newer.function == .read
-          ? "One read got \(text(newer.value)). A later read got the older \(text(read.value))."
+          ? "One read got \(text(newer.value)). A later read got an older result: "
+            + "\(text(read.value))."
           : "The write of \(text(newer.value)) was acknowledged, but a later read still got "
             + "\(text(read.value))."
       }

@@ -47,7 +47,7 @@ struct WhyDialog: Dialog {
   }
   var keys: [(key: String, does: String)] {
     [
-      ("Enter", "hop by hop"), ("↑ ↓", "choose"), ("Tab", "what clients can rely on"),
+      ("Enter", "show each hop"), ("↑ ↓", "choose"), ("Tab", "what clients can rely on"),
       ("Esc", "close"),
     ]
   }
@@ -134,7 +134,7 @@ struct WhyDialog: Dialog {
     switch finding.kind {
     case .packetLoss where hidesCause, .slow where hidesCause, .unreachable where hidesCause,
       .unresponsive where hidesCause:
-      return ("Timeouts", "No response came in time.")
+      return ("Timeouts", "No response arrived in time.")
     case .clockSkew where hidesCause:
       return ("Stale reads", "The database returned an outdated value.")
     default:
@@ -194,7 +194,7 @@ struct RequestDialog: Dialog {
     guard let trace else { return "" }
     let simulation = scene.simulation
     return .soft(
-      "\(trace.isRead ? "read" : "write") of \(simulation.keyName(trace.key)), a client in "
+      "\(trace.isRead ? "read" : "write") of \(simulation.keyName(trace.key)), sent from "
         + "\(simulation.shortLocationNames[Int(trace.location)]), "
         + NumberFormat.clock(Instant(nanoseconds: trace.invoked)))
   }

@@ -60,7 +60,7 @@ public enum Keymap {
       "Show shard load, rebalancing, key families (such as users) and multi-key queries."),
     KeyBinding(
       [character(":"), .control("p")], .command,
-      "Type an action (kill n3), a setting (set storage.r 1) or a command. Tab completes."),
+      "Type an action (kill n3), a setting (set storage.r 1) or a command. Tab autocompletes."),
     KeyBinding(
       [character("/")], .search, word: "search",
       "Find a node by name, or show a database key's replicas."),
@@ -76,7 +76,7 @@ public enum Keymap {
       "Follow a database key: the ring shows its replicas."),
     KeyBinding(
       [character(","), .function(2)], .show(.settings), word: "settings",
-      "Show all settings with their values and meanings. Enter changes one."),
+      "Show all settings with their values and meanings. Enter edits the selected setting."),
     KeyBinding(
       [character("O")], .open, word: nil, "Open another cluster, or change the database engine."),
     KeyBinding(
@@ -154,7 +154,8 @@ public enum Keymap {
       [character("a")], .toggleQuorum, word: "toggle-quorum",
       "Switch R and W between one replica and a majority."),
     KeyBinding(
-      [character("x")], .show(.faults), word: "faults", "List the faults and changes to apply."),
+      [character("x")], .show(.faults), word: "faults",
+      "List the faults and changes you can apply."),
     KeyBinding(
       [character("I")], .show(.improve), word: "improve",
       "Measure which change would help most. Shows the capacity, price and catch of each."),
@@ -164,8 +165,8 @@ public enum Keymap {
       [character("U")], .healAll, word: "heal-all", "Heal all hosts and links."),
     KeyBinding(
       [character("r")], .recover, "Heal the selected host."),
-    KeyBinding([character(")")], .traffic(up: true), "Raise the traffic."),
-    KeyBinding([character("(")], .traffic(up: false), "Lower the traffic."),
+    KeyBinding([character(")")], .traffic(up: true), "Increase traffic."),
+    KeyBinding([character("(")], .traffic(up: false), "Decrease traffic."),
   ]
 
   private static let faults: [KeyBinding] = FaultCatalog.all.compactMap { record in
@@ -190,22 +191,22 @@ public enum Keymap {
       "Submit your prediction, or continue when a step is done."),
     KeyBinding(
       [character("R")], .lessonRetry, word: "retry", in: .lesson,
-      "Retry the step from the cluster state it began with."),
+      "Retry the step from its initial cluster state."),
     KeyBinding(
       [character("n")], .lessonSkip, word: "skip", in: .lesson,
       "Skip the step: the lesson performs it and shows the result."),
     KeyBinding(
       [character("X")], .lessonLeave, word: "leave", in: .lesson,
-      "Leave the lesson. You can continue it from the menu."),
+      "Leave the lesson. You can resume it from the menu."),
   ]
 
   private static let panels: [KeyBinding] = [
     KeyBinding(
       [character("+"), character("=")], .increase, in: .panel(.quorum),
-      "Raise the selected N, R or W by one."),
+      "Raise the selected value (N, R or W) by one."),
     KeyBinding(
       [character("-")], .decrease, in: .panel(.quorum),
-      "Lower the selected N, R or W by one."),
+      "Lower the selected value (N, R or W) by one."),
     KeyBinding(
       [character("A")], .addMachine, in: .panel(.path), "Add a machine to the selected tier."),
     KeyBinding([character("D")], .removeMachine, in: .panel(.path), "Remove the selected machine."),
