@@ -128,13 +128,13 @@ struct ClusterReader {
       }
       let name = try reader.name(nameNode, "a location")
       guard !locations.contains(where: { $0.name == name }) else {
-        throw reader.fail(nameNode.position, "there is already a location '\(name)'")
+        throw reader.fail(nameNode.position, "there is already a location named '\(name)'")
       }
       try checkNotReserved(name, at: nameNode.position)
       locations.append(.init(name: name, weight: weight))
     }
     guard locations.contains(where: { $0.weight > 0 }) else {
-      throw reader.fail(node.position, "at least one location with a weight above 0 is needed")
+      throw reader.fail(node.position, "at least one location must have a weight above 0")
     }
     return locations
   }
@@ -154,7 +154,7 @@ struct ClusterReader {
     let locationNode = try reader.require(fields, "location")
     let name = try reader.name(nameNode, "a node")
     guard !cluster.nodes.contains(where: { $0.name == name }) else {
-      throw reader.fail(nameNode.position, "there is already a node '\(name)'")
+      throw reader.fail(nameNode.position, "there is already a node named '\(name)'")
     }
     guard !name.hasPrefix("c-") else {
       throw reader.fail(

@@ -37,7 +37,9 @@ struct ScenarioReader {
       Field("lesson", LessonReader.type, "steps that guide a learner"),
       Field("review", .record(ReviewReader.topicFields), "design claims to test by simulation"),
       Field("on_call", .record(OnCallReader.fields), "incidents for the on-call exercise"),
-      Field("events", .integer(0...Recording.maxEvents), "a recording's simulation event count"),
+      Field(
+        "events", .integer(0...Recording.maxEvents),
+        "the number of simulation events in a recorded run"),
       Field("state_hash", .text, "a hash of a recording's final simulation state"),
       Field("build", .text, "the clustertop build that made a recording"),
     ], advice: advice)

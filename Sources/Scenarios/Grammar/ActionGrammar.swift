@@ -37,7 +37,7 @@ public enum ActionGrammar {
         message: verbGuesses[word].map { "unknown action '\(word)'; write `\($0)`" }
           ?? Nearest.message(
             "action", word, among: FaultCatalog.all.map(\.verb),
-            otherwise: "`clustertop explain actions` lists them"))
+            otherwise: "`clustertop explain actions` lists all actions"))
     }
     words.form = record.syntax
     var reader = Reader(words: words, names: names, verb: record.verb, colon: isInFile ? ":" : "")
@@ -357,7 +357,8 @@ extension ActionGrammar {
       let node = try check(word, "a node", among: nil)
       if names?.hosts.contains(node) == true {
         throw LineError(
-          column: word.column, message: "there is already a node '\(node)'; choose another name")
+          column: word.column,
+          message: "there is already a node named '\(node)'; choose another name")
       }
       var location: String?
       var weight = 1

@@ -44,9 +44,9 @@ public enum Catch: Equatable, Sendable {
     case .downtime(let seconds, let isRestart):
       "down for \(seconds)s " + (isRestart ? "while it restarts" : "during the change")
     case .failedRequests(let count): "\(counted(count, "request fails", "requests fail")) meanwhile"
-    case .assumesStaticFiles(let share): "if \(NumberFormat.percent(share)) of requests are static"
+    case .assumesStaticFiles(let share): "assumes \(NumberFormat.percent(share)) static requests"
     case .growingLag(isAtDemand: true), .limited(.replicaLag): "replica lag keeps growing"
-    case .growingLag(isAtDemand: false): "replica lag grows near capacity"
+    case .growingLag(isAtDemand: false): "replica lag grows at high load"
     case .staleReads(let share): "\(NumberFormat.percent(share)) of reads are stale"
     case .writeLag(let lag):
       "writes wait \(NumberFormat.duration(seconds: lag.seconds)) in the queue"
@@ -58,7 +58,7 @@ public enum Catch: Equatable, Sendable {
     case .limited(.queueBacklog): "the backlog keeps growing"
     case .limited(.goal(let miss)): miss
     case .staysOverloaded: "recovers only if traffic drops"
-    case .unfinished: "still under way after \(Int(ChangeTrial.maxWait.seconds))s"
+    case .unfinished: "not finished after \(Int(ChangeTrial.maxWait.seconds))s"
     case .nextLimit(.bottleneck(let bottleneck)): "next limit: \(bottleneck.title)"
     case .nextLimit(.replicaLag): "next limit: replica lag"
     case .nextLimit(.queueBacklog): "next limit: the queue's backlog"

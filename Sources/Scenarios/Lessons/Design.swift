@@ -225,7 +225,8 @@ struct DesignReader {
     if targets.contains(.servers),
       let word = try words(values).first(where: { !(0...10_000).contains(Int($0) ?? 1) })
     {
-      throw reader.fail(values.position, "'\(word)' is not a number of servers from 0 to 10,000")
+      throw reader.fail(
+        values.position, "'\(word)' is not a valid server count; expected 0 to 10,000")
     }
     let price = try reader.number(fields, "price") ?? 0
     return Design.Part(

@@ -62,7 +62,7 @@ extension LessonReader {
         "watch", .duration, "how long the learner watches before changing anything",
         isRequired: true),
       Field(
-        "budget", .integer(1...1_000_000_000), "the most that the system may cost per month",
+        "budget", .integer(1...1_000_000_000), "the maximum monthly cost of the system",
         isRequired: true),
     ])
 
@@ -111,7 +111,7 @@ extension LessonReader {
   func bottleneckChoices(_ node: YAMLNode) throws(ScenarioError) -> [Lesson.Prediction.Choice] {
     let items = try reader.list(node, "bottleneck", limit: 9)
     guard items.count >= 2 else {
-      throw reader.fail(node.position, "a prediction offers 2 to 9 choices")
+      throw reader.fail(node.position, "a prediction must have 2 to 9 choices")
     }
     return try items.map { item throws(ScenarioError) in
       let id = try reader.line(item, "a bottleneck", limit: 30)

@@ -33,7 +33,7 @@ public enum LessonDraft {
           predict:
             ask: What share of requests will still succeed?
             number: {metric: availability(recent), tolerance: 10%}
-          # Each goal is `DESCRIPTION: CONDITION`. All goals must hold for as long as `for` says.
+          # Each goal is `DESCRIPTION: CONDITION`. `for` sets how long all goals must hold.
           goal:
             "one server is dead, {nodes.up} are up": nodes.up = 2
           for: 5s

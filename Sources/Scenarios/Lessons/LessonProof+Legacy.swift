@@ -8,7 +8,7 @@ extension LessonProof {
     _ scenario: Scenario, _ lesson: Lesson, _ proof: Lesson.Proof, seeds: [UInt64]
   ) throws(ActionError) {
     let runs =
-      [("the intended actions", proof.actions, true), ("nothing done", [], false)]
+      [("the intended actions", proof.actions, true), ("no action", [], false)]
       + proof.bypasses.map { ($0.name, $0.actions, false) }
     for seed in seeds {
       for (name, actions, mustComplete) in runs {
@@ -19,7 +19,7 @@ extension LessonProof {
           isComplete == mustComplete
             ? nil
             : "seed \(seed): '\(name)' "
-              + (isComplete ? "completes the lesson but must not" : "stops at step \(done + 1)"))
+              + (isComplete ? "unexpectedly completes the lesson" : "stops at step \(done + 1)"))
       }
     }
   }

@@ -118,7 +118,7 @@ public struct LessonProof: Equatable, Sendable {
         if seedIndex < Self.bypassSeedCount || step.growth != nil {
           // Also check that doing nothing doesn't reach the goal. Skip this for the first seed,
           // because `tryThinkTimes` has already checked it.
-          let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "nothing done", actions: [])]
+          let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "no action", actions: [])]
           for bypass in nothing + step.bypasses {
             var (runner, simulation) = before
             trials += 1
@@ -126,7 +126,7 @@ public struct LessonProof: Equatable, Sendable {
             let limit = max(elapsed, (last - .zero) + delay + step.holdDuration) + .seconds(5)
             if play(&runner, &simulation, bypass.actions, after: delay, within: limit, name) != nil
             {
-              problems.append("\(name): '\(bypass.name)' reaches the goal but must not")
+              problems.append("\(name): '\(bypass.name)' unexpectedly reaches the goal")
             }
           }
         }
@@ -300,7 +300,7 @@ extension LessonProof {
           "\(stepName): '\(what)' does not reach the goal: "
             + runner.goals.filter { !$0.holds }.map(\.text).joined(separator: "; "))
       } else if let elapsed, elapsed < thinking {
-        problems.append("\(stepName): 'nothing done' reaches the goal but must not")
+        problems.append("\(stepName): 'no action' unexpectedly reaches the goal")
       } else {
         compare(runner, simulation, stepStart, what)
       }

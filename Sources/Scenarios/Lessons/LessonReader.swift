@@ -35,7 +35,7 @@ struct LessonReader {
       showField,
       Field(
         "explain", .map(.text),
-        "why each change helps; the keys are `resize` or a kind of machine to add"),
+        "explanations of why each change helps, keyed by `resize` or the kind of machine added"),
       Field("steps", .list(.record(stepFields)), "the lesson's steps", isRequired: true),
     ])
 
@@ -157,7 +157,7 @@ struct LessonReader {
     var known = names
     var bypasses: [Lesson.Bypass] = []
     if let node = fields.node("instead") {
-      for entry in try reader.entries(node, "`instead`", example: "one server more") {
+      for entry in try reader.entries(node, "`instead`", example: "add a server") {
         let actions = try list.actions(entry.value, before).planned
         known = ActionListReader.names(known, after: actions)
         bypasses.append(.init(name: Sanitized.line(entry.key), actions: actions))

@@ -48,9 +48,9 @@ public struct Shift: Equatable, Sendable {
     let move = self.best.map(\.text).joined(separator: ", ")
     return "Night \(number): \(Self.score(you: you, baseline: baseline, best: best)) points. "
       + "\(what) The incident began after \(seconds)s. "
-      + "Failed, stale or lost requests: \(words(Double(you))). "
-      + "With no action: \(words(Double(baseline))). "
-      + "With the best known fix (\(move)): \(words(Double(best)))."
+      + "Failed, stale or lost requests totaled \(words(Double(you))), "
+      + "vs. \(words(Double(baseline))) with no action "
+      + "and \(words(Double(best))) with the best known fix (\(move))."
   }
 }
 
@@ -85,8 +85,8 @@ extension Scenario {
         .init(
           say: .init(parts: [.text(onCall.say)]), cluster: nil, predict: nil, control: nil,
           goals: [Self.shiftEndGoal(at + OnCall.length)], holdDuration: .zero,
-          hint:
-            "No hints in a shift. Press w to see failing requests, or 3 then z to compare servers.",
+          hint: "Shifts have no hints. Press w to see failing requests, "
+            + "or 3 then z to compare servers.",
           conclude: .init(parts: []), act: [], bypasses: [], isUnguided: true, shift: shift)
       ])
     return scenario

@@ -76,10 +76,12 @@ public struct Product: Equatable, Sendable {
 
   /// A sentence that says how the simulation of this product was validated, if at all.
   public var evidence: String {
-    if let testedVersion { return "Failovers were checked against real \(testedVersion)." }
+    if let testedVersion {
+      return "Failovers were checked against a real cluster (\(testedVersion))."
+    }
     return sources.isEmpty
       ? "This model was not checked against a real database."
-      : "Checked only against the documentation, not against real \(name)."
+      : "Checked only against the documentation, not a real \(name) cluster."
   }
 
   /// The product that `text` names. If `text` names an engine, returns that engine's first product.

@@ -113,7 +113,7 @@ public struct ResilienceReport: Sendable {
       if lasting.isEmpty {
         "You can lose any one \(noun)."
       } else if lasting.count == losses.count {
-        "You can't lose any \(noun)."
+        "You can't lose even one \(noun)."
       } else {
         "You can't lose \(name)."
       }

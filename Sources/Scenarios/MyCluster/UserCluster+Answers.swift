@@ -23,7 +23,8 @@ extension UserCluster {
     product = found
     if isPasted {
       pasteNotes = [
-        "the paste is from \(previous), not \(found.name), so only its nodes and racks are used"
+        "the pasted output is from \(previous), not \(found.name), "
+          + "so only its nodes and racks are used"
       ]
     }
     answeredQuestions.append(.product)
@@ -102,8 +103,8 @@ extension UserCluster {
         guard name.first == "n", let number = Int(name.dropFirst()), number > 0, number <= nodeCount
         else {
           throw AnswerError(
-            "'\(Sanitized.line(String(name)))' is not a node from n1 to n\(nodeCount); expected "
-              + "a shard count, or each shard's nodes, such as n1+n4,n2+n5,n3+n6")
+            "'\(Sanitized.line(String(name)))' is not one of the nodes n1 to n\(nodeCount); "
+              + "expected a shard count, or each shard's nodes, such as n1+n4,n2+n5,n3+n6")
         }
         return number - 1
       }

@@ -103,7 +103,7 @@ extension UserCluster {
         Line(path: "host.coordinators", value: "50000", meaning: "limit on requests in flight"),
         Line(path: "cache.enabled", value: "false", meaning: "true adds a cache tier"),
         Line(path: "workload.rate", value: "600", meaning: "requests per second"),
-        Line(path: "workload.read_share", value: "80%", meaning: "other requests are writes"),
+        Line(path: "workload.read_share", value: "80%", meaning: "reads; the rest are writes"),
       ]
     let distinct = all.indices.filter { index in
       !all[(index + 1)...].contains { $0.path == all[index].path }

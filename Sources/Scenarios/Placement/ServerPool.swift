@@ -106,7 +106,7 @@ package struct ServerPool {
     }
     guard !nodes.isEmpty else {
       throw ScenarioError(
-        file: fields.file, message: "the file is empty; expected a server on each line")
+        file: fields.file, message: "the file is empty; expected one server per line")
     }
   }
 

@@ -74,7 +74,7 @@ enum AvailabilityPrediction {
       caveat:
         "The formulas assume random failures, but here specific nodes are down. They also weight "
         + "all keys equally, although popular keys get more requests. The measurement also "
-        + "counts requests that time out or are rejected by a full queue as failures.")
+        + "counts a request as failed if it times out or is rejected by a full queue.")
   }
 
   /// The prediction's assumptions about the web tier, which may reject a request before the request

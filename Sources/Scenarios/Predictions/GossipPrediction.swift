@@ -27,8 +27,8 @@ enum GossipPrediction {
       source: "logistic model of rumor spreading (Demers et al., 1987), as in Serf's convergence "
         + "curve",
       inputs: [
-        "\(running.count) running nodes, fan-out \(fanout); gossip lag is how many heartbeats "
-          + "one node's view of another node is behind, on average"
+        "\(running.count) running nodes, fan-out \(fanout); gossip lag is the average number of "
+          + "heartbeats by which one node's view of another is out of date"
       ],
       assumptions: [
         .init("no message is lost", simulation.settings.network.loss == 0),

@@ -43,7 +43,8 @@ extension PastedCluster {
     if all.isEmpty { return nil }
     let topics = all.filter { !$0.brokers("Replicas").isEmpty }.compactMap { $0["Topic"] }
     guard let topic = topics.first(where: { !$0.hasPrefix("_") }) ?? topics.first else {
-      throw PasteError(message: "no partition is listed; paste all of `kafka-topics --describe`")
+      throw PasteError(
+        message: "no partition is listed; paste the full output of `kafka-topics --describe`")
     }
     var cluster = PastedCluster(product: "kafka")
     cluster.note(
@@ -55,7 +56,7 @@ extension PastedCluster {
     let partitions = listed.filter { seen.insert($0["Partition"]).inserted }
     cluster.noteRepeated(listed.count - partitions.count)
     let stated = own.compactMap { $0["PartitionCount"].flatMap { UInt32($0) } }.first ?? 0
-    cluster.note(Int(stated) - partitions.count, "partition", "missing from the paste")
+    cluster.note(Int(stated) - partitions.count, "partition", "missing from the pasted output")
     cluster.note(
       partitions.count - UserCluster.maxShards, "partition",
       "left out; at most \(UserCluster.maxShards) partitions are simulated")
@@ -80,7 +81,8 @@ extension PastedCluster {
         .init(path: "replication.min_in_sync", value: "\(count)", meaning: "min.insync.replicas"))
     } else {
       cluster.notes.append(
-        "min.insync.replicas is not in the paste, so 1 is assumed; set it with --min-insync")
+        "min.insync.replicas is not in the pasted output, so 1 is assumed; "
+          + "set it with --min-insync")
     }
     if config("unclean.leader.election.enable") == "true" {
       cluster.settings.append(

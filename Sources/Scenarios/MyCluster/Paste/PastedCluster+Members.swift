@@ -58,7 +58,7 @@ extension PastedCluster {
       if table == nil, failures.isEmpty, !lines.lines.contains(where: { $0.contains("/health") }) {
         return nil
       }
-      throw PasteError(message: "no endpoint responded; paste `etcdctl member list`")
+      throw PasteError(message: "no endpoint responded; paste the output of `etcdctl member list`")
     }
     for line in failures {
       let address = String(line.words.drop { $0 != "endpoint" }.dropFirst().first ?? "")
@@ -67,8 +67,8 @@ extension PastedCluster {
     var cluster = PastedCluster(product: "etcd", members)
     guard cluster.layout.nodes.count > (listsEndpoints ? 1 : 0) else {
       throw PasteError(
-        message: "only one endpoint is listed; paste `etcdctl endpoint status --cluster`, or "
-          + "give the number of nodes with --nodes")
+        message: "only one endpoint is listed; paste the output of "
+          + "`etcdctl endpoint status --cluster`, or give the number of nodes with --nodes")
     }
     cluster.note(table?.unreadableRows ?? 0, "row", "unreadable; left out")
     return cluster
@@ -113,7 +113,8 @@ extension PastedCluster {
     }
     guard let first = rows.first(where: \.member.votes)?.dataCenter else {
       if agents + departed + rows.count == 0 { return nil }
-      throw PasteError(message: "no server is listed; paste `consul operator raft list-peers`")
+      throw PasteError(
+        message: "no server is listed; paste the output of `consul operator raft list-peers`")
     }
     var cluster = PastedCluster(
       product: "consul", rows.filter { $0.dataCenter == first }.map(\.member))
@@ -132,7 +133,7 @@ extension PastedCluster {
     guard let table = PastedTable(lines, with: ["member", "role", "state"]) else {
       if names.isEmpty { return nil }
       throw PasteError(
-        message: "the header row is missing; paste all of `patronictl list`")
+        message: "the header row is missing; paste the full output of `patronictl list`")
     }
     // The output may list several clusters. They appear either in separate tables or, like Citus
     // groups, in one table with a column that identifies the cluster.
@@ -141,7 +142,7 @@ extension PastedCluster {
       "\(names.dropFirst(repetition).first ?? "") \(table.cell(row, "cluster")) \(table.cell(row, "group"))"
     }
     guard let first = groups.first else {
-      throw PasteError(message: "no member is listed; paste all of `patronictl list`")
+      throw PasteError(message: "no member is listed; paste the full output of `patronictl list`")
     }
     func role(_ row: [String]) -> String { table.cell(row, "role").lowercased() }
     func isSynchronous(_ row: [String]) -> Bool {
@@ -190,7 +191,7 @@ extension PastedCluster {
     }
     if cluster.write == "sync" {
       cluster.notes.append(
-        "synchronous_mode_strict is not in the paste; if it is on, use --write strict")
+        "synchronous_mode_strict is not in the pasted output; if it is on, use --write strict")
     }
     return cluster
   }

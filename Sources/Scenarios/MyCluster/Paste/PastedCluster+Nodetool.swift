@@ -83,7 +83,7 @@ extension PastedCluster {
     dataCenters.removeAll { $0.rows.isEmpty }
     guard !dataCenters.isEmpty else {
       throw PasteError(
-        message: "no node is listed; paste all of `nodetool status`")
+        message: "no node is listed; paste the full output of `nodetool status`")
     }
     let rows = dataCenters.flatMap(\.rows)
     cluster.noteDown(rows.count { $0.state.first != "U" })
@@ -159,7 +159,8 @@ extension PastedCluster {
   private mutating func addTokens(_ rows: [Row]) {
     let tokens = rows.compactMap(\.tokens).filter { $0 > 0 }
     guard tokens.count == rows.count, let fewest = tokens.min(), let most = tokens.max() else {
-      notes.append("the token counts are not in the paste, so the default num_tokens is used")
+      notes.append(
+        "the token counts are not in the pasted output, so the default num_tokens is used")
       return
     }
     // Convert each node's token count to a weight, such that the count is the weight times
@@ -191,7 +192,7 @@ extension PastedCluster {
     else {
       notes.append(
         "the replication factor can't be derived from the Owns column, so a default is assumed; "
-          + "paste `nodetool status KEYSPACE` instead")
+          + "paste the output of `nodetool status KEYSPACE` instead")
       return
     }
     replicas =

@@ -53,7 +53,7 @@ extension PastedCluster {
     guard !masters.isEmpty, masters.count <= UserCluster.maxShards else {
       throw PasteError(
         message: masters.isEmpty
-          ? "no master with slots is listed; paste all of `redis-cli cluster nodes`"
+          ? "no master with slots is listed; paste the full output of `redis-cli cluster nodes`"
           : "\(masters.count) masters are listed; at most \(UserCluster.maxShards) are supported"
       )
     }
@@ -133,9 +133,10 @@ extension PastedCluster {
       max(0, stated ?? 0) - replicas.count, "replica", "connected but not listed; left out")
     cluster.note(
       words.count { $0.hasPrefix("role:") } - 1, "extra INFO section",
-      "ignored; only the first master's is used")
+      "ignored; only the first master's section is used")
     cluster.notes.append(
-      "Sentinels are not in the paste, so one per server is assumed; set the number with --voters")
+      "Sentinels are not in the pasted output, so one per server is assumed; "
+        + "set the number with --voters")
     return cluster
   }
 }

@@ -52,7 +52,8 @@ public struct PastedCluster: Equatable, Sendable {
   /// `PasteError` if the output is recognized but lists no nodes.
   public static func read(_ text: String) throws(PasteError) -> PastedCluster? {
     guard text.utf8.count <= limit else {
-      throw PasteError(message: "the paste exceeds 1 MiB; paste only the status command's output")
+      throw PasteError(
+        message: "the pasted text exceeds 1 MiB; paste only the status command's output")
     }
     let lines = PastedLines(text)
     var found: [PastedCluster] = []
@@ -63,7 +64,7 @@ public struct PastedCluster: Equatable, Sendable {
     }
     guard var first = found.first else { return nil }
     for other in found.dropFirst() {
-      first.notes.append("the paste also contains \(other.product) output, which is ignored")
+      first.notes.append("the pasted text also contains \(other.product) output, which is ignored")
     }
     return first
   }
