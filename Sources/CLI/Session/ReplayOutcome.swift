@@ -17,10 +17,12 @@ struct ReplayOutcome {
 
   var text: String {
     if differs, isFromAnotherVersion {
-      return "recorded with another version of clustertop, so the final state differs"
+      return "the recording was made by another version of clustertop, so the final state differs"
         + (rejected.map { " (rejected: \($0))" } ?? "")
     }
-    if let rejected { return "the replay differs from the recording: rejected action \(rejected)" }
+    if let rejected {
+      return "the replay differs from the recording: an action was rejected (\(rejected))"
+    }
     guard let recorded else { return "end of the recording; it has no state hash" }
     return matches
       ? "end of the recording: state hash \(reached) matches"

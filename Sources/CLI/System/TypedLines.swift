@@ -22,7 +22,7 @@ struct TypedLines {
       if !isTooLong, end ?? buffer.count > Self.limit {
         isTooLong = true
         Descriptor.note(
-          "a line of more than \(counted(Self.limit, "byte")) is too long, and is ignored")
+          "ignoring an input line that is longer than \(counted(Self.limit, "byte"))")
       }
       if let end {
         defer { buffer.removeSubrange(...end) }

@@ -245,7 +245,7 @@ extension Distribution: CustomStringConvertible {
         result = .lognormal(try span(), sigma: try number("sigma", Distribution.sigmas))
       case "pareto": result = .pareto(try span(), alpha: try number("alpha", Distribution.alphas))
       default:
-        throw ParseError("`\(words[0])` is not a distribution", expected: Distribution.allForms)
+        throw ParseError("unknown distribution `\(words[0])`", expected: Distribution.allForms)
       }
       guard position == words.count else {
         throw ParseError("unexpected extra word `\(words[position])`", expected: form)

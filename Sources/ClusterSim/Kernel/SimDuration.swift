@@ -107,7 +107,7 @@ extension SimDuration {
   ) -> Result<SimDuration, ParseError> {
     let parts = number.split(separator: ".", omittingEmptySubsequences: false)
     let tooFine = ParseError(
-      "`\(text)` is finer than a nanosecond", expected: "a whole number of nanoseconds")
+      "`\(text)` has sub-nanosecond precision", expected: "a whole number of nanoseconds")
     guard parts.count <= 2, parts.allSatisfy({ !$0.isEmpty }) else {
       return .failure(ParseError("`\(text)` is not a duration", expected: grammar))
     }

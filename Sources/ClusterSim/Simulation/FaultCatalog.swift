@@ -247,7 +247,7 @@ public enum FaultCatalog {
       verb: "recover", name: "recover", summary: "end every fault on the host", target: .host),
     FaultDefinition(
       verb: "heal", name: "heal links",
-      summary: "end all link faults and outages, or only the fault NUMBER",
+      summary: "end all link faults and outages, or one by its NUMBER",
       extraSyntax: "[NUMBER]"),
     FaultDefinition(
       verb: "duplicate", name: "duplicating link",

@@ -61,9 +61,9 @@ extension Settings.CacheMode {
   /// A one-line description for the screen.
   public var summary: String {
     switch self {
-    case .readThrough: "on a miss the cache reads the database; a write invalidates the key"
+    case .readThrough: "on a miss, the cache reads the database; a write invalidates the key"
     case .cacheAside:
-      "on a miss the client reads the database and fills the cache, possibly with a stale value"
+      "on a miss, the client reads the database and fills the cache, possibly with a stale value"
     case .writeThrough: "a write is acknowledged once the database and the cache have it"
     case .writeBack: "writes are acknowledged at once; unflushed ones are lost if the cache dies"
     }

@@ -26,7 +26,7 @@ extension Clients {
     _ groups: inout ReplicaGroups, _ world: inout World
   ) throws(ActionError) {
     guard let number = world.keys.number(of: key) else {
-      throw ActionError("there is no key \(key) yet")
+      throw ActionError("key \(key) does not exist yet")
     }
     guard (1...KeySplit.maxSubkeys).contains(count) else {
       throw ActionError("a key can be split into 1 to \(KeySplit.maxSubkeys) subkeys")

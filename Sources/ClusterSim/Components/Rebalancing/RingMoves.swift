@@ -113,17 +113,17 @@ extension RingMoves {
     case .join(let node):
       world.hosts[node.index].ringRole = .member
       world.note(
-        .ring, "\(world.name(node)) joined the ring, \(counted(move.total, "key replica")) moved")
+        .ring, "\(world.name(node)) joined the ring; \(counted(move.total, "key replica")) moved")
     case .leave(let node):
       world.markDrained(node)
       world.note(
-        .ring, "\(world.name(node)) left the ring, \(counted(move.total, "key replica")) moved")
+        .ring, "\(world.name(node)) left the ring; \(counted(move.total, "key replica")) moved")
     case .rearrange:
       world.note(
         .ring,
-        "placed by \(world.placement.scheme.rawValue), \(counted(move.total, "key replica")) moved")
+        "placed by \(world.placement.scheme.rawValue); \(counted(move.total, "key replica")) moved")
     case .reshard:
-      world.note(.ring, "a key range was split, \(counted(move.total, "key replica")) moved")
+      world.note(.ring, "a key range was split; \(counted(move.total, "key replica")) moved")
     }
     world.chooseCoordinators()
     world.topologyChanged()

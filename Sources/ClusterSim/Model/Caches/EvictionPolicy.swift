@@ -119,7 +119,7 @@ extension Settings.Policy {
     case .clock: "like fifo, but an object that had a hit gets a second chance"
     case .sieve:
       "scans from oldest to newest, and evicts objects that had no hit since the last scan"
-    case .s3fifo: "new objects enter a small queue; only those requested again reach the main one"
+    case .s3fifo: "new objects enter a small queue; only reused objects reach the main queue"
     case .s3fifoLib:
       "libCacheSim's S3-FIFO: until the first eviction, new objects also fill the main queue"
     case .arc: "adaptively divides the cache between recently and frequently used objects"

@@ -46,10 +46,10 @@ public enum Amount: Hashable, Sendable {
   var problem: String? {
     switch self {
     case .factor(let factor): (2...1000).contains(factor) ? nil : "a factor from x2 to x1000"
-    case .share(let share): share > 0 && share <= 1 ? nil : "a percentage above 0%, up to 100%"
-    case .time(let time): time > .zero && time <= .seconds(60) ? nil : "a duration up to 60s"
-    case .offset(let time): abs(number) <= 3.6e12 ? nil : "a clock offset up to 1h, not \(time)"
-    case .drift(let drift): abs(drift) <= 0.1 ? nil : "a clock drift up to 100000ppm"
+    case .share(let share): share > 0 && share <= 1 ? nil : "a percentage above 0% and at most 100%"
+    case .time(let time): time > .zero && time <= .seconds(60) ? nil : "a duration of up to 60s"
+    case .offset(let time): abs(number) <= 3.6e12 ? nil : "a clock offset of up to 1h, not \(time)"
+    case .drift(let drift): abs(drift) <= 0.1 ? nil : "a clock drift of up to 100000ppm"
     }
   }
 }

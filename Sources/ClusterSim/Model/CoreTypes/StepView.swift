@@ -48,7 +48,7 @@ extension MessageKind {
     case .cacheMiss: ("cache miss for", true)
     case .groupReply: ("the reply", false)
     case .replicaWriteAck: ("write ack for", true)
-    case .replicaRefused, .groupRefused: ("rejected, try another node", false)
+    case .replicaRefused, .groupRefused: ("rejected; try another node", false)
     case .repairWrite: ("read repair of", true)
     case .hintReplay: ("hinted handoff of", true)
     case .hintAck: ("hint ack", false)

@@ -1,7 +1,7 @@
 /// Picks the server with the fewest requests in flight. Ties are broken round-robin, so that an
 /// idle tier does not send everything to its first server.
 enum LeastConnections: BalancerRule {
-  static let meaning = "the server with the fewest requests in flight; ties go round-robin"
+  static let meaning = "the server with the fewest requests in flight; round-robin on a tie"
 
   static func choose(
     _ pool: inout BalancerPool, client: UInt32, _ stream: inout RandomStream

@@ -73,7 +73,7 @@ public struct MetricDefinition<Owner>: Sendable {
   ) -> [MetricDefinition] {
     let words: [String: (quantile: Double?, word: String)] = [
       "p50": (0.5, "median"), "p99": (0.99, "99th percentile of the"), "mean": (nil, "mean"),
-      "p999": (0.999, "99.9th percentile of the"), "max": (1, "longest"),
+      "p999": (0.999, "99.9th percentile of the"), "max": (1, "maximum"),
     ]
     return parts.map { part in
       let (quantile, word) = words[part]!

@@ -9,7 +9,7 @@ public enum PlacementScheme: String, CaseIterable, Sendable {
     case .ring: "consistent hashing with virtual nodes and SHA-1 (Karger et al. 1997, Dynamo)"
     case .ketama: "libketama's consistent hashing: MD5, 160 points per node at equal weights"
     case .modulo: "the key's hash modulo the number of nodes"
-    case .range: "splits the sorted keys (or the key space, without keys) into equal ranges"
+    case .range: "splits the sorted keys (if none are given, the key space) into equal ranges"
     case .jump: "jump consistent hash (Lamping and Veach 2014)"
     case .rendezvous: "highest random weight hashing (Thaler and Ravishankar 1998)"
     case .maglev: "a 65,537-entry lookup table that nodes fill in turn (Eisenbud et al. 2016)"

@@ -12,7 +12,7 @@ extension ClusterConfiguration {
         (
           ["storage.n"],
           "storage.n is \(storage.n), but there are only \(nodes.count) nodes: every key has only "
-            + "\(nodes.count) replicas, but quorum sizes still assume N=\(storage.n)"
+            + "\(nodes.count) replicas, although quorum sizes still assume N=\(storage.n)"
         ))
     }
     if storage.engine == .leaderless {
@@ -26,7 +26,8 @@ extension ClusterConfiguration {
             [
               path, path == "storage.r" ? "storage.read_level" : "storage.write_level", "storage.n",
             ],
-            "a \(kind) waits for \(needed) replies, but there are \(replicas) replicas: every \(kind) fails"
+            "a \(kind) waits for \(needed) replies, but the number of replicas is "
+              + "\(replicas), so every \(kind) fails"
           ))
       }
     }

@@ -130,7 +130,7 @@ extension ClusterConfiguration {
         return "each shard must list 1 to 16 nodes, with no duplicates"
       }
     }
-    if storage.engine == .leaderless { return "storage.engine leaderless has no shards" }
+    if storage.engine == .leaderless { return "the leaderless storage engine has no shards" }
     if storage.shards != shards.count {
       return "the number of shards listed is \(shards.count), "
         + "but storage.shards is \(storage.shards)"

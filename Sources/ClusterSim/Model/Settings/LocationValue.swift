@@ -19,17 +19,19 @@ extension SettingKind {
     var values: [LocationValue<SettingValue>] = []
     for part in text.dropFirst().dropLast().split(separator: ",") {
       guard let colon = part.firstIndex(of: ":") else {
-        throw SettingError("'\(Self.trimmed(part))' has no value; expected e.g. \(locationExample)")
+        throw SettingError(
+          "'\(Self.trimmed(part))' has no value; expected a mapping such as \(locationExample)")
       }
       let location = Self.trimmed(part[..<colon])
       guard !location.isEmpty, !values.contains(where: { $0.location == location }) else {
         throw SettingError(
-          "location '\(location)' is repeated or empty; expected e.g. \(locationExample)")
+          "the location name '\(location)' is a duplicate or is empty; "
+            + "expected a mapping such as \(locationExample)")
       }
       values.append(.init(location, try parse(Self.trimmed(part[part.index(after: colon)...]))))
     }
     guard !values.isEmpty else {
-      throw SettingError("no location given; expected e.g. \(locationExample)")
+      throw SettingError("no location given; expected a mapping such as \(locationExample)")
     }
     return values
   }

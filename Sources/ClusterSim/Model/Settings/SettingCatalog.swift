@@ -66,10 +66,10 @@ public enum SettingCatalog {
         + "for unavailable replicas"),
     choice(
       "storage.read_targets", \.storage.readTargets,
-      "all: a read asks every replica; quorum: only R of them, chosen at random"),
+      "all: a read goes to every replica; quorum: a read goes to R randomly chosen replicas"),
     choice(
       "storage.write_targets", \.storage.writeTargets,
-      "all: a write goes to every replica; quorum: only to W of them, chosen at random"),
+      "all: a write goes to every replica; quorum: a write goes to W randomly chosen replicas"),
     flag(
       "storage.read_write_back", \.storage.readWriteBack,
       "a read writes its result back to W replicas before it returns; ignored with per-location "
@@ -115,7 +115,7 @@ public enum SettingCatalog {
       "replicas compare Merkle trees of the keys they share, and exchange newer versions"),
     span(
       "storage.anti_entropy_interval", \.storage.antiEntropyInterval,
-      "time between a node's anti-entropy rounds; each round compares data with one peer, in turn"),
+      "time between a node's anti-entropy rounds; each round compares data with the next peer"),
     integer(
       "storage.anti_entropy_rate", \.storage.antiEntropyRate, 1...100_000,
       "keys per second that anti-entropy checks once it has found a difference"),
@@ -143,24 +143,26 @@ public enum SettingCatalog {
     choice(
       "raft.reads", \.raft.reads,
       "how a leader avoids stale reads. log: commits each read to the log; index: confirms its "
-        + "leadership with a majority (ReadIndex); lease: relies on a lease"
+        + "leadership with a majority (ReadIndex); lease: skips that check while its lease "
+        + "is valid"
     ),
     integer(
       "raft.snapshot_after", \.raft.snapshotAfter, 1...1_000_000,
-      "applied log entries kept before a snapshot replaces them"),
+      "number of applied log entries kept before a snapshot replaces them"),
   ]
 
   private static let cache: [SettingDefinition] = [
     flag("cache.enabled", \.cache.enabled, "reads go through a cache in the client's location"),
     choice("cache.policy", \.cache.policy, "which object a full cache evicts"),
-    integer("cache.capacity", \.cache.capacity, 1...1_000_000, "objects a cache server holds"),
+    integer("cache.capacity", \.cache.capacity, 1...1_000_000, "max objects per cache server"),
     span("cache.ttl", \.cache.ttl, "age at which a cached object expires", longSpan),
     choice(
       "cache.invalidate", \.cache.invalidate,
       "which locations' caches drop a key when it is written"),
     distribution("cache.service", \.cache.service, "service time of a cache request"),
     integer(
-      "cache.workers", \.cache.workers, 1...10_000, "requests a cache server handles at once"),
+      "cache.workers", \.cache.workers, 1...10_000,
+      "max requests that a cache server handles at once"),
     choice(
       "cache.mode", \.cache.mode,
       "the caching pattern: whether the client or the cache reads the database on a miss, and "
@@ -194,14 +196,14 @@ public enum SettingCatalog {
       "the failure detection algorithm; nodes keep their membership lists if you change it"),
     span("membership.gossip_interval", \.membership.gossipInterval, "time between gossip rounds"),
     integer(
-      "membership.fanout", \.membership.fanout, 1...16, "peers that a node gossips to in each round"
-    ),
+      "membership.fanout", \.membership.fanout, 1...16,
+      "number of peers that a node gossips to in each round"),
     span(
       "membership.suspect_after", \.membership.suspectAfter,
       "time without a heartbeat before a node is suspected; the default grows with cluster size"),
     integer(
       "membership.confirmers", \.membership.confirmers, 0...16,
-      "peers that are asked to confirm a suspected failure"),
+      "number of peers that are asked to confirm a suspected failure"),
     span(
       "membership.dead_after", \.membership.deadAfter,
       "how long a node stays suspected before it is declared dead"),
@@ -216,7 +218,7 @@ public enum SettingCatalog {
       "swim: how long a node waits for an ack before it tries indirect pings"),
     integer(
       "membership.indirect", \.membership.indirect, 0...16,
-      "swim: peers that are asked to ping an unresponsive node indirectly (k)"),
+      "swim: number of peers that are asked to ping an unresponsive node indirectly (k)"),
     choice(
       "membership.swim_order", \.membership.swimOrder,
       "swim: the order in which a node pings its peers, either shuffled round robin or random"),
@@ -262,8 +264,8 @@ public enum SettingCatalog {
       anySpan),
     span(
       "membership.phi_local_pause", \.membership.phiLocalPause,
-      "phi accrual: after a local pause longer than this duration, a node suspends failure "
-        + "detection for this duration"),
+      "phi accrual: if a node itself pauses for longer than this duration, it then suspends "
+        + "failure detection for the same duration"),
   ]
 
   private static let ring: [SettingDefinition] = [
@@ -318,13 +320,13 @@ public enum SettingCatalog {
   private static let host: [SettingDefinition] = [
     integer(
       "host.workers", \.host.workers, 1...10_000,
-      "reads and writes that a node serves at once as a replica"),
+      "max reads and writes that a node serves at once as a replica"),
     integer(
       "host.coordinators", \.host.coordinators, 1...100_000,
       "max requests that a node handles at once as a coordinator"),
     integer(
       "host.queue", \.host.queue, 0...1_000_000,
-      "requests that may queue at a node; more are rejected"),
+      "max requests queued at a node; additional requests are rejected"),
     distribution("host.read_service", \.host.readService, "service time of a read on a replica"),
     distribution("host.write_service", \.host.writeService, "service time of a write on a replica"),
     distribution(
@@ -343,7 +345,7 @@ public enum SettingCatalog {
       live: false),
     integer(
       "observe.notable", \.observe.notable, 16...100_000,
-      "number of older traces of failed, slow or stale operations that are also kept",
+      "number of older failed, slow or stale operations whose traces are also kept",
       live: false),
     span("observe.slow", \.observe.slow, "a request that takes longer than this counts as slow"),
   ]
@@ -580,10 +582,12 @@ extension SettingCatalog {
       "how long a failover waits for replicas to report their log positions"),
     span(
       "replication.redirect", \.replication.redirect,
-      "delay between a node learning of a new primary and sending requests to it", anySpan),
+      "time from when a node learns of a new primary until it sends requests to that primary",
+      anySpan),
     integer(
       "replication.log_limit", \.replication.logLimit, 10...1_000_000,
-      "log entries kept for lagging replicas; a replica that lags by more needs a full snapshot"),
+      "number of log entries kept for lagging replicas; a replica that falls further behind needs "
+        + "a full snapshot"),
     flag(
       "replication.replay_on_workers", \.replication.replayOnWorkers,
       "a replica uses one of its workers to apply each replicated write. The `add replica` and "

@@ -61,7 +61,7 @@ extension SettingCatalog {
       "workers per web server; a request occupies one until the cache or database responds"),
     integer(
       "path.web.queue", \.path.queue, 0...1_000_000,
-      "requests that may queue at a web server; more are rejected"),
+      "max requests queued at a web server; additional requests are rejected"),
     distribution(
       "path.web.service", \.path.service,
       "service time of a request on a web server, before it calls the cache or database"),
@@ -78,7 +78,7 @@ extension SettingCatalog {
       "what a health check tests. process: that the web server is running; worker: that it also "
         + "has a free worker"
     ),
-    span("path.health.interval", \.path.checkInterval, "time between two probes of a web server"),
+    span("path.health.interval", \.path.checkInterval, "time between probes of a web server"),
     span(
       "path.health.timeout", \.path.checkTimeout,
       "a probe fails after this long without a response"),

@@ -58,7 +58,7 @@ extension Simulation {
     world.locations[location].weight = weights.reduce(0, +) / Double(weights.count)
     world.clients[location].weight = world.locations[location].weight
     Clients.distributeUsers(&world)
-    world.note(.path, "users begin to connect to \(world.locationNames[location])")
+    world.note(.path, "clients start connecting to \(world.locationNames[location])")
     world.topologyChanged()
   }
 }

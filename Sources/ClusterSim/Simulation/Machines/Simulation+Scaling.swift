@@ -25,7 +25,7 @@ extension Simulation {
       throw ActionError("add: expected a count from x1 to x64")
     }
     if kind == .dataCenter {
-      guard count == 1 else { throw ActionError("add one data center at a time") }
+      guard count == 1 else { throw ActionError("only one data center can be added at a time") }
       return try addDataCenter(name)
     }
     let location = name == nil ? nil : try world.site(name).location

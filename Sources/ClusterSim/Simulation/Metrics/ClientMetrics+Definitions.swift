@@ -77,7 +77,7 @@ extension ClientMetrics {
     .init("old_share", .share, "share of successful reads that were stale by more than 100ms") {
       $0.readLatency.isEmpty ? nil : Double($0.staleBeyondGrace) / Double($0.readLatency.count)
     },
-    .init("load_factor", .count, "mean requests sent per operation, including retries") {
+    .init("load_factor", .count, "mean number of requests per operation, including retries") {
       $0.begun == 0 ? nil : Double($0.attempts) / Double($0.begun)
     },
   ]
@@ -99,7 +99,9 @@ extension QueryMetrics {
     + MetricDefinition.latencies(
       "parts.", key: "part_latency_ms", "latency of subqueries", \.partLatency)
     + [
-      .init("queries.hops", .count, key: "hops", "mean network messages per successful query") {
+      .init(
+        "queries.hops", .count, key: "hops", "mean number of network messages per successful query"
+      ) {
         $0.ok == 0 ? nil : Double($0.hops) / Double($0.ok)
       },
       .init(

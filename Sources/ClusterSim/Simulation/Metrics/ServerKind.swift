@@ -31,7 +31,7 @@ public struct ServerKind: Sendable {
       .count("messages_out", metric: "messages{direction=out}", "messages sent") {
         $0.nodes.sum(\.messagesOut)
       },
-      .gauge("hints_awaited", "hints on other nodes that await delivery to this node") {
+      .gauge("hints_awaited", "undelivered hints that other nodes hold for this node") {
         $0.hosts.map($0.simulation.host).sum(\.hintsAwaited)
       },
       .gauge("weight", "the node's weight on the ring, relative to other nodes") {
@@ -99,7 +99,7 @@ public struct ServerKind: Sendable {
     .gauge("used", key: "", "web servers in their load balancer's rotation") {
       $0.web.count(where: \.isUsed)
     },
-    .gauge("in_service", "requests now assigned to a worker") { $0.web.sum(\.inService) },
+    .gauge("in_service", "requests currently assigned to a worker") { $0.web.sum(\.inService) },
     .gauge(
       "at_work", key: "working", "workers that are processing a request, not waiting for a backend"
     ) {
@@ -159,7 +159,7 @@ public struct ServerKind: Sendable {
       .count("unanswered", "requests that no web server responded to") {
         $0.balancers.sum(\.noResponse)
       },
-      .count("turned_away", "requests rejected for overload or lack of a healthy web server") {
+      .count("turned_away", "requests rejected because of overload or a lack of healthy servers") {
         $0.balancers.sum(\.rejected)
       },
       .gauge("open", "requests in flight to web servers") { $0.balancers.sum(\.open) },

@@ -281,7 +281,8 @@ extension PrimaryReplicaEngine {
     servers.syncDisk(of: host, &world)
     world.note(
       .storage,
-      "\(world.name(host)) installed a snapshot of group \(message.key + 1), \(counted(payload.keys.count, "key"))"
+      "\(world.name(host)) installed a snapshot of group \(message.key + 1) "
+        + "(\(counted(payload.keys.count, "key")))"
     )
     auditLosses(group: Int(message.key), .failover, &servers, &world)
   }
