@@ -66,7 +66,7 @@ import Testing
     #expect(verdict.violations[0].notes.count == 1)
     #expect(
       verdict.violations[0].notes[0].hasPrefix(
-        "1 was written only by process 0 in line 1, and that write failed."))
+        "1 was written only by process 0 on line 1, and that write failed."))
     #expect(try self.verdict(text.replacing(":fail", with: ":info")).overall == .yes)
   }
 }

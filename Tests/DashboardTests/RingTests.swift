@@ -113,7 +113,7 @@ import Testing
     #expect(redDots(Self.screen(try Self.cluster(), AppState(), 80, 24)) == 0)
     let cluster = try Self.cluster(.ring, [(0.5, .kill(host: "n4"))])
     let grid = Self.screen(cluster, AppState(), 80, 24)
-    #expect(redDots(grid) > 0 && grid.text.contains("✗n4") && grid.text.contains("down a replica"))
+    #expect(redDots(grid) > 0 && grid.text.contains("✗n4") && grid.text.contains("lost a replica"))
     let dead = try #require(cluster.hostID(named: "n4"))
     let counted = Double(cluster.keyReplicas(on: dead).count(where: \.isKept)) / 500
     #expect(abs(RingModel(cluster).shares(replicatedOn: [dead]).some - counted) < 0.05)

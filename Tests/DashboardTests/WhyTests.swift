@@ -36,12 +36,12 @@ import Testing
     let (refused, refusal) = try why(cluster) { $0.failure == .notEnoughReplicas }
     let name = cluster.host(try #require(refused.coordinator)).name
     let quorum = refused.isRead ? "R=2" : "W=2"
-    #expect(refusal.hasPrefix("\(name) could reach too few replicas for \(quorum)"))
-    #expect(refusal.contains("it had no effect"))
+    #expect(refusal.hasPrefix("\(name) could not reach enough replicas for \(quorum)"))
+    #expect(refusal.contains("the request had no effect"))
     let (late, timeout) = try why(cluster) { $0.failure == .timeout && !$0.isRead }
     let answers = late.targets.count { $0.reply == .acknowledged }
     #expect(timeout.contains(" needed 2 replica responses but got \(answers) in time"))
-    #expect(timeout.contains("it may still be applied"))
+    #expect(timeout.contains("the request may still be applied"))
     #expect(
       timeout.split(separator: "\n").count { $0.contains("no response") }
         == late.targets.count - answers)
@@ -97,7 +97,7 @@ import Testing
     #expect(text.contains("stale by") && text.contains("\(stale.versionsBehind) version"))
     let (repaired, repair) = try why(loose) { $0.repairs > 0 }
     #expect(repair.contains("\(counted(Int(repaired.repairs), "stale replica")) repaired"))
-    #expect(repair.contains("a stale version at +") && repair.contains("repaired by the read"))
+    #expect(repair.contains("ms: a stale version") && repair.contains("updated by read repair"))
     let (_, cached) = try why(Fixture.running) { $0.isStale && $0.isCacheHit }
     #expect(cached.hasPrefix("a cache served a value that had been replaced"))
     #expect(cached.contains(": cache hit") && !cached.contains("Replicas asked"))
@@ -112,7 +112,7 @@ import Testing
     let (trace, text) = try why(cluster) { trace in
       !trace.isRead && trace.targets.contains { $0.intendedReplica == dead && $0.node != dead }
     }
-    #expect(text.contains("fallback for n3, stores a hint"))
+    #expect(text.contains("fallback for n3, storing a hint"))
     #expect(trace.outcome == .ok && trace.targets.count == 3)
     #expect(!text.contains("\nn3 "), "n3 itself was not asked")
   }

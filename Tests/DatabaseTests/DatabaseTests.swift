@@ -9,7 +9,10 @@ import Testing
     for (sql, message) in [
       ("SELECT b FROM t", "no such column: b"), ("SELEC a FROM t", "near \"SELEC\": syntax error"),
       ("SELECT a FROM u", "no such table: u"), (" -- nothing", "no statement"),
-      ("SELECT a FROM t; SELECT a FROM t", "more than one SQL statement; give one at a time"),
+      (
+        "SELECT a FROM t; SELECT a FROM t",
+        "more than one SQL statement; run one statement at a time"
+      ),
     ] {
       #expect { try database.run(sql) } throws: { "\($0)" == message }
     }

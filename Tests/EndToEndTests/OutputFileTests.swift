@@ -99,7 +99,7 @@ struct OutputFileTests {
     ] {
       let outcome = Program.run("\(command) --\(option) ''")
       #expect(outcome.code == 2 && outcome.output.isEmpty)
-      #expect(outcome.errors == "clustertop: --\(option): expected the name of a file\n")
+      #expect(outcome.errors == "clustertop: --\(option): expected a file name\n")
     }
   }
 

@@ -85,7 +85,7 @@ import Testing
 
   @Test func picture_mistakes_areOneLine() {
     for (arguments, says) in [
-      ("--size big", "120x40"), ("--keys 'P Entre'", "'Entre' is not a key"),
+      ("--size big", "120x40"), ("--keys 'P Entre'", "unknown key 'Entre'"),
       ("--keys +soon", "+15"), ("--theme nonsense", "nonsense"),
     ] {
       let run = Program.run("picture \(arguments)")

@@ -20,7 +20,7 @@ struct ToolTests {
     let bad = #"{ seq 1 50000; printf 'a\303\251\377b\n'; } > f; "#
     let long = "{ seq 1 50000; head -c 70000 /dev/zero | tr '\\0' x; } > f; "
     for (made, says) in [
-      (bad, ":50001:3: the byte 0xFF is not UTF-8 text"),
+      (bad, ":50001:3: the byte 0xFF is not valid UTF-8"),
       (long, ":50001:1: the line is longer than"),
     ] {
       for (input, name) in [

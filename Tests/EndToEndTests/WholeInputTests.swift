@@ -104,7 +104,8 @@ struct WholeInputTests {
       """
       (printf '#%0300000d' 0; printf 'kill n1\\n#%065535dkill n3\\nkill n2\\n' 0) | "$CT" --plain
       """)
-    #expect(outcome.errors.split(separator: "\n").map { $0.contains("too long") } == [true, true])
+    #expect(
+      outcome.errors.split(separator: "\n").map { $0.contains("longer than") } == [true, true])
     #expect(outcome.output.contains("kill n2"), "\(outcome.output)")
     #expect(!outcome.output.contains("kill n1") && !outcome.output.contains("kill n3"))
   }
@@ -133,7 +134,7 @@ struct WholeInputTests {
       ulimit -v 2000000; "$CT" run a.yaml --for 1s
       """)
     #expect(outcome.code == 2)
-    #expect(outcome.errors.contains("keep the first ones with `head -n 50000000`"), "\(outcome)")
+    #expect(outcome.errors.contains("shorten it with `head -n 50000000`"), "\(outcome)")
   }
 
   @Test func traceThatOutgrowsTheMemory_isRefused() {

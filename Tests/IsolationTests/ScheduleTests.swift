@@ -11,12 +11,12 @@ import Testing
     ("rows 1=10\nT1 read where price = 3", "2:15: there is no column `price`; expected `value`"),
     ("T1 update 1 11", "1:13: `11`; expected `= 11`, `+ 10` or `- 10`"),
     ("T1 update 1 =", "1:14: unexpected end of line; expected a whole number"),
-    ("rows 1", "1:6: `1` is not a row; expected ID=VALUE, such as `1=10`"),
+    ("rows 1", "1:6: invalid row definition at `1`; expected ID=VALUE, such as `1=10`"),
     (
       "T1 commit\nT1 read 1",
       "2:1: T1 has already ended; expected a new transaction name"
     ),
-    ("# nothing", "1:1: there are no steps; expected a line such as `T1 read 1`"),
+    ("# nothing", "1:1: the schedule has no steps; expected a line such as `T1 read 1`"),
   ])
   func invalidSchedule_reportsPositionAndExpectation(_ text: String, _ problem: String) {
     #expect { try Schedule(text) } throws: { "\($0)" == problem }

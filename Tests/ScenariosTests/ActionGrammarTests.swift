@@ -153,7 +153,7 @@ import Testing
       ("burst x5 10", "10: '10' is not a duration up to 3600s, such as 10s or 500ms"),
       ("burst xinf", "7: 'xinf' is not a traffic multiplier from x0.01 to x1000"),
       ("cold-cache wset", "12: unknown location 'wset'; did you mean 'west'?"),
-      ("join n3", "6: there is already a node 'n3'; choose another name"),
+      ("join n3", "6: there is already a node named 'n3'; choose another name"),
       ("transfer n3 group 0", "19: '0' is not a replica group number from 1 to 64"),
       ("join n9 weight 99", "16: '99' is not a weight from 1 to 64"),
       (

@@ -190,7 +190,7 @@ import Testing
       ),
       ("hints = 0 and", "14: expected a metric, such as availability(west)"),
       ("hints = 0 for", "14: expected a duration after 'for', such as 3s"),
-      ("hints = 0 for ever", "15: 'ever' is not a duration up to 3600s, such as 3s"),
+      ("hints = 0 for ever", "15: 'ever' is not a duration of up to 3600s, such as 3s"),
       ("hints = 0 for 3s and faults = 0", "18: 'for 3s' must be the last part of a condition"),
       ("settings.storage.rr = 1", "1: unknown setting 'storage.rr'; did you mean 'storage.r'?"),
       ("settings.storage.r = 99", "22: storage.r: '99' is not valid; expected 1 to 16"),

@@ -116,7 +116,8 @@ import Testing
     let scenario = try Scenario.read(Array(text.utf8), file: "l.yaml")
     let proof = try #require(try LessonProof(scenario, seeds: [1]))
     #expect(
-      proof.problems == (holds ? [] : ["step 1, seed 1: 'biggest' reaches the goal but must not"]))
+      proof.problems
+        == (holds ? [] : ["step 1, seed 1: 'biggest' unexpectedly reaches the goal"]))
   }
 
   @Test(arguments: [

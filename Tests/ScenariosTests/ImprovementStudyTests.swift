@@ -123,7 +123,7 @@ import Testing
   @Test func cdn_namesTheShareOfStaticFilesThatItAssumes() throws {
     let scenario = try Self.shop(rate: 70, web: "servers: 1, workers: 2")
     let edge = try Self.study(scenario, [.add(.edge)]).changes[0]
-    #expect(edge.catchText.hasPrefix("if 40% of requests are static"))
+    #expect(edge.catchText.hasPrefix("assumes 40% static requests"))
   }
 
   /// Four nodes that serve 400 req/s each, with three replicas per request, carry about 533 req/s.

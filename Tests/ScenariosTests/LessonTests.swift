@@ -209,8 +209,8 @@ import Testing
       return proof.problems.joined(separator: "\n")
     }
     #expect(
-      try problem("nodes.up < 3", "nodes.up > 0").contains("'nothing done' reaches the goal but"))
-    #expect(try problem("slow: n1 x10", "kill: n2").contains("'a slow one' reaches the goal but"))
+      try problem("nodes.up < 3", "nodes.up > 0").contains("'no action' unexpectedly reaches"))
+    #expect(try problem("slow: n1 x10", "kill: n2").contains("'a slow one' unexpectedly reaches"))
     #expect(
       try problem("nodes.up = 2 and", "faults = 9 and")
         == "step 2, seed 1: the intended actions don't reach the goal: one is dead")

@@ -95,8 +95,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("cassandra-no-nodes", "all of `nodetool status`"),
-    ("redis-no-slots", "all of `redis-cli cluster nodes`"),
+    ("cassandra-no-nodes", "full output of `nodetool status`"),
+    ("redis-no-slots", "full output of `redis-cli cluster nodes`"),
     ("etcd-only-itself", "--cluster"), ("patroni-no-titles", "the header row"),
   ])
   func whatIsMissing_isAskedFor(_ name: String, _ words: String) throws {

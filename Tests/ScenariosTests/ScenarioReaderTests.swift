@@ -191,7 +191,7 @@ import Testing
       ),
       (
         "cluster:\n  nodes:\n    - {name: a, location: x}\n    - {name: a, location: x}",
-        "s.yaml:4:14: there is already a node 'a'"
+        "s.yaml:4:14: there is already a node named 'a'"
       ),
       (
         "cluster:\n  nodes:\n    - {name: a}",
@@ -199,14 +199,17 @@ import Testing
       ),
       (
         "actions: {at: 1s}",
-        "s.yaml:1:10: actions must be a list with a line `- …` for each entry, not a mapping of "
-          + "fields"
+        "s.yaml:1:10: actions must be a list, not a mapping of fields; "
+          + "start each entry with `- `"
       ),
       (
         "actions:\n  - {kill: n1}",
         "s.yaml:2:5: the required field `at` is missing: when the action runs, such as `at: 20s`"
       ),
-      ("actions:\n  - {at: 1s}", "s.yaml:2:5: an action must say what to do, such as `kill: n3`"),
+      (
+        "actions:\n  - {at: 1s}",
+        "s.yaml:2:5: this entry has no action; add one, such as `kill: n3`"
+      ),
       (
         "actions:\n  - {at: 1s, kill: n1, restart: n1}",
         "s.yaml:2:24: an entry can have only one action, and this one already has 'kill'"

@@ -106,7 +106,7 @@ import Testing
   @Test func parse_invalidInput_reportsProblemAndExpectedForm() {
     let cases = [
       ("", "no distribution given", "exponential MEAN"),
-      ("gamma 1ms", "`gamma` is not a distribution", "uniform LOW HIGH"),
+      ("gamma 1ms", "unknown distribution `gamma`", "uniform LOW HIGH"),
       ("uniform 1ms", "`uniform 1ms` is incomplete", "`uniform LOW HIGH`"),
       ("uniform 2ms 1ms", "has its bounds in the wrong order", "`uniform LOW HIGH`"),
       ("constant 1ms 2ms", "unexpected extra word `2ms`", "`constant SPAN`"),

@@ -27,7 +27,7 @@ import Testing
   @Test func read_acrossAPartition_isStale_andSaysSo() throws {
     var sim = try Self.cluster()
     let first = try Self.ask(.write(key: "user:1", via: "n1"), &sim)
-    #expect(first.hasPrefix("user:1 = 1, written. n1 acknowledged it in "))
+    #expect(first.hasPrefix("wrote user:1 = 1. n1 acknowledged it in "))
     let answer1 = try Self.ask(.read(key: "user:1", via: "n4"), &sim)
     #expect(answer1.hasPrefix("user:1 = 1, written 3s ago. n4 responded in "))
     try sim.inject(.partition(.dataCenter(location: "west")))
@@ -50,6 +50,6 @@ import Testing
     try sim.inject(.partition(.dataCenter(location: "west")))
     sim.run(seconds: 9)
     let answer5 = try Self.ask(.write(key: "user:9", via: "n4"), &sim)
-    #expect(answer5.hasPrefix("user:9 = 1: rejected, too few replicas are reachable ("))
+    #expect(answer5.hasPrefix("user:9 = 1: rejected; too few replicas are reachable ("))
   }
 }
