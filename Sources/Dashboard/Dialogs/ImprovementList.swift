@@ -148,7 +148,7 @@ struct ImprovementList: Dialog {
 
   private var placeholder: String {
     results.isTooLarge
-      ? "The cluster is too large to fork live. Try clustertop improve."
+      ? "Forks of this run would need too much memory. Try clustertop improve."
       : "Measuring the current system…"
   }
 

@@ -126,7 +126,8 @@ struct Why {
       ]
     }
     let faults = scene.disruptions
-    guard !faults.isEmpty, !scene.isMeasuring, diagnosis.outcomes.total > 0 else { return [] }
+    guard !faults.isEmpty, diagnosis.outcomes.total > 0 else { return [] }
+    guard !scene.isMeasuring else { return pendingRequests }
     // Prefer to explain a fault that makes requests slow, and then one that removed replicas.
     let lossy = faults.last { $0.action.verb == "lossy" && diagnosis.slowShare >= 0.01 }
     let fault = lossy ?? faults.last { $0.agreement != nil } ?? faults.last!
@@ -148,6 +149,17 @@ struct Why {
       return host.kind == .cache || host.kind == .web
         ? ["Requests are routed around \(host.name)."] : []
     }
+  }
+
+  /// Explains why a fault that has just begun shows no effect yet.
+  private var pendingRequests: [String] {
+    let total = simulation.metrics.total
+    let waiting = counted(total.begun - total.operations, "request is", "requests are")
+    let timeout = scene.settings.client.timeout
+    return [
+      "The fault has only just begun: \(waiting) in flight, and can take up to \(timeout) to fail.",
+      "Too early: \(waiting) in flight, with a timeout of \(timeout).",
+    ]
   }
 
   private var load: [String] {

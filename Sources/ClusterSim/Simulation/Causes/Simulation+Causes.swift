@@ -214,9 +214,9 @@ extension Simulation {
     return Cause(.noServer, host: server, fault: fault)
   }
 
-  /// Finds a second fault without which the request could have avoided `cause`. There are three
-  /// cases. The fault disabled a cache that would have served the request, it disabled a server
-  /// that could have replaced the faulty one, or it made an earlier attempt fail.
+  /// Finds a second fault that contributed to the request's failure. Such a fault disabled a cache
+  /// or another server that could have served the request, also affected the same host, or made an
+  /// earlier attempt fail.
   private mutating func contributingFault(to cause: Cause, of operation: Operation) -> Int? {
     guard let fault = cause.fault, let host = cause.host else { return nil }
     let others = faults(since: world.now.nanoseconds).filter { $0.timeline.number != fault }
@@ -237,6 +237,10 @@ extension Simulation {
               && world.hosts[$0.index].location == world.hosts[client.index].location
           } ?? false
         }?.timeline.number)
+    }
+    // If a host behind a partition is also down, healing the partition alone would not help.
+    if [.noLeader, .noReplica].contains(cause.kind) {
+      found.append(others.first { $0.down?.contains(host) == true }?.timeline.number)
     }
     switch cause.kind {
     case .noLeader:

@@ -4,6 +4,14 @@ extension StaleRead {
   fileprivate func isLong(at time: Int64) -> Bool { time - since > Outcomes.grace.nanoseconds }
 }
 
+extension [ActiveFault] {
+  /// The matching fault that began first. If several faults could have destroyed a write, the first
+  /// one did, and the later ones found it already gone.
+  fileprivate func oldest(where matches: (ActiveFault) -> Bool) -> ActiveFault? {
+    filter(matches).min { $0.timeline.at < $1.timeline.at }
+  }
+}
+
 // These methods find out why a read returned a stale value.
 extension Simulation {
   mutating func staleCause(of operation: Operation, _ read: StaleRead) -> Cause {
@@ -32,7 +40,7 @@ extension Simulation {
     if read.isOvertaken, world.settings.storage.engine == .primaryReplica {
       // A replicated log doesn't order writes by timestamp, so clock skew can't explain this stale
       // read. The read must have missed a write that a deposed primary accepted.
-      let fault = faults.first(where: \.isDetectable)?.timeline
+      let fault = faults.oldest(where: \.isDetectable)?.timeline
       let isSplit = fault?.isActive == true && !world.settings.replication.fencing
       return Cause(isSplit ? .replica : .lostWrite, fault: fault?.number)
     }
@@ -48,7 +56,7 @@ extension Simulation {
     let isFromTier = world.hosts[last.index].kind == .tier
     if !isFromTier, isLost(operation, read) {
       let fault =
-        faults.first { $0.hides(read.writer, from: last) } ?? faults.first(where: \.isDetectable)
+        faults.oldest { $0.hides(read.writer, from: last) } ?? faults.oldest(where: \.isDetectable)
       return Cause(.lostWrite, host: read.writer, fault: fault?.timeline.number)
     }
     guard read.isFromCache || isFromTier else { return replicaCause(of: operation, read, faults) }
@@ -142,13 +150,13 @@ extension Simulation {
     let replication = world.settings.replication
     if world.settings.storage.engine == .primaryReplica, replication.reads != .any,
       let fault = faults.first(where: { $0.down?.contains(read.writer) == true })
-        ?? (replication.fencing ? faults.first(where: \.isDetectable) : nil)
+        ?? (replication.fencing ? faults.oldest(where: \.isDetectable) : nil)
     {
       return Cause(.lostWrite, host: read.writer, fault: fault.timeline.number)
     }
     let isLong = read.isLong(at: operation.invoked)
     let reader = world.clients[Int(operation.location)].host
-    var found: Cause?
+    var (outage, lag): (Cause?, Cause?)
     for host in groups.servers.replicaNodes(of: operation.key, world) + [reader] {
       let isBehind =
         host != reader
@@ -158,15 +166,15 @@ extension Simulation {
         switch fault.obstacle(from: read.writer, to: host) {
         case .unreachable? where isLong || host == reader || host.rawValue == operation.coordinator:
           return cause
-        // Blame an unresponsive host only if it handled the write or has since recovered. A replica
-        // that is still down can't have served the stale read.
+        // A host's downtime matters in two cases: it accepted the write and couldn't pass it on, or
+        // it missed the write and is now back to serve reads.
         case .unresponsive? where isLong && (!fault.timeline.isActive || host == read.writer):
-          found = cause
-        case .packetLoss?, .slow?: if isLong, isBehind { found = found ?? cause }
+          outage = cause
+        case .packetLoss?, .slow?: if isLong, isBehind { lag = lag ?? cause }
         default: break
         }
       }
     }
-    return found ?? Cause(.replica)
+    return outage?.with(contributingFault: lag?.fault) ?? lag ?? Cause(.replica)
   }
 }
