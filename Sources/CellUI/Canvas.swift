@@ -123,8 +123,8 @@ public struct Canvas {
     return text(maxX - used, y, string, style, width: used)
   }
 
-  /// Fills `rect` with a scalar that is one column wide. If `rect` is nil, fills the whole drawing
-  /// area.
+  /// Fills `rect` with a Unicode scalar, which must be one column wide. If `rect` is nil, fills the
+  /// whole drawing area.
   public mutating func fill(
     _ rect: Rect? = nil, _ scalar: Unicode.Scalar = " ", _ style: Style = .text
   ) {

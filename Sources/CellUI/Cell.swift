@@ -1,5 +1,5 @@
-/// One character cell of the screen, stored in eight bytes. A wide character takes two cells, and
-/// the second is only a placeholder. Every other cell holds a printable character.
+/// One character cell of the screen, stored in eight bytes. A cell holds a printable character,
+/// unless it is the placeholder for the right half of a wide character.
 public struct Cell: Equatable, Hashable, Sendable {
   /// The Unicode code point of the cell's character. 0 marks the right half of a wide character.
   public var code: UInt32

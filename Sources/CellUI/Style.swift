@@ -12,7 +12,8 @@ public struct Attributes: OptionSet, Hashable, Sendable {
   /// video if there is no color.
   public static let selected = Attributes(rawValue: 16)
   public static let italic = Attributes(rawValue: 32)
-  /// Marks a cell behind a dialog. Its colors fade toward the page color.
+  /// Marks a cell that is behind a dialog. The cell's colors fade toward the background color of
+  /// the screen.
   public static let veiled = Attributes(rawValue: 64)
 }
 

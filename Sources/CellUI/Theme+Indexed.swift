@@ -23,8 +23,8 @@ extension Theme {
       quantized = quantized.on(.chip)
     }
     let background = Self.entry(quantized.background, quantized.backgroundShade)
-    // For contrast, text on yellow uses the page's dark background color. Text on green or red
-    // stays white.
+    // For contrast, text on yellow is drawn in the same dark color as the screen's background. Text
+    // on green or red stays white.
     let isDark = quantized.role == .strong && quantized.background == .staleArea
     return (isDark ? 233 : Self.entry(quantized.role, quantized.shade), background)
   }

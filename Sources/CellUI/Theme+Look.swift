@@ -88,8 +88,8 @@ extension Theme {
   private func usesTerminalColor(ofBackground style: Style) -> Bool {
     let isMarked = style.attributes.contains(.selected) && style.background <= .pop
     return usesTerminalColor(style.background) && style.backgroundShade == 0 && !isMarked
-      // A cell behind a dialog is dimmed, so it needs an explicit background color rather than the
-      // terminal's default. Cells with the page background keep the default.
+      // The terminal's default background can't be dimmed, so a cell behind a dialog needs an
+      // explicit color. The exception is the page background, which keeps the default.
       && (style.background == .page || !style.attributes.contains(.veiled))
   }
 

@@ -5,9 +5,9 @@ public struct Theme: Equatable, Sendable {
   /// The theme's name, as shown to the user.
   public var name: String
   public var variant: Variant
-  /// The color of each role, indexed by `Role.rawValue`. A role that fills an area of a chart is
-  /// drawn as a gradient, so it has a second color for the top. These second colors are at the end
-  /// of the array.
+  /// The color of each role, indexed by `Role.rawValue`. Filled areas in charts are drawn as
+  /// gradients, so their roles need a second color, for the top of the gradient. The second colors
+  /// are at the end of the array.
   private var colors: [RGB]
   /// A bit set of the roles that use the terminal's default color. For those roles, `colors` holds
   /// a guess at that color, which is used for blending.

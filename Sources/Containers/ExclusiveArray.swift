@@ -71,7 +71,7 @@ public final class ArrayTable<Element> {
   }
 }
 
-/// Sharing an array between threads is safe. Copies of the array never write to the memory that
-/// they share. A copy must call `makeUnique()` before it writes, and that method checks for
-/// uniqueness atomically.
+/// Sharing an array between threads is safe, because shared memory is never written. Each copy of
+/// the array must call `makeUnique()` before it writes, and that method checks for uniqueness
+/// atomically.
 extension ExclusiveArray: @unchecked Sendable where Element: Sendable {}

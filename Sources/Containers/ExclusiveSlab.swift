@@ -26,13 +26,14 @@ public struct ExclusiveSlab<Element: BitwiseCopyable> {
   /// The size of the table in bytes, including free slots.
   public var bytes: Int { size * MemoryLayout<SlabTable<Element>.Cell>.stride }
 
-  /// Copies the storage if another slab shares it. After you copy a slab, call this method before
-  /// you mutate it.
+  /// Copies the storage if another slab shares it. Call this before mutating a slab that has been
+  /// copied.
   public mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&table) { move(to: table.capacity) }
   }
 
-  /// Stores a value and returns its handle. Traps beyond `SlabSlots.limit` values.
+  /// Stores a value and returns its handle. Traps if the slab would hold more than
+  /// `SlabSlots.limit` values.
   @inline(__always)
   public mutating func insert(_ element: Element) -> UInt64 {
     assert(isKnownUniquelyReferenced(&table), "makeUnique() was forgotten")
@@ -169,6 +170,6 @@ public final class SlabTable<Element: BitwiseCopyable> {
   }
 }
 
-/// Sharing a slab between threads is safe. A copy of the slab never writes to shared memory: it
-/// first calls `makeUnique()`, whose uniqueness check is atomic.
+/// Sharing a slab between threads is safe, because shared storage is never modified. Before
+/// writing, a copy of the slab calls `makeUnique()`, whose uniqueness check is atomic.
 extension ExclusiveSlab: @unchecked Sendable {}

@@ -28,7 +28,7 @@ public struct SharedSlab<Element> {
   /// Visits every value in slot order.
   public func visit(_ body: (Element) -> Void) { slab.visit { body($1.element) } }
 
-  /// The value of a handle. Traps on an invalid handle.
+  /// The value stored under a handle. Traps on an invalid handle.
   public subscript(handle: UInt64) -> Element {
     @inline(__always)
     _read {

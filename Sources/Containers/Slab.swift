@@ -1,7 +1,8 @@
 /// Stores short-lived trivial values under 64-bit handles, such as an engine's requests in progress
 /// or hints in flight.
 ///
-/// The elements are not optional: reading one field of an optional would copy the whole value.
+/// The values are not wrapped in `Optional`, because reading one field of an optional would copy
+/// the whole value.
 public struct Slab<Element: BitwiseCopyable> {
   private var elements: ContiguousArray<Element> = []
   private var slots = SlabSlots()

@@ -1,10 +1,10 @@
 /// Allocates the storage slots of a `Slab` and the handles that refer to them. The most recently
 /// freed slot is reused first.
 ///
-/// A handle consists of the slot's 32-bit index and its 32-bit generation number, which is odd
-/// while the slot is in use. An outdated handle, such as one in a late reply, therefore never finds
-/// a different value, however often the slot was reused. It also follows that 0 is never a valid
-/// handle.
+/// A handle consists of the slot's 32-bit index and its 32-bit generation number. The generation is
+/// incremented whenever the slot is allocated or freed, so an outdated handle, such as one in a
+/// late reply, doesn't match the slot's next value. A slot in use has an odd generation, so 0 is
+/// never a valid handle.
 public struct SlabSlots: Sendable {
   private struct Slot {
     var generation: UInt32

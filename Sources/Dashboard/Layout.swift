@@ -20,8 +20,8 @@ struct Layout: Equatable {
     /// panel may instead show the replica groups' leaders or some other kind of server.
     var hasCachePanel = true
     var hasWebTier = false
-    /// Whether the lesson is about servers other than the storage nodes. If so, those servers are
-    /// shown in place of the storage panels.
+    /// Whether the lesson is about servers other than the storage nodes. If so, the screen shows
+    /// those servers instead of the storage panels.
     var hasSubject = false
     /// Whether the cluster is small enough to draw the reachability matrix, which has a cell for
     /// each pair of nodes.
@@ -124,8 +124,8 @@ struct Layout: Equatable {
     return tiles.filter { !$0.frame.isEmpty }
   }
 
-  /// Lays out the clients panel on top, the ring, gossip, quorum and cache panels in the middle,
-  /// and the cost panel below.
+  /// Lays out the dashboard in three rows. The clients panel is at the top, and the cost panel is
+  /// at the bottom. The middle row holds the ring, gossip, quorum and cache panels.
   private static func dashboard(_ area: Rect, _ content: Content) -> Tiles {
     var (top, bottom) =
       switch area.height {

@@ -127,8 +127,9 @@ public final class Scene {
 
   var now: Instant { simulation.now }
 
-  /// Returns the whole seconds from `start` to the latest metrics sample. Panels are redrawn only
-  /// at each sample, so using the sample time keeps them consistent with the status line.
+  /// Returns the number of whole seconds from `start` to the latest metrics sample. Panels are
+  /// redrawn only once per sample, so measuring up to the current time could make them disagree
+  /// with the status line.
   func wholeSeconds(since start: Instant) -> Int {
     let period = Metrics.samplePeriod.nanoseconds
     return Int(max(0, now.nanoseconds / period * period - start.nanoseconds) / 1_000_000_000)
@@ -149,8 +150,8 @@ public final class Scene {
     return nodes.isEmpty ? "" : nodes[selected].name
   }
 
-  /// The bars that compare current client outcomes with those under alternative settings, or nil if
-  /// no fault is active.
+  /// The bars that compare current client outcomes with those under alternative settings. Nil
+  /// during a lesson, or if no fault is active.
   var choice: ChoiceBars? { isInLesson ? nil : ChoiceBars(self) }
 
   /// Whether a lesson is in progress. If so, the screen must not suggest other actions or reveal

@@ -45,8 +45,8 @@ public struct Bank: Sendable {
         CREATE TABLE transfer (
           id INTEGER PRIMARY KEY, source INTEGER, target INTEGER, amount INTEGER)
         """)
-      // Padding text for the account rows. It makes the accounts fill about six database pages, so
-      // that a transfer changes two or three pages.
+      // Pad the account rows so that the table fills about six database pages. A transfer then
+      // changes two or three pages.
       let note = Value.text(String(repeating: "x", count: 400))
       for id in 1...Self.accounts {
         try session.run(
@@ -88,8 +88,9 @@ public struct Bank: Sendable {
     return database.disk.usage - before
   }
 
-  /// Runs the last transfer again, but fails the power after `steps` disk writes and syncs. `disk`
-  /// is the disk as it was before that transfer. The transfer no longer counts as acknowledged.
+  /// Runs the last transfer again, but simulates a power failure after `steps` disk operations
+  /// (writes and syncs). `disk` is the disk as it was before that transfer. The transfer no longer
+  /// counts as acknowledged.
   public mutating func interrupt(_ transfer: Transfer, on disk: Disk, after steps: Int) {
     acknowledged -= 1
     database.replace(disk)

@@ -157,10 +157,10 @@ extension Database {
     unmetered.isUnmetered = true
     let opened = try Connection(unmetered)
     let session = Session(statements: opened.statements)
-    // Use exclusive locking only with a write-ahead log, which needs it when there is no shared
-    // memory. With a rollback journal, exclusive locking would keep the journal file around, and
-    // its old pages could be mistaken for new ones after a power failure. SQLite's checksum would
-    // not catch that, because it covers only every 200th byte.
+    // A write-ahead log needs exclusive locking when there is no shared memory. A rollback journal
+    // must not use exclusive locking, because SQLite would then keep the journal file between
+    // transactions. After a power failure, old pages in that file could be mistaken for new ones,
+    // since the journal's checksum covers only every 200th byte.
     let lock = journal == .log ? "EXCLUSIVE" : "NORMAL"
     for setting in [
       "locking_mode = \(lock)", "journal_mode = \(journal.rawValue)",

@@ -28,8 +28,8 @@ public struct Disk: Sendable {
     public var bytesWritten = 0
     public var syncs = 0
 
-    /// The time taken on a fast disk from 2020: 100µs per random read, 10µs per sequential read and
-    /// 1ms per sync.
+    /// An estimate of how long this I/O would take on a fast disk from 2020, at 100µs per random
+    /// read, 10µs per sequential read and 1ms per sync.
     public var microseconds: Int { randomReads * 100 + sequentialReads * 10 + syncs * 1000 }
 
     public static func - (new: Usage, old: Usage) -> Usage {

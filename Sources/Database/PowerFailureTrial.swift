@@ -1,4 +1,5 @@
-/// Repeatedly cuts the power to a bank's database at random moments, and counts the damage.
+/// Repeatedly cuts the power to a bank's database at random moments, and counts the resulting
+/// errors, such as lost transfers.
 public struct PowerFailureTrial: Sendable {
   public struct Outcome: Equatable, Sendable {
     public var failures = 0
@@ -26,8 +27,8 @@ public struct PowerFailureTrial: Sendable {
   }
 
   private let bank: Bank
-  /// The power fails after a random number of disk writes and syncs, up to about this many. With a
-  /// write-ahead log, that is enough for about 330 bank transfers.
+  /// The approximate maximum number of disk writes and syncs before the power fails. The actual
+  /// number is random. With a write-ahead log, this maximum allows about 330 bank transfers.
   private static let maxSteps = 2000
 
   public init(

@@ -1,5 +1,5 @@
-/// Measures the typical queries of a social network, with and without an index and precomputed
-/// (denormalized) feed pages.
+/// Measures the typical queries of a social network. An index and precomputed (denormalized) feed
+/// pages can each be turned on or off, to compare the costs.
 public struct Workbench: Sendable {
   public struct Query: Sendable {
     public let name: String
@@ -133,7 +133,8 @@ extension Workbench {
     return costs
   }
 
-  /// The mean cost of an arbitrary query. Throws if the statement is not read-only.
+  /// Returns the mean cost of running the given SQL query. Throws if the statement is not
+  /// read-only.
   public mutating func cost(of sql: String) throws(DatabaseError) -> Cost {
     var fork = database
     let isQuery = try fork.transaction { session throws(DatabaseError) in

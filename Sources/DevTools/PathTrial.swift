@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Compares a simulated tier, such as DNS or the services, with a result known from theory. It uses
-/// about 100,000 requests, which is more than the unit tests use.
+/// Compares a simulated tier, such as DNS or the services, with a theoretical result. A trial runs
+/// about 100,000 requests, more than the unit tests do.
 struct PathTrial: Sendable {
   let name: String
   private let expected: Double
@@ -95,8 +95,8 @@ struct PathTrial: Sendable {
       }
     }
     let errors = (0..<6).map { part -> Double in
-      // Compare the measured share of stale DNS answers with the formula, at the midpoint of each
-      // sixth of the TTL.
+      // Divide the TTL into six intervals, and compare each interval's measured share of stale DNS
+      // answers with the formula's value at its midpoint.
       let age = (Double(part) + 0.5) / 6
       return abs(old[part] / all[part] - 6.0 / 7 * (1 - age))
     }

@@ -157,8 +157,8 @@ public struct RaftVerdictTrial {
       return .join(node: "m\(simulation.storageNodes.count)", location: "east", weight: 1)
     case 21: return .decommission(node: node)
     case 22:
-      // Leases depend on the clock's rate but not on its absolute time. So when reads use leases,
-      // clocks may be offset but must not drift.
+      // A clock offset doesn't affect leases, but clock drift can break them. So inject no drift
+      // when reads use leases.
       let drift = reads == .lease ? 0 : Double(stream.below(200) - 100) / 1000
       return .skew(
         host: node, offset: .milliseconds(Int64(stream.below(4000)) - 2000), drift: drift)

@@ -89,7 +89,8 @@ struct ScreenClaims {
   /// frequent enough to need an explanation.
   var namedFaults: [FaultTimeline] {
     let blamed = isFailing || isStale ? Diagnosis(simulation).blamedFaults : []
-    // The words "the network is partitioned" don't tell one active partition from another.
+    // The headline "the network is partitioned" doesn't say which partition it means. So if one
+    // active partition is blamed, count all active partitions as named.
     guard blamed.contains(where: { $0.isActive && $0.action.isPartition }) else { return blamed }
     return blamed + simulation.activeFaultTimelines.filter(\.action.isPartition)
   }
@@ -101,11 +102,12 @@ struct ScreenClaims {
     let named = namedFaults
     guard !named.isEmpty else { return nil }
     let diagnosis = Diagnosis(simulation)
-    // Stale reads don't count if the headline attributes them to a source instead of the faults.
+    // Don't count stale reads as harm if the headline blames them on something other than the
+    // faults, such as the cache.
     let blamesStale =
       diagnosis.isStale && !headline.contains("stale (\(diagnosis.staleSource ?? "")).")
-    // Measure harm as a share of requests, not as a count. A traffic burst raises the count even
-    // when another fault causes the harm, so the burst would wrongly get the blame.
+    // Measure harm as a share of requests, not as a count. If another fault is causing failures, a
+    // traffic burst raises their count just by adding requests, and would wrongly be blamed.
     func loss(_ outcomes: Outcomes) -> Double {
       let lost =
         (diagnosis.isFailing ? outcomes.failed : 0) + (blamesStale ? outcomes.stale : 0)

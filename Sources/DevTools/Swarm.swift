@@ -1,21 +1,23 @@
 import ClusterSim
 import Consistency
 
-/// One random run with random settings. In the safety phase anything may break. Then everything is
-/// healed, and in the liveness phase everything must converge. The seed determines every choice.
+/// One run with random settings, all determined by the seed. In the safety phase, any fault may be
+/// injected. In the liveness phase, all faults are healed and the cluster must converge.
 ///
-/// At the end of every run, memberships must agree, every hint must be delivered or expired, and
-/// the replicas of every key must be equal. The cluster must have recovered from all faults, every
-/// operation must have ended, and nothing may be left in flight.
+/// At the end of every run, all nodes must agree on the membership, every hint must be delivered or
+/// expired, and the replicas of every key must be equal. The cluster must have recovered from all
+/// faults, every operation must have ended, and nothing may be left in flight.
 ///
 /// No acknowledged write may be lost, with these exceptions: a disk was wiped, `storage.fsync` is
 /// off, a clock was set wrong, a vector clock was truncated, or a client retried a write that may
-/// have succeeded. With the same exceptions, strict quorums with R + W > N must never be stale
-/// while the ring stays the same, and they must be linearizable if reads write back.
+/// have succeeded. With the same exceptions, strict quorums with R + W > N must never return stale
+/// values while the ring stays the same, and they must be linearizable if reads write their results
+/// back to the replicas.
 public struct Swarm {
   public let seed: UInt64
   private var stream: RandomStream
-  /// The random choices for the web tier and for client retries each use their own stream.
+  /// Separate random streams: one for choices about the web tier, and one for choices about client
+  /// retries.
   private var pathStream: RandomStream
   private var retryStream: RandomStream
   /// The number of random actions in the run's first phase, in which faults are injected.
@@ -234,8 +236,8 @@ public struct Swarm {
 
   /// Runs until the cluster has converged or the time limit is reached. Hinted handoff alone may
   /// not be enough, because a coordinator that is killed during a write stores no hint.
-  /// Anti-entropy repairs the replicas that missed such a write. If it is off, this method reads
-  /// every key to trigger read repair.
+  /// Anti-entropy repairs the replicas that missed such a write. If anti-entropy is off, this
+  /// method reads every key to trigger read repair.
   private mutating func converge(_ sim: inout Simulation) {
     var waited = 0.0
     // TCP connections may still be retransmitting messages that were sent during a partition. Wait

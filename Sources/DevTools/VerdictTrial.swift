@@ -42,8 +42,8 @@ public struct VerdictTrial {
 
   /// Compares the dashboard's live verdict with the verdict at the end of the run, and describes
   /// any difference that is not allowed. The dashboard doesn't know how operations in progress will
-  /// end, so the final verdict may turn a `yes` into `unknown` or add a violation. It must never
-  /// remove a violation.
+  /// end, so a live `yes` may become `unknown` or a violation in the final verdict. A violation in
+  /// the live verdict must also be in the final one.
   private static func difference(onScreen live: LiveChecker, _ own: Verdict) -> String? {
     for guarantee in SessionGuarantee.allCases where live.answer(guarantee) != own[guarantee] {
       return "\(guarantee.title): dashboard \(live.answer(guarantee)), run \(own[guarantee])"

@@ -10,8 +10,8 @@
 /// the client receives the write's acknowledgment.
 public struct WARSRun {
   public let delays: ReplicaDelays
-  /// The number of reads for each tested delay between a write and the following read. `stale`
-  /// counts the stale reads for each delay.
+  /// The number of reads made for each pause length, where the pause is the time between a write
+  /// and the following read. `stale` counts how many of those reads were stale.
   public private(set) var reads: [Int]
   public private(set) var stale: [Int]
   /// The latency of each operation, in nanoseconds.

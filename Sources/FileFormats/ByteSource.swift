@@ -26,8 +26,9 @@ public struct ByteSource: ~Copyable {
     var written = 0
   }
 
-  /// The maximum compression ratio. Even repetitive logs stay below it. Without this limit, a file
-  /// of a few kilobytes could keep the program busy for hours.
+  /// The highest compression ratio accepted in an input file. Even highly repetitive logs have a
+  /// lower ratio. Without this limit, a file of a few kilobytes could keep the program busy for
+  /// hours.
   private static let maxRatio = 500
   /// The limit on the compression ratio applies only after this many bytes have been decompressed.
   private static let alwaysAllowedBytes = 64 << 20
@@ -161,7 +162,7 @@ public struct ByteSource: ~Copyable {
         guard try advanceToNextMember(after: format) else { return 0 }
         continue
       }
-      // The decompressor may still have output after it has consumed all of its input.
+      // Call the decompressor even if no input is left, because it may still have buffered output.
       let step = state.input.withUnsafeBytes {
         decompressor.decompress(UnsafeRawBufferPointer(rebasing: $0[state.used...]), into: output)
       }

@@ -17,7 +17,8 @@ final class Decompressor {
   /// Whether the current compressed stream has ended.
   private(set) var isComplete = false
 
-  /// Returns nil if `format` is unsupported, or if allocation fails. Call `reset` next.
+  /// Returns nil if `format` is unsupported or allocation fails. Call `reset` before using the new
+  /// decompressor.
   init?(_ format: Compression) {
     self.format = format
     switch format {

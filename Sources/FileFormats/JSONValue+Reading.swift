@@ -3,7 +3,7 @@ import Consistency
 extension JSONValue {
   private static let depthLimit = 32
 
-  /// Reads the single value in `text`. Throws if it is not valid JSON or nested too deeply.
+  /// Parses `text` as a single JSON value. Throws if the text is invalid or is nested too deeply.
   package init(reading text: String) throws(SyntaxError) {
     var text = text
     let result = text.withUTF8 { bytes in

@@ -29,7 +29,8 @@ extension KeyLayout {
     return true
   }
 
-  /// Returns the keys on a line, or nil if it does not fit the layout. Most lines have exactly one.
+  /// Returns the keys on a line, or nil if the line does not match the layout. Most lines have
+  /// exactly one key.
   package func keys(in line: ArraySlice<UInt8>, number: Int) -> [[UInt8]]? {
     let line = Self.trimmed(line)
     if number <= headerLines || line.isEmpty
@@ -190,7 +191,7 @@ extension KeyLayout {
   }
 
   /// Returns whether the lines look like a trace of disk block accesses. Each line must give a
-  /// range of blocks and a request number. Those numbers must be consecutive or all 0.
+  /// range of blocks and a request number, and the request numbers must be consecutive or all 0.
   static func isBlockTrace(_ lines: [ArraySlice<UInt8>]) -> Bool {
     let requests = lines.compactMap { blockRun($0)?.request }
     guard requests.count == lines.count, lines.count > 1 else { return false }

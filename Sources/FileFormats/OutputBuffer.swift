@@ -42,8 +42,8 @@ package struct OutputBuffer {
     }
   }
 
-  /// Appends a UTF-8 key in readable form. Control characters are written as `\u{1b}` and
-  /// backslashes are doubled, so that different keys never look alike.
+  /// Appends a UTF-8 key in readable form. Control characters are written as escapes such as
+  /// `\u{1b}`, and backslashes are doubled so that different keys never look alike.
   package mutating func appendReadable(_ key: UnsafeRawBufferPointer) {
     let reverseSolidus = UInt8(ascii: "\\")
     if key.allSatisfy({ $0 >= 0x20 && $0 < 0x7f && $0 != reverseSolidus }) {

@@ -10,8 +10,8 @@ public enum Sanitized {
   /// Sanitizes a whole report, keeping its line feeds and tabs.
   public static func report(_ text: String) -> String { replaced(text, keeps: "\n\t") }
 
-  /// False for a character that a terminal would execute, that changes the writing direction, or
-  /// that XML or YAML forbids.
+  /// Whether a character is safe to output. It is unsafe if a terminal would treat it as a control
+  /// code, if it changes the writing direction, or if XML or YAML forbids it.
   package static func isSafe(_ scalar: Unicode.Scalar) -> Bool { symbol(for: scalar) == nil }
 
   private static func replaced(_ text: String, keeps kept: String) -> String {

@@ -71,7 +71,8 @@ public enum NumberFormat {
     if abs(share - 1) < 1e-9 { return "100" }
     let value = share * 100
     guard value > 0, value < 100 else { return fixed(value, decimals) }
-    // 99.96% must not round to 100.0%, or failures would disappear.
+    // Don't round to 0% or 100%. For example, showing 99.96% availability as 100.0% would hide the
+    // failures.
     let step = 1 / Double(powerOfTen(decimals))
     return fixed(min(max(value, step), 100 - step), decimals)
   }

@@ -63,8 +63,8 @@ struct InnoDB: Engine {
       + (hasRead.contains(transaction) ? 1 : 0) + (hasWritten.contains(transaction) ? 1 : 0)
   }
 
-  /// Whether this isolation level locks the gaps between rows. Gap locks prevent phantoms, so only
-  /// repeatable read and serializable need them.
+  /// Whether this isolation level locks the gaps between rows to prevent phantoms. Only repeatable
+  /// read and serializable do.
   private var locksGaps: Bool { level == .mysqlRepeatableRead || level == .mysqlSerializable }
 
   private func isVisible(_ view: Int, _ version: Version, by reader: Int?) -> Bool {

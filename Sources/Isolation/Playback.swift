@@ -38,8 +38,8 @@ private struct Player<Database: Engine> {
   private let names: [String]
   private var database: Database
   private var playback: Playback
-  /// The blocked statements, in the order they started waiting. `step` is the step's index, and
-  /// `others` are the transactions it waits for.
+  /// The blocked statements, in the order they started waiting. `step` is the statement's index in
+  /// the schedule, and `others` are the transactions that the statement is waiting for.
   private var waiting: [(transaction: Int, step: Int, others: [Int])] = []
   /// Steps that were deferred because their transaction was blocked when their turn came.
   private var postponed: [Int] = []
@@ -78,7 +78,8 @@ private struct Player<Database: Engine> {
       }
       settle()
     }
-    // Roll back each unfinished transaction, which may unblock others and let them commit.
+    // Roll back the unfinished transactions one at a time. Each rollback may unblock other
+    // transactions and let them commit.
     latest = -1
     while let left = names.indices.first(where: { !finished.contains($0) && !isWaiting($0) }) {
       database.rollBack(left)
@@ -119,8 +120,8 @@ private struct Player<Database: Engine> {
       waiting.append(entry)
       return true
     }
-    // Don't report the most recently started step as having waited. If it resumes here, another
-    // transaction aborted and unblocked it right away.
+    // If the most recently started step finishes here, it was blocked only momentarily, until
+    // another transaction aborted. Don't report that step as having waited.
     finish(step, progress, waited: step != latest)
     return true
   }

@@ -173,8 +173,8 @@ extension PostgreSQL {
         }
         if remover != current, let next = versions[target].next {
           statements[current]!.targets[0] = next
-          // If no other transaction holds the row's newest version, lock it. Only then check
-          // whether it still matches the statement's condition.
+          // Lock the row's newest version, unless another transaction holds it. Recheck the
+          // statement's condition only after taking the lock.
           if versions[next].remover.map({ states[$0] == .aborted }) ?? true,
             holder(of: versions[next], besides: current) == nil
           {

@@ -1,7 +1,10 @@
-/// InnoDB's locks on rows and on the gaps before them. If transaction B is waiting for transaction
-/// A, A's lock requests don't queue behind B's (since MySQL 8.0.29). A released lock goes to the
-/// waiting transaction that blocks the most other transactions. Ties go to the one that has waited
-/// longest (since MySQL 8.0.20).
+/// InnoDB's locks on rows and on the gaps before them.
+///
+/// If transaction B is waiting for transaction A, A's lock requests don't queue behind B's (since
+/// MySQL 8.0.29).
+///
+/// A released lock goes to the waiting transaction that blocks the most other transactions, or in a
+/// tie, to the one that has waited longest (since MySQL 8.0.20).
 struct RowLocks {
   enum Scope {
     case row

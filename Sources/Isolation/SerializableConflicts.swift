@@ -1,8 +1,8 @@
-/// Tracks read-write dependencies, in which one transaction reads data that another then changes.
-/// Two consecutive dependencies may be part of a cycle, so one of the three transactions involved
-/// must fail (Cahill, Roehm and Fekete, "Serializable Isolation for Snapshot Databases", SIGMOD
-/// 2008). PostgreSQL's rules decide which one (Ports and Grittner, "Serializable Snapshot Isolation
-/// in PostgreSQL", VLDB 2012).
+/// Tracks read-write dependencies, in which one transaction reads data that another then changes. A
+/// chain of two such dependencies may be part of a cycle, so one transaction in the chain must
+/// abort (Cahill, Roehm and Fekete, "Serializable Isolation for Snapshot Databases", SIGMOD 2008).
+/// PostgreSQL's rules decide which one (Ports and Grittner, "Serializable Snapshot Isolation in
+/// PostgreSQL", VLDB 2012).
 struct SerializableConflicts {
   private struct Transaction {
     var isActive = false
@@ -14,8 +14,8 @@ struct SerializableConflicts {
     var commit: Int?
     /// The number of transactions that had committed when this transaction took its snapshot.
     var snapshot = 0
-    /// When this transaction commits, this is set to the lowest commit sequence number among the
-    /// transactions in `out`. Those transactions changed data that this one read.
+    /// The lowest commit sequence number among the transactions that changed data that this
+    /// transaction read (`out`). It is computed when this transaction commits.
     var earliestOut: Int?
     /// The read-write conflicts. `out` lists the transactions that changed data that this
     /// transaction read. `in` lists the transactions that read data that this transaction changed.
@@ -207,9 +207,9 @@ extension PostgreSQL {
     return nil
   }
 
-  /// Returns the transaction whose change to this row version is invisible to the reader. That is
-  /// the version's creator if the reader can't see the version, and otherwise the transaction that
-  /// removed it. The array is empty if there is none.
+  /// Returns the transaction whose change to this row version is invisible to the reader, in an
+  /// array that is empty if there is none. If the reader can't see the version, that transaction is
+  /// the version's creator. Otherwise it is the transaction that removed the version.
   private func writer(of index: Int, isSeen: Bool) -> [Int] {
     let version = versions[index]
     guard states[version.creator] != .aborted else { return [] }

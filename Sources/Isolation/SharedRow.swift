@@ -5,8 +5,8 @@ public struct SharedRow: Sendable {
   private var database: PostgreSQL
   private var begun = 0
   private var open = 0
-  /// The maximum number of transactions that the underlying database model can track. The model is
-  /// replaced with a fresh one whenever no transaction is open.
+  /// The maximum number of transactions, open or finished, that one instance of `database` can
+  /// track. The instance is replaced whenever no transaction is open, which resets the count.
   private static let maxTransactions = 256
 
   public init(_ value: Int = 0, at level: Level) {

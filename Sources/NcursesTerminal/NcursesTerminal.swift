@@ -192,9 +192,9 @@ public final class NcursesTerminal: Terminal {
 }
 
 extension NcursesTerminal {
-  /// The maximum number of Unicode scalars kept from pasted text. This is more than any parser
-  /// accepts. If a paste is truncated, the parser therefore still rejects it as too long, rather
-  /// than accepting incomplete input.
+  /// The maximum number of Unicode scalars kept from pasted text. It exceeds every parser's length
+  /// limit, so a truncated paste is rejected as too long instead of being parsed as if it were
+  /// complete.
   private static let pasteLimit = 1 << 21
 
   /// The next key that has already arrived; nil if there is none.

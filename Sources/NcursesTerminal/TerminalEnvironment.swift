@@ -97,8 +97,8 @@ public struct TerminalEnvironment: Equatable, Sendable {
     Environment.variable("STY") != nil && Environment.variable("TERM")?.hasPrefix("screen") == true
   }
 
-  /// Returns the name of the terminfo entry to use for the terminal `name`. If the terminal has no
-  /// entry, drops its last suffix and tries again. For example, `xterm-ghostty` falls back to
+  /// Returns the name of the terminfo entry to use for the terminal `name`. If there is no such
+  /// entry, retries without the name's last suffix. For example, `xterm-ghostty` falls back to
   /// `xterm-256color` or `xterm`.
   private static func known(_ name: String) -> String? {
     var candidate = name[...]

@@ -1,9 +1,10 @@
-/// Access to the current process: its executable file and its exit.
+/// Functions for reading the current process's executable file and for exiting the process.
 public enum CurrentProcess {
   /// A symbolic link to the program's file.
   public static let executable = "/proc/self/exe"
 
-  /// Calls `body` with the bytes of the program's file. Returns nil if they can't be read.
+  /// Calls `body` with the contents of this process's executable file. Returns nil if the file
+  /// can't be read.
   public static func withExecutable<Value>(_ body: (UnsafeRawBufferPointer) -> Value) -> Value? {
     guard let file = try? FileDescriptor.open(reading: executable) else { return nil }
     defer { file.close() }

@@ -56,7 +56,7 @@ public struct FileDescriptor: Equatable, Sendable {
 
   public func close() { Glibc.close(number) }
 
-  /// Reads what is available, and returns the number of bytes: 0 at the end of the file.
+  /// Reads the available bytes and returns their count, which is 0 at the end of the file.
   public func read(into buffer: UnsafeMutableRawBufferPointer) throws(SystemError) -> Int {
     try retrying { Glibc.read(number, buffer.baseAddress, buffer.count) }
   }
@@ -126,8 +126,9 @@ extension FileDescriptor {
     return (Int(size.ws_col), Int(size.ws_row))
   }
 
-  /// Opens the controlling terminal. Returns nil if there is none, or if this process is in the
-  /// background, where reading from it would stop the process.
+  /// Opens the controlling terminal. Returns nil if there is none. Also returns nil if this process
+  /// is in the background, because a background process is suspended when it reads from the
+  /// terminal.
   public static func controllingTerminal() -> FileDescriptor? {
     guard let terminal = try? open("/dev/tty", O_RDWR) else { return nil }
     if tcgetpgrp(terminal.number) == getpgrp() { return terminal }

@@ -24,8 +24,8 @@ public final class FileReplacement {
   deinit { unlink(temporary) }
 
   /// Opens a temporary file that has no name, so that nothing is left behind even if the program is
-  /// killed. Returns nil if the file system doesn't support unnamed files, or if the file could not
-  /// be given a name later.
+  /// killed. Returns nil if the file system doesn't support unnamed files, or if `/proc/self/fd`,
+  /// which is needed to name the file later, is unavailable.
   private static func openUnnamed(beside path: String) -> FileDescriptor? {
     guard access("/proc/self/fd", X_OK) == 0 else { return nil }
     // The octal flag is O_TMPFILE, which Swift does not import.
@@ -34,8 +34,8 @@ public final class FileReplacement {
 
   /// Syncs the file to disk and moves it into place.
   public func commit() throws(SystemError) {
-    // Give the unnamed file its temporary name. If the file was created with that name in the first
-    // place, this call fails harmlessly.
+    // If the file was opened without a name (`O_TMPFILE`), link it to the temporary path now.
+    // Otherwise it is already at that path, and this call fails harmlessly.
     linkat(AT_FDCWD, "/proc/self/fd/\(file.number)", AT_FDCWD, temporary, AT_SYMLINK_FOLLOW)
     try checked(fsync(file.number))
     try checked(rename(temporary, path))

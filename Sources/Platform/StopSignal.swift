@@ -36,8 +36,8 @@ public enum StopSignal {
       var action = sigaction()
       action.__sigaction_handler.sa_handler = { StopSignal.number.store($0, ordering: .relaxed) }
       // Don't set SA_RESTART, because a blocked write must return when a signal arrives. Set
-      // SA_RESETHAND, so that a second signal ends the process. SIGHUP is the exception, because
-      // closing a terminal sends it twice: once from the shell and once from the kernel.
+      // SA_RESETHAND so that a second signal ends the process, but not for SIGHUP: closing a
+      // terminal sends SIGHUP twice, once from the shell and once from the kernel.
       action.sa_flags = signal == SIGHUP ? 0 : Int32(bitPattern: UInt32(SA_RESETHAND))
       sigaction(signal, &action, nil)
     }

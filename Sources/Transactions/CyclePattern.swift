@@ -29,10 +29,9 @@ struct CyclePattern {
   /// cycles (Fekete et al., "Making Snapshot Isolation Serializable", TODS 2005).
   static let apart = CyclePattern(
     first: .rw, start: 1, accept: 0, next: [[0, 0, 1, -1, 0, 0], [0, 0, -1, -1, 1, 0]])
-  /// Matches a cycle that starts with a `seen` dependency, which is an order between two
-  /// transactions that is inferred from a third transaction's reads. The cycle never has two
-  /// read-write dependencies in a row. It proves that one of the third transaction's reads was
-  /// stale, but not which one.
+  /// Matches a cycle that starts with a `seen` dependency and has no two consecutive read-write
+  /// dependencies. A `seen` dependency orders two transactions based on what a third transaction
+  /// read. Such a cycle proves that one of those reads was stale, but doesn't show which one.
   static let torn = CyclePattern(first: .seen, start: 0, accept: 0, next: apart.next)
   /// A cycle with two consecutive read-write dependencies, as in write skew.
   static let adjacent = CyclePattern(

@@ -44,8 +44,8 @@ struct CycleSearch {
     return best
   }
 
-  /// The length of a cycle, counted in edges between transactions. An edge that leaves a helper
-  /// vertex (junction) is not counted, because it only continues the previous edge.
+  /// The length of a cycle, counted in edges between transactions. A path through a helper vertex
+  /// (junction) counts as a single edge.
   private func length(_ cycle: [Int]) -> Int {
     cycle.count { graph.edges[$0].kind != .on }
   }

@@ -19,9 +19,9 @@ struct DependencyGraph {
     /// An edge that leaves a junction (a helper vertex that is not a transaction). In a path, this
     /// edge counts as the same kind as the edge that led into the junction.
     case on
-    /// A dependency inferred from what a third transaction read. That reader saw a write by `from`.
-    /// But on a key that both `from` and `to` wrote, it saw the value from `to`. Under snapshot
-    /// isolation, this proves that `to` came after `from`.
+    /// A dependency inferred from a third transaction's reads. The reader saw a write by `from`, so
+    /// its snapshot includes `from`. For a key that both transactions wrote, it read the value
+    /// written by `to`. Under snapshot isolation, this proves that `to` came after `from`.
     case seen
   }
 

@@ -1,7 +1,7 @@
 /// Checks histories whose keys are registers. Reading a register reveals only the latest write, so
-/// the order of writes must be inferred from two rules. If a transaction reads a version of a key
-/// and then writes the key, the new version comes after the one that was read. Every written
-/// version comes after the key's initial value.
+/// the order of writes must be inferred from two rules. First, if a transaction reads a version of
+/// a key and then writes the key, the new version comes after the one that was read. Second, every
+/// written version comes after the key's initial value.
 extension TransactionChecker {
   mutating func listRegisterVersions() {
     for transaction in history.transactions {

@@ -79,8 +79,8 @@ extension TransactionChecker {
   }
 
   /// Checks the value that a read returned or, for a list, its last element. Some transaction must
-  /// have written that value. The writer must not have aborted (anomaly G1a) or overwritten the
-  /// value itself (G1b).
+  /// have written that value. That transaction must not have aborted (anomaly G1a), and the value
+  /// must be its final write to the key (G1b).
   private mutating func checkSource(_ step: TransactionHistory.Step, of transaction: Int) {
     let value = last(step)
     guard value != NameTable.none else { return }

@@ -20,15 +20,16 @@ public struct TransactionChecker {
   /// One version of a key, which transactions may have read.
   struct Version {
     var key: Int32
-    /// The value whose write created this version, or `NameTable.none` for the key's initial state.
+    /// The value that was written to create this version, or `NameTable.none` for the key's initial
+    /// state.
     var value: Name = NameTable.none
     /// The transaction that wrote this version. It is -1 if this is the initial state, if the
     /// writer aborted, or if the writer is not in the history.
     var writer: Int32 = -1
   }
 
-  /// Records that a transaction read one version of a key, whether or not it later wrote that key.
-  /// Visits sort by version.
+  /// A record of one transaction reading one version of a key, whether or not the transaction later
+  /// wrote that key. Visits are sorted by version.
   struct Visit: Comparable {
     var version: Int32
     var transaction: Int32
@@ -99,8 +100,8 @@ public struct TransactionChecker {
 
   func write(_ key: Int32, _ value: Name) -> Write? { writes[Self.code(key, value)] }
 
-  /// Adds the version that results from writing `value` to `key`. Its `writer` is -1 if the writing
-  /// transaction is unknown or aborted.
+  /// Adds the version that results from writing `value` to `key`. The version's `writer` is -1 if
+  /// the transaction that wrote it was aborted or can't be identified.
   mutating func addVersion(_ key: Int32, _ value: Name) {
     let code = Self.code(key, value)
     let writer = writes[code]?.transaction ?? -1

@@ -56,13 +56,13 @@ public struct TransactionHistory: Sendable {
   }
 }
 
-/// A key or value encoded as an integer. The code 0 means nil, and the code n + 1 means the small
-/// whole number n. Every other key or value has a negative code.
+/// A key or value encoded as an integer. Nil is encoded as 0, and a small whole number n as n + 1.
+/// Every other key or value has a negative code.
 typealias Name = Int32
 
-/// Assigns an integer code to each key and value. A small whole number is converted to its code
-/// arithmetically. Everything else is stored in this table. Most values in a history are small
-/// numbers, so parsing a long list rarely needs a table lookup.
+/// Assigns an integer code to each key and value. The code of a small non-negative integer is
+/// computed directly, and all other codes are stored in this table. Most values in a history are
+/// small integers, so parsing a long list rarely needs a table lookup.
 struct NameTable: Sendable {
   static let none: Name = 0
   private static let smallLimit = 1_000_000_000

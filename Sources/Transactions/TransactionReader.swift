@@ -14,15 +14,15 @@ public struct TransactionReader {
   public private(set) var notes: [HistoryNote] = []
 
   /// Whether the text contains transactions rather than single operations, judging by the first
-  /// operation. Returns nil if no operation is complete yet. Pass `isWhole` if this text is the
-  /// whole file.
+  /// operation. Returns nil if the text doesn't yet contain a whole operation. Set `isWhole` if the
+  /// text is the entire file.
   public static func recognizes(_ bytes: [UInt8], isWhole: Bool = false) -> Bool? {
     var answer: Bool?
     var reader = HistoryReader()
     let decide: HistoryReader.EventHandler = { (event, forms) throws(SyntaxError) in
       answer = try TransactionEvents.isTransaction(event, &forms)
-      // The first operation shows whether this is a transaction history, so stop reading. The error
-      // is only a way to stop the reader, and is discarded below.
+      // The first operation is enough to tell whether this is a transaction history. Throw only to
+      // stop the reader; the error is discarded below.
       throw forms.unexpected("the end")
     }
     do throws(HistoryProblem) {

@@ -65,8 +65,8 @@ public struct TransactionVerdict: Sendable {
 
   public struct Anomaly: Sendable {
     public var kind: Kind
-    /// The number of anomalies of this kind. It is nil for cycles, because the search reports only
-    /// the smallest cycle and does not count the others.
+    /// The number of anomalies of this kind. Nil if the anomaly is a dependency cycle, because the
+    /// search reports only the smallest cycle and does not count the others.
     public var count: Int?
     /// The transactions involved, as indices into the history. If they form a cycle, each must
     /// precede the next, and the last must precede the first.

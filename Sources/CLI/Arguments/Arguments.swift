@@ -100,7 +100,7 @@ struct Arguments: Sendable {
 }
 
 extension Command {
-  /// The command line that prints this command's help.
+  /// The command line that the user can run to get help for this command.
   var help: String { "clustertop\(name.isEmpty ? "" : " \(name)") --help" }
 }
 

@@ -75,8 +75,8 @@ package struct Bench: Sendable {
     return Outcome(operations: outcome.operations, stateHash: outcome.stateHash.hex)
   }
 
-  /// Runs the default scenario, by default for one simulated minute. Each event counts as one
-  /// operation.
+  /// Runs the default scenario for one simulated minute, unless a number of operations is given.
+  /// Each event counts as one operation.
   private static let defaultScenario = Bench(
     name: "default", sizes: [8], range: 8...8, operations: nil
   ) { _, operations, seed throws(Failure) in

@@ -48,8 +48,8 @@ extension Command {
 /// Implements `clustertop check`.
 private struct CheckCommand {
   let arguments: Arguments
-  /// The largest allowed value of `--limit`, which caps the states that the checker visits. Each
-  /// state takes about 24 bytes, so this keeps memory use under about 5 GB.
+  /// The largest allowed value of `--limit`, which caps the number of states that the checker
+  /// visits. At this value, the checker uses up to about 5 GB of memory.
   static let maxLimit = 100_000_000
 
   init(_ arguments: Arguments) { self.arguments = arguments }

@@ -39,8 +39,8 @@ extension Command {
     })
 }
 
-/// Implements `clustertop database queries`, and `clustertop database SQL` for the user's own
-/// query.
+/// Implements `clustertop database queries`, and also `clustertop database SQL`, which runs the
+/// user's own query.
 private struct QueryTable {
   private let sql: String?
   private let isJSON: Bool

@@ -102,7 +102,7 @@ private struct ImproveCommand {
         change.action?.text ?? "no change", change.capacityText, change.priceText, change.readyText,
       ])
     }
-    // Add the last column, which lists each change's drawbacks, by hand. `TextTable` would
+    // Append the last column (each change's drawbacks) separately, because `TextTable` would
     // right-align it.
     let width = table.lines[0].columns
     let rows = zip(table.lines, ["the catch"] + study.ranking.map(\.catchText)).map {

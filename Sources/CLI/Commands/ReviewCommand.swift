@@ -41,8 +41,8 @@ extension Command {
 struct MeasuredStatement: Sendable {
   let statement: Statement
   let values: [Double?]
-  /// The values of a second metric that shows the trade-off's downside, one for each simulated
-  /// cluster.
+  /// The values of a second metric, one for each simulated cluster. This metric shows the downside
+  /// of the trade-off.
   let tradeoffs: [Double?]
   /// Whether the measured values support the claim. Nil if the claim has no experiment.
   let holds: Bool?

@@ -204,8 +204,8 @@ struct RingCommand {
   }
 
   /// Builds the report that is printed when the user gives no keys. The report shows each node's
-  /// share of the key space. It uses evenly spread 8-byte sample keys to estimate how many keys
-  /// move when nodes join or leave.
+  /// share of the key space, and how many keys move when nodes join or leave. That number is
+  /// estimated from evenly spread 8-byte sample keys.
   private func shares() throws(Failure) -> RingReport {
     var tally = try self.tally(keys: nil, count: 0)
     if nodesAfter != nil {

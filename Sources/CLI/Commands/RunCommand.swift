@@ -76,7 +76,7 @@ private struct RunCommand {
       ScenarioLoader.warnOfLateActions(scenario, for: length)
     }
     guard run.holds == false else { return ExitCode.success }
-    // If an output file was sent to standard output, the report was not printed. List the missed
+    // If standard output was used for an export, the report was not printed. List the missed
     // objectives in an error message instead.
     if streamed != nil { throw .checkFailed(missed(run)) }
     return ExitCode.checkFailed

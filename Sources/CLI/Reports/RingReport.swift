@@ -55,8 +55,8 @@ struct RingReport {
     return text + hashText + movesText
   }
 
-  /// A warning that the hash function has too few distinct values for ketama, which puts nearly all
-  /// keys on one server. Empty if the warning doesn't apply.
+  /// A warning that nearly all keys will land on one server, because the hash function has too few
+  /// distinct values for ketama. Empty if the warning doesn't apply.
   private var hashText: String {
     guard before.scheme == .ketama, let hash = before.hash, hash.valueCount < 1 << 32 else {
       return ""

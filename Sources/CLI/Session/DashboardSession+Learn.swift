@@ -46,8 +46,7 @@ extension DashboardSession {
     if let incident { state.overlays = [.details(.why(incident.number))] }
   }
 
-  /// Saves the measurements shown on the open review page, which tests one claim about system
-  /// design.
+  /// Saves the measurements for the system design claim that is currently on screen.
   private mutating func saveSeenStatement() {
     guard let (sentence, metrics) = state.shownValues, state.learn.seen[sentence] != metrics else {
       return

@@ -178,9 +178,9 @@ extension DashboardSession {
     }
     while activeLesson.playSolution(&timeline, while: mayContinue) {
       guard activeLesson.runner.stage == .concluding else {
-        // In some lessons, the learner builds up a system step by step. This step's solution may
-        // then fail on the system that the learner built. If so, restart the lesson and play every
-        // solution up to this step.
+        // In a growth lesson, the learner builds a system step by step, and this step's solution
+        // may not work on that system. In that case, restart the lesson and play every solution up
+        // to this step.
         if steps == nil, activeLesson.runner.lesson.isGrowth,
           var fresh = try? ActiveLesson(activeLesson.id, seed: seed), fresh.startSolution(&timeline)
         {

@@ -4,8 +4,8 @@ import Dashboard
 import Platform
 import Scenarios
 
-/// The main loop of the dashboard: the only place where wall time, keys, the simulation and the
-/// screen come together.
+/// The main loop of the dashboard: the only place where wall time, key presses, the simulation and
+/// the screen come together.
 ///
 /// Don't make this type, or any other type that holds a simulation, `~Copyable`. The compiler would
 /// check thousands of fields at each use, and this module would take 50% longer to build.
@@ -127,8 +127,8 @@ struct DashboardSession {
       if let key = terminal.readKey(milliseconds: 0) { return key }
       if terminal.pendingSignal != nil || Clock.wall - start > FrameClock.interval { break }
     }
-    // If background simulations made progress, return even while paused, so that the screen is
-    // redrawn to show that progress.
+    // If background simulations made progress, return without waiting for a key, so that the screen
+    // is redrawn even while the run is paused.
     if hasWorked, isTimeStopped || isMeasuringPage { return nil }
     if isTimeStopped {
       // Outside a lesson, wait for a key press indefinitely. During a lesson, use a timeout, so

@@ -13,8 +13,8 @@ struct FrameClock {
     interval = nodes < Self.largeClusterSize ? Self.interval : 2 * Self.interval
   }
 
-  /// Returns the milliseconds until the next frame, rounded up so that the frame is due after the
-  /// wait.
+  /// Returns the number of milliseconds until the next frame is due. It is rounded up, so that a
+  /// caller that waits this long doesn't wake too early.
   func milliseconds(at wall: Int64) -> Int {
     Int((max(0, min(interval, next - wall)) + 999_999) / 1_000_000)
   }

@@ -78,8 +78,8 @@ extension PlainSession {
     return nil
   }
 
-  /// Performs the action if `start` is a complete action. Otherwise shows a menu of the ways to
-  /// complete it.
+  /// If `start` is a complete action, performs it. Otherwise treats it as the beginning of an
+  /// action and shows a menu of completions.
   private mutating func complete(with start: String) throws(Failure) {
     menu = .none
     if (try? ActionGrammar.parse(start, names: names)) != nil { return try act(start) }

@@ -5,8 +5,9 @@ import Platform
 import Scenarios
 
 /// A line-based version of the dashboard that answers each typed command in sentences. It is meant
-/// for pipes, and for screen readers, which would reread a redrawn screen from the top. Time
-/// advances only on command, so nothing is printed while the user listens or types.
+/// for pipes and for screen readers. (A screen reader would reread the full-screen dashboard from
+/// the top after every redraw.) Time advances only on command, so nothing is printed while the user
+/// listens or types.
 struct PlainSession {
   var timeline: Timeline
   var activeLesson: ActiveLesson?

@@ -239,8 +239,8 @@ struct Timeline {
   private mutating func run(to entry: Recording.Entry, while mayContinue: () -> Bool) -> Bool {
     guard run(to: entry.moment, while: mayContinue) else { return false }
     do { try counterfactuals.inject(entry.done.action, &simulation) } catch {
-      // Only the replay of a recording can have a rejected action. The recording may come from
-      // another build, or may have been edited.
+      // An action can be rejected here only when a recording is being replayed, because the
+      // recording may come from another build or may have been edited.
       guard replay != nil else {
         preconditionFailure("a logged action was rejected on replay: \(error.message)")
       }
@@ -379,8 +379,9 @@ extension Timeline {
   /// hardly differ.
   private static let minComparisonDelay = SimDuration.seconds(20)
 
-  /// Returns the current fork of the run and the saved one, in that order. Each has begun seeking
-  /// to the time at which they will be compared. Call `continueSeek` on each to get there.
+  /// Returns the current fork of the run and the saved fork, in that order. Both have started a
+  /// seek to the time at which they will be compared. Call `continueSeek` on each fork to finish
+  /// its seek.
   func forksToCompare() -> [Timeline] {
     guard let other = savedForks.first else { return [] }
     let moment = max(simulation.now, other.branchPoint.at + Self.minComparisonDelay)

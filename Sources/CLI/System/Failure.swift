@@ -37,7 +37,8 @@ package struct Failure: Error {
     Failure(message, code: ExitCode.checkFailed)
   }
 
-  /// Creates the failure for a signal that ended the work. It has no message.
+  /// Creates a failure that means that a signal interrupted the command. The failure has an exit
+  /// code but no message.
   static func signal(_ number: Int32) -> Failure { Failure("", code: 128 + number) }
 }
 

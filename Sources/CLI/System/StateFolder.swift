@@ -29,8 +29,8 @@ enum StateFolder {
     guard let path else {
       throw Failure("can't save: neither XDG_STATE_HOME nor HOME is set")
     }
-    // If the home directory is missing, don't create it. Service accounts often have none, and a
-    // run as root would create one by accident.
+    // If the home directory is missing, don't create it. Service accounts often have no home
+    // directory, and this program shouldn't create one as a side effect when it runs as root.
     if Environment.variable("XDG_STATE_HOME") == nil, let home = Environment.variable("HOME"),
       !FileSystem.exists(home)
     {

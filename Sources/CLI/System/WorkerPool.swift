@@ -45,8 +45,8 @@ enum WorkerPool {
     }
     private let state = Mutex(State())
     private let count: Int
-    /// The number of jobs by which workers may run ahead of the oldest result that the caller
-    /// hasn't consumed. This bounds the number of buffered results.
+    /// The maximum number of jobs that have started but whose results the caller has not yet
+    /// consumed. This bounds the number of buffered results.
     private let ahead: Int
     private let job: @Sendable (Int) -> Result
 

@@ -62,7 +62,7 @@ public struct Distribution: Hashable, Sendable {
   }
 
   /// Draws one duration, exactly as `sample` does. This method is `mutating` only so that `self` is
-  /// passed by address. Otherwise the settings would be copied for every message.
+  /// passed by address, which avoids a copy on every call. It is called for every message.
   @inline(__always)
   mutating func sampleInPlace(_ stream: inout RandomStream) -> Int64 {
     if share == 1, case .constant(let span) = first { return span.nanoseconds }
@@ -175,9 +175,9 @@ extension Distribution: CustomStringConvertible {
     "lognormal MEDIAN SIGMA", "pareto LOWEST ALPHA", "SPAN", "mix SHARE FORM else FORM",
   ]
 
-  /// The allowed ranges of the distributions' parameters. Values outside them are unrealistic for a
-  /// cluster. For example, with an alpha below its range or a sigma above its range, one sample in
-  /// a thousand would be a million times the median.
+  /// The allowed ranges of the distributions' parameters. The limits rule out unrealistic
+  /// distributions. For example, a smaller alpha or a larger sigma could make p99.9 a million times
+  /// the median.
   public static let spans: ClosedRange<SimDuration> = .zero...(.seconds(60))
   public static let sigmas = 0.0...5.0
   public static let alphas = 0.5...1000.0

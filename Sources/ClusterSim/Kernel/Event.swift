@@ -37,7 +37,7 @@ enum EventKind: UInt8, CaseIterable {
   /// A coordinator retries a request to a replica group. `a` is the coordinator's epoch, which
   /// changes on restart, and `b` is the request's handle.
   case groupRetry
-  /// A rebalance is due to move more data to the new replicas.
+  /// It is time for a rebalance to move more data to the new replicas.
   case movement
   /// Nodes drop the keys for which they are no longer replicas.
   case cleanup

@@ -34,8 +34,8 @@ struct EventQueue {
   /// The number of heap positions in use. This includes the root even when a pop has left it empty
   /// for the next push to fill.
   private var used = 0
-  /// If the last pop left the heap's root empty, this is the index of the popped event's payload.
-  /// Otherwise it is `noSlot`.
+  /// If the last pop left the heap's root empty, this holds the index of the popped event's
+  /// payload. Otherwise it holds `noSlot`.
   private var holeSlot = EventQueue.noSlot
   /// The head of the free list of payload slots, or `noSlot` if the list is empty. The list is
   /// linked through `Payload.b`.
@@ -276,8 +276,8 @@ extension EventQueue {
   @inline(never)
   private mutating func move(to newCapacity: Int) {
     precondition(newCapacity <= Int(Self.slotMask) + 1, "more than 16.7 million pending events")
-    // The copy below moves each payload to the slot with the same index as its key. So if the last
-    // pop left the root empty, the slot reserved for the next push becomes slot 0.
+    // The loop below renumbers the payload slots to match the heap positions. `holeSlot` belongs to
+    // the empty root, which is at position 0, so it becomes 0.
     if holeSlot >= 0 { holeSlot = 0 }
     let target = EventTables(capacity: newCapacity)
     for position in 0..<used {
@@ -303,10 +303,10 @@ extension EventQueue {
 /// it only after `makeUnique()`, which checks atomically that the storage is no longer shared.
 extension EventQueue: @unchecked Sendable {}
 
-// A fast path for events that are scheduled in time order. Events with a fixed delay, such as a
-// host's messages to itself, are always in order. They wait in a ring buffer, `lane`, instead of
-// the heap. This costs one extra comparison per pop, but avoids moving about a dozen heap entries
-// per event.
+// A fast path for events that are scheduled in time order, such as a host's messages to itself,
+// which all have the same delay. These events wait in a ring buffer, `lane`, instead of the heap.
+// This costs one extra comparison per pop, but saves roughly a dozen moves of heap entries per
+// event.
 extension EventQueue {
   struct LaneEntry {
     var key: Key

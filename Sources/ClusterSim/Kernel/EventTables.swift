@@ -12,9 +12,9 @@ final class EventTables {
   let lane: UnsafeMutablePointer<EventQueue.LaneEntry>
   private let memory: UnsafeMutableRawPointer
 
-  /// The number of padding keys before the heap's root. The padding aligns each group of four
-  /// children in memory. There is also padding after the last key, to complete the last group of
-  /// four.
+  /// The number of unused slots before the heap's root. They shift the keys so that each node's
+  /// four children are aligned in memory. More unused slots follow the last key, in case the last
+  /// node has fewer than four children.
   private static var before: Int { 3 }
   private static var after: Int { 4 }
 

@@ -83,7 +83,8 @@ public enum KernelBench {
     return worst
   }
 
-  /// Keeps the benchmarks' random streams separate from the model's.
+  /// Returns the ID of a benchmark's random stream. The offset keeps it distinct from the IDs that
+  /// the simulation uses.
   private static func purpose(_ bench: UInt64) -> UInt64 { 0xbe7c_0000 + bench }
 
   @inline(__always)

@@ -26,7 +26,7 @@ public struct LatencyHistogram: Equatable, Sendable {
   /// The exact maximum latency in nanoseconds, or nil if the histogram is empty.
   public var max: Int64? { isEmpty ? nil : maxLatency }
 
-  /// The smallest latency in nanoseconds, exactly; nil when empty.
+  /// The exact smallest latency in nanoseconds, or nil if the histogram is empty.
   public var min: Int64? { isEmpty ? nil : minLatency }
 
   /// The exact mean in nanoseconds; nil when empty.

@@ -44,7 +44,8 @@ public enum Nearest {
     return count <= allowed && count < max(a.count, b.count) ? count : nil
   }
 
-  /// The fewest insertions, deletions, substitutions and swaps of neighbors that turn `a` into `b`.
+  /// The minimum number of insertions, deletions, substitutions and transpositions of adjacent
+  /// characters that turn `a` into `b`.
   private static func editDistance(_ a: [UInt8], _ b: [UInt8]) -> Int {
     var rows = [Array(0...b.count)]
     for i in a.indices {

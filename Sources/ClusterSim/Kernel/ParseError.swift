@@ -1,5 +1,5 @@
-/// Why user input could not be parsed, and what was expected. Bad input is reported with this error
-/// and never traps.
+/// An error that says why user input could not be parsed and what was expected. Parsers report bad
+/// input with this error instead of trapping.
 public struct ParseError: Error, Equatable, Sendable, CustomStringConvertible {
   /// What is wrong, without a final period.
   public var problem: String

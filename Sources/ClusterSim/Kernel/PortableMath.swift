@@ -31,8 +31,8 @@ enum PortableMath {
     return k * ln2High - ((half - (s * (half + (odd + even)) + k * ln2Low)) - f)
   }
 
-  /// Returns e to the power of x. The result is 0 for x below -708 and infinity for x above 709,
-  /// where it would leave the range of normal numbers.
+  /// Returns e to the power of x. Returns 0 for x below -708 and infinity for x above 709, because
+  /// the exact result there is near or beyond the limits of normal floating-point numbers.
   @inline(__always)
   static func exp(_ x: Double) -> Double {
     if x > 709 { return .infinity }
@@ -52,7 +52,8 @@ enum PortableMath {
     return y * Double(bitPattern: UInt64(Int64(k) + 1023) << 52)
   }
 
-  /// `base` to the power of `exponent`, for a positive normal base.
+  /// `base` to the power of `exponent`. `base` must be a positive, normal floating-point number
+  /// (not subnormal, infinite or NaN).
   static func power(_ base: Double, _ exponent: Double) -> Double {
     exp(exponent * log(base))
   }

@@ -127,8 +127,8 @@ public struct RandomStream: Hashable, Sendable {
     UnitLogarithm.negative(Int64(bitPattern: next() >> 11) &+ 1)
   }
 
-  /// Draws from the standard normal distribution, by Marsaglia's polar method. The method yields
-  /// two values. The second is discarded, so that the stream has nothing more to store.
+  /// Draws from the standard normal distribution, using Marsaglia's polar method. The method yields
+  /// two values, but the second is discarded so that the stream needs no extra state.
   public mutating func gaussian() -> Double {
     while true {
       let x = 2 * unit() - 1

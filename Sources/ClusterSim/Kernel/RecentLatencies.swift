@@ -4,7 +4,8 @@
 struct RecentLatencies {
   private var samples: ContiguousArray<Int64> = []
   private var histogram = LatencyHistogram()
-  /// With this many samples or fewer, the p99 is the maximum, so no histogram is needed.
+  /// The maximum number of samples that are stored individually before switching to a histogram.
+  /// With so few samples, the p99 is simply the largest one.
   private static let maxSamples = 16
 
   mutating func record(_ nanoseconds: Int64) {

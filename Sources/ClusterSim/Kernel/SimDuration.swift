@@ -119,8 +119,9 @@ extension SimDuration {
       var rest = scale
       for digit in parts[1].utf8 {
         let value = Int64(digit - UInt8(ascii: "0"))
-        // Reject fractions that are finer than one nanosecond. For example, a minute is 6 x 10^10
-        // ns, so only the first ten decimal places of a number of minutes may be nonzero.
+        // Reject a digit whose decimal place is not worth a whole number of nanoseconds. For
+        // example, a minute is 6 x 10^10 ns, so a duration in minutes may have up to ten decimal
+        // places.
         guard rest % 10 == 0 || value == 0 else { return .failure(tooFine) }
         rest /= 10
         let (sum, full) = total.addingReportingOverflow(value * rest)

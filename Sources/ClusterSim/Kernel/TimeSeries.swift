@@ -15,7 +15,7 @@ public struct TimeSeries: Sendable {
     self.capacity = capacity
   }
 
-  /// How many samples are kept now.
+  /// The number of samples currently stored.
   public var count: Int { samples.count }
 
   public var isEmpty: Bool { samples.isEmpty }

@@ -6,7 +6,7 @@
 /// ln(1 + r) leave an error below 10^-17. The method is Tang's (ACM TOMS 16, 1990). It uses only
 /// additions and multiplications, so the result is the same on every CPU.
 enum UnitLogarithm {
-  /// The lookup table divides each power of two into 2^7 intervals.
+  /// The lookup table splits the range between consecutive powers of two into 2^7 intervals.
   static var intervalBits: UInt64 { 7 }
   static var width: UInt64 { 1 << (52 - intervalBits) }
   /// The bit pattern of the lower bound of the table's first interval. The bound is 0.6875 plus

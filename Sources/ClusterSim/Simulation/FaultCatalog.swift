@@ -57,7 +57,7 @@ public struct FaultDefinition: Sendable {
   public let summary: String
   public var target = FaultTarget.noTarget
   /// The numeric parameters that may follow the fault's target in a command, such as `x10` in `slow
-  /// n3 x10`. Each holds its default value.
+  /// n3 x10`. Each element includes the parameter's default value.
   public var amounts: [Amount] = []
   /// The syntax of any further arguments, as shown in the help.
   var extraSyntax = ""

@@ -15,8 +15,8 @@ public enum PartitionShape: Hashable, Sendable {
   case majoritiesRing
   case oneWay
   case dataCenter(location: String)
-  /// Separates these nodes from the rest. Clients and other servers stay on the same side as most
-  /// of the nodes in their location.
+  /// Separates these nodes from the rest of the cluster. Each client or other server ends up on the
+  /// side of the partition that has most of the nodes in its location.
   case nodes([String])
 
   /// The command syntax of one kind of network partition.
@@ -32,9 +32,9 @@ public enum PartitionShape: Hashable, Sendable {
     }
   }
 
-  /// Returns every kind of network partition, in the order in which the help lists them. Some kinds
-  /// apply to a specific node or location, which they take from the `node` or `location` argument.
-  /// `node` may name several nodes, separated by spaces.
+  /// Returns every kind of network partition, in the order in which the help lists them. `node` and
+  /// `location` are the targets for the kinds that need one. `node` may name several nodes,
+  /// separated by spaces.
   public static func forms(node: String = "", location: String = "") -> [Form] {
     [
       Form(
@@ -173,8 +173,9 @@ extension Simulation {
     }
   }
 
-  /// Returns the two sides of a partition that separates `nodes` from the other storage nodes.
-  /// Every other host joins the side that has most of the storage nodes in its location.
+  /// Returns the two sides of a partition that separates `nodes` from the other storage nodes. A
+  /// host that is not a storage node joins the same side as most of the storage nodes in its
+  /// location.
   private func sides(first nodes: ArraySlice<NodeID>) -> (NodeSet, NodeSet) {
     var first = NodeSet(nodes)
     for location in world.clients.indices {

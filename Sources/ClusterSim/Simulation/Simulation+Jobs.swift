@@ -23,9 +23,9 @@ extension Simulation {
     }
   }
 
-  /// Whether a job goes ahead of the requests in the queue. Replication jobs do, because a
-  /// saturated replica would otherwise respond so late that its primary would lose its lease. An
-  /// overloaded database could then never be scaled out.
+  /// Whether a job skips ahead of the queued requests. Replication jobs do. Otherwise a saturated
+  /// replica would respond so late that its primary would lose its lease, and an overloaded
+  /// database could never be scaled out.
   @inline(__always)
   private mutating func isUrgent(_ kind: MessageKind) -> Bool {
     (kind == .logShip || kind == .snapshotChunk || kind == .shardCopy)

@@ -45,9 +45,9 @@ extension Settings {
 }
 
 extension Simulation {
-  /// Returns the action with the word `leader` replaced by the name of the leader's node. If the
-  /// action ends a fault, as `restart leader` does, this picks the most recent leader that has an
-  /// active fault.
+  /// Returns the action with the word `leader` replaced by the name of the leader's node. In an
+  /// action that ends a fault, such as `restart leader`, the word means the most recent leader that
+  /// has an active fault.
   public func resolvingLeader(in action: Action) throws(ActionError) -> Action {
     try action.renamingHosts { name throws(ActionError) in
       guard Action.leaderWords.contains(name), world.hostID(named: name) == nil else { return name }

@@ -222,8 +222,7 @@ extension Simulation {
         if world.hosts[holder.index].hints.count(for: replica) > 0 { return false }
       }
     }
-    // To save time, check each observer's belief only about the nodes that at least one peer
-    // suspects or considers dead.
+    // To save time, check only the nodes that at least one peer suspects or considers dead.
     let suspected = world.storageNodes.filter {
       world.hosts[$0.index].state == .up && world.isMember($0)
         && world.census.suspecting($0) + world.census.believingDead($0) > 0
@@ -239,8 +238,8 @@ extension Simulation {
     return replicasAgree()
   }
 
-  /// Whether the replicas on running nodes agree. Returns true without checking if the engine uses
-  /// replica groups or a link fault is active.
+  /// Whether the replicas on running nodes agree. If the engine uses replica groups or a link fault
+  /// is active, this skips the comparison and returns true.
   private mutating func replicasAgree() -> Bool {
     guard !world.hasGroups, world.network.rules.isEmpty else { return true }
     let key = differingKey(runningOnly: true, from: injected.lastDiffering)

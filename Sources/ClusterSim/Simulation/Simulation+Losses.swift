@@ -10,16 +10,16 @@ extension Simulation {
   /// acknowledged write is discarded.
   public var overwrittenWrites: Int { world.divergentWrites.overwritten }
 
-  /// Returns the number of keys that lost a write to a conflicting one when network partitions
-  /// healed at `time`.
+  /// Returns the number of keys for which a conflicting write overwrote an acknowledged write,
+  /// counting only the network partitions that healed at `time`.
   public func overwrittenWrites(healedAt time: Instant) -> Int {
     injected.endedFaults.reduce(0) {
       $0 + ($1.timeline.endedAt == time ? $1.timeline.overwrittenWrites : 0)
     }
   }
 
-  /// Records an acknowledged write as lost if the current simulation event destroyed its last
-  /// replica.
+  /// Records the acknowledged writes that were lost during the current simulation event. A write is
+  /// lost when its last replica is destroyed.
   mutating func settleLosses() {
     for write in world.deferred.writtenBack
     where !caches.keepsWrite(write.key, write.version, &world) {
@@ -163,8 +163,8 @@ extension Simulation {
   }
 
   /// Returns the number of acknowledged writes that are permanently lost or currently missing. A
-  /// write is missing if no disk, hint or dirty cache entry has its version or a newer one. An old
-  /// missing write is no longer counted once `AcknowledgedWrites` has dropped its record of it.
+  /// write is missing if no disk, hint or dirty cache entry has its version or a newer one. Missing
+  /// writes are counted only while `AcknowledgedWrites` still has a record of them.
   public func lostAcknowledgedWrites() -> Int {
     if groups.engine?.detectsLostWrites(world.settings.storage.versions) == true {
       return world.lostWrites.count + unservedWrites

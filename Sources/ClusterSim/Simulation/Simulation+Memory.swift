@@ -1,6 +1,6 @@
-// Stops a run that has too many requests and messages in flight. The event queue and the message
-// tables can hold 16.7 million entries each, but the computer running the simulation would run out
-// of memory first.
+// Stops a run that has too many requests and messages in flight, before the real computer runs out
+// of memory. Memory would run out before the event queue or a message table reached its capacity of
+// 16.7 million entries.
 extension Simulation {
   /// An error message with advice for the user if the simulation has stopped because too many
   /// requests and messages are in flight. Nil otherwise. A stopped simulation processes no events,

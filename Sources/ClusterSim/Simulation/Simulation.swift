@@ -63,9 +63,10 @@ public struct Simulation {
   }
 
   /// Whether the simulation must stop because too much work is in flight. To keep the cost
-  /// negligible, this checks only once every 65,536 events. The method changes nothing. It is
-  /// marked `mutating` because the compiler may copy the whole simulation to call a nonmutating
-  /// getter.
+  /// negligible, the check runs only once every 65,536 events.
+  ///
+  /// Although the method changes nothing, it is marked `mutating`. Otherwise the compiler might
+  /// copy the whole simulation to make the call.
   @inline(__always)
   private mutating func mustStop() -> Bool {
     guard world.eventsProcessed & 0xFFFF == 0 else { return false }
@@ -98,7 +99,7 @@ public struct Simulation {
     makeTablesUnique()
     while !world.queue.isEmpty {
       let event = world.queue.popMin()
-      // Describe the event first, because delivering a message frees it.
+      // Describe the event before processing it, because processing a delivery frees the message.
       let description = describing && event.kind.isVisible ? describe(event) : nil
       process(event)
       if event.kind.isVisible { return description }

@@ -18,8 +18,8 @@ struct Autoscaler {
   static func size(running: Int, starting: Int = 0, load: Double, target: Double) -> Int {
     let all = running + starting
     var ratio = load / target
-    // Count pods that are still starting as idle. Otherwise the autoscaler would request the same
-    // extra pods again in every period.
+    // Treat a pod that is still starting as a pod with no load. Otherwise the autoscaler would
+    // request the same extra pods again in every period.
     if ratio > 1 { ratio *= Double(running) / Double(all) }
     if abs(ratio - 1) <= tolerance || ratio < 1 && load > target { return all }
     // Subtract a tiny amount before rounding up, because a ratio such as 1.2 is inexact in floating

@@ -1,6 +1,7 @@
 /// A CDN that caches responses on edge servers close to the clients. A cache hit never reaches the
-/// origin. A miss costs one request to the origin, however many clients are waiting for it. If an
-/// edge server is dead, clients use another one, or go to the origin if there is none.
+/// origin. Concurrent misses for the same object on one edge server share a single request to the
+/// origin. If an edge server is down, clients use another one, or go to the origin if there is
+/// none.
 ///
 /// With `path.cdn.static`, edges cache only static files, which never change. Every other request
 /// passes through to the origin.
@@ -89,7 +90,7 @@ struct CDN: ScalableTier {
   /// system.
   private static let usualStaticShare = 0.4
   /// The CPU time needed to serve a static file, in nanoseconds. At this cost, an edge server of
-  /// size `small` can serve 20,000 files per second. It rejects any requests beyond that.
+  /// size `small` can serve 20,000 files per second, and rejects requests in excess of that rate.
   private static let workPerFile: Int64 = 100_000
 
   func workers(of host: Host) -> Int { host.workerCount }

@@ -143,8 +143,8 @@ struct DNS: Tier {
 
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     for (index, balancer) in world.balancerHosts.enumerated() {
-      // Health checks take the same route as requests, so a data center is healthy only if one of
-      // its reverse proxies responds too.
+      // Health checks take the same route as requests. If a data center has reverse proxies, at
+      // least one of them must respond, as well as the load balancer.
       let proxies = world.entryPoints[index].first { $0.holder != nil }?.hosts
       let isHealthy =
         responds(balancer, world) && proxies?.contains { responds($0, world) } != false

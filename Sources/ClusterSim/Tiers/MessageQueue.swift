@@ -127,8 +127,8 @@ struct MessageQueue: ScalableTier {
   private(set) var doneTwice = 0
   private(set) var deadLetters = 0
   private(set) var unsent = 0
-  /// The jobs that the queue has lost. It is nil if the queue carries client writes, because a lost
-  /// job is then reported as a lost write.
+  /// The jobs that the queue has lost. Nil if the queue carries client writes, because a lost job
+  /// is then reported as a lost write.
   var lostWork: LostWork? {
     carriesWrites ? nil : LostWork(flow.lost, "job is lost", "jobs are lost")
   }
@@ -214,8 +214,8 @@ struct MessageQueue: ScalableTier {
   func workers(of host: Host) -> Int { host.workerCount }
 
   mutating func add(_ host: NodeID, _ world: inout World) {
-    // Use the default machine size for the initial consumers, and for a consumer that is added when
-    // there are none. Any other consumer was already given the size of the most recently added one.
+    // The initial consumers get the default machine size, and so does a consumer added to an empty
+    // tier. Any other new consumer has already inherited the size of the consumer added before it.
     if world.hosts[host.index].phase == .serving || world.machines(.consumer) == [host] {
       world.hosts[host.index].workerCount = carriesWrites ? MachineSize.medium.workers : 1
     }
@@ -240,8 +240,8 @@ struct MessageQueue: ScalableTier {
       && (jobs.isEmpty || world.settings.tiers.queue.consumers > 0)
   }
 
-  /// Whether a consumer still gets new jobs. A consumer that is being removed normally gets none.
-  /// If all consumers are being removed, they keep taking jobs to drain the backlog.
+  /// Whether a consumer still gets new jobs. A consumer that is being removed gets them only if all
+  /// the other consumers are being removed too, so that the backlog can still drain.
   private func takesJobs(_ host: NodeID, _ world: inout World) -> Bool {
     world.hosts[host.index].phase == .serving
       || world.hosts[host.index].phase == .draining && world.settings.tiers.queue.consumers == 0
@@ -302,8 +302,8 @@ struct MessageQueue: ScalableTier {
     let job = jobs.remove(handle)
     if let successor = job.successor { unblocked.append(successor) }
     if let key = job.write?.key, latestWrites[key] == handle { latestWrites[key] = nil }
-    // A job that was delivered more than once may be processed twice, so keep a record of it after
-    // removal. Other jobs need no record.
+    // If the job was delivered more than once, another consumer may still be running it. Keep a
+    // record of the job, so that duplicate processing can be counted.
     if job.deliveries > 1 {
       removed[handle] = RemovedJob(open: job.deliveries - effects, effects: effects)
     }

@@ -41,8 +41,8 @@ struct Realtime: Tier {
   enum TierMessage: UInt8 { case poll, answer }
   enum Timer: UInt8 { case publish, poll, pollTimeout }
 
-  /// How long the server holds a long poll without an update. RFC 6202 advises this limit because a
-  /// proxy may drop longer requests.
+  /// How long the server keeps a long poll open while waiting for an update. RFC 6202 advises this
+  /// limit, because a proxy may drop requests that stay open longer.
   private static let pollTimeout = SimDuration.seconds(30)
 
   private let server: NodeID

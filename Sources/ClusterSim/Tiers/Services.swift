@@ -1,5 +1,5 @@
-/// The services that a web server calls before it can respond. Each has its own pool of pods.
-/// Without this tier the web servers do everything themselves, as a monolith.
+/// The services that a web server calls before it can respond. Each service has its own pool of
+/// pods. Without this tier, the web servers form a monolith and do all the work themselves.
 ///
 /// Callers use a timeout, a retry budget and a circuit breaker.
 struct Services: ScalableTier {
@@ -30,7 +30,8 @@ struct Services: ScalableTier {
     let call: UInt64
     let index: Int
   }
-  /// One running instance of a service, with its own host and pool of pods.
+  /// One deployment of a service, called an instance. Each instance has its own host and its own
+  /// pool of pods.
   private struct Service {
     let host: NodeID
     /// The service that this instance runs, identified by its position in the call chain.

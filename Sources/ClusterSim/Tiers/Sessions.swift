@@ -120,8 +120,8 @@ struct Sessions: ScalableTier {
   }
 
   private static let lookupTimeout = SimDuration.milliseconds(200).nanoseconds
-  /// The CPU time that a lookup takes, in nanoseconds. At this cost, a session store of size
-  /// `small` can serve 50,000 lookups per second. Lookups beyond that rate time out.
+  /// The CPU time that a lookup takes, in nanoseconds. At this cost, a `small` session store, which
+  /// has two workers, can serve 50,000 lookups per second. Lookups beyond that rate time out.
   private static let workPerLookup: Int64 = 40_000
 
   /// Looks up a user's session, and starts a new one if this host doesn't have it.

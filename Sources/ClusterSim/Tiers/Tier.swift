@@ -145,7 +145,8 @@ public struct Flow: Sendable, Equatable {
     countedTo = now.nanoseconds
   }
 
-  /// The total time that requests have spent waiting in the tier so far, in request-nanoseconds.
+  /// The time that requests have spent waiting in the tier so far, in nanoseconds, summed over all
+  /// requests.
   func waited(until now: Instant) -> Int64 {
     waited &+ Int64(waiting) &* (now.nanoseconds - countedTo)
   }

@@ -17,8 +17,8 @@ struct TierOptions: Equatable, Sendable {
 public enum TierCatalog {
   public struct Record: Sendable {
     public let name: String
-    /// The tier's metrics, except for the request counts, which `flow` provides. The metrics have
-    /// no value while the tier is turned off.
+    /// The tier's metrics, except for the request counts, which `flow` provides. The metrics are
+    /// nil while the tier is turned off.
     public let definitions: [MetricDefinition<Simulation>]
     /// Returns the tier's request counts by outcome, or nil if the tier is off.
     public let flow: @Sendable (Simulation) -> Flow?
@@ -43,7 +43,7 @@ public enum TierCatalog {
     return first.get(settings) != first.get(Settings()) && first.ignored(in: settings) == nil
   }
 
-  /// Returns the host names of all enabled tiers.
+  /// Returns the names of the hosts in all enabled tiers.
   public static func hostNames(_ configuration: ClusterConfiguration) -> [String] {
     types.filter { isOn($0, configuration.settings) }.flatMap { $0.hostNames(configuration) }
   }

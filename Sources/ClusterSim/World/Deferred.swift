@@ -39,7 +39,7 @@ enum Symptom {
 
 struct StaleRead {
   let returned: Versioned
-  /// The host that accepted the write that this read missed.
+  /// The host that accepted the missed write.
   let writer: NodeID
   /// When the missed write was acknowledged, in nanoseconds.
   let since: Int64

@@ -85,8 +85,8 @@ extension World {
     preconditionFailure("all cache servers of a location are over the average")
   }
 
-  /// Adds the operation to a cache server's count of requests in flight. The count is used to
-  /// enforce the server's load limit.
+  /// Counts the operation as a request in flight at a cache server. The count is used to enforce
+  /// the server's load limit.
   @inline(never)
   mutating func openCacheRequest(_ operation: inout Operation, at server: NodeID) {
     operation.openAt = server.rawValue

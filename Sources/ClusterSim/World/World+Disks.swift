@@ -52,8 +52,8 @@ extension World {
   }
 
   /// Returns the version to use when comparing `found` with other writes. This is normally
-  /// `found.version`. However, each attempt of a retried write has its own version, and for such a
-  /// write this returns the version of the acknowledged attempt.
+  /// `found.version`. A retried write has one version per attempt, so in that case the result is
+  /// the version of the acknowledged attempt.
   @inline(__always)
   func effectiveVersion(_ found: Versioned, _ key: UInt32) -> Version {
     !retriedWrites.isEmpty ? acknowledged.acknowledgedVersion(found, key: key) : found.version

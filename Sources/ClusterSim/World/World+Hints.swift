@@ -17,8 +17,8 @@ extension World {
       return false
     }
     if replica == holder {
-      // A node doesn't store a hint for itself. It missed the write only because its queue was
-      // full, so apply the write now.
+      // A node doesn't store a hint for itself. The node missed the write only because its queue
+      // was full, so apply the write directly.
       storeVersion(entry, key: key, at: holder)
       return true
     }

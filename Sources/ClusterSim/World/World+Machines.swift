@@ -47,16 +47,18 @@ extension World {
     }
   }
 
-  /// Whether a location's users are served by its own web servers.
+  /// Whether the location's clients are served by web servers in that same location.
   func isOpen(_ location: Int) -> Bool {
     settings.path.isEnabled && servingLocations[location] == location
   }
 
-  /// The location's own load balancer or, if the location has no web servers, the closest one.
+  /// Returns the location's load balancer. If the location has no web servers, returns the load
+  /// balancer of the closest location that does.
   func balancer(for location: Int) -> NodeID { balancerHosts[servingLocations[location]] }
 
-  /// Uses up `work` nanoseconds of a host's CPU time without scheduling an event, which suits very
-  /// short requests. Returns false and does nothing if the host already has a backlog of 100ms.
+  /// Charges `work` nanoseconds of CPU time to a host without scheduling an event. This is meant
+  /// for very short requests. Returns false and does nothing if the host's backlog is already 100ms
+  /// or more.
   mutating func spend(_ work: Int64, at host: NodeID) -> Bool {
     let start = max(hosts[host.index].busyUntil, now.nanoseconds)
     guard start - now.nanoseconds < SimDuration.milliseconds(100).nanoseconds else { return false }

@@ -26,9 +26,9 @@ extension World {
     messageCount.inFlight += 1
     hosts[from.index].messagesOut += 1
     if from == to {
-      // With published delay measurements, even a message to the sender's own host gets a network
-      // delay. Those measurements follow the WARS model (write, ack, read, response), in which
-      // every replica is remote.
+      // If delays come from published measurements, even a message that a host sends to itself gets
+      // a network delay. Those measurements follow the WARS model (write, ack, read, response), in
+      // which every replica is remote.
       if let measured = settings.network.replicaDelays.sample(kind, &replicaDelayStream) {
         depart(handle, to: to, latency: measured)
       } else {
@@ -123,8 +123,11 @@ extension World {
   }
 
   /// Retransmits a message that a network partition blocked. Returns false if the message is a
-  /// datagram or its connection has timed out. The delay between attempts doubles only once, unlike
-  /// in TCP. This models a database that reconnects as soon as it hears from the peer again.
+  /// datagram or its connection has timed out.
+  ///
+  /// The delay between attempts doubles once and then stays constant, whereas TCP would keep
+  /// doubling it. Keeping the delay short models a database that reconnects as soon as the peer is
+  /// reachable again.
   mutating func retransmit(_ handle: UInt64) -> Bool {
     let message = messages[handle]
     if isDatagram(message.kind) { return false }

@@ -38,8 +38,8 @@ extension World {
 
   // MARK: Changes
 
-  /// Returns the location and zone for a new node, given the name of either one. A nil name means
-  /// the first location. Zones are numbered from 1, and 0 means no zone.
+  /// Returns the location and zone for a new node. `name` is the name of a location or a zone, or
+  /// nil for the first location. Zones are numbered from 1, and 0 means no zone.
   func site(_ name: String?) throws(ActionError) -> (location: Int, zone: UInt16) {
     guard let name else { return (0, 0) }
     if let locationIndex = locationNames.firstIndex(of: name) { return (locationIndex, 0) }
@@ -117,8 +117,9 @@ extension World {
 
   // MARK: Availability
 
-  /// Whether all keys are equally available to a location's clients. This requires that the clients
-  /// can reach every node, no rebalance is in progress, and no consistency level is location-aware.
+  /// Whether every key has the same availability for a location's clients. This is true if the
+  /// clients can reach every node, no rebalance is in progress, and neither the read nor the write
+  /// consistency level depends on location.
   func reachesAllNodes(for location: Int) -> Bool {
     pendingPlacement == nil && reach[location].count == ringMemberCount
       && settings.storage.requiredResponses(.read) != nil

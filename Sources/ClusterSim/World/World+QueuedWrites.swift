@@ -9,8 +9,8 @@ struct WriteQueue {
 // Tracks each write that goes through the message queue, until the database has stored the write.
 extension World {
   /// Returns the host of the message queue that a write to `key` must go through, or nil if the
-  /// write bypasses the queue. Even a closed queue takes the write if it still holds earlier writes
-  /// to the key, so that the new write cannot overtake them.
+  /// write bypasses the queue. A closed queue is still used while it holds earlier writes to the
+  /// key, so that the new write cannot overtake them.
   mutating func queueHost(forWriteTo key: UInt32) -> NodeID? {
     guard let writeQueue, writeQueue.isOpen || queuedWrites.isPending(key) else { return nil }
     return writeQueue.host

@@ -26,8 +26,8 @@ extension World {
     hosts[node.index].coordinationTimes.record(
       now.nanoseconds - coordinations[handle].began)
     // Tell the requester how long the coordinator waited for the other replicas after the first one
-    // responded. The wait is encoded as its length plus 1, so that 0 can mean unknown. It is
-    // unknown if the request failed or the engine doesn't wait for several replicas.
+    // responded. The value sent is the wait in nanoseconds plus 1. A value of 0 means that the
+    // request failed, or that the engine doesn't wait for several replicas.
     let firstAnswer = coordinations[handle].firstReplyAt
     let waited =
       failure == nil && firstAnswer > 0
@@ -60,7 +60,8 @@ extension World {
   // MARK: Traces and samples
 
   /// Records the coordinator in the request's trace, and returns the trace's ID. If the client has
-  /// already given up, this records nothing and returns 0, unless the history is being exported.
+  /// already given up, the request is traced only when the history is being exported. Returns 0 if
+  /// the request isn't traced.
   @inline(__always)
   mutating func traceCoordination(_ request: Message, by node: NodeID, needed: Int) -> UInt64 {
     guard !traces.hasEnded(request.trace) else {
@@ -108,13 +109,14 @@ extension World {
     operations[operation].route.extend(from: sender, to: receiver)
   }
 
-  /// Whether to record this message's delay as a sample. One message in four is sampled. The choice
-  /// comes from the state hash, so it consumes no random numbers.
+  /// Whether to record this message's delay. One message in four is sampled. The decision is based
+  /// on the state hash, so that it consumes no random numbers.
   @inline(__always)
   private var isSampled: Bool { hash.value & 3 == 0 }
 
-  /// Records the time from the start of a request until a replica finished serving it. Skips the
-  /// write-back phase of a read, whose time would also include the read phase before it.
+  /// Records the time from the start of a request until a replica finished serving it. A read's
+  /// write-back is not recorded, because the measurement would also include the read that came
+  /// before it.
   @inline(__always)
   mutating func sampleWork(_ leg: DelaySamples.Leg, _ message: Message) {
     guard isSampled, coordinations.contains(message.coordination),

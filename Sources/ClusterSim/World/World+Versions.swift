@@ -47,10 +47,9 @@ extension World {
     let isOrdered =
       storage.engine == .raft
       || storage.engine == .leaderless && storage.quorum == .strict && quorums > storage.n
-    // Work out how other nodes could learn of this write. Normally they learn of it through its
-    // replicas. That is not so if a write-back cache acknowledged the write before any replica had
-    // it. Nor is it so in multi-primary replication, where primaries don't forward each other's
-    // writes.
+    // Other nodes normally learn of a write through its replicas. There are two exceptions. A
+    // write-back cache acknowledges a write before any replica has it. In multi-primary
+    // replication, primaries don't forward each other's writes.
     let isInDatabase = hosts[Int(version.node)].kind != .cache
     divergentWrites.acknowledge(
       DivergentWrites.Write(

@@ -22,9 +22,9 @@ struct World {
   /// If the clients have a choice of coordinators, this assumes the one that reaches the most
   /// nodes.
   var reach: [NodeSet] = []
-  /// For each client location, the location of its best coordinator. Among the coordinators that
-  /// those clients can reach, the best is the one that can reach the most nodes. Coordinators in
-  /// the clients' own location are preferred.
+  /// For each client location, the location of the coordinator that those clients are assumed to
+  /// use. The candidates are the reachable coordinators in the clients' own location or, if there
+  /// are none, all reachable coordinators. The candidate that can reach the most nodes is chosen.
   var coordinatorLocations: [Int] = []
   var storageNodes: [NodeID] = []
   var cacheServers: [NodeID] = []

@@ -123,9 +123,9 @@ struct CausalCheck {
     }
   }
 
-  /// Passes one event to the causal order checker and returns nil. If the event is a read whose
-  /// write hasn't been processed yet, returns that write's key and value instead. The event must
-  /// then wait for that write.
+  /// Passes one event to the causal order checker. Returns nil unless the event is a read that must
+  /// wait for a write that hasn't been processed yet. In that case, returns the write's key and
+  /// value.
   private mutating func feed(_ event: Event) -> Written? {
     let operation = operations[Int(event.number)]
     let value = Written(key: operation.key, value: operation.value)

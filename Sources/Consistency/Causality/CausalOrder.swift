@@ -64,8 +64,8 @@ struct CausalOrder: Sendable {
     var clock: ClockLog.Handle
   }
 
-  /// The writes to one key that have been acknowledged or read. They are grouped by the session
-  /// that made them, and are in order within each group.
+  /// One key's writes that have been acknowledged or that a read has returned. They are grouped by
+  /// the session that made them, and are in order within each group.
   private struct KeyWrites: Sendable {
     var newest: Int32 = -1
     var slots: ContiguousArray<(slot: Int32, writes: ContiguousArray<Int32>)> = []
@@ -116,8 +116,9 @@ struct CausalOrder: Sendable {
     freeSessions.append(session)
   }
 
-  /// Begins a write or compare-and-set, and returns an ID that later calls to `read` use to refer
-  /// to it. For a compare-and-set, first call `read` to record the value that it found.
+  /// Begins a write or compare-and-set. Returns an ID by which later calls to `read` refer to this
+  /// write. Before beginning a compare-and-set, call `read` to record the value that the operation
+  /// found.
   mutating func beginWrite(_ session: Int32, key: Int32, name: Int32) -> Int32 {
     if isFinished { return -1 }
     let own = sessions[Int(session)]
@@ -234,9 +235,9 @@ struct CausalOrder: Sendable {
     words += more
   }
 
-  /// Finds a write to the key that causally precedes the session's current state and satisfies
-  /// `fits`. Only the latest such write of each writer is tested, because it causally follows that
-  /// writer's earlier ones.
+  /// Returns a write to the key that the session has seen, directly or indirectly, and that
+  /// satisfies `fits`. Of the seen writes, only each writer's latest is tested, because it causally
+  /// follows that writer's earlier ones.
   private func newestKnown(
     _ session: Int32, _ key: Int32, where fits: (Int32) -> Bool
   ) -> Int32? {

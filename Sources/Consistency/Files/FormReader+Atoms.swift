@@ -84,8 +84,8 @@ extension FormReader {
     }
   }
 
-  /// Parses a number. Whole numbers may be written as `4.0`, as Lua and pandas do, or as `4N`.
-  /// Returns nil if the text is not a valid number in this format.
+  /// Parses a number, or returns nil if the text is not a valid number in this file format. An
+  /// integer may also be written as `4.0` (as in output from Lua and pandas) or as `4N` (EDN).
   private func number(_ start: Int, _ end: Int) -> Atom? {
     var index = start
     let isNegative = bytes[index] == UInt8(ascii: "-")

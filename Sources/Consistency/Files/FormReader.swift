@@ -192,7 +192,8 @@ extension FormReader {
       _ = try atom()
       return
     }
-    // An EDN character literal may be a bracket, as in `\]`.
+    // After a backslash, always skip the next character. It is part of an EDN character literal,
+    // even if it is a bracket, as in `\]`.
     let end = endOfWord(next == UInt8(ascii: "\\") ? min(at + 2, bytes.count) : at)
     guard end > at else { throw unexpected("a value") }
     at = end

@@ -1,6 +1,5 @@
-/// One event of a history file. The event's value is not parsed yet, and only its position is
-/// stored. This is because the value's meaning depends on other fields, which may come later in the
-/// text.
+/// One event of a history file. The event's value is left unparsed, and only its position in the
+/// text is stored, because the value's meaning depends on fields that may come later.
 public struct HistoryEvent {
   /// The line and column at which the event begins, counted from 1.
   public var line = 1
@@ -48,7 +47,7 @@ public struct HistoryEvent {
   }
 
   /// Throws the first syntax error in the event's fields, if any. Call this only for client events,
-  /// because Jepsen's fault injector may log anything.
+  /// because events from Jepsen's fault injector have no fixed format.
   public func check() throws(SyntaxError) {
     if let fault { throw fault }
   }

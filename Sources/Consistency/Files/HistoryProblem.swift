@@ -86,7 +86,7 @@ public struct HistoryLimits: Sendable {
   public var depth = 64
   /// The maximum number of records in a history, which bounds memory use.
   public var records = 5_000_000
-  /// The maximum total size of all distinct keys and texts, in bytes.
+  /// The maximum total size of a history's distinct keys and string values, in bytes.
   public var textBytes = 256 << 20
 
   public init() {}

@@ -171,9 +171,9 @@ extension HistoryReader {
     forms.at = end
   }
 
-  /// Records that the file is truncated inside the operation that begins at `start`. Throws if that
-  /// is the file's first operation. Also throws if more operations follow it, because the file is
-  /// then not truncated but lacks a closing bracket.
+  /// Handles a file that ends inside the operation that begins at `start`, by recording the file as
+  /// truncated. Throws instead if this is the file's first operation, or if other operations follow
+  /// it, which means that a closing bracket is missing.
   private mutating func endEarly(_ forms: FormReader, _ start: Int) throws(HistoryProblem) {
     let here = position.moved(to: min(start, forms.bytes.count), in: forms.bytes)
     guard events > 0, !hasLineLike(start, forms.bytes) else {

@@ -33,8 +33,8 @@ public enum HistoryWriter {
     return line + "}"
   }
 
-  /// Appends an operation's retries and leader lookups to `line`, each as a map with four fields.
-  /// `names` holds the four field names, already formatted as JSON or EDN with their separators.
+  /// Appends an operation's retries and leader lookups to `line`, each as a map. `names` holds the
+  /// names of the map's four fields, already formatted as JSON or EDN with their separators.
   private static func steps(
     _ steps: [OperationRecord.Step], _ names: [String], _ start: String, _ between: String,
     _ line: inout String

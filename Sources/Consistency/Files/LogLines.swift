@@ -7,8 +7,8 @@ struct LogLines {
   private static let logger = Array("jepsen.util".utf8)
   private static let kinds = ["invoke", "ok", "fail", "info"].map { Array(":\($0)".utf8) }
 
-  /// Returns the offset at which the line's operation starts, which is the offset of its process
-  /// field. Returns nil if the line has no operation.
+  /// Returns the offset at which the operation starts in this log line, or nil if the line has no
+  /// operation. An operation starts with its process field.
   mutating func operation(in line: Slice<UnsafeBufferPointer<UInt8>>) -> Int? {
     guard let start = Self.process(in: line) else { return nil }
     let before = line[..<start]

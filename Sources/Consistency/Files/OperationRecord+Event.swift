@@ -153,8 +153,9 @@ extension OperationRecord {
     }
   }
 
-  /// Whether `item` may stand where the operation's value would normally be. Any completion may
-  /// hold null there, and a `fail` or `info` event may hold anything, such as an error message.
+  /// Whether `item` is allowed in place of the operation's value. Null is allowed in any event
+  /// except an invocation. In a `fail` or `info` event, anything is allowed, such as an error
+  /// message.
   private func mayLackValue(_ item: Item) -> Bool {
     if case .null = item.form { return kind != .invoke }
     return kind == .fail || kind == .info

@@ -1,6 +1,6 @@
 /// Records the data types of a history's keys and values, so that the user can be warned if types
-/// are mixed. Many stores return every value as a string, so the checkers treat `7` and `"7"` as
-/// equal. That could hide a real difference in a history that uses both.
+/// are mixed. The checkers treat `7` and `"7"` as equal, because many stores return every value as
+/// a string. If a history uses both types, this rule could hide a real difference.
 public struct WrittenTypes: Sendable {
   public enum Role: Int, CaseIterable, Sendable { case key, value }
 

@@ -220,8 +220,9 @@ extension SessionCheck {
   }
 }
 
-// The methods below check the session guarantees when only the values read and written are known.
-// They infer which values are older, and report a violation if that order has a cycle.
+// The methods below check the session guarantees when the history has values but no versions. They
+// infer the order of the values from the operations, and report a violation if that order has a
+// cycle.
 extension SessionCheck {
   private mutating func checkByValue(_ order: ValueOrder) {
     for guarantee in SessionGuarantee.allCases {

@@ -113,8 +113,8 @@ struct ValueOrder {
   /// Adds the constraints for read-your-writes. A value that the session reads must be at least as
   /// new as each of the session's earlier writes.
   private func readYourWrites(_ session: [Int32], _ constraints: inout Constraints) {
-    // `gathered[i]` is a node in the constraint graph that represents the session's writes 0
-    // through `i`.
+    // `gathered[i]` is the constraint graph node that represents all of the session's first `i + 1`
+    // writes.
     var gathered: [Int] = []
     var own: [ValueTable.ID: Int] = [:]
     var writes: [Int32] = []

@@ -85,7 +85,8 @@ public enum EventOrder: Equatable, Sendable {
   }
 
   /// Reorders events that have the same timestamp, so that invocations come before other processes'
-  /// completions. Operations that meet at that timestamp then count as concurrent.
+  /// completions. An operation that starts at the instant when another ends then counts as
+  /// concurrent with it.
   private static func openTies<Event: OrderedEvent>(_ events: inout ContiguousArray<Event>) {
     var start = 0
     while start < events.count {

@@ -195,8 +195,8 @@ public struct HistoryBuilder: Sendable {
           + "\(event.process) invoked a \(operation.function.rawValue) at line \(operation.line)",
         "the completion of that operation")
     }
-    // A failed operation often has an error message in place of its key, so use the invocation's
-    // key.
+    // Compare keys only for `ok` events, because a failed operation often has an error message in
+    // place of its key.
     guard event.key == operation.key || event.kind != .ok || keys[Int(event.key)].isEmpty else {
       throw problem(
         event,

@@ -25,7 +25,7 @@ struct HistoryOperation: Sendable {
   /// versions.
   var isUnordered = false
   var key: Int32
-  /// The value written or read, or the new value of a cas.
+  /// The value that was written or read. For a compare-and-set, this is the new value.
   var value: ValueTable.ID
   /// The value that a compare-and-set expects to find.
   var from: ValueTable.ID
@@ -74,6 +74,6 @@ struct HistoryOperation: Sendable {
     set { knownVersion = newValue ?? Self.unknown }
   }
 
-  /// Whether the operation is a write, append or compare-and-set that succeeded.
+  /// Whether the operation is a successful write, append or compare-and-set.
   var isSetter: Bool { function != .read && outcome == .ok }
 }

@@ -11,9 +11,8 @@ public struct OperationRecord: Equatable, Sendable {
   public var function: Function
   /// The operation's key. It is empty if the history has a single unnamed register.
   public var key: String
-  /// The value written or read, or the new value of a compare-and-set. It is nil in the record that
-  /// starts a read, and if a read found nothing. It is also nil in a completion record that omits
-  /// the value.
+  /// The value written or read, or the new value of a compare-and-set. It is nil if the record
+  /// starts a read, reports a read that found nothing, or is a completion that omits the value.
   public var value: HistoryValue?
   /// The value that a compare-and-set expects to find, or nil for any other operation.
   public var from: HistoryValue?

@@ -154,8 +154,8 @@ struct LinearizabilityCheck: Sendable {
     }
   }
 
-  /// The events of all relevant operations, in order. The low 32 bits of each event hold the
-  /// operation's index.
+  /// Returns the invocation and completion events of the operations to be checked, in history
+  /// order. The low 32 bits of each event hold the operation's index.
   private static func events(
     _ operations: [HistoryOperation], _ parts: [SearchOperation?]
   ) -> ContiguousArray<UInt64> {

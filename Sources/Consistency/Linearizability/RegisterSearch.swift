@@ -8,7 +8,7 @@ struct SearchOperation: Equatable, Sendable {
     case avoid
     /// The operation sets the register to `value`.
     case write
-    /// The operation must find `from` in the register, and replaces it with `value`.
+    /// The operation is a compare-and-set that changes the register from `from` to `value`.
     case cas
     /// The operation appends `value` to the text in the register.
     case append
@@ -294,8 +294,8 @@ extension RegisterSearch {
 // Prunes dominated search configurations. Configuration A dominates B if every continuation of the
 // history that is linearizable from B is also linearizable from A.
 extension RegisterSearch {
-  /// Redundant search configurations are dropped only if there are at most this many. Finding them
-  /// takes pairwise comparisons, which cost more than they save in a larger set.
+  /// The largest set of search configurations that is checked for redundant entries. The check
+  /// compares every pair, so in a larger set it costs more than it saves.
   static var compared: Int { 1024 }
 
   mutating func dropDominated() {
@@ -322,10 +322,10 @@ extension RegisterSearch {
       let lost = next.done(loser, word)
       let silent = next.silent(winner, word)
       let must = (writes[word] | swaps[word]) & ~optional[word]
-      // The search state `winner` can replace `loser` only if it leaves open every choice that
-      // `loser` does. It must have linearized every read that `loser` has. It must not have used up
-      // an optional operation that `loser` still has available. It must also have all of `loser`'s
-      // silent writes (writes that may have taken effect unobserved).
+      // `winner` can replace `loser` only if it leaves open every choice that `loser` does. So
+      // `winner` must have linearized every read that `loser` has linearized, and must not have
+      // used an optional operation that is still available to `loser`. Each of `loser`'s silent
+      // writes (writes that may have taken effect unobserved) must also be silent in `winner`.
       if lost & ~won & observations[word] != 0 { return false }
       if won & ~lost & optional[word] != 0 { return false }
       if next.silent(loser, word) & ~silent != 0 { return false }

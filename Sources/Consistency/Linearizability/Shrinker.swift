@@ -1,10 +1,9 @@
-/// Shrinks a non-linearizable history to a minimal subset that is still not linearizable. No single
-/// operation can be removed from the result.
+/// Shrinks a non-linearizable history to a minimal subset that is still not linearizable.
 ///
-/// An operation is removed only if removing it could never turn a valid history into an invalid
-/// one. A violation in the subset is therefore also a violation in the whole history.
+/// Only safe removals are tried, meaning those that could never turn a valid history into an
+/// invalid one. A violation in the subset is therefore also a violation in the whole history.
 ///
-/// A read can always be removed. A write or compare-and-set can be removed if no remaining
+/// Removing a read is always safe. Removing a write or compare-and-set is safe if no remaining
 /// operation could have observed its value. For example, a read can't observe a write that began
 /// after the read ended, or a write that was definitely overwritten before the read began. However,
 /// one write of every observed value is kept. Otherwise every stale read would shrink to a read of
@@ -13,9 +12,8 @@ struct Shrinker {
   private var check: LinearizabilityCheck
   private let options: CheckOptions
 
-  /// The base limit on the states that one linearizability check may try during shrinking. The full
-  /// limit adds twice the number of states that checking the whole history took. A check that needs
-  /// more is not worth the time.
+  /// During shrinking, one linearizability check may explore this number of states, plus twice the
+  /// number explored for the whole history. A longer check is not worth the time.
   private static let statesPerPart = 100_000
   /// The remaining work budget for shrinking the violation. It starts at
   /// `CheckOptions.shrinkSteps`.
@@ -134,8 +132,8 @@ private struct LastWriters {
   /// When each successful write completed, as an event index in the history. The list is in
   /// ascending order.
   private var completions: [Int32] = []
-  /// `latest[i]` is the start of the last write to begin, among those that completed at or before
-  /// `completions[i]`. Like those completions, it is an event index in the history.
+  /// `latest[i]` is the latest invocation of any write that completed at or before
+  /// `completions[i]`. Both arrays hold event indices in the history.
   private var latest: [Int32] = []
   private var setters: [ValueTable.ID: [Int]] = [:]
   private var allSetters: [Int] = []
@@ -216,8 +214,8 @@ private struct LastWriters {
     }
   }
 
-  /// Considers the successful writes that completed before `event`, and returns the event index at
-  /// which the last of them to start was invoked. Returns -1 if there are none.
+  /// Returns the index of the latest invocation among the successful writes that completed before
+  /// `event`, or -1 if there are no such writes.
   private func latestBefore(_ event: Int32) -> Int32 {
     var low = 0
     var high = completions.count

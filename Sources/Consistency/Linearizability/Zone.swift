@@ -4,8 +4,8 @@ struct Zone: Sendable {
   /// The earliest completion of any operation in the zone, as an event index in the history. A zone
   /// consists of one write and the reads of its value.
   var firstEnd: Int
-  /// The index in the history at which the zone's last operation was invoked. The zone's operations
-  /// are a write and the reads of its value.
+  /// The latest invocation of any operation in the zone, as an event index in the history. A zone
+  /// consists of one write and the reads of its value.
   var lastStart: Int
 
   mutating func add(_ other: Zone) {

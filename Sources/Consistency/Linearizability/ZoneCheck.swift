@@ -11,9 +11,9 @@ struct ZoneCheck {
   /// For each value, the index of the operation that set it; -1 for the initial value.
   private var writers: [ValueTable.ID: Int]
 
-  /// Returns nil if this fast check can't handle the history. It can't handle a value that is
-  /// written twice, an append, or a failed compare-and-set that counts as evidence about the
-  /// register's value.
+  /// Returns nil if this fast check can't handle the history. That is the case if the history
+  /// writes the same value twice, has an append, or has a failed compare-and-set that constrains
+  /// the register's value.
   init?(
     _ operations: [HistoryOperation], _ parts: [SearchOperation?], initial: ValueTable.ID
   ) {

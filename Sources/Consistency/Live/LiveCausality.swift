@@ -34,7 +34,8 @@ struct LiveCausality: Sendable {
   /// Maps each value to the write that produced it. An entry holds two references to the write: its
   /// number in `order` and its index in `observations`. Either can be -1, meaning none.
   private var writes = GrowingLog<Value>()
-  /// For each process ID, the number of the process's session in `order`, or -1 if it has none.
+  /// Maps each client process ID to its session number in `order`, or to -1 if the process has no
+  /// session.
   private var sessions = GrowingLog<Int32>()
   /// The operations that prove the violation, once found.
   private(set) var shown: [Observation] = []
@@ -194,9 +195,9 @@ struct LiveCausality: Sendable {
 }
 
 extension LiveChecker {
-  /// Whether the history is causally consistent. A linearizable history always is. Otherwise the
-  /// answer comes from the causality check, which follows each client's operations and the writes
-  /// that it read.
+  /// Whether the history is causally consistent. A linearizable history always is. For any other
+  /// history, the causality check decides, using the order of each client's operations and the
+  /// writes that the client read.
   public var causal: Answer {
     if linearizable == .yes { return .yes }
     return hasUntrackedValues && causality.answer == .yes ? .unknown : causality.answer

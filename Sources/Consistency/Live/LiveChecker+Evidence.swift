@@ -14,8 +14,8 @@ extension LiveChecker {
     if window >= 0 { windows[window].recent.append(kept, limit: limits.recentOverlapping) }
   }
 
-  /// Builds the violation for a key. It shows the smallest subset of the key's recent operations
-  /// that is not linearizable.
+  /// Builds the violation report for a key. The report shows the smallest non-linearizable subset
+  /// of the key's recent operations.
   func evidence(_ key: UInt32, at time: Int64) -> Violation {
     var kept = recents[Int(key)].all
     let window = Int(registers[Int(key)].window)
@@ -31,9 +31,10 @@ extension LiveChecker {
           tag: operation.tag))
     }
     kept.sort { $0.begin < $1.begin }
-    // The checker keeps only recent operations, so the write that a read saw may no longer be in
-    // `kept`. Leave out such a read if it began before the oldest write in `kept` ended. That read
-    // may have been concurrent with the missing write, so it can't prove a violation.
+    // The checker keeps only recent operations, so a read in `kept` may have seen a write that has
+    // since been discarded. Drop such a read if it began before the first successful write in
+    // `kept` completed. The value that it read may still have been current then, so the read can't
+    // prove a violation.
     let writes = kept.filter(\.isWrite)
     if recents[Int(key)].hasForgotten,
       let oldest = writes.filter({ $0.outcome == .ok }).map(\.end).min()
@@ -43,9 +44,10 @@ extension LiveChecker {
         $0.begin < oldest && $0.value <= largestWritten && !values.contains($0.value)
       }
     }
-    // The checker discards old operations, so it may have a read but not the write that the read
-    // saw. Assume that such a write came before all the remaining operations. However, if the value
-    // read is larger than any value written so far, no such write existed.
+    // A read may have seen a write that the checker has since discarded. First assume that such a
+    // write came before all the remaining operations. If that finds no violation, try without the
+    // assumption, but only if nothing was discarded or a read returned a value larger than any
+    // written.
     let isWhole = !recents[Int(key)].hasForgotten
     let isInvented = isWhole || kept.contains { !$0.isWrite && $0.value > largestWritten }
     for withForgotten in isInvented ? [true, false] : [true] {
@@ -77,8 +79,8 @@ extension LiveChecker {
     for read in kept where withForgotten && known.insert(read.value).inserted {
       operations.append(forgottenWrite(read.value, key, index: operations.count))
     }
-    // These operations are placeholders for writes that the checker no longer stores. Make them
-    // overlap in time, so that they can be linearized in any order.
+    // The operations added so far are placeholders for writes that the checker no longer stores.
+    // Make them overlap in time, so that they can be linearized in any order.
     let before = operations.count
     for index in operations.indices { operations[index].complete = Int32(before + index) }
     var tags = [UInt64](repeating: 0, count: before)

@@ -33,8 +33,8 @@ public struct LiveChecker: Sendable {
     /// The operations that demonstrate the violation. This is normally the smallest set that is
     /// still not linearizable; see `isSmallest`.
     public var operations: [Consistency.Violation.Operation]
-    /// The tag that the caller passed with each of `operations`. It is 0 for a placeholder, which
-    /// stands for a write that the checker has discarded but that a read returned.
+    /// For each element of `operations`, the tag that the caller passed with it. A placeholder has
+    /// tag 0. A placeholder stands in for a discarded write whose value was returned by a read.
     public var tags: [UInt64]
     /// The total number of operations on the key.
     public var outOf: Int
@@ -213,7 +213,7 @@ public struct LiveChecker: Sendable {
       .sorted { registers[$0].order < registers[$1].order }.map { UInt32($0) }
   }
 
-  /// How many operations of the key have begun.
+  /// The number of operations on this key that have begun.
   func operationCount(ofKey key: UInt32) -> Int { Int(registers[Int(key)].operations) }
 
   /// Returns the key's verdict (`no` or `unknown`) and the time in nanoseconds at which the checker
@@ -296,8 +296,8 @@ extension LiveChecker {
       value: alone.value, at: alone.invoke)
   }
 
-  /// Records the result of checking a key for linearizability. If an operation violated it,
-  /// `violation` is that operation's end time in nanoseconds. Otherwise `violation` is nil.
+  /// Records the result of checking a key for linearizability. `violation` is the end time in
+  /// nanoseconds of the operation that violated linearizability, or nil if none did.
   mutating func conclude(_ key: UInt32, _ violation: Int64?) {
     if let violation { return violated(key, at: violation) }
     let window = registers[Int(key)].window

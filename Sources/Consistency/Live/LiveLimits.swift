@@ -11,8 +11,8 @@ public struct LiveLimits: Equatable, Sendable {
   /// How many recent operations are kept for each key in order to explain a violation. The limit
   /// applies separately to reads, successful writes and writes with an unknown outcome.
   public var recent = 6
-  /// How many operations are kept to explain a violation on a key with concurrent operations. Other
-  /// keys use the limit `recent`.
+  /// The number of operations kept per key as evidence of a violation, if the key has concurrent
+  /// operations. For other keys, the limit is `recent`.
   public var recentOverlapping = 200
   /// The memory limit of the causality check, in 4-byte words. It is lower than the limit for
   /// checking a file (`CheckOptions.causalWords`), because the dashboard may run for hours.

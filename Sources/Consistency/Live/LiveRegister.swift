@@ -21,8 +21,8 @@ struct LiveRegister: Sendable {
   /// isn't exactly one, or if the key has a `LiveWindow`.
   var soleOperation: Int32 = -1
   var standing = Standing.explained
-  /// The key's rank by the time of its first operation, counted from 1. It is 0 if the key has had
-  /// no operation.
+  /// The key's position in the order in which keys were first used, starting at 1. It is 0 if the
+  /// key has not been used yet.
   var order: Int32 = 0
   var operations: Int32 = 0
   /// Whether a read of this key found several concurrent values.

@@ -8,8 +8,7 @@ struct LiveSessions: Sendable {
     var read: Int64
     /// The newest value that the session has written, and the newest that it has read. Values are
     /// tracked as well as versions because a retried write can store one value under several
-    /// versions. A read of any of those versions is fresh, even though a comparison of versions
-    /// could call it stale.
+    /// versions. Comparing versions alone could then wrongly report a read of that value as stale.
     var writtenValue: ValueTable.ID = -1
     var readValue: ValueTable.ID = -1
   }

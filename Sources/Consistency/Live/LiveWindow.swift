@@ -1,6 +1,6 @@
-/// Checks the linearizability of one key's concurrent operations during a run. It processes one
-/// event at a time, as soon as the operation's outcome is known. Every write has a unique value, so
-/// the algorithm of `ZoneCheck` applies.
+/// Checks the linearizability of one key's concurrent operations during a run. It processes
+/// invocations and completions one at a time, each as soon as the outcome of its operation is
+/// known. The algorithm of `ZoneCheck` applies, because every write has a unique value.
 struct LiveWindow: Sendable {
   enum Outcome: UInt8, Sendable { case pending, ok, fail, open }
 
@@ -26,8 +26,8 @@ struct LiveWindow: Sendable {
   private var freeEntries: ContiguousArray<Int32> = []
   private var events: ContiguousArray<Event> = []
   private var next = 0
-  /// A logical clock that counts the events processed. It starts from the last moment at which the
-  /// register's value was known for certain.
+  /// A logical clock that counts the events processed. It is reset to 0 whenever the check restarts
+  /// from a known register value.
   private var clock = 0
   /// One zone for each value that a read may still return. A zone is the time span of the
   /// operations on that value. Its `firstEnd` is `never` until one of those operations has ended.
@@ -125,8 +125,9 @@ struct LiveWindow: Sendable {
     case .open:
       free(slot)
       guard entry.isWrite else { return }
-      // A write with an unknown outcome may take effect at any later time, so assume that it does
-      // so just before its value is first read. Until such a read begins, the write can be ignored.
+      // A write with an unknown outcome may take effect at any later time. Assume that it takes
+      // effect just before the first read that returns its value, and ignore the write until that
+      // read begins.
       if isBeingRead(entry.value) { expect(entry.value) } else { unseen.insert(entry.value, key) }
     case .ok:
       entries[slot].start = clock
@@ -153,9 +154,9 @@ struct LiveWindow: Sendable {
     let entry = entries[slot]
     free(slot)
     guard let found = zones.firstIndex(where: { $0.value == entry.value }) else {
-      // The value has been overwritten, so it is no longer tracked. A read that returns it is a
-      // violation. A write of it is not, because its value may be read and overwritten before the
-      // write completes.
+      // The value is no longer tracked, which means that it has been overwritten. Reading it is
+      // therefore a violation. But if this operation is the write of that value, there is no
+      // violation: a value can be read and overwritten before its own write completes.
       return entry.isWrite
     }
     zones[found].zone.add(Zone(firstEnd: clock, lastStart: entry.start))
@@ -177,9 +178,8 @@ struct LiveWindow: Sendable {
       $1.isUsed && $1.start >= 0 ? min($0, $1.start) : $0
     }
     // Each value has a zone, which summarizes the timing of its write and reads. A value is
-    // outdated if its zone's `firstEnd` precedes the `lastStart` of some other zone. Find the two
-    // latest `lastStart` values: the zone with the latest one is compared with the second latest
-    // instead of itself.
+    // outdated if its zone's `firstEnd` precedes the `lastStart` of some other zone. A zone must
+    // not be compared with itself, so find both the latest `lastStart` and the second latest.
     var (latest, second, holder) = (-1, -1, -1)
     for (slot, item) in zones.enumerated() where item.zone.firstEnd < oldest {
       if item.zone.lastStart > latest {

@@ -2,8 +2,8 @@
 /// outcome are kept in separate lists. Otherwise a flood of reads could evict the write that
 /// explains a stale read.
 struct RecentOperations: Sendable {
-  /// A completed operation. Keep this type small, because every operation stores one, and those
-  /// stores are scattered across memory.
+  /// A completed operation. Keep this type small, because a value is stored for every operation,
+  /// and consecutive values are written to scattered memory addresses.
   struct Kept: Sendable {
     var process: Int64
     var invoke: Int64

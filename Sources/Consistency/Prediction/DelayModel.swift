@@ -1,6 +1,7 @@
 import Platform
 
-/// A one-way delay as a mixture of simple distributions, in milliseconds.
+/// The distribution of a one-way delay, modeled as a mixture of simple distributions. Delays are in
+/// milliseconds.
 public struct DelayModel: Equatable, Sendable {
   public enum Shape: Equatable, Sendable {
     case constant(Double)

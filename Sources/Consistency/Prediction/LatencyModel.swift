@@ -5,9 +5,8 @@ public struct LatencyModel: Equatable, Sendable {
   public var acknowledgment: DelayModel
   public var read: DelayModel
   public var response: DelayModel
-  /// The extra delay in milliseconds for a message between data centers. If it is above 0, every
-  /// replica is in a separate data center, and each request comes from a randomly chosen data
-  /// center.
+  /// The extra delay in milliseconds for a message between data centers. A value above 0 also puts
+  /// every replica in its own data center, and makes each request come from a randomly chosen one.
   public var remote: Double
 
   public init(
@@ -41,8 +40,8 @@ public enum PublishedFit: String, CaseIterable, Sendable {
   /// The delays fitted to Yammer's production data by Bailis et al. The Pareto tail parameter is
   /// 3.5, which is the value that their simulator used for the published results.
   case yammer = "ymmr"
-  /// The delay model fitted to Yammer's production data. It uses the tail parameter exactly as
-  /// printed in the paper by Bailis et al. (3.35).
+  /// The delay model fitted to Yammer's production data. Its tail parameter is 3.35, exactly as
+  /// printed in the paper by Bailis et al.
   case yammerAsPrinted = "ymmr-paper"
   case wideArea = "wan"
 

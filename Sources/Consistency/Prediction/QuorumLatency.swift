@@ -10,9 +10,10 @@ import Platform
 public struct QuorumLatency: Sendable {
   private let n: Int
   private let quorum: Int
-  /// A round trip is the sum of two one-way delays, and each delay is a mixture of distributions.
-  /// This array has one pair for each combination of an outbound and a return distribution. One of
-  /// the two is kept exact (`shape`), and the other is approximated by weighted `points`.
+  /// A round trip is the sum of an outbound and a return delay, each of which is a mixture of
+  /// distributions. This array has an entry for each pairing of an outbound distribution with a
+  /// return distribution. In each entry, one distribution is exact (`shape`), and the other is
+  /// approximated by weighted `points`.
   private let pairs: [(shape: DelayModel.Shape, points: [(value: Double, weight: Double)])]
   /// The extra time in milliseconds for a round trip to another data center, or 0 if there is only
   /// one data center.
@@ -36,8 +37,8 @@ public struct QuorumLatency: Sendable {
     self.quorum = quorum
     pairs = first.weighted.flatMap { one in
       second.weighted.map { other in
-        // One of the two distributions must be approximated by weighted points. If either is a
-        // constant, approximate that one, because a single point represents it exactly.
+        // One of the two distributions must be approximated by weighted points. Choose a constant
+        // distribution if there is one, because a single point represents it exactly.
         let (shape, points) =
           one.shape.isConstant ? (other.shape, one.shape) : (one.shape, other.shape)
         return (shape, points.points(weight: one.weight * other.weight))

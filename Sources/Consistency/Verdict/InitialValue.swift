@@ -20,8 +20,8 @@ struct InitialSearch {
   private(set) var best: (value: ValueTable.ID, answer: LinearizabilityCheck.Answer)
   private(set) var tried = 0
 
-  /// Finds the register's initial value that makes the longest prefix of the history linearizable.
-  /// `answer` is the result of running `check` with the configured initial value.
+  /// Finds the initial value of the register for which the longest prefix of the history is
+  /// linearizable. `answer` is the result of running `check` with the configured initial value.
   init(
     _ operations: [HistoryOperation], _ answer: LinearizabilityCheck.Answer,
     _ check: LinearizabilityCheck

@@ -28,8 +28,8 @@ public struct Verdict: Equatable, Sendable {
   /// The first violation of each session guarantee that was violated.
   public var sessionViolations: [SessionViolation] = []
   public var causalViolation: CausalViolation?
-  /// An initial value for the keys under which the history would be linearizable after all. Nil if
-  /// there is no such value.
+  /// A value that would make the history linearizable if the keys had started with it. Nil if there
+  /// is no such value.
   public var initialThatExplains: InitialValue?
   public var operations = 0
   /// The total number of states that the linearizability searches tried.

@@ -2,8 +2,8 @@ import Formatting
 
 /// Formats a verdict as text.
 public enum VerdictText {
-  /// Formats the verdict as text. The answers come first, followed by the operations that prove
-  /// each violation. Every line ends with a line feed.
+  /// Formats the verdict as text. The result for each guarantee comes first, followed by the
+  /// operations that prove each violation. Every line ends with a line feed.
   public static func text(_ verdict: Verdict, keys: Int, violationLimit: Int = 10) -> String {
     var rows = [("linearizable", verdict.linearizable, linearizableNote(verdict, keys))]
     for guarantee in SessionGuarantee.allCases {

@@ -4,9 +4,8 @@ public struct Violation: Equatable, Sendable {
   public struct Operation: Equatable, Sendable {
     public var process: Int64
     public var function: OperationRecord.Function
-    /// The operation's outcome: `ok` for a success, or `info` for an operation that never ended.
-    /// The only operation that can have `fail` is a compare-and-set whose failure tells the checker
-    /// something about the key's value.
+    /// The operation's outcome: `ok` for a success, or `info` for an operation that never ended. It
+    /// is `fail` only for a compare-and-set whose failure reveals something about the key's value.
     public var kind: OperationRecord.Kind
     /// The value that was read or written. For a compare-and-set, this is the new value.
     public var value: HistoryValue?

@@ -1,14 +1,15 @@
 import ClusterSim
 
-/// Tracks how many nodes know of a node failure over time. To predict the future counts, a fork of
-/// the cluster runs from the time of the failure until every node knows of it.
+/// Tracks how many nodes have learned of a node failure as time passes. To predict future counts,
+/// it forks the simulation at the time of the failure and runs the fork until every node has
+/// learned of it.
 ///
 /// During a partition there is no prediction, because running ahead is too slow when thousands of
 /// nodes suspect each other.
 public struct GossipSpread {
   private(set) var counts: [(at: Instant, heard: [Int])] = []
-  /// The ID numbers of the faults that were active when the counts were last updated. The first
-  /// entry is the node failure that is being tracked.
+  /// The ID numbers of the tracked node failure and then of every active fault, as of the last
+  /// `refresh`.
   private var faults: [Int] = []
   /// When to fork the simulation in order to predict how the gossip will spread. Nil if no fork is
   /// planned.
@@ -23,8 +24,8 @@ public struct GossipSpread {
 
   init() {}
 
-  /// Restarts the count of nodes that know of a failure whenever another node is killed. Also
-  /// discards the predicted counts whenever the set of active faults changes.
+  /// When another node is killed, starts a new count of the nodes that know of the failure. When
+  /// the set of active faults changes, discards the predicted counts.
   private mutating func refresh(_ simulation: Simulation) {
     guard let death = GossipSnapshot.fault(simulation) else {
       if !faults.isEmpty { self = GossipSpread() }

@@ -15,9 +15,9 @@ struct NodeColumns {
   ///   - groups: The node indices of each location.
   ///   - name: The width of the longest node name, in columns.
   init?(_ groups: [[Int]], name: Int, in area: Rect) {
-    // Try the layouts from best to worst. The first two draw a box around each location, and the
-    // first also reserves three rows for recent events. The last is too narrow to spell out each
-    // node's state.
+    // Use the first layout that fits, from best to worst. The first two draw a box around each
+    // location, and the best also reserves three rows for recent events. The last resort has
+    // columns too narrow to spell out each node's state.
     let best =
       Self(groups, in: area.inset(bottom: 3), isBoxed: true, minWidth: name + 28)
       ?? Self(groups, in: area, isBoxed: true, minWidth: name + 24)

@@ -5,8 +5,8 @@ import Scenarios
 /// A stacked chart of client outcomes per second over the last 30s: fresh in green at the bottom,
 /// stale in yellow, and failed in red at the top.
 struct OutcomeChart {
-  /// The chart's time range in seconds, regardless of its width. The range is shorter if the run
-  /// doesn't have that much history.
+  /// The chart's time range in seconds, whatever the chart's width. The chart shows a shorter range
+  /// if the run has less history than this.
   static let span = 30.0
   static let spanSlices = Int(span / OutcomeRecord.slice.seconds)
 
@@ -15,7 +15,7 @@ struct OutcomeChart {
   /// whole number.
   private let perColumn: Double
   /// The index of the column that is still collecting data. Columns are numbered from the start of
-  /// the run, so a column always covers the same time interval as the chart scrolls left.
+  /// the run, so each column keeps its time interval when the chart scrolls left.
   private let end: Int
 
   /// - Parameter seconds: The time range from the left edge to the right edge.

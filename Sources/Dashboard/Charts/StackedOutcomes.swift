@@ -3,8 +3,9 @@ import Formatting
 
 /// Draws request outcomes as stacked columns.
 ///
-/// Fresh responses form a green area that gets brighter toward the top. This gradient is scaled to
-/// the request rate with the noise removed, so most cells keep their color as the chart scrolls.
+/// Fresh responses form a green area that gets brighter toward the top. The height of this gradient
+/// follows a smoothed response rate, so that random variation doesn't change the cells' colors as
+/// the chart scrolls.
 struct StackedOutcomes {
   private static let kinds: [Role] = [.freshArea, .staleArea, .failedArea]
   /// The smallest fraction of a cell's height that an outcome must fill in order to be drawn.
@@ -74,8 +75,8 @@ struct StackedOutcomes {
     guard shown.max() > 0 else { return }
     var empty = max(0, 1 - parts.sum())
     if empty >= 0.12, shown[2] > 0, shown.max() > shown[2] {
-      // A cell can show only two colors, so a partly empty cell would lose its thin top layer of
-      // failed requests. Fill the empty space with that layer to keep it visible.
+      // A cell can show only two colors, and empty space would use one of them, hiding the thin top
+      // layer of failed requests. To keep that layer visible, extend it over the empty space.
       if shown[0] > 0 { shown[1] = 0 }
       empty = 0
     } else if empty >= 0.12 {

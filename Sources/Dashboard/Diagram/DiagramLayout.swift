@@ -10,7 +10,7 @@ struct DiagramLayout {
     let frame: Rect
   }
 
-  /// An arrow that points to a box in the diagram's middle row, through which requests flow.
+  /// An arrow that points to a box on the request path, which is the diagram's middle row.
   struct Arrow {
     let frame: Rect
     let target: DiagramBox
@@ -121,8 +121,8 @@ struct DiagramLayout {
     }
   }
 
-  /// Returns a box's anchor: the part of the diagram's middle row that the box is drawn directly
-  /// above or below.
+  /// Returns a box's anchor, which is an area in the diagram's middle row. The box is drawn
+  /// directly above or below its anchor.
   private func anchor(of id: BoxID) -> Rect {
     func interior(_ id: BoxID) -> Rect? {
       items.first { $0.box.id == id }?.frame.inset(x: 1, y: 0)
@@ -146,15 +146,16 @@ struct DiagramLayout {
     let anchors = boxes.map { anchor(of: $0.id) }
     var widths = boxes.map { min($0.fullWidth, max(19, row.width / 5 + 2)) }
     var starts = Self.starts(widths, anchors, in: row)
-    /// Returns the screen columns that a box shares with its anchor, the area of the middle row
-    /// that the box connects to. The connecting line can be drawn in any of these columns.
+    /// Returns the screen columns where a box overlaps its anchor. The anchor is the part of the
+    /// diagram's middle row that the box connects to. The connecting line can be drawn in any of
+    /// these columns.
     func overlap(_ index: Int) -> Range<Int> {
       let interior = starts[index] + 1..<starts[index] + max(1, widths[index] - 1)
       return interior.clamped(to: anchors[index].x..<anchors[index].maxX)
     }
-    // Narrow the boxes until they fit in the row. Then keep narrowing them until each box lines up
-    // with the part of the diagram that it attaches to (its anchor), or until all are at their
-    // minimum width.
+    // Narrow the boxes until they fit in the row. Keep narrowing them until each box lines up with
+    // its anchor (the part of the diagram that it attaches to) or all boxes are at their minimum
+    // width.
     while let slack = zip(widths, boxes).map({ $0 - $1.minWidth }).enumerated().max(by: {
       $0.element < $1.element
     }) {

@@ -16,9 +16,9 @@ struct SystemDiagram {
     self.glyphs = glyphs
   }
 
-  /// The boxes to draw. A dotted box stands for a tier that the user could add. Dotted boxes appear
-  /// while the diagram has the focus or the list of improvements is open. At other times they
-  /// appear only if they are in the middle row or mark a bottleneck.
+  /// The boxes to draw. A dotted box stands for a tier that the user could add. All dotted boxes
+  /// are shown while the diagram has the focus or the list of improvements is open. Otherwise a
+  /// dotted box is shown only if it is in the middle row or marks a bottleneck.
   var boxes: [DiagramBox] {
     let isBuilding = scene.state.focus == .path || scene.state.showsImprovements
     let selection = scene.state.focus == .path ? outline.resolve(scene.state.diagram) : nil

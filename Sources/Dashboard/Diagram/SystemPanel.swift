@@ -77,8 +77,8 @@ enum SystemPanel: Panel {
     canvas.text(frame.x + (frame.width - label.columns + 1) / 2, frame.y - 1, label, .text)
   }
 
-  /// Returns the note for the panel's title row, in several lengths. The note says what pressing
-  /// `A` would add, and includes the diagram's legend.
+  /// Returns longer and shorter versions of the note for the panel's title row. The note can
+  /// include the diagram's legend and what pressing `A` would add.
   private static func notes(_ scene: Scene) -> [Phrase] {
     guard scene.state.focus == id else { return [.soft("bars: how busy")] }
     let legends = ["bars: how busy; dotted: not added yet", "dotted: not added yet"].map(

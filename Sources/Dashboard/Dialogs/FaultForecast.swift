@@ -8,7 +8,7 @@ import Scenarios
 struct FaultForecast {
   let scene: Scene
   let record: FaultDefinition
-  /// The measured impact of the fault on the target that is selected in the fault menu.
+  /// The measured impact of applying the fault to the target selected in the fault menu.
   let risk: Risk?
 
   /// The minimum and maximum height of the forecast, in rows. One row fits only the summary

@@ -20,9 +20,9 @@ public struct FaultCosts: Equatable, Sendable {
 
   public init() {}
 
-  /// Returns the measured impact of a fault on `host`. If `host` is nil or was not measured,
-  /// returns the fault's worst impact on another host. Returns nil if the fault has not been
-  /// measured at all.
+  /// Returns the measured impact of a fault on `host`. If `host` is nil or was not measured, falls
+  /// back to the fault's worst measured impact. Returns nil if the fault has not been measured at
+  /// all.
   func risk(_ verb: String, on host: String?) -> Risk? {
     let known = risks.filter { $0.record.verb == verb && $0.cost != nil }
     if let host, let own = known.first(where: { $0.target == host }) { return own }
@@ -98,8 +98,8 @@ enum FaultMenu {
     let selected = AppReducer.target(state, simulation)
     let entries = entries(state, simulation)
     let isMeasured = !state.faultCosts.risks.isEmpty
-    /// Returns the selected option of a fault, which is its magnitude or its location. `moved` is
-    /// the number of steps that the user has moved from the default with the arrow keys.
+    /// Returns the magnitude or location that is selected for a fault. `moved` is the selection's
+    /// offset from the default option, which the user changes with the arrow keys.
     func choice(_ entry: FaultDefinition, _ moved: Int) -> String? {
       let isLocation = entry.target == .location
       let choices = isLocation ? simulation.locationNames : entry.choices
@@ -203,7 +203,8 @@ enum FaultMenu {
     return dialog
   }
 
-  /// The share of requests that the fault would harm, and how long it would take to detect.
+  /// Returns the share of requests that the fault would harm, and how long the cluster would take
+  /// to detect the fault.
   private static func impact(
     _ risk: Risk, _ cost: Risk.Cost
   ) -> (bar: (share: Double, role: Role), values: [Phrase]) {

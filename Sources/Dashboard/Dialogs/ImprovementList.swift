@@ -32,7 +32,7 @@ extension AppState {
   }
 
   /// Updates the list with the results measured so far. If the ranking changes, the selection
-  /// follows the selected entry. A selection on the first row stays on the first row.
+  /// follows the selected entry, unless the selection is on the first row, where it stays.
   public mutating func update(_ study: ImprovementStudy) {
     let ranking = study.ranking
     if let list = overlays.firstIndex(where: { $0.kind == .improve }), overlays[list].row > 0,
@@ -81,8 +81,8 @@ struct ImprovementList: Dialog {
   private var row: Int { min(overlay.row, max(0, results.ranking.count - 1)) }
   private var selected: Improvement? { results.ranking.dropFirst(row).first }
 
-  /// Whether the first row is selected while changes are still being measured. A better change may
-  /// then replace the one in that row.
+  /// Whether the first row is selected while the ranking is still incomplete. A better change may
+  /// yet take the place of the selected one.
   private var isTopRowPending: Bool { row == 0 && results.progress < 1 }
 
   // MARK: Geometry

@@ -162,7 +162,8 @@ struct ListDialog: Dialog {
     let top = columns.isEmpty && lines.count + footerHeight >= size.height ? 0 : 1
     let height = max(0, size.height - top - footerHeight)
     let chosen = lines.firstIndex(of: .row(chosen)) ?? 0
-    // Keep two lines visible around the selection, so that its heading stays on screen.
+    // Keep two lines visible above and below the selected row, so that a heading just above the row
+    // stays on screen.
     let margin = height > 6 ? 2 : 0
     let wanted = overlay.first ?? chosen - height / 2
     let near = min(max(wanted, chosen + margin + 1 - height), chosen - margin)

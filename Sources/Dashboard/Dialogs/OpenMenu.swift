@@ -46,8 +46,8 @@ enum OpenMenu {
     ("retry-storm", "Retry storm"),
   ]
 
-  /// The headings under which the menu lists the remaining built-in clusters, after the featured
-  /// ones. They are in display order.
+  /// The headings for the built-in clusters that are not featured, in display order. The menu lists
+  /// these clusters after the featured ones.
   static let designs = (Settings.Engine.allCases.map(\.title) + ["With web servers in front"])
     .map { "Other clusters: " + $0 }
 

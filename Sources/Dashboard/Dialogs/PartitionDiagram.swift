@@ -8,9 +8,8 @@ struct PartitionDiagram {
   private var left: [HostView] = []
   private var right: [HostView] = []
   private var bridge: HostView?
-  /// The number of rules that make up the partition, each of which blocks messages in one
-  /// direction. A two-sided partition has one rule per blocked direction. Other kinds have one rule
-  /// per node.
+  /// The number of one-way blocking rules that make up the partition. A partition into two sides
+  /// has one rule for each blocked direction. Other partitions have one rule per node.
   private var blockCount = 0
 
   init(_ shape: PartitionShape, _ simulation: Simulation) {

@@ -17,8 +17,8 @@ struct ActionRows {
     /// What the action cost clients, such as failed requests or stale reads. The text is colored by
     /// the kind of harm.
     var cost: Phrase?
-    /// Compares the total harm to clients with and without the action. It is shown only if the harm
-    /// would have been significant even without the action.
+    /// Text that compares the total harm to clients with and without the action. The comparison is
+    /// shown only if the harm would have been significant even without the action.
     var comparison: Phrase?
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
@@ -60,9 +60,9 @@ struct ActionRows {
         || one.isPlanned && one.action.isSameFault(as: two.action))
   }
 
-  /// Combines several actions into one, to be used as their label. A fault on several hosts becomes
-  /// one fault that lists them all, and several repairs become one `heal`. In other cases the last
-  /// action is used.
+  /// Returns a single action that summarizes `actions`, for use in a label. The same fault on
+  /// several hosts becomes one fault that lists them all, and several repairs become one `heal`. In
+  /// other cases, the result is the last action.
   static func combined(_ actions: [Action]) -> Action {
     let hosts = FaultText.list(actions.compactMap(\.host))
     return switch actions.last! {
@@ -138,11 +138,12 @@ struct ActionRows {
     if let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     {
       row.effect = detection(fault, simulation) ?? hitRatioDrop(fault, simulation)
-      // The faults that share a row may end at different times.
+      // If the row combines several faults, don't show a duration, because the faults may end at
+      // different times.
       guard pastActions.count == 1 else { return row }
-      // If this fault repeats one that is still in effect, the baseline suffers from it too. A cost
-      // of zero would wrongly suggest that the fault is harmless, so say that it is a repeat
-      // instead.
+      // If this fault repeats one that is still in effect, the baseline has the same fault, so the
+      // measured cost may be zero. That would make the fault look harmless, so label it as a repeat
+      // instead of showing the cost.
       let addsFailures = if case .cost(1...)? = cost?.failed { true } else { false }
       if !addsFailures, let original = simulation.fault(repeatedBy: fault) {
         let since = NumberFormat.clock(wholeSeconds: original.at)
@@ -153,8 +154,8 @@ struct ActionRows {
     return row
   }
 
-  /// Describes a change that is still in progress, such as a machine that is starting. If there is
-  /// none, returns the system's new monthly price.
+  /// Describes a change that is still in progress, such as a machine that is starting. If no change
+  /// is in progress, returns the system's new monthly price.
   private static func progress(_ simulation: Simulation) -> Phrase {
     let changing = simulation.machines.filter { $0.phase != .serving && $0.phase != .down }
     if let machine = changing.first { return Phrase("\(machine.name) is \(machine.phase)") }

@@ -25,8 +25,8 @@ struct CauseText {
       !$0.action.isSetting || $0.at < scene.diagnosis.end
     }
     let clauses = (isCurrent ?? true ? specifics : nil) ?? [finding.kind.summary]
-    // Mention the queues if at least 20% of the failures happened in one. A request that doesn't
-    // need the faulty host can still fail, because it waits behind requests that do.
+    // Mention queues if at least 20% of the failures were caused by queueing. A request that
+    // doesn't need the faulty host can still fail, because it waits behind requests that do.
     guard finding.queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
     return ["; waiting requests fill the queues", "; queues fill up"].map { clauses[0] + $0 }
       + clauses
@@ -97,7 +97,7 @@ struct CauseText {
     ["\(state), but these requests were sent before that", "sent before the fault ended"]
   }
 
-  /// Describes how many replicas must respond to a request with the leaderless engine.
+  /// Describes how many replicas must respond to a read or a write in the leaderless engine.
   static func quorumRule(_ scene: Scene) -> String {
     let storage = scene.settings.storage
     let replicas = counted(scene.replicationFactor, "replica")
@@ -141,7 +141,8 @@ struct CauseText {
       + (isPartition
         ? ["\(rule), but too few are in reach", "too few replicas are in reach"] : [state])
     let names = simulation.shortLocationNames
-    // Clients that fail for another reason, such as having no server at all, are left out.
+    // Consider only the locations whose requests fail because of this finding. Skip those that fail
+    // for another reason, such as having no server at all.
     let failing = names.indices.filter {
       scene.usable[$0] < 1 && scene.diagnosis.count(of: finding, in: $0) > 0
     }
@@ -389,8 +390,9 @@ struct CauseText {
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked]
     }
     guard isActive else { return [rule, short] }
-    // If the fault is extra load, don't offer the wording that names the fault alone. Load makes
-    // stale reads more frequent, but the real cause is the behavior that `rule` describes.
+    // If the fault is extra load, never describe the cause with `state` alone, which would blame
+    // the load. Load makes stale reads more frequent, but their real cause is the behavior that
+    // `rule` describes.
     return ["\(state), and \(rule)", "\(state), and \(short)", isLoad ? short : state, short]
   }
 }

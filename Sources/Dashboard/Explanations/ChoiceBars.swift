@@ -8,8 +8,8 @@ import Scenarios
 struct ChoiceBars {
   let now: Diagnosis
   let currentLabel: String
-  /// The diagnosis of a fork that makes the opposite choice between consistency and availability.
-  /// Nil until that fork has been measured.
+  /// The results from a fork that favors availability if this run favors consistency, and vice
+  /// versa. Nil until that fork has been measured.
   let alternative: Diagnosis?
   let alternativeLabel: String
   /// Whether the alternative settings can be measured in a fork. False if the cluster is too large
@@ -19,9 +19,9 @@ struct ChoiceBars {
   /// is nil if the cluster has no such setting. In that case, the bars compare the run with a fork
   /// in which the latest fault never happened.
   let key: Character?
-  /// The label of the second bar, such as "Without kill n1". That bar can show the baseline, a fork
-  /// without the latest fault. The label is nil if that fault is over, or if it merely repeats an
-  /// earlier fault.
+  /// The label of the second bar, which shows either alternative settings or the run without the
+  /// latest fault ("Without kill n1"). In the second case, the label is nil if the fault has ended
+  /// or only repeats an earlier fault.
   private let alternativeName: Phrase?
   /// Whether the partition began so recently that a failover may still happen.
   private let isEarly: Bool
@@ -34,8 +34,9 @@ struct ChoiceBars {
     let partition = simulation.activeFaultTimelines.last(where: \.action.isPartition)
     isEarly = partition.map { simulation.now - $0.at < .seconds(8) } ?? false
     var changed = settings
-    // Find the settings that make the opposite CAP trade-off. Without numeric quorums, that means
-    // toggling fencing, which matters only during a partition.
+    // Find the settings that make the opposite CAP trade-off. A cluster without numeric quorums
+    // makes this trade-off through fencing. Fencing matters only during a partition, so skip it at
+    // other times.
     if settings.storage.usesNumericQuorum || scene.situation.isPartitioned {
       for case .set(let path, let value) in settings.oppositeCAPSettings {
         try? changed.set(path, to: value)
@@ -110,7 +111,7 @@ struct ChoiceBars {
     let isWide = canvas.width >= 110
     var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]
     if let alternativeName { rows.append((alternativeName, alternativeLabel, alternative)) }
-    // Just after a partition begins, any configuration rejects requests and so appears to favor
+    // Just after a partition begins, every configuration rejects requests and so appears to favor
     // consistency (CP). Omit the CAP labels from the bars until the nodes have had time to react.
     let isUndecided = isEarly && key != nil && now.tradeoff == .cp && alternative?.tradeoff == .cp
     let notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }

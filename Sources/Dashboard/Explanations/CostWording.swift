@@ -57,9 +57,9 @@ struct CostWording {
   init(_ cost: ActionCost, in simulation: Simulation) {
     self.cost = cost
     add(cost.failed, \.failed, "failed", .failed)
-    // Changing a setting can really trade one kind of harm for another, so report its benefits too.
-    // Other actions only seem to help: fewer reads are stale because more reads fail, or the loss
-    // of writes is only put off until the fault ends.
+    // Changing a setting can trade one kind of harm for another, so report its benefits too. The
+    // benefits of other actions are misleading: stale reads decrease only because more reads fail,
+    // or writes are lost later, when the fault ends.
     let isTrade = cost.actions[0].isSetting
     let failsMore = differences.contains { $0.with > $0.without } || unproven != nil
     if isTrade || cost.loss.stale > 0 || !failsMore && cost.stale != .withinNoise {
@@ -125,8 +125,8 @@ struct CostWording {
     return (list ?? .soft("no measurable cost" + (isUnclear ? " yet" : ""))) + .soft(until)
   }
 
-  /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. Only
-  /// one metric gets totals: the first for which the difference alone would be misleading.
+  /// The totals with and without the action, such as `3,264 failed with it, 2,988 without`. They
+  /// are shown only for the first metric whose difference could be misread without them.
   var comparison: Phrase? {
     isMeasuring || unproven != nil ? nil : differences.first(where: \.needsTotals)?.totals
   }

@@ -13,8 +13,8 @@ enum FaultText {
   /// shorter ones name only the most important faults and count the others.
   static func states(of faults: [FaultTimeline], _ simulation: Simulation) -> [String] {
     guard faults.contains(where: \.isActive) else {
-      // All faults have ended. Name the most important one, or use a general phrase if other faults
-      // ended at the same time.
+      // All faults have ended. Name the most important fault, unless others ended at the same time.
+      // In that case, use a general phrase.
       let healed = faults.filter { $0.endedAt == faults[0].endedAt }
         .map { ended($0.action, simulation) }.uniqued
       return healed.count > 1 ? ["the faults have ended"] : healed

@@ -42,9 +42,9 @@ struct Headline {
     }
     let disruptions = scene.disruptions
     guard disruptions.isEmpty else {
-      // Writes are often found to be lost only when a fault ends, as when a dead host returns or a
-      // partition heals. Name such ended faults too, or the active faults would seem to be to
-      // blame.
+      // Lost writes often come to light only when a fault ends, for example when a dead host
+      // returns or a partition heals. Name those ended faults too, so that the headline doesn't
+      // blame the loss on the faults that are still active.
       let ended = simulation.faults.filter {
         lostWork != nil && $0.mayLoseWrites && $0.endedAt ?? .zero > disruptions.last!.at
       }
@@ -92,7 +92,8 @@ struct Headline {
     let failing = Phrase.bold("\(failed) of requests are failing.", .failed)
     let fail = Phrase.bold("\(failed) of requests fail.", .failed)
     let blamed = scene.hidesCause ? [] : blamed
-    // If the named faults didn't cause the stale reads, say where those reads come from.
+    // If the faults that the headline blames didn't cause the stale reads, name the component that
+    // served those reads.
     let isUnrelated = !blamed.isEmpty && diagnosis.staleReads.first?.faults.isEmpty == true
     let source = isUnrelated ? " (\(diagnosis.staleSource!))" : ""
     let staleReads = Phrase.bold("\(stale) of reads are stale\(source).", .stale)

@@ -1,7 +1,7 @@
 import ClusterSim
 
 /// Measures what clients would see with each combination of the quorum sizes R and W. Each
-/// combination runs in its own fork, which applies that R and W before the latest fault begins. The
+/// combination is tested in its own fork, with R and W set before the latest fault begins. The
 /// sweep runs once per fault, and only while its results are on screen.
 public struct QuorumSweep {
   struct Setting: Hashable {
@@ -11,8 +11,8 @@ public struct QuorumSweep {
 
   private struct Inputs: Equatable {
     var faults: [Int]
-    /// The cluster's settings, with R and W overwritten by fixed values. The sweep tries every
-    /// combination of R and W anyway, so changing them shouldn't restart it.
+    /// The cluster's settings, with R and W replaced by constants so that a change to either one
+    /// doesn't restart the sweep. The sweep already tries every combination of R and W.
     var settings: Settings
     var up: Int
   }
@@ -37,9 +37,9 @@ public struct QuorumSweep {
   private static let measured = SimDuration.seconds(2)
   /// The largest replication factor for which all combinations of R and W fit on the screen.
   static let maxReplicas = 3
-  /// The number of simulations that must fit in memory at once to compare values of R and W. The
-  /// three are a checkpoint from earlier in the run, a fork of it advanced to just before the
-  /// fault, and the running simulation.
+  /// The number of simulations that must fit in memory at once to compare values of R and W: an
+  /// earlier checkpoint, a fork of that checkpoint advanced to just before the fault, and the fork
+  /// that tests one combination of R and W.
   static let forksNeeded = 3
 
   public init() {}

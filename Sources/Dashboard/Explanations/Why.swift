@@ -4,8 +4,8 @@ import Formatting
 import Scenarios
 
 /// Explains the dashboard's headline by naming the main causes of failed requests and stale reads,
-/// each with its share. If clients are not affected, it explains instead why writes were lost or
-/// why a fault does no harm.
+/// each with its share. If there are no such causes to report, it explains why writes were lost, or
+/// why a fault is doing no harm.
 struct Why {
   private let scene: Scene
   private var diagnosis: Diagnosis { scene.diagnosis }
@@ -43,8 +43,8 @@ struct Why {
         + .soft(" (\(NumberFormat.percent(finding.share))\(unit))")
     }
     let first = findings[0]
-    // List the other causes with their shares. A share is either of failures or of stale reads. Say
-    // which only when it differs from the previous cause.
+    // List the other causes, each with its share of the failures or of the stale reads. Print the
+    // unit (failures or stale reads) only where it differs from the previous cause's unit.
     let others = zip(findings, findings.dropFirst()).reduce(Phrase()) {
       $0 + " " + heading($1.1, unit: $1.0.kind.isStale != $1.1.kind.isStale) + "."
     }
@@ -128,7 +128,8 @@ struct Why {
     let faults = scene.disruptions
     guard !faults.isEmpty, diagnosis.outcomes.total > 0 else { return [] }
     guard !scene.isMeasuring else { return pendingRequests }
-    // Prefer to explain a fault that makes requests slow, and then one that removed replicas.
+    // Choose the fault to explain. Prefer packet loss that is slowing requests, then a fault that
+    // all live nodes have detected, then the latest fault.
     let lossy = faults.last { $0.action.verb == "lossy" && diagnosis.slowShare >= 0.01 }
     let fault = lossy ?? faults.last { $0.agreement != nil } ?? faults.last!
     switch fault.action {

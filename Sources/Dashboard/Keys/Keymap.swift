@@ -180,9 +180,9 @@ public enum Keymap {
   private static let lessons: [KeyBinding] = [
     KeyBinding(
       [character("t"), .function(9)], .lessons, word: "lessons", "Show the lessons."),
-    // Keep the hint binding ahead of the Enter binding. The help dialog opens with its first row
-    // selected, so if that row were "Submit your prediction", pressing Enter could submit one by
-    // accident.
+    // List the hint binding before the Enter binding. The help dialog opens with its first row
+    // selected. If that row were "Submit your prediction", pressing Enter could submit a prediction
+    // by accident.
     KeyBinding(
       [character("i")], .lessonHint, word: "hint", in: .lesson,
       "Show or hide the hint."),

@@ -65,9 +65,9 @@ extension Course {
     let reference = matches.first.map { search.score($0.fields) } ?? 0
     let topic = search.best(topics) { [$0.names] }.first { search.isName([$0.names]) }
 
-    // List unsolved incident exercises last, because a good match with the query would give away
-    // the incident's cause. The exception is a query that is exactly a topic's name, which lists
-    // that topic's lessons in their usual order.
+    // List unsolved incident exercises last, because ranking one highly would reveal that the query
+    // describes its cause. However, if the query is exactly a topic's name, list that topic's
+    // lessons in their usual order.
     let byText = search.best(lessons, reference: reference) { $0.fields }
     let listed = sections.first { $0.topic.name == topic?.name }?.lessons ?? []
     let defining = definitions.compactMap { lesson($0.lesson) }

@@ -134,9 +134,9 @@ struct LearnMenu: PageDialog {
     found.map { lines($0, width: width) } ?? lines(section, width: width)
   }
 
-  /// Returns the index of the first visible line. The list scrolls to keep the selected entry
-  /// visible. For the first entry, it also tries to show the text above it, and for the last entry,
-  /// the text below it.
+  /// Returns the index of the first visible line, scrolling to keep the selected entry visible. If
+  /// the first or last entry is selected, the list scrolls as far toward that end as it can, to
+  /// show the text beyond the entry.
   private func offset(_ lines: [Line], _ height: Int) -> Int {
     guard let top = lines.firstIndex(where: { $0.row == row }),
       let bottom = lines.lastIndex(where: { $0.row == row })
@@ -214,7 +214,8 @@ struct LearnMenu: PageDialog {
       count: course.sections.count - pinned)
   }
 
-  /// The index of the section at row `y` of the topic column, or nil on the divider.
+  /// The index of the section shown at row `y` of the topic column, or nil if that row is the
+  /// divider or is empty.
   private func sectionIndex(y: Int, _ height: Int) -> Int? {
     let index = y < course.pinnedCount ? y : y - 1 + firstTopic(height)
     return y != course.pinnedCount && course.sections.indices.contains(index) ? index : nil

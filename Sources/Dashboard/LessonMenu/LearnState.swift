@@ -28,9 +28,9 @@ public struct LearnState: Equatable, Sendable {
   public init() {}
 }
 
-/// The formatted results of the experiment that tests a system design claim. The experiment
-/// compares several clusters, and `first` and `last` are the values measured in the first and last
-/// of them.
+/// The formatted results of an experiment that tests a system design claim by comparing several
+/// clusters. `first` is the value measured in the first cluster, and `last` is the value measured
+/// in the last cluster.
 public struct StatementValues: Equatable, Sendable {
   public var first: String
   public var last: String

@@ -18,7 +18,7 @@ public struct LessonEntry: Equatable, Sendable {
   /// Whether this entry starts an on-call exercise. The exercise is different every time, so it
   /// doesn't count toward the number of lessons.
   public var isOnCallShift = false
-  /// The lesson's first prediction question.
+  /// The first question in the lesson that asks the learner for a prediction.
   public var firstPrediction = ""
   /// The learner's latest predictions, in the order of the steps.
   public var predictions: [PredictionRecord] = []

@@ -192,8 +192,8 @@ extension AppReducer {
     }
   }
 
-  /// Adjusts the setting that the lesson step lets the learner control, using the arrow keys or +
-  /// and -.
+  /// Handles the arrow keys, `+` and `-`, which adjust the setting that the learner controls in
+  /// this lesson step.
   private mutating func adjustControl(_ key: Key, _ lesson: LessonRunner) -> Bool {
     let by: Int
     switch key {

@@ -1,9 +1,9 @@
 import ClusterSim
 import Scenarios
 
-/// Chooses the keyboard shortcuts that the footer shows in a lesson step with a prediction. It
-/// lists only the actions that the step calls for, because the lesson doesn't explain what other
-/// actions do.
+/// Chooses the keyboard shortcuts that the footer shows in a lesson step with a prediction. The
+/// footer lists only the actions that the step calls for, because the lesson doesn't explain the
+/// others.
 enum LessonKeys {
   /// The keyboard shortcuts that the footer shows while the learner scales a system to handle more
   /// traffic.

@@ -42,8 +42,8 @@ extension LessonLines {
 
   /// Tells the learner what to do if their last change was not enough.
   private func nextStep(_ step: Lesson.Step) -> [Line]? {
-    // Normally, hide this advice while the goals are being met. Under a bursty load, show it
-    // anyway, because the goals are met between bursts even if the learner has fixed nothing.
+    // Hide this advice while the goals are being met, unless the load is bursty. Under a bursty
+    // load, the goals are met between bursts even if the learner has fixed nothing.
     guard lesson.needsAnotherChange, !lesson.isBlocked(scene.simulation),
       held(step) == nil || step.growth?.period != nil
     else { return nil }

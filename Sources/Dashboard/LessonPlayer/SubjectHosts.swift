@@ -19,8 +19,8 @@ enum SubjectHosts: Panel {
     lesson?.trace.subject != nil && OtherServerPanel.tier(simulation) != nil
   }
 
-  /// Moves the selection among the servers that are not storage nodes. Returns false if no such
-  /// server is selected.
+  /// Moves the selection up or down the list of servers other than storage nodes. Returns false if
+  /// none of those servers is currently selected.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) -> Bool {
     let simulation = scene.simulation
     let others = simulation.everyServer.dropFirst(simulation.storageNodes.count)
@@ -48,9 +48,9 @@ enum SubjectHosts: Panel {
       canvas.put(14, y + 1, truth.glyph, truth.style)
       canvas.text(16, y + 1, truth.word, truth.style, width: 9)
     }
-    // A narrow panel shows the metrics below the servers instead of beside them. At any width, omit
-    // the last metric, time per request, which matters only for tiers that client requests pass
-    // through.
+    // A narrow panel shows the metrics below the servers instead of beside them. The last metric,
+    // time per request, is always omitted, because it matters only for tiers on the clients'
+    // request path.
     let (x, top) = canvas.width >= 70 ? (35, 1) : (10, hosts.count + 1)
     let metrics = PathText.metrics(tier.name, scene.simulation).dropLast().map { metric in
       (metric.value, String(metric.meaning.prefix { $0 != "," && $0 != ";" }))

@@ -270,8 +270,8 @@ struct UserClusterQuestions: Dialog {
     box.rightAlignedText(box.width - 2, y, text, .soft)
   }
 
-  /// Draws one message below the form. It is a configuration error, the result of a paste, or the
-  /// "At a glance" remark about the cluster.
+  /// Draws one message below the form: a configuration error, the result of pasting, or the "At a
+  /// glance" summary of the cluster.
   private func drawObservation(_ canvas: inout Canvas, _ y: Int) {
     if let problem = page.preview.problem {
       canvas.text(6, y, problem, Style(.failed, .bold), width: canvas.width - 8)

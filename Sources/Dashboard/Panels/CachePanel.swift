@@ -26,8 +26,8 @@ enum CachePanel: Panel {
     return servers.contains(state.cacheServer) ? state.cacheServer : servers[0]
   }
 
-  /// Whether the cache panel has anything to show. If the cluster has no cache, the panel can still
-  /// show the replica groups' leaders, or a server such as a message queue.
+  /// Whether the cache panel has anything to show. Besides a cache, the panel can show the leaders
+  /// of the replica groups or another tier, such as the message queue.
   static func hasContent(_ simulation: Simulation) -> Bool {
     simulation.settings.cache.enabled || LeadershipView.isShown(simulation)
       || OtherServerPanel.tier(simulation) != nil
@@ -44,8 +44,8 @@ enum CachePanel: Panel {
       return LeadershipView.draw(scene, &canvas)
     }
     let isLarge = canvas.height >= 14 && canvas.width >= 50
-    // A small chart has no time axis to keep fixed. Early in the run, it therefore stretches the
-    // few seconds of data across its full width.
+    // Early in the run, a small chart stretches the few seconds of data across its full width. A
+    // large chart always covers the same time span, so that its time axis stays fixed.
     let seconds =
       isLarge ? OutcomeChart.span : min(OutcomeChart.span, max(1, scene.now.seconds.rounded(.down)))
     drawTitle("Cache hit ratio", note: .soft("last \(Int(seconds))s"), scene, &canvas)

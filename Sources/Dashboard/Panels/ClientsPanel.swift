@@ -15,8 +15,8 @@ enum ClientsPanel: Panel {
     case .left, .right:
       let next = state.location + (move == .left ? -1 : 1)
       state.location = max(0, min(scene.simulation.locationNames.count - 1, next))
-    // Forward other moves to the nodes panel. This panel has no node selection of its own, but its
-    // keyboard shortcuts act on the selected node.
+    // Let the nodes panel handle other moves. The clients panel's shortcuts act on the selected
+    // node, but only the nodes panel can change that selection.
     default: NodesPanel.move(move, &state, scene)
     }
   }
@@ -55,9 +55,9 @@ enum ClientsPanel: Panel {
     return panel.inset(left: panel.width >= 100 ? 24 : 21, top: top, right: 1)
   }
 
-  /// Returns the chart's time range in seconds. Normally the range is fixed, and the part before
-  /// the start of the run is backfilled with simulated traffic. Backfilling is too slow for a large
-  /// cluster, so its range starts small and grows with the run.
+  /// Returns the chart's time range in seconds. Normally the range is fixed, and the time before
+  /// the start of the run is backfilled with simulated traffic. For a large cluster, backfilling is
+  /// too slow, so the range starts small and grows with the run.
   private static func seconds(_ scene: Scene) -> Double {
     NodeGridView.isShown(scene)
       ? min(OutcomeChart.span, max(5, scene.now.seconds.rounded(.up))) : OutcomeChart.span
@@ -84,7 +84,8 @@ enum ClientsPanel: Panel {
     stale >= Diagnosis.staleThreshold ? Style(.stale, .bold) : nil
   }
 
-  /// Draws availability, stale reads and p99 latency, and the median if there is a fourth row.
+  /// Draws availability, stale reads and p99 latency. Also draws the median latency if there is
+  /// room for a fourth row.
   static func drawNumbers(_ scene: Scene, _ canvas: inout Canvas) {
     let outcomes = scene.diagnosis.outcomes
     let recent = scene.simulation.metrics.recentTotal

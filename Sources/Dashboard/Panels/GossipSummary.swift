@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The gossip panel for clusters that are too large for one row per node. Each location gets a line
-/// that counts its nodes, followed by as many node names as fit.
+/// The gossip panel for clusters that are too large for one row per node. For each location, it
+/// shows a line with node counts, followed by as many node names as fit.
 struct GossipSummary {
   private let groups: [[Int]]
   private let area: Rect

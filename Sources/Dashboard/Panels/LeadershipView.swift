@@ -18,7 +18,8 @@ enum LeadershipView {
       ($0.until ?? scene.now).nanoseconds > max(0, start)
     }
     // Each row shows one node, or one replica group if there are several groups. If the rows don't
-    // all fit, keep those with the most recent leaderships. Group rows are sorted by group number.
+    // all fit, keep the nodes that became leader most recently, or the groups that changed leader
+    // most recently. Group rows are sorted by group number.
     var rows: [Int] = []
     for leadership in leaderships {
       let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group

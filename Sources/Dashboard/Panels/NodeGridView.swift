@@ -177,8 +177,8 @@ enum NodeGridView {
       ? NumberFormat.fixed(at.seconds, 1) + "s" : String(NumberFormat.clock(at).dropLast(2))
   }
 
-  /// Draws one column of the stacked chart of nodes that know of the failure, with one segment per
-  /// location. Predicted columns are dimmed.
+  /// Draws one column of the stacked chart that shows how many nodes have detected the failure. The
+  /// column has one segment per location, and is dimmed if it is a prediction.
   private static func drawColumn(
     _ shares: [Double], _ x: Int, isAhead: Bool, _ canvas: inout Canvas
   ) {
@@ -188,16 +188,17 @@ enum NodeGridView {
     let shade: UInt8 = isAhead ? 13 : 0
     for row in 0..<canvas.height {
       let low = height - 1 - Double(row)
-      // In the chart's bottom row, draw even a tiny value. Otherwise the chart would not show the
-      // first few nodes that detect the failure.
+      // In the chart's bottom row, draw even a tiny value, so that the chart shows when the first
+      // few nodes detect a failure.
       let minFill = row == canvas.height - 1 ? 0.002 : 0.06
       guard let lowest = tops.firstIndex(where: { $0 > low + minFill }) else { continue }
       var (location, filled) = (lowest, min(1, tops[lowest] - low))
       let above = tops.indices.last { $0 > location && tops[$0] > low + filled + 0.06 }
       let all = above.map { min(1, tops[$0] - low) } ?? filled
       let isShared = filled < 0.94 && all > 0.94
-      // A character cell can show only two colors. If two locations share the top cell of a chart
-      // column, use the color of the location with the larger share.
+      // A character cell can show only two colors, and a partly filled cell needs one for the
+      // background. If two locations share such a cell, draw both in the color of the one with the
+      // larger share.
       if let above, !isShared { (location, filled) = (all > 2 * filled ? above : location, all) }
       canvas.put(
         x, row, canvas.glyphs.column(max(1, Int((filled * 8).rounded()))),

@@ -65,8 +65,8 @@ enum NodesPanel: Panel {
       ?? .summary(GossipSummary(groups, selected: scene.selected, name: name, in: area))
   }
 
-  /// The number of rows reserved for recent membership events when the panel is full screen and
-  /// tall.
+  /// The number of rows reserved for recent membership events when the panel fills the screen and
+  /// has enough height.
   private static let zoomedEvents = 2
 
   private static func nameWidth(_ scene: Scene) -> Int {
@@ -132,7 +132,8 @@ enum NodesPanel: Panel {
     for (row, line) in lines.enumerated() { canvas.phrase(0, top + row, line) }
   }
 
-  /// Returns a phrase for each location that names the leader it follows and that leader's term.
+  /// Returns one phrase per location, naming the leader that the location follows and that leader's
+  /// term.
   private static func terms(_ scene: Scene) -> [Phrase] {
     scene.simulation.shortLocationNames.enumerated().compactMap { location, name in
       let side = scene.simulation.side(ofLocation: location)

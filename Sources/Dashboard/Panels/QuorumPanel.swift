@@ -56,8 +56,8 @@ enum QuorumPanel: Panel {
 
   /// Returns a hint that names the keyboard shortcuts for changing N, R and W.
   private static func note(_ scene: Scene, width: Int) -> Phrase {
-    // While a lesson waits for an answer, the digit keys choose that answer and the cluster can't
-    // be changed.
+    // Hide the hint while a lesson waits for an answer, because the shortcuts don't work then: the
+    // digit keys choose an answer, and the cluster can't be changed.
     guard scene.settings.storage.usesNumericQuorum, scene.lesson?.isPaused != true else {
       return ""
     }

@@ -106,8 +106,9 @@ struct QuorumZoom {
     )
   }
 
-  /// A warning that the best-looking R and W are misleading: they give the most fresh responses,
-  /// but only because reads succeed, while most writes fail. Empty if that is not the case.
+  /// A warning that most writes fail with the R and W that look best (those with the most fresh
+  /// responses). Empty unless those quorums serve nearly all reads but fewer than half of the
+  /// writes.
   private var readOnlyWarning: Phrase {
     guard
       let best = scene.quorumSweep.max(by: {

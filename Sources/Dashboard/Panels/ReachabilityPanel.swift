@@ -18,8 +18,8 @@ enum ReachabilityPanel: Panel {
     let nodes = scene.nodes.filter { $0.state != .left }
     let name = min(8, nodes.map(\.name.columns).max() ?? 2)
     let availableWidth = canvas.width - 5 - name
-    // Make each matrix cell about two columns wide per row of height, so that it looks square in a
-    // terminal.
+    // Make each matrix cell at least twice as many columns wide as it is rows high, so that it
+    // looks roughly square in a terminal.
     let size = [(13, 5), (11, 4), (8, 3), (5, 2), (4, 2), (3, 1), (2, 1)].first {
       $0.0 * nodes.count <= availableWidth && $0.1 * nodes.count + 2 < canvas.height
     }

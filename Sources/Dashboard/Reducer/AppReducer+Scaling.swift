@@ -34,8 +34,8 @@ extension AppReducer {
       return
     }
     inject(.remove(host: simulation.host(machine).name))
-    // Move the selection to a machine that is not leaving, so that pressing the key again removes
-    // that one.
+    // Select a machine that is not leaving, so that the next press of the same shortcut removes
+    // another machine.
     let staying = outline.machines.last {
       $0.id != machine && $0.phase != .draining && .tier($0.tier) == selection.box
         && !$0.isBroker

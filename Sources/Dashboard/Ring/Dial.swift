@@ -8,7 +8,8 @@ struct Dial {
   /// A braille dot on the screen is slightly taller than it is wide, by this factor.
   private static let stretch = 1.05
 
-  /// The largest radius that leaves `columns` free on both sides, and one row above and below.
+  /// The largest radius that leaves `columns` columns free on each side of the dial, and one row
+  /// free above and below it.
   func radius(leaving columns: Int) -> Double {
     min(Double(size.height - 2) * 2, Double(size.width - 2 * columns) / Self.stretch)
   }

@@ -7,8 +7,8 @@ import ClusterSim
 /// an evenly spaced sample.
 struct KeyGrid {
   private let marks: RingMarks
-  /// How many trailing characters of a node's name each tile shows. This is 1 or 2, whichever is
-  /// enough to tell the nodes apart. If neither is, it is 0.
+  /// How many trailing characters of a node's name each tile shows: the fewest that tell the nodes
+  /// apart, or 0 if that would take more than two.
   private let letters: Int
   private let columns: Int
   private let count: Int

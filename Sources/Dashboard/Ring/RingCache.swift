@@ -16,9 +16,9 @@ final class RingCache {
 
   func model(_ scene: Scene) -> RingModel {
     let simulation = scene.simulation
-    // Don't cache the diagram's model if the keys are sharded. Leaders and replica groups can
-    // change while the placement stays the same, and with so few shards the model is cheap to
-    // build.
+    // Don't cache the diagram's model if the keys are sharded. The cache would go stale, because
+    // leaders and replica groups can change while the placement stays the same. There are few
+    // shards, so rebuilding the model is cheap.
     guard scene.settings.storage.engine == .leaderless else {
       return RingModel(simulation, leaders: scene.leaders.groupLeaders)
     }

@@ -17,8 +17,8 @@ struct RingFigure {
   /// Whether the ring's arcs are too short to tell apart. If so, highlights are drawn just outside
   /// the ring.
   private let isDense: Bool
-  /// During a network partition, locations are drawn as concentric rings inside the main circle.
-  /// These are the indexes of those locations, outermost first.
+  /// The indexes of the locations that are drawn as concentric rings inside the main circle during
+  /// a network partition, outermost first.
   let bands: [Int]
 
   /// Returns nil if the circle doesn't fit.
@@ -99,8 +99,8 @@ struct RingFigure {
     let walked = walk.last.map { Self.distance(from: start, to: $0.position) } ?? -1
     let arcMarks = model.arcs.map(marks.mark)
     // The ring's outer rim is drawn as tick marks. Each tick takes the style of the arc under its
-    // midpoint, so a short arc may get no tick. If only a few arcs are highlighted, each of them
-    // also styles the tick at its end, so that it stays visible.
+    // midpoint, so a short arc may get no tick. When only a few arcs are highlighted, keep them all
+    // visible by also highlighting the tick at the end of each one.
     let tickCount = (outer * 3).rounded()
     var ticks = (0..<Int(tickCount)).map {
       arcMarks[model.index(at: (Double($0) + 0.5) / tickCount)]

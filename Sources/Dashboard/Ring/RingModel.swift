@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// Records which node owns which keys, and which keys change owner in a rebalance.
+/// A model of which node owns which keys, and of which keys change owner in a rebalance.
 struct RingModel {
   /// A contiguous range of the key space with one owner. Each arc starts where the previous arc
   /// ends.
@@ -22,8 +22,8 @@ struct RingModel {
   /// The assignment of keys to nodes once the rebalance has finished. It equals `current` if no
   /// data is being transferred.
   let target: KeySpace
-  /// The arcs of the ring diagram. The ring is cut at every key range boundary, both the boundaries
-  /// before the rebalance and those after it (`target`).
+  /// The arcs of the ring diagram. The ring is split at every key range boundary that exists before
+  /// the rebalance or after it (in `target`).
   let arcs: [Arc]
   /// Each node's share of the key space after the rebalance.
   private(set) var shares: [NodeID: Double] = [:]

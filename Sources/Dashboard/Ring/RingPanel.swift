@@ -118,7 +118,8 @@ enum RingPanel: Panel {
   private static func drawMiddle(
     _ caption: RingCaption, _ key: [Phrase], width: Int, _ canvas: inout Canvas
   ) {
-    // Limit the caption's height, because the circle narrows toward its top and bottom.
+    // The caption is drawn inside the circle. Limit its height, because the circle is too narrow
+    // for text near the top and bottom.
     let rows = max(4, width / 3)
     var lines = Array(caption.lines.prefix(rows))
     if let progress = caption.progress {

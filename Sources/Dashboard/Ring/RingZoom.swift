@@ -2,9 +2,9 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The details shown beside the enlarged hash ring. They cover each node's share of the keys, any
-/// data transfer in progress, and how one key finds its replicas. They also show how evenly other
-/// token counts would spread the load.
+/// The details shown beside the enlarged hash ring: each node's share of the keys, any data
+/// transfer in progress, and how one key maps to its replicas. They also preview how evenly the
+/// load would be spread with a different number of tokens per node.
 struct RingZoom {
   private enum Section: CaseIterable { case ownership, streaming, closeUp, tokens }
 

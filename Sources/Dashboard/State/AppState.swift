@@ -67,8 +67,8 @@ public struct AppState: Equatable, Sendable {
   /// The user's own scenarios. The main loop loads them when it handles the `.listClusters`
   /// command.
   public var ownClusters: [ClusterEntry] = []
-  /// The measured client outcomes for each storage engine. The main loop sets them while the list
-  /// of engines is open.
+  /// The results of comparing the storage engines, as seen by clients. The main loop sets them
+  /// while the list of engines is open.
   public var engineResults: [Settings.Engine: EngineComparison.Result] = [:]
   /// The predicted impact of each fault on clients. The main loop sets this while the fault menu is
   /// open.
@@ -83,8 +83,8 @@ public struct AppState: Equatable, Sendable {
   /// sets this.
   public var previousCluster: String?
 
-  /// The keyboard shortcuts that triggered the latest actions, at most `undoLimit`. Actions that
-  /// were scheduled, typed at the prompt or chosen in a dialog have no entry.
+  /// The keyboard shortcuts that triggered the most recent actions. At most `undoLimit` are kept.
+  /// Actions that were scheduled, typed at the prompt or chosen in a dialog have no entry.
   var pressed: [PressedKey] = []
 
   /// The state of the learning menu and its pages, including the results of their experiments.

@@ -61,8 +61,8 @@ struct Base16Scheme {
 
   private static func ignored(_ roles: [String]) -> String {
     let names = Role.allCases.map(\.name)
-    // Suggest a spelling correction only if fewer than four color roles are unknown. With more, the
-    // theme file was probably written for an earlier version of the program.
+    // Suggest a spelling correction only if fewer than four color roles are unknown. A theme file
+    // with more unknown roles was probably written for an earlier version of the program.
     let typo = roles.prefix(roles.count < 4 ? 3 : 0).lazy.compactMap { role in
       Nearest.name(to: role, among: names).map { "\(role) (did you mean \($0)?)" }
     }.first

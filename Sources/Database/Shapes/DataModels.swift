@@ -27,8 +27,8 @@ public enum DataModels {
     /// database can't filter the records itself.
     public var sendsAll = false
 
-    /// The estimated latency: 100µs per lookup, 10µs per 4 kB read and 0.5ms per round trip. If
-    /// `sendsAll` is set, the estimate also includes sending the bytes at 1 Gbit/s.
+    /// The estimated latency: 100µs per lookup, 10µs for every 4 kB that is read, and 0.5ms per
+    /// round trip. If `sendsAll` is set, the estimate also includes sending the bytes at 1 Gbit/s.
     public var milliseconds: Double {
       Double(reads) * 0.1 + Double(bytes / 4096) * 0.01 + Double(roundTrips) * 0.5
         + (sendsAll ? Double(bytes) * 8e-6 : 0)
@@ -119,7 +119,8 @@ public struct SocialDataset: Sendable {
     }
   }
 
-  /// Sorts the post IDs into `count` lists. `number` returns the index of the list for each post.
+  /// Groups the post IDs into `count` lists. `number` returns the index of the list that a post
+  /// belongs in.
   func posts(by number: (Post) -> Int, _ count: Int) -> [[Int]] {
     var lists = [[Int]](repeating: [], count: count)
     for post in posts { lists[number(post)].append(post.id) }

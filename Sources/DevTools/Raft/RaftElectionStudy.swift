@@ -15,7 +15,7 @@
 /// shortest timeouts take up to 1.6 times as long as published, and are only checked to within a
 /// factor of two.
 public struct RaftElectionStudy {
-  /// A measured value and the expected one.
+  /// Compares a measured value with its expected value.
   public struct Check: Sendable {
     public let name: String
     public let measured: Double
@@ -37,9 +37,9 @@ public struct RaftElectionStudy {
   public func checks() -> [Check] { splits() + means() + wideArea() + afterCrash() }
 
   /// Returns the probability of a split vote, `Pr(D_{c,s} <= l)`, when `s` of the `n` servers are
-  /// running. The vote splits if c = s - n / 2 + 1 servers time out within one message latency of
-  /// each other, starting with the first timeout. No candidate can then get a majority. The latency
-  /// `l` is a fraction of the election timeout range.
+  /// running. The vote splits if the first c = s - n / 2 + 1 timeouts all occur within one message
+  /// latency, because no candidate can then get a majority. The latency `l` is given as a fraction
+  /// of the election timeout range.
   public static func splitShare(servers n: Int, alive s: Int, latency l: Double) -> Double {
     let c = s - n / 2 + 1
     var sum = 0.0
@@ -94,7 +94,8 @@ public struct RaftElectionStudy {
   }
 
   /// Checks mean election times against a formula that treats Raft terms as independent. The
-  /// formula is exact when split votes are rare, and too high when they are common.
+  /// formula is accurate when split votes are rare, and overestimates the time when they are
+  /// common.
   private func means() -> [Check] {
     [(5, 4, 0.1, 0.0, 0.004), (5, 3, 0.2, 0.045, 0.01), (9, 5, 0.2, 0.13, 0.02)].map {
       n, s, l, excess, tolerance in

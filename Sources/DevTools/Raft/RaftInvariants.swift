@@ -38,7 +38,8 @@ struct RaftInvariants {
       role: node.role, term: node.term, lastIndex: node.disk.log.lastIndex, commit: node.commit)
   }
 
-  /// Checks one server after its step. `from` is the first index that the step may have changed.
+  /// Checks a server's invariants after it has taken a step. `from` is the first log index that the
+  /// step may have changed.
   mutating func check(
     _ node: RaftNode, after before: Before, changedFrom from: UInt64, _ effects: [RaftEffect],
     others: ContiguousArray<RaftNode>

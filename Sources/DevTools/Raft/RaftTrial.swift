@@ -137,8 +137,8 @@ public struct RaftTrial {
     if stream.chance(1, message.kind == .vote ? 6 : 300) { restart(to) }
   }
 
-  /// Fires the due timers of a random server, which may be overdue. With probability 1/3, first
-  /// advances the clock toward that server's next deadline.
+  /// Picks a random server and fires any of its timers that are due or overdue. With probability
+  /// 1/3, first advances the clock toward that server's next deadline.
   private mutating func timer() {
     let server = stream.below(nodes.count)
     guard !isDown(server) else { return }
@@ -147,7 +147,8 @@ public struct RaftTrial {
   }
 
   private mutating func client() {
-    // Pick a server that believes it is the leader, or occasionally any other.
+    // Usually pick a server that believes it is the leader, but sometimes pick any server at
+    // random.
     let leaders = nodes.indices.filter { nodes[$0].role == .leader && !isDown($0) }
     let server =
       leaders.isEmpty || stream.chance(1, 8)

@@ -4,9 +4,9 @@ import ClusterSim
 import Formatting
 import Platform
 
-/// Sends random input to the dashboard in this process. No key may take longer than two
-/// seconds, the terminal must show each frame as it was drawn, and no panel may draw outside
-/// its bounds.
+/// Sends random input to the dashboard in this process. Checks that each key press is handled
+/// within two seconds, that the terminal shows each frame as it was drawn, and that no panel draws
+/// outside its bounds.
 enum KeyTrial {
   /// Sends the random input to the dashboard. Returns a description of the first problem, or nil if
   /// there was none. A crash in the dashboard ends this process.

@@ -335,7 +335,7 @@ struct ConditionTokens {
     end = characters.count + 1
   }
 
-  /// The column of the next token, or one past the end.
+  /// The column of the next token, or the column just past the end of the text if no tokens remain.
   var column: Int { position < tokens.count ? tokens[position].column : end }
 
   mutating func next() -> Token? {

@@ -23,8 +23,8 @@ public struct ConditionWatch: Equatable, Sendable {
     return isMet(at: simulation.now)
   }
 
-  /// Returns the progress, from 0 to 1, toward the duration for which the condition must hold.
-  /// Returns nil if the condition has no such duration.
+  /// Returns how long the condition has held so far, as a fraction (0 to 1) of its `holdDuration`.
+  /// Returns nil if `holdDuration` is zero.
   public func holdProgress(at now: Instant) -> Double? {
     guard condition.holdDuration > .zero else { return nil }
     guard let heldSince else { return 0 }

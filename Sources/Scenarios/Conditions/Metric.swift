@@ -8,8 +8,8 @@ public enum Metric: Equatable, Sendable {
   case setting(path: String)
 
   public enum Subject: Equatable, Sendable {
-    /// The metric is measured for the named location or server, or for all of them if the name is
-    /// nil.
+    /// The metric is measured for the named location or server. If the name is nil, the metric
+    /// covers the whole system.
     case part(String?, MetricWindow)
     case pair(String, String)
   }
@@ -21,9 +21,10 @@ public enum Metric: Equatable, Sendable {
     }
   }
 
-  /// Returns the metric's current value. Shares range from 0 to 1, and "yes" is 1. Durations are in
-  /// milliseconds, except that the `time` metric is in seconds. `start` is the simulation's state
-  /// at the beginning of the current lesson step, for metrics that cover only that step.
+  /// Returns the metric's current value. Shares range from 0 to 1, and a yes-or-no metric is 1 for
+  /// yes. Durations are in milliseconds, except that the `time` metric is in seconds. `start` is
+  /// the simulation's state at the beginning of the current lesson step, for metrics that cover
+  /// only that step.
   ///
   /// Returns nil if there is no value, for example because no operation has ended or the location
   /// does not exist. Also returns nil for a setting, because settings are compared in their own

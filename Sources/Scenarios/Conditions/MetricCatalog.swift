@@ -8,12 +8,12 @@ public enum MetricWindow: String, CaseIterable, Sendable {
   /// The current phase, which began when a fault last started or ended. An operation belongs to the
   /// phase in which it was invoked.
   case phase
-  /// The last three seconds. The metric is the mean of its samples in that time, which are taken
-  /// twice a second.
+  /// The window of the last three seconds. A metric's value is the mean of its samples in this
+  /// window. Samples are taken twice a second.
   case recent
   /// The window from the start of the current lesson step until now. Outside a lesson, the window
   /// covers the whole run. Unlike other window names, `step` is allowed as a location name, because
-  /// older scenario files may use it.
+  /// older scenario files may have a location with that name.
   case step
 
   /// Whether `name` is the name of a time window. Locations may not use such names.

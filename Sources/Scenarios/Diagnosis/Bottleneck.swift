@@ -104,9 +104,8 @@ extension Diagnosis {
       // this location has no web server, assume that a remote one did.
       let web = simulation.machines.filter { $0.tier == .web && $0.phase == .serving }
       let remoteWebServer = web.contains { $0.location == location } ? nil : web.first?.id
-      // Use the traces only to find what share of the slow requests is slow because of distance.
-      // They would undercount the slow requests themselves, because many recent ones have not
-      // finished.
+      // Traces undercount slow requests, because many recent slow requests have not finished yet.
+      // So use traces only to estimate what fraction of slow requests are slow because of distance.
       let own = recent.filter {
         Int($0.location) == location && $0.latency ?? .zero > Outcomes.slowAfter
       }.suffix(200)

@@ -4,8 +4,8 @@ import ClusterSim
 /// The simulation records those causes as it runs. Every explanation on screen or in a report is
 /// based on a diagnosis.
 public struct Diagnosis: Sendable {
-  /// A group of failures or of stale reads that all have the same kind of cause. Overloads of
-  /// different tiers are separate findings.
+  /// A group of failed requests, or a group of stale reads, with the same kind of cause. Each
+  /// overloaded tier gets its own finding.
   public struct Finding: Sendable {
     public let kind: Cause.Kind
     public let count: Int
@@ -13,10 +13,10 @@ public struct Diagnosis: Sendable {
     public let share: Double
     /// The hosts involved, most frequent first. Rarely involved hosts are omitted.
     public let hosts: [NodeID]
-    /// The faults that caused these requests to fail or be stale, most harmful first. The list is
-    /// empty if all faults together explain less than half of the requests.
+    /// The main faults that caused these requests to fail or return stale data, most harmful first.
+    /// The list is empty if those faults together account for less than half of the requests.
     public let faults: [FaultTimeline]
-    /// How many of these requests were only indirect victims: they failed in a queue that this
+    /// How many of the requests attributed to this cause failed indirectly, in a queue that the
     /// cause had filled with other requests.
     public let queued: Int
     fileprivate let causes: Set<Cause>
@@ -38,7 +38,7 @@ public struct Diagnosis: Sendable {
   /// in the headline.
   public static let failingThreshold = 0.01
   /// Once this share of reads is stale, the dashboard colors stale reads and mentions them in the
-  /// headline. To avoid flicker, it stops only when the share falls below `freshThreshold`.
+  /// headline. To avoid flicker, the warning remains until the share falls below `freshThreshold`.
   public static let staleThreshold = 0.03
   public static let freshThreshold = 0.02
 
@@ -113,7 +113,8 @@ public struct Diagnosis: Sendable {
   public var rate: Double {
     Double(outcomes.total) / Double(max(1, window.count)) / OutcomeRecord.slice.seconds
   }
-  /// The share of requests that failed, and the share of successful reads that were stale.
+  /// `failedShare` is the share of requests that failed. `staleShare` is the share of successful
+  /// reads that were stale.
   public var failedShare: Double { 1 - (outcomes.availability ?? 1) }
   public var staleShare: Double { 1 - (outcomes.freshShare ?? 1) }
   /// The share of successful requests that took longer than `Outcomes.slowAfter`.
@@ -180,7 +181,8 @@ public struct Diagnosis: Sendable {
     let diverged = byPartition.filter(\.cause.kind.isStaleInDatabase).total
     let stale = counts.filter(\.cause.kind.isStaleInDatabase).total
     // Count separately the failures for keys whose replicas are all on the other side of the
-    // partition. No quorum setting could serve those keys, so they show no trade-off.
+    // partition. These requests would fail with any quorum setting, so they say nothing about the
+    // CAP trade-off.
     let unreachable = byPartition.filter { $0.cause.kind == .noReplica }.total
     let rejectsReachable = (rejected - unreachable) * 100 >= max(1, outcomes.total)
     let rejects = rejectsReachable && rejected * 2 > outcomes.failed
@@ -188,9 +190,9 @@ public struct Diagnosis: Sendable {
     let isAvailable =
       !rejectsReachable && (outcomes.failed - unreachable) * 20 < outcomes.total
       && failedShare < 0.15
-    // Count only the stale reads that come from diverged replicas or clock skew. Reads can also be
-    // stale because of earlier settings, or because a cache lost a write. Those say nothing about
-    // the CAP trade-off that the database is making now.
+    // Count only the stale reads caused by diverged replicas or clock skew. Other stale reads, such
+    // as those due to earlier settings or to a write that a cache lost, say nothing about the
+    // database's current CAP trade-off.
     let inconsistent = diverged + counts.filter { $0.cause.kind == .clockSkew }.total
     guard isAvailable else {
       return rejects && inconsistent * 20 >= outcomes.reads ? .neither : nil
@@ -257,8 +259,8 @@ public struct Diagnosis: Sendable {
   }
 
   /// Returns the faults that are mainly to blame for the requests in `counts`. A fault qualifies if
-  /// it affected at least a fifth as many requests as the top cause. Returns an empty list if the
-  /// qualifying faults account for less than half of the requests.
+  /// it affected at least a fifth as many requests as the most frequent cause did. Returns an empty
+  /// list if the qualifying faults together affected less than half of the requests.
   private static func blame(_ counts: [CauseCount], _ faults: [FaultTimeline]) -> [FaultTimeline] {
     let ranked = counts.ranked(by: \.fault)
     let large = ranked.filter { $0.count * 5 >= ranked[0].count }

@@ -9,8 +9,8 @@ public struct Scenario: Equatable, Sendable {
   public var configuration: ClusterConfiguration
   /// How long `run` simulates by default, in virtual time.
   public var duration: SimDuration
-  /// The conditions that must hold at the end of the run. A condition with `for` must instead hold
-  /// for that long at some point.
+  /// The conditions that must hold at the end of the run. A condition with a `for` duration must
+  /// instead hold continuously for that duration, at any point in the run.
   public var objectives: [Condition]
   public var lesson: Lesson?
   /// The topic that this file adds to the lesson menu, if any. A topic makes claims about system
@@ -47,11 +47,11 @@ public struct Scenario: Equatable, Sendable {
   }
 
   /// Returns the scenario with `overrides` applied in order. Each has the form `PATH=VALUE`, as for
-  /// `--set`. Throws a `ScenarioError` that names the option and the expected value if one is
-  /// invalid.
+  /// `--set`. If an override is invalid, throws a `ScenarioError` that names the option and the
+  /// expected value.
   ///
   /// The default of `membership.suspect_after` depends on other settings, but is not recomputed
-  /// here. This way, two runs differ only in the overridden settings.
+  /// here. This way, the result differs from the original scenario only in the overridden settings.
   public func applying(
     overrides: [String], option name: String = "--set"
   ) throws(ScenarioError) -> Scenario {

@@ -254,8 +254,8 @@ struct ScenarioReader {
     return settings
   }
 
-  /// A setting's value in the syntax of `--set`. A per-location setting may be written as a
-  /// mapping.
+  /// Returns a setting's value in the syntax of `--set`. The YAML node is a scalar, or may be a
+  /// mapping if the setting has a value per location.
   private func text(of node: YAMLNode, _ path: String) throws(ScenarioError) -> String {
     guard case .mapping(let entries) = node.content,
       case .byLocation? = SettingCatalog.find(path)?.kind

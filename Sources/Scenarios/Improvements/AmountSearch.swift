@@ -101,8 +101,8 @@ struct AmountSearch {
       size = last.1.capacity == 0 ? (last.0 + upper.0) / 2 : Self.size(for: target, last, upper)
       guard size <= amounts[untried.last!].size else { return nil }
     } else if tried.isEmpty {
-      // Testing many added machines is slow. If this tier may not be the bottleneck, grow it by at
-      // most 50% in the first trial.
+      // Trials that add many machines are slow. So the first trial grows the tier by at most 50%,
+      // unless the tier is the known bottleneck and is not the database.
       let maxFactor = relieves(baseline.limit?.bottleneck) && tier != .database ? .infinity : 1.5
       size =
         baseline.capacity == 0 ? 0 : present * min(maxFactor, target / Double(baseline.capacity))
@@ -122,12 +122,13 @@ struct AmountSearch {
     return amounts[untried.first { amounts[$0].size >= size } ?? untried.last!].action
   }
 
-  /// Returns the best change that was tried. That is the cheapest one that both meets the demand
-  /// and has a capacity of at least `target`.
+  /// Returns the best of the changes tried: the cheapest one that both meets the demand and has a
+  /// capacity of at least `target`.
   ///
-  /// If there is none, the fallbacks are, in order: the cheapest that meets the demand, the
-  /// cheapest with a capacity of at least `target`, and the cheapest that comes close to the
-  /// highest capacity. A change that is over budget is chosen only if no affordable change helps.
+  /// If no change does both, this picks the cheapest one that meets the demand, or else the
+  /// cheapest one with a capacity of at least `target`. As a last resort, it picks the cheapest one
+  /// whose capacity is close to the highest measured. A change that is over budget is considered
+  /// only if no affordable change helps.
   func best(target: Double) -> Improvement? {
     var results = tried.sorted { $0.index < $1.index }.map(\.result)
     if results.contains(where: \.isUseful) {

@@ -4,9 +4,9 @@ import ClusterSim
 struct Capacity {
   /// Requests per second.
   var rate: Double
-  /// The factor that stops the system from meeting its goal above `rate`. Nil if the system
-  /// sustained the highest rate tested, in which case `rate` is extrapolated from the busiest
-  /// machine's utilization.
+  /// What keeps the system from meeting its goal at rates above `rate`. Nil if the system sustained
+  /// the highest rate tested, in which case `rate` is extrapolated from the busiest machine's
+  /// utilization.
   var limit: CapacityLimit?
   /// Whether replica lag kept growing at the highest rate that the system sustained.
   var isLagGrowing = false
@@ -23,8 +23,9 @@ struct Capacity {
 /// about 5% apart. Each test's utilization or throughput suggests the next rate, so three or four
 /// tests usually suffice.
 ///
-/// Utilization alone is not enough. It ignores workers that are waiting for a downstream tier, and
-/// it can't tell how busy a machine can get before its latency exceeds the goal.
+/// The capacity can't simply be calculated from utilization. Utilization ignores workers that are
+/// waiting for a downstream tier, and it doesn't show how busy a machine can get before its latency
+/// exceeds the goal.
 struct CapacitySearch {
   /// The upper limit of the setting `workload.rate`.
   static let maxRate = 1_000_000.0
@@ -109,7 +110,8 @@ struct CapacitySearch {
 
   private mutating func beginTest(at rate: Double?, length: SimDuration? = nil) {
     test = rate.map { rate in
-      // Every change is compared with the baseline, so the baseline's tests are longer.
+      // Run the baseline's tests for twice as long. Its capacity must be accurate, because every
+      // change is compared with it.
       let length = length ?? (rateToBeat == nil ? LoadTest.length(at: rate) * 2 : nil)
       let fillTime = SimDuration.seconds(min(20, Double(coldRequests) / rate))
       return LoadTest(

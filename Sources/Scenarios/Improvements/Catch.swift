@@ -5,7 +5,7 @@ import Formatting
 public enum Catch: Equatable, Sendable {
   case missedObjective(String)
   case lostWrites(Int)
-  /// Most requests fail for this many seconds while the change is made.
+  /// Most requests fail for `seconds` seconds while the change is being made.
   case downtime(seconds: Int, isRestart: Bool)
   /// The number of additional requests that fail while the change is being made.
   case failedRequests(Int)
@@ -28,7 +28,7 @@ public enum Catch: Equatable, Sendable {
   case limited(CapacityLimit)
   /// The system has enough capacity, but doesn't recover from overload while the traffic continues.
   case staysOverloaded
-  /// The change takes longer than the trial waits for it.
+  /// The change had not finished when the trial ended.
   case unfinished
   /// The system can handle the required request rate. The value is the first limit that it would
   /// reach if the load grew further.
@@ -78,7 +78,7 @@ public enum Catch: Equatable, Sendable {
       .filter { action == nil || !baseline.missedObjectives.contains($0) }
       .map { Catch.missedObjective($0.text) }
     // Blame the change for lost writes only if the baseline lost none. If both runs lost writes,
-    // this trial may have lost more only because it ran longer.
+    // the counts can't be compared, because this trial may have run longer.
     if baseline.lostWrites <= 0, outcome.lostWrites > 0 {
       catches.append(.lostWrites(outcome.lostWrites))
     }
@@ -104,8 +104,8 @@ public enum Catch: Equatable, Sendable {
     if outcome.staysOverloaded {
       catches.insert(outcome.isUnfinished ? .unfinished : .staysOverloaded, at: 0)
     } else if !outcome.atDemand.holds, let limit = outcome.capacity.limit {
-      // If the change doesn't help, list the capacity limit that the system still hits first,
-      // because that limit matters more than the side effects.
+      // If the change doesn't help, the remaining capacity limit matters more than the side
+      // effects, so put it at the top of the list.
       catches.insert(.limited(limit), at: helps ? catches.count : 0)
     } else if let limit = outcome.capacity.limit {
       catches.append(.nextLimit(limit))

@@ -23,11 +23,11 @@ struct ChangeTrial {
     let lostWrites: Int
     /// How long the oldest write in the queue has waited; nil unless writes go through a queue.
     let writeLag: SimDuration?
-    /// The objectives that were missed, other than those on availability and latency. Those two are
-    /// already reflected in `capacity`, the highest rate at which they are met.
+    /// The objectives that were missed, excluding availability and latency objectives. Those are
+    /// covered by `capacity`, which is the highest request rate that meets them.
     let missedObjectives: [Condition]
-    /// The share of requests assumed to be for static files, in order to try a CDN on a workload
-    /// that has none. Nil if no such assumption was needed.
+    /// If the workload has no requests for static files, a trial of a CDN has to assume some. This
+    /// is their assumed share of all requests, or nil if the trial made no such assumption.
     let assumedStaticShare: Double?
     /// What happens if a machine that the change added is killed. `host` is that machine, and
     /// `failedShare` is the share of requests that then keep failing.
@@ -55,7 +55,7 @@ struct ChangeTrial {
     case finished
   }
 
-  /// The trial stops waiting for a change after this long.
+  /// The longest that the trial waits for the system to settle after a change.
   static let maxWait = SimDuration.seconds(120)
   /// The time allowed for health checks and failovers to route around a dead machine.
   private static let failoverTime = SimDuration.seconds(5)
@@ -145,8 +145,8 @@ struct ChangeTrial {
   private mutating func afterSecondOfChange() -> Stage {
     if !fork.simulation.isChanging, startTime == nil { startTime = elapsed }
     let isSteady = startTime != nil && fork.simulation.rampTarget == nil
-    // Give up early if the database is so overloaded that most requests fail. It may never manage
-    // to copy its data to the new nodes.
+    // Give up early if the database is so overloaded that most requests fail. Such a database may
+    // never finish copying its data to the new nodes.
     let isStuck =
       elapsed >= Self.maxWait / 4 && isAddition && second(readings.count - 2).hasCollapsed
     return isSteady || isStuck || elapsed >= Self.maxWait
@@ -260,12 +260,12 @@ struct ChangeTrial {
     LoadWindow(from: readings[index], to: readings[index + 1])
   }
 
-  /// How long the system took to meet the goal. This is the first second in which the goal holds,
-  /// provided that it also holds on average from then until the end of the trial.
+  /// How long the system took to meet the goal. This is the first second such that the goal holds
+  /// both in that second and on average over the rest of the trial.
   private var timeToGoal: SimDuration {
-    // Request outcomes can't show when the change took effect if clients are served well without
-    // it. That happens between bursts, or if the only problem is a growing backlog. Use the time
-    // that the machines took to start instead.
+    // If the load is bursty, or the only problem is a growing backlog, requests can meet the goal
+    // even without the change. Their outcomes then don't show when the change took effect, so use
+    // the machines' startup time instead.
     if goal.burst != nil || baseline.map({ goal.satisfiesClients(in: $0.atDemand.window) }) == true
     {
       return startTime ?? elapsed

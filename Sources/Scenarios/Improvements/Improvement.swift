@@ -7,11 +7,11 @@ public struct Improvement: Equatable, Sendable {
   public let action: Action?
   /// The highest number of requests per second at which the system meets its goal.
   public let capacity: Int
-  /// The bottleneck that limits the capacity, or nil if the system sustained the highest rate
-  /// tested. In that case, `capacity` is extrapolated from the busiest machine's utilization.
+  /// The bottleneck that limits the capacity. It is nil if the system sustained the highest rate
+  /// tested, in which case `capacity` is extrapolated from the busiest machine's utilization.
   public let limit: CapacityLimit?
-  /// The highest request rate that was tested. It is set only if the system sustained that rate, in
-  /// which case `capacity` is an extrapolation.
+  /// The highest request rate that was tested, or nil if the system could not sustain that rate.
+  /// When this is not nil, `capacity` is an extrapolation.
   public let testedRate: Int?
   /// The number of requests per second that succeed when clients send the required request rate. It
   /// can be higher than `capacity`, which counts only rates at which the system also meets its goal
@@ -32,11 +32,10 @@ public struct Improvement: Equatable, Sendable {
   let missedObjectives: Int
   /// Whether the change was still under way when its trial stopped waiting for it.
   let isUnfinished: Bool
-  /// The share of requests that keep failing if a machine that the change added dies.
+  /// The share of requests that keep failing after one of the newly added machines is killed.
   let dependence: Double
-  /// How close the system is to missing its goal at the required request rate. Each measurement,
-  /// such as p99 latency, is divided by its limit, and this is the highest result. Above 1, the
-  /// goal is missed.
+  /// The highest ratio of a measurement, such as p99 latency, to the goal's limit for that
+  /// measurement, at the required request rate. A ratio above 1 means that the goal is missed.
   let strain: Double
 
   init(
@@ -46,7 +45,7 @@ public struct Improvement: Equatable, Sendable {
     self.action = action
     let holds = outcome.atDemand.holds
     let rounded = Self.rounded(outcome.capacity.rate)
-    // Keep the rounded capacity on the same side of the demand as the exact capacity.
+    // Rounding must not change whether the capacity meets the demand.
     let needed = Int(demand.rounded(.up))
     capacity = outcome.capacity.rate >= demand ? max(rounded, needed) : min(rounded, needed - 1)
     throughput = Self.rounded(outcome.atDemand.window.throughput)
@@ -87,9 +86,9 @@ public struct Improvement: Equatable, Sendable {
 }
 
 extension ChangeTrial.Outcome {
-  /// Whether this outcome has clearly more capacity than `other`. If the capacity was only
-  /// extrapolated, it is unreliable, so the busiest machine must also have a clearly lower
-  /// utilization at the required request rate.
+  /// Whether this outcome has clearly more capacity than `other`. An extrapolated capacity is
+  /// unreliable, so it counts only if peak utilization at the required request rate is also clearly
+  /// lower than in `other`.
   fileprivate func hasMoreCapacity(than other: Self) -> Bool {
     guard capacity.rate > other.capacity.rate * Capacity.minGain else { return false }
     return capacity.testedRate == nil
@@ -110,8 +109,8 @@ extension Improvement {
     }
   }
 
-  /// The capacity. An extrapolated capacity is only a rough guess, so it is shown as a lower bound:
-  /// `10,000+`.
+  /// The capacity as text. An extrapolated capacity is only a rough guess, so in that case the text
+  /// gives the highest tested rate as a lower bound, such as `10,000+`.
   public var capacityText: String {
     testedRate.map { NumberFormat.count($0) + "+" } ?? NumberFormat.count(capacity)
   }

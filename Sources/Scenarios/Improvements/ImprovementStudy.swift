@@ -66,8 +66,8 @@ public struct ImprovementStudy {
     trial = try! ChangeTrial(fork.simulation, nil, demand: self.demand, goal: goal, baseline: nil)
   }
 
-  /// Creates a study that looks for changes with which the system would meet the goals of a lesson
-  /// step about scaling.
+  /// Creates a study that searches for changes that would meet the goals of `step`, a lesson step
+  /// about scaling.
   public init(_ simulation: Simulation, for step: Lesson.Step) {
     self.init(
       simulation, objectives: step.goals.map(\.condition), burst: step.growth?.burst,
@@ -150,8 +150,8 @@ extension Improvement {
     if (missedObjectives, price) != (other.missedObjectives, other.price) {
       return (missedObjectives, price) < (other.missedObjectives, other.price)
     }
-    // If two changes have the same price and about the same capacity, prefer the one under which
-    // fewer requests fail when an added machine dies.
+    // If two changes have the same price and about the same capacity, prefer the one that better
+    // tolerates the loss of a machine that it added, as measured by failed requests.
     if !carriesMore(than: other), !other.carriesMore(than: self), dependence != other.dependence {
       return dependence < other.dependence
     }

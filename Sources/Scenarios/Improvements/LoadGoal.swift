@@ -4,7 +4,7 @@ import Formatting
 /// The conditions that a system must meet to sustain a load: enough requests succeed, they are fast
 /// enough, and no queue keeps growing.
 public struct LoadGoal: Sendable {
-  /// The result for whichever part of the goal the system did worst on. If that part is met, the
+  /// The result for the part of the goal on which the system did worst. If that part is met, the
   /// whole goal is met.
   struct Verdict {
     enum Part {
@@ -32,8 +32,8 @@ public struct LoadGoal: Sendable {
   /// The objectives that are not used to measure capacity, such as limits on stale reads or lost
   /// writes.
   let otherObjectives: [Condition]
-  /// Whether the goal also fails when replica lag keeps growing. This is true only if an objective
-  /// limits the lag or the age of stale reads, because lagging replicas can still serve clients.
+  /// Whether replica lag must stop growing for the goal to be met. Lagging replicas can still serve
+  /// clients, so this is required only if an objective limits the lag or the age of stale reads.
   public let limitsReplicaLag: Bool
   /// The recurring traffic burst that the system must handle while meeting the goal, or nil if the
   /// load is steady.
@@ -73,9 +73,9 @@ public struct LoadGoal: Sendable {
       .joined(separator: ", ")
   }
 
-  /// Checks the goal, using `window` for availability and latency and `backlogs` for backlog
-  /// growth. These cover different periods if the load comes in bursts, because a backlog may grow
-  /// during a burst as long as it drains before the next one.
+  /// Checks the goal. Availability and latency are measured over `window`, and backlog growth over
+  /// `backlogs`. The two periods differ if the load comes in bursts, because a backlog is allowed
+  /// to grow during a burst as long as it drains before the next one.
   func verdict(on window: LoadWindow, backlogs: LoadWindow?) -> Verdict {
     let growth = [
       Verdict(part: .replicaLag, strain: limitsReplicaLag ? backlogs?.replicaLag.strain ?? 0 : 0),
@@ -96,8 +96,8 @@ public struct LoadGoal: Sendable {
     return min(1, served) * max(0, 1 - behind)
   }
 
-  /// How close the clients' results are to violating the goal, ignoring any backlog. A value of at
-  /// most 1 meets the goal, and a larger value misses it.
+  /// A score for how close the results that clients see are to violating the goal, ignoring any
+  /// backlog. The goal is met if the score is at most 1.
   func clientStrain(in window: LoadWindow) -> Double { verdict(on: window, backlogs: nil).strain }
 
   func satisfiesClients(in window: LoadWindow) -> Bool { clientStrain(in: window) <= 1 }

@@ -51,8 +51,8 @@ struct LoadTest {
     .seconds(min(10, max(1, 1200 / max(1, rate))))
   }
 
-  /// Returns how long to measure at this rate. The aim is 6,000 requests, which measures capacity
-  /// to within about 3%.
+  /// Returns how long to measure at this rate. The aim is to see 6,000 requests, which is enough to
+  /// estimate capacity to within about 3%.
   static func length(at rate: Double) -> SimDuration {
     .seconds(min(60, max(1, 6000 / max(1, rate))))
   }
@@ -113,9 +113,9 @@ struct LoadTest {
     return checks.isEmpty || isClear ? result : nil
   }
 
-  /// Checks the burst test after each simulated second, and returns nil if it should continue. The
-  /// test ends when clients' results clearly miss the goal, the burst's backlog has cleared, or the
-  /// next burst is due.
+  /// Checks the burst test after each simulated second. Returns nil if the test should continue.
+  /// The test ends when availability or latency clearly misses the goal, when the burst's backlog
+  /// has cleared, or when the next burst is due.
   private mutating func afterSecond(of burst: RecurringBurst) -> Result? {
     let last = LoadReading(fork.simulation)
     readings.append(last)
@@ -157,8 +157,8 @@ public enum CapacityLimit: Equatable, Sendable {
     func busiest(above utilization: Double) -> Bottleneck? {
       window.busiest.flatMap { $0.utilization > utilization ? .tier($0.tier) : nil }
     }
-    // If no machine is over 75% busy, fall back on the simulation's diagnosis. The system can also
-    // run out of workers because they are all waiting for another tier.
+    // If no machine is over 75% busy, fall back on the simulation's diagnosis. Utilization alone
+    // can miss a bottleneck, such as a tier whose workers are all waiting for another tier.
     let bottleneck = busiest(above: 0.75) ?? simulation.bottleneck ?? busiest(above: 0.5)
     switch verdict.part {
     case .replicaLag: self = .replicaLag

@@ -124,8 +124,9 @@ struct LoadWindow {
   {
     guard let start, let end else { return Growth() }
     let added = max(0, end.added - start.added)
-    // A replica that needs a snapshot can't keep up, but loading the snapshot resets its lag and
-    // hides this. So assume that its backlog grew by at least a quarter of the new entries.
+    // Loading a snapshot resets a replica's lag, which hides the fact that the replica could not
+    // keep up. For such a replica, assume that the backlog grew by at least a quarter of the new
+    // entries.
     let growth =
       start.isLoadingSnapshot ? max(added / 4, end.size - start.size) : end.size - start.size
     return Growth(by: growth, added: added, noise: Double(added).squareRoot())

@@ -19,8 +19,8 @@ public struct Design: Equatable, Sendable {
     public let what: String
     public let targets: [Target]
     public let values: [String]
-    /// The price per unit of the chosen value. If the value is a number of servers, the cost is
-    /// also multiplied by the number of locations.
+    /// The unit price. The cost is this price times the chosen value. If the value is a number of
+    /// servers per location, the cost is also multiplied by the number of locations.
     public let price: Double
   }
 
@@ -39,8 +39,9 @@ public struct Design: Equatable, Sendable {
   public let length: SimDuration
   public let trials: [Trial]
 
-  /// The index of the initially selected value for each design decision. A decision that sets a
-  /// server count or has a price starts at its first value. Any other starts at its middle value.
+  /// For each design decision, the index of the value that is selected at first. A decision that
+  /// sets a server count or has a price starts at the first value in its list. All other decisions
+  /// start at the middle value.
   public var initialChoice: [Int] {
     parts.map { $0.price > 0 || $0.targets.contains(.servers) ? 0 : $0.values.count / 2 }
   }

@@ -4,8 +4,8 @@ import FileFormats
 /// A lesson step in which the load rises, and the learner changes machines within a budget until
 /// the system copes. Any architecture that meets the step's goals is accepted.
 public struct GrowthStage: Equatable, Sendable {
-  /// After a change, metrics that are averaged over recent seconds may still reflect the old system
-  /// for this long.
+  /// How long the old system may still show in metrics after a change, because the metrics are
+  /// averaged over the last few seconds.
   static let settlingTime = SimDuration.seconds(4)
 
   public let name: String

@@ -94,9 +94,10 @@ extension Lesson.Step {
     }
   }
 
-  /// Returns the first thing that the learner did against the step's instructions: an extra change,
-  /// or ending a fault too early. The step's conclusion would then not match what the learner sees.
-  /// Returns nil if there is none, or if the step has no prediction and so accepts any approach.
+  /// Returns the learner's first departure from the step's instructions: making an extra change, or
+  /// ending a fault too early. Either one would make the step's conclusion disagree with what the
+  /// learner sees. Returns nil if the learner followed the instructions, or if the step has no
+  /// prediction and so accepts any approach.
   func detour(_ changes: LessonChanges, in simulation: Simulation) -> LessonRunner.Detour? {
     guard isScripted else { return nil }
     var asked = act.map(\.action)

@@ -116,8 +116,8 @@ public struct LessonProof: Equatable, Sendable {
               correctChoices: runner.correctChoices(in: simulation)))
         }
         if seedIndex < Self.bypassSeedCount || step.growth != nil {
-          // Also check that doing nothing doesn't reach the goal. Skip this for the first seed,
-          // because `tryThinkTimes` has already checked it.
+          // Also check that the goal isn't reached if the learner does nothing. For the first seed,
+          // `tryThinkTimes` has already checked this.
           let nothing = seedIndex == 0 ? [] : [Lesson.Bypass(name: "no action", actions: [])]
           for bypass in nothing + step.bypasses {
             var (runner, simulation) = before
@@ -307,9 +307,9 @@ extension LessonProof {
     }
   }
 
-  /// Simulates a learner who changes the settings too late: in one run during the step's faults,
-  /// and in another after them. The step need not finish. If it does, its result must match that of
-  /// the intended actions.
+  /// Simulates a learner who changes the settings too late. One run changes them during the step's
+  /// faults, and another run changes them afterward. The step need not finish, but if it does, the
+  /// result must be the same as with the intended actions.
   mutating func tryLateSettings(_ stepStart: StepStart) {
     guard let act = stepStart.runner.step?.act else { return }
     let settings = act.filter(\.action.isSetting)
@@ -333,8 +333,8 @@ extension LessonProof {
     }
   }
 
-  /// Tries each wrong action twice: once instead of the intended actions, and once followed by them
-  /// two seconds later.
+  /// Tries each wrong action twice. In one trial, it replaces the intended actions. In the other,
+  /// the intended actions follow two seconds later.
   mutating func tryWrongActions(_ stepStart: StepStart) {
     guard let step = stepStart.runner.step else { return }
     let delay = SimDuration.seconds(2)
@@ -345,8 +345,8 @@ extension LessonProof {
       guard press.actions.allSatisfy({ (try? simulation.inject($0)) != nil }) else { continue }
       runner.update(simulation)
       trials += 1
-      // If the lesson noticed that it didn't ask for this action, the step stays blocked until the
-      // action is undone. There is then nothing more to test.
+      // If the lesson flagged this action as one that it didn't ask for, the step is blocked until
+      // the action is undone, so there is nothing more to test.
       if runner.detour != nil { continue }
       for (what, act) in [(press.name, []), ("\(press.name), then the intended action", step.act)] {
         var (runner, simulation) = (runner, simulation)
@@ -364,8 +364,8 @@ extension LessonProof {
     }
   }
 
-  /// Compares this test run with the run that followed the step's solution. Reports a problem if
-  /// both runs reached the goal but differ in their metrics or in which answer is correct.
+  /// Compares a trial run that reached the goal with the run that followed the step's solution.
+  /// Reports a problem if the metrics or the correct answer differ.
   private mutating func compare(
     _ runner: LessonRunner, _ simulation: Simulation, _ stepStart: StepStart, _ what: String
   ) {

@@ -208,8 +208,8 @@ struct LessonReader {
     return goals
   }
 
-  /// Reads a setting and the values that the learner can choose from, as in
-  /// `cache.ttl 100ms 10s 60s`. A label is optional: `{price TTL: cache.ttl …}`.
+  /// Reads a setting and the values that the learner can choose from, as in `cache.ttl 100ms 10s
+  /// 60s`. To give the setting a label, write a mapping, as in `{price TTL: cache.ttl …}`.
   private func control(_ node: YAMLNode) throws(ScenarioError) -> Lesson.Control {
     if case .mapping(let entries) = node.content, entries.count == 1 {
       var control = try control(entries[0].value)

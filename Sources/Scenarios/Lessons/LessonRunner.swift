@@ -10,7 +10,8 @@ public enum PredictionAnswer: Equatable, Sendable {
   case skipped
 }
 
-/// A prediction compared with what was measured when the goal was reached.
+/// The learner's prediction, compared with the result measured when the lesson step's goal was
+/// reached.
 public struct PredictionScore: Equatable, Sendable {
   public let question: String
   public let answer: PredictionAnswer
@@ -35,7 +36,8 @@ public struct LessonRunner {
     case watching
     /// The learner may act on the cluster until the step's goals are reached.
     case acting
-    /// The goals are reached. The conclusion stays until the learner continues.
+    /// The learner has reached the step's goals. The step's conclusion is shown until the learner
+    /// continues.
     case concluding
     case done
   }
@@ -93,8 +95,8 @@ public struct LessonRunner {
   /// Forks that run the on-call exercise without the learner's actions. They are the baseline for
   /// the learner's result.
   @OnHeap private var forks: ShiftForks? = nil
-  /// The score of the learner's prediction, in a lesson step about scaling. Such a step scores the
-  /// prediction before the learner starts making changes, rather than at the end.
+  /// The score of the learner's prediction, if the lesson step is about scaling. In such a step,
+  /// the prediction is scored before the learner makes any changes, rather than when the step ends.
   public private(set) var earlyScore: PredictionScore?
   /// The time up to which the step's scheduled load changes have been applied, measured from the
   /// start of the step.
@@ -123,8 +125,8 @@ public struct LessonRunner {
   /// Whether the learner is now working on an unguided step. In such a step, there is no help and
   /// undo is disabled.
   public var isUnguided: Bool { stage == .acting && step?.isUnguided == true }
-  /// Whether the clock is stopped. It stops while a question is open, and while the learner reads
-  /// the conclusion, so that the conclusion's metrics match the screen.
+  /// Whether the simulation is paused. It pauses while a question is open. It also pauses while the
+  /// learner reads the conclusion, so that the metrics quoted there match the screen.
   public var isPaused: Bool { stage == .asking || stage == .concluding }
   /// Whether the simulation is running and the current step's goals have not been reached yet.
   public var isRunning: Bool { stage == .watching || stage == .acting }
@@ -143,8 +145,8 @@ public struct LessonRunner {
     text.text(in: simulation, since: since)
   }
 
-  /// Call this before each of the learner's actions. It restarts the measurement of the step's
-  /// metrics, until the learner has taken an action that the step asks for.
+  /// Call this before each of the learner's actions. Each call resets the step's metrics. Once the
+  /// learner has taken an action that the step asks for, further calls do nothing.
   public mutating func willAct(in simulation: Simulation) {
     guard stage == .acting, let step, step.design == nil, step.growth == nil,
       !step.isBegun(LessonChanges(from: start, to: simulation), in: simulation)
@@ -170,8 +172,8 @@ public struct LessonRunner {
   }
 
   /// Whether the step is stuck until the learner acts. This happens if the learner made a change
-  /// that must be undone, or if the system is still over budget after all machines have finished
-  /// starting or leaving.
+  /// that must be undone, or if the system is over budget and no machine is still starting or
+  /// leaving.
   public func isBlocked(_ simulation: Simulation) -> Bool {
     detour != nil || budget.map { simulation.monthlyPrice > $0 && !simulation.isChanging } == true
   }
@@ -230,8 +232,8 @@ public struct LessonRunner {
     return simulation
   }
 
-  /// Checks whether the learner's design has met its goals when its run ends. If a goal is missed,
-  /// `failureSummary` also says when it was first missed.
+  /// At the end of the run, checks whether the learner's design has met its goals. If it hasn't,
+  /// `failureSummary` includes the time at which a goal was first missed.
   private mutating func checkDesign(_ design: Design, _ simulation: Simulation) {
     let missed = goals.filter { !$0.holds }
     // Ignore missed goals in the first five seconds of the run, when there is too little data to
@@ -271,8 +273,8 @@ public struct LessonRunner {
     // If the learner has rewound to before their first action, measure from the start of the step
     // again.
     if since.now > simulation.now { since = start }
-    // Accept any action by default. A lesson in the legacy format doesn't list the actions for each
-    // step, so it skips the check below.
+    // Accept any action by default. The check below is skipped for lessons in the legacy format,
+    // which doesn't list the actions for each step.
     var isOnTrack = true
     if lesson.proof == nil {
       let changes = LessonChanges(from: start, to: simulation)
@@ -285,8 +287,9 @@ public struct LessonRunner {
       func holds(_ now: Simulation) -> Bool {
         goal.condition.status(in: now, since: now.now > start.now ? since : start).holdsNow
       }
-      // If the learner has taken only actions that the step didn't ask for, a goal counts only if
-      // it already held when the step began.
+      // If the learner has taken only actions that the step didn't ask for, don't give credit for
+      // goals that those actions achieved. Count only the goals that already held when the step
+      // began.
       let holds = holds(simulation) && (isOnTrack || holds(start))
       allHold = allHold && holds
       return GoalStatus(text: text(goal.text, in: simulation), holds: holds)

@@ -31,9 +31,9 @@ public struct LessonSubject: Sendable {
     self.main = main
   }
 
-  /// Returns the system that a lesson step is about, such as a queue or a bank. It first looks for
-  /// a system whose main metric appears in the step. Failing that, it accepts a system if the step
-  /// mentions any metric of that system's tier.
+  /// Returns the system that a lesson step is about, such as a queue or a bank. A system whose main
+  /// metric appears in the step is preferred. Otherwise, a system matches if the step mentions any
+  /// metric of that system's tier.
   public static func of(_ step: Lesson.Step) -> LessonSubject? {
     guard step.growth == nil else { return nil }
     let named = step.metricNames
@@ -136,8 +136,8 @@ public struct LessonTrace: Sendable {
   /// The number of samples to keep, which covers two minutes.
   static let maxSamples = 240
 
-  /// Starts recording for a new lesson step. The previous step's samples are kept if its subject
-  /// has the same title.
+  /// Starts recording samples for a new lesson step. If the new subject has the same title as the
+  /// previous step's subject, the existing samples are kept.
   mutating func begin(_ subject: LessonSubject?, _ simulation: Simulation) {
     if subject?.title != self.subject?.title { samples = [] }
     self.subject = subject

@@ -22,7 +22,7 @@ public struct LessonText: Equatable, Sendable {
     }.joined()
   }
 
-  /// The text up to the first comma, without its metric placeholders.
+  /// The text up to the first comma, with metric placeholders removed.
   public var plain: String {
     String(words.prefix { $0 != "," })
   }

@@ -14,8 +14,8 @@ public struct OnCallProof: Equatable, Sendable {
   public private(set) var problems: [String] = []
   public var holds: Bool { problems.isEmpty }
 
-  /// The best known response must reduce the impact on clients to at most this share of the impact
-  /// when nobody responds.
+  /// The maximum ratio of the impact on clients with the best known response to the impact with no
+  /// response.
   static let maxImpactShare = 0.75
 
   /// Returns nil if the scenario has no on-call exercises. Throws `ActionError` if the cluster

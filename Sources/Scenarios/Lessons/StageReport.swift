@@ -18,10 +18,10 @@ public struct StageReport: Equatable, Sendable {
   public let service: [Row]
   public let priceBefore: Int
   public let price: Int
-  /// The request rate that the system serves, per second.
+  /// The number of requests per second that the system serves.
   public let rate: Double
-  /// The lesson's explanations of why the changes helped, in the reverse of the order in which the
-  /// lesson lists them.
+  /// The lesson's explanations of why the learner's changes helped. The explanation that the lesson
+  /// lists last comes first.
   public let explanations: [String]
 
   /// - Parameters:

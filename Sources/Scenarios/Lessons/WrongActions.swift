@@ -1,7 +1,7 @@
 import ClusterSim
 
-/// Actions that a learner might try even though the lesson step doesn't ask for them. They
-/// correspond to keyboard shortcuts that the footer shows or that other lessons teach.
+/// Actions that a learner might try even though the lesson step doesn't ask for them. Each has a
+/// keyboard shortcut that is shown in the footer or taught in another lesson.
 enum WrongActions {
   struct Press: Equatable {
     let name: String

@@ -75,9 +75,9 @@ public struct ClusterAdvice: Equatable, Sendable {
     return ("LOCAL_QUORUM, 3 replicas per data center", disk + "stale reads", changed)
   }
 
-  /// Proposes a third data center, so that a majority of the failover votes survives the loss of
-  /// any one. The dedicated voters are spread over all three. If the product has no dedicated
-  /// voters, the nodes are spread instead.
+  /// Proposes a third data center, so that a majority of voters remains if any one data center is
+  /// lost. The proposal puts a dedicated voter in each data center. If the product has no dedicated
+  /// voters, it spreads the nodes over the three data centers instead.
   private static func thirdLocation(_ cluster: UserCluster) -> Change? {
     let names = cluster.locations.map(\.name)
     guard names.count == 2, cluster.product.decider != .nobody,

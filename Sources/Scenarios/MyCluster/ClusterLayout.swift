@@ -6,14 +6,14 @@ struct ClusterLayout: Equatable, Sendable {
   struct Node: Equatable, Sendable {
     /// The name by which the real product identifies the node, such as its address.
     var label = ""
-    /// The name of the rack or machine that the node runs on. Nil if that rack or machine is
-    /// unnamed and no other node shares it.
+    /// The name of the node's zone, which stands for a rack or a machine that several nodes may
+    /// share. Nil if the node is not assigned to a zone.
     var zone: String?
     var weight = 1
   }
 
-  /// The nodes, ordered by data center. Empty if the nodes are all alike and need no individual
-  /// description.
+  /// The nodes, ordered by data center. Empty if all nodes are configured alike, in which case they
+  /// needn't be listed.
   var nodes: [Node] = []
   /// The indices of each shard's nodes, its leader first. Empty if shards are placed automatically.
   var shards: [[Int]] = []

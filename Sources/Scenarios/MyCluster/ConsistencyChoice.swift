@@ -42,7 +42,7 @@ public struct ConsistencyChoice: Equatable, Sendable {
     needed(of: replicas).map { "\($0) of \(replicas) replicas" } ?? words
   }
 
-  /// Every level that an engine can simulate. A product may offer only some of them.
+  /// Every consistency level that the engine can simulate. A product may offer only some of them.
   static func all(_ access: Access, of engine: Settings.Engine) -> [ConsistencyChoice] {
     switch (engine, access) {
     case (.leaderless, _): levels(access)
@@ -78,8 +78,7 @@ public struct ConsistencyChoice: Equatable, Sendable {
     }
   }
 
-  /// Returns the consistency level at which a request to a leaderless database waits for `count`
-  /// replicas.
+  /// Returns the consistency level that makes a leaderless database wait for `count` replicas.
   static func number(_ count: Int, _ access: Access) -> ConsistencyChoice {
     .init("\(count)", "storage.\(access == .read ? "r" : "w")=\(count)") { _ in count }
   }

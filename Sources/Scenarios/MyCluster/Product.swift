@@ -1,6 +1,6 @@
 import ClusterSim
 
-/// A database product: the engine that models it, and the product's own defaults.
+/// A database product, with its default settings and the storage engine that models it.
 public struct Product: Equatable, Sendable {
   /// The product's name, as given to the option `--kind`.
   public let id: String
@@ -15,7 +15,8 @@ public struct Product: Equatable, Sendable {
   /// The product's name for its voters, and how many it has by default. Voters take part in
   /// failovers but store no data. Nil if the product has none.
   public let voters: Voters?
-  /// The product's consistency levels. The first level in each list is the default.
+  /// The product's consistency levels for reads and for writes. The first level in each list is the
+  /// default.
   public private(set) var reads: [ConsistencyChoice] = []
   public private(set) var writes: [ConsistencyChoice] = []
   /// Where the product's defaults are documented.

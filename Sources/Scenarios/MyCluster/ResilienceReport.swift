@@ -125,8 +125,8 @@ public struct ResilienceReport: Sendable {
       isBad: !lasting.isEmpty || worst.cost.loss.writes > 0)
   }
 
-  /// Describes the failure that loses the most writes. Nil unless it loses more than twice as many
-  /// writes as the worst node kill or outage does.
+  /// Describes the failure that loses the most writes. Nil unless that failure loses more than
+  /// twice as many writes as the worst node kill or location outage.
   private var dataLoss: Sentence? {
     let usual = results.risks.filter(\.isLoss).map(\.cost.loss.writes).max() ?? 0
     guard let worst = results.risks.max(by: { $0.cost.loss.writes < $1.cost.loss.writes }),
@@ -179,8 +179,8 @@ public struct ResilienceReport: Sendable {
 }
 
 extension UserCluster {
-  /// The word to use for a zone: "machine" or "rack". It is "machine" when the zones were derived
-  /// from the addresses in pasted output.
+  /// The word for a zone in the report: "machine" if the zones were derived from the addresses in
+  /// pasted output, and "rack" otherwise.
   fileprivate var zoneNoun: String {
     racks == nil && product.engine != .leaderless ? "machine" : "rack"
   }

@@ -2,9 +2,9 @@ import ClusterSim
 
 /// A failure that was injected into the user's cluster, and its measured cost.
 public struct MeasuredRisk: Equatable, Sendable {
-  /// The kind of thing that fails: a machine with a certain role, a zone or a data center. `node`
-  /// is a machine that is neither just a leader nor just a follower. Either the database is
-  /// leaderless, or every node leads some shards.
+  /// What fails: a machine with a certain role, a zone or a data center. `node` is used when
+  /// machines don't divide into leaders and followers, because the database is leaderless or every
+  /// node leads some shards.
   enum Subject: Sendable { case leader, follower, node, voter, zone, dataCenter, other }
 
   public let action: Action
@@ -19,8 +19,8 @@ public struct MeasuredRisk: Equatable, Sendable {
     }
   }
 
-  /// A sort key that ranks failures by severity. A lasting outage is worst, followed by lost
-  /// writes, then the time to recover, and then all other harm.
+  /// A sort key that ranks failures by severity. It compares lasting outages first, then lost
+  /// writes, then recovery time, and finally overall harm.
   var severity: (Double, Int, SimDuration, Double) {
     (
       cost.settlement.staysDown ? cost.settlement.lastingShare : 0, max(0, cost.loss.writes),
@@ -29,7 +29,7 @@ public struct MeasuredRisk: Equatable, Sendable {
   }
 }
 
-/// The results of testing the user's cluster so far.
+/// The results so far of testing the user's cluster.
 public struct ResilienceResults: Equatable, Sendable {
   /// A suggested change that reduced the harm of a failure when it was tested.
   public struct Advice: Equatable, Sendable {

@@ -105,8 +105,8 @@ public struct UserCluster: Equatable, Sendable {
 
   public var write: ConsistencyChoice {
     get {
-      // MongoDB's default write concern is majority, with one exception. It is w:1 if the replica
-      // set has arbiters and one dead node could block majority writes.
+      // MongoDB's default write concern is normally majority. The default is w:1 if the replica set
+      // has arbiters and losing one data node would block majority writes.
       let reliesOnArbiters =
         product.decider == .members && voterCount > 0
         && nodeCount <= (nodeCount + voterCount) / 2 + 1

@@ -6,8 +6,8 @@ extension PlacementNode {
   /// The maximum length of a node's name. It is long enough for a host name followed by a port.
   private static let nameLimit = 261
 
-  /// Parses a node written as `a`, `c=2`, libketama's `host:port 2`, or twemproxy's `host:port:2`,
-  /// optionally followed by a name.
+  /// Parses a node written as `a`, `c=2`, libketama's `host:port 2` or twemproxy's `host:port:2`,
+  /// where 2 is the weight. The twemproxy form may be followed by a name.
   package init(typed text: some StringProtocol) throws(ParseError) {
     let words = String(text).split { $0.isWhitespace }.map(String.init)
     var (name, weight) = (words.joined(separator: " "), "1")

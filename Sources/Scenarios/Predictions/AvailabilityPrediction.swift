@@ -110,9 +110,9 @@ enum AvailabilityPrediction {
     return engine.needed(of: settings.storage.n)
   }
 
-  /// Whether the prediction may assume that a key's replicas fail independently. That requires the
-  /// replicas to be a random sample of the nodes, which they aren't if they are deliberately spread
-  /// across locations. With such a placement, this is true only while all nodes are up.
+  /// Whether the prediction may assume that a key's replicas fail independently. It may if all
+  /// nodes are up, or if the replicas are a random sample of the nodes. Replicas that are
+  /// deliberately spread across locations are not a random sample.
   private static func failuresAreIndependent(
     _ simulation: Simulation, _ members: [HostView], _ up: Int
   ) -> Bool {

@@ -32,8 +32,8 @@ enum DetectionPrediction {
   }
 
   /// Returns the assumption that `suspect_after` is long enough for the cluster's size, and whether
-  /// it holds. A shorter timeout causes false suspicions, so the first suspicion would no longer
-  /// show when a real failure was detected.
+  /// that assumption holds. If the timeout is too short, healthy nodes are suspected too, so the
+  /// first suspicion may have nothing to do with the real failure.
   private static func timeoutAssumptions(
     _ simulation: Simulation, _ nodes: Int
   ) -> [Prediction.Assumption] {
@@ -68,10 +68,10 @@ enum DetectionPrediction {
     let settings = simulation.settings.membership
     let interval = settings.gossipInterval.seconds
     let peersPerRound = Double(min(settings.fanout, nodes - 1))
-    // Estimate the delay in addition to the timeout. When a node stops, its last heartbeat is
-    // already half a gossip interval old on average, so subtract that. Several peers received that
-    // heartbeat directly. Add the mean wait until the first of them checks for timeouts, which is
-    // interval / (peersPerRound + 1).
+    // Estimate how much later than the timeout a failure is detected. The last heartbeat is on
+    // average half a gossip interval old when the node stops, so subtract that. Then add the
+    // network delay, and the mean wait until the first of the heartbeat's receivers checks for
+    // timeouts: interval / (peersPerRound + 1).
     let between =
       interval / (peersPerRound + 1) - interval / 2
       + GossipPrediction.oneWay(simulation.storageNodes, simulation)

@@ -41,8 +41,8 @@ enum GossipPrediction {
       caveat:
         "The formula is a mean-field approximation. In a small cluster, randomness, round timing "
         + "and network delays matter more. The measurement is a snapshot, so it fluctuates.",
-      // To estimate the error, assume one independent sample per running node. Each node's latest
-      // heartbeat is a separate piece of news that is still spreading.
+      // Estimate the error by treating each running node as one independent sample, because each
+      // node's heartbeat spreads through the cluster separately.
       error: 2 * (predicted / Double(running.count)).squareRoot())
   }
 

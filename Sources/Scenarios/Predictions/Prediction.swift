@@ -121,9 +121,9 @@ public enum PredictionCatalog {
       <= MMcQueue.longest(load: queue.rate * queue.service / 1000, servers: queue.servers)
   }
 
-  /// Checks the prediction's assumption that the load is steady. It fails if the queue grew
-  /// unusually long. A queue with a small capacity can't grow that long, so the check also fails if
-  /// the run had a fault and the queue was ever full.
+  /// Checks the prediction's assumption that the load is steady. The check fails if the queue grew
+  /// unusually long. A small queue fills up before that can happen, so the check also fails if the
+  /// run had a fault and the queue was ever full.
   static func steadyLoad(_ queue: QueueView, capacity: Int, _ simulation: Simulation)
     -> Prediction.Assumption
   {
@@ -131,9 +131,9 @@ public enum PredictionCatalog {
     return .init("load is steady: no bursts, no backlog", isSteady(queue) && !hasBacklog)
   }
 
-  /// Whether the queue was observed long enough to measure its mean wait reliably. That requires a
-  /// standard error below a quarter of the mean. The error grows with the load (see the
-  /// heavy-traffic result in Whitt, Planning queueing simulations, 1989).
+  /// Whether the queue was observed long enough to measure its mean wait reliably, that is, with a
+  /// standard error below a quarter of the mean. A busier queue must be observed for longer (see
+  /// the heavy-traffic result in Whitt, Planning queueing simulations, 1989).
   static func isLongEnough(_ queue: QueueView, _ simulation: Simulation) -> Bool {
     let length = (simulation.now - simulation.steadyPeriod.since).seconds * 1000
     let services = length * Double(queue.servers) / max(queue.service, 1e-6)

@@ -3,9 +3,9 @@ import Formatting
 
 /// Predicts stale reads using probabilistically bounded staleness (PBS).
 enum StalenessPrediction {
-  /// The number of Monte Carlo trials. This many can estimate a stale-read rate of a few percent to
-  /// two significant digits. More would not help, because the sampled delays are no more precise
-  /// than that.
+  /// The number of Monte Carlo trials. It is enough to estimate a stale-read rate of a few percent
+  /// to two significant digits. More trials would not help, because the precision of the sampled
+  /// delays limits the result.
   private static let trials = 4000
 
   static func of(_ simulation: Simulation) -> Prediction {

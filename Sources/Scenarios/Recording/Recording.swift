@@ -41,8 +41,9 @@ public struct Recording: Equatable, Sendable {
 
 extension Scenario {
   /// A copy of the scenario in which the recorded actions become ordinary scheduled actions at the
-  /// same times. Use it to run with other settings or seeds. An exact replay can't do that, because
-  /// it finds each action's moment by counting simulation events.
+  /// same times. Use it to run with other settings or seeds. An exact replay won't work for such
+  /// runs, because it times each action by counting simulation events, and other settings or seeds
+  /// change those counts.
   public var withRecordingAsPlan: Scenario {
     guard let recording else { return self }
     var scenario = self
@@ -61,8 +62,8 @@ extension Recording {
   public struct Moment {
     public let time: Instant
     private let events: Int
-    /// The tolerance for `time`. Once the clock is within this margin before `time`, the count of
-    /// processed events decides whether the simulation has reached the moment.
+    /// How far short of `time` the clock may be when the simulation reaches this moment. Within
+    /// that margin, the number of processed events decides whether the moment has been reached.
     private let precision: SimDuration
 
     public init(
@@ -73,8 +74,8 @@ extension Recording {
       self.precision = precision
     }
 
-    /// Returns the moment at which a recording ends. Its time has a tolerance of 1ms, because a
-    /// session of zero length is saved with a length of 1ms.
+    /// Returns the moment at which a recording ends. The real end may be up to 1ms before `time`,
+    /// because a zero-length session is saved as 1ms long.
     public static func end(_ time: Instant, after events: Int) -> Moment {
       Moment(time, after: events, precision: .milliseconds(1))
     }
@@ -84,9 +85,8 @@ extension Recording {
         || (simulation.now > time - precision && simulation.eventsProcessed > events)
     }
 
-    /// A time slightly before `time`. A replay can run straight to it without overshooting this
-    /// point in the recording. From there on, the replay must count events to stop at the right
-    /// one.
+    /// A time slightly before `time`. A replay can safely run up to `settled` by the clock alone.
+    /// After that, it must count events in order to stop at exactly the recorded moment.
     public var settled: Instant { time - precision }
 
     /// Returns how many more events `simulation` must process to reach this point in the recording.
@@ -94,7 +94,7 @@ extension Recording {
       max(0, events - simulation.eventsProcessed)
     }
 
-    /// Runs the simulation up to this moment.
+    /// Runs the simulation until it reaches this point in the recording.
     public func reach(in simulation: inout Simulation) {
       simulation.run(until: settled)
       _ = simulation.run(until: time, maxEvents: eventsRemaining(in: simulation))

@@ -82,7 +82,8 @@ extension RunReport {
     ])
   }
 
-  /// What the membership protocol cost over the whole run.
+  /// Builds the JSON report on the membership protocol for the whole run, including its traffic and
+  /// false suspicions.
   static func membership(_ simulation: Simulation) -> JSONValue {
     let metrics = simulation.membership
     return .object([

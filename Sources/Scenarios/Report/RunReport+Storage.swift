@@ -76,8 +76,8 @@ extension RunReport {
 // Measures the latency that the consistency settings add when there is no network partition. This
 // is the "else, latency or consistency" (ELC) part of PACELC (Abadi, 2012).
 extension RunReport {
-  /// The latency that consistency cost each location before the first fault (the "else" half of
-  /// PACELC). Null if the metrics for that period have been discarded.
+  /// Returns each location's latency cost of consistency before the first fault (the "else" half of
+  /// PACELC). Returns null if the metrics for that period have been discarded.
   static func pacelc(_ simulation: Simulation) -> JSONValue {
     guard let before = simulation.metrics.phases.first, before.label == "before" else {
       return .null
@@ -92,9 +92,9 @@ extension RunReport {
       })
   }
 
-  /// Returns the database's read and write latencies as JSON. It reports two times for each: until
-  /// the request completed, and until the first replica responded. `waited_mean` is the mean
-  /// difference between the two.
+  /// Returns the database's read and write latencies as JSON. Each latency is measured both to the
+  /// first replica's response and to the request's completion. `waited_mean` is the mean difference
+  /// between the two measurements.
   static func cost(_ cost: ConsistencyCost) -> JSONValue {
     .object([("read", latencies(cost.reads)), ("write", latencies(cost.writes))])
   }

@@ -59,9 +59,9 @@ public enum RunReport {
         + sharding(simulation) + history(simulation))
   }
 
-  /// Returns the report's `history` field, or nothing if the run doesn't export its history. The
-  /// field counts the hints and repairs that the export left out. The totals in the `repair` field
-  /// include both these and the exported ones.
+  /// Returns the report's `history` field, or an empty array if the run doesn't export its history.
+  /// The field counts the hints and repairs that are missing from the export. The report's `repair`
+  /// field counts all hints and repairs, exported or not.
   private static func history(_ simulation: Simulation) -> [(String, JSONValue)] {
     guard let untold = simulation.unrecordedRepairs else { return [] }
     return [

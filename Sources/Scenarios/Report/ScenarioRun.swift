@@ -97,9 +97,9 @@ public struct ScenarioRun {
     public let notCheckedReason: String?
   }
 
-  /// The result of each objective. If the run ended early, an objective that wasn't met is reported
-  /// as unchecked rather than missed. A full run lasts for the scenario's duration, and for at
-  /// least the objective's `for` duration.
+  /// The result of each objective. If the run ended too early to judge an unmet objective, that
+  /// objective is reported as unchecked rather than missed. Too early means before the scenario's
+  /// duration or the objective's `for` duration, whichever is longer.
   public var objectives: [ObjectiveOutcome] {
     watches.indices.map { index in
       let condition = watches[index].condition
@@ -141,8 +141,7 @@ public struct ScenarioRun {
     return simulation.checker.concluded().verdict { simulation.keyName($0) }
   }
 
-  /// False if any objective was missed. Otherwise nil if some objectives could not be checked, and
-  /// true if all were met.
+  /// Whether all objectives were met. Nil if none was missed but some could not be checked.
   public var holds: Bool? {
     let outcomes = objectives.map(\.isMet)
     if outcomes.contains(false) { return false }

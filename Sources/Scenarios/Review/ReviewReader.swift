@@ -1,8 +1,8 @@
 import ClusterSim
 import FileFormats
 
-/// Reads the `review` section of a scenario file. The section defines a course topic and its claims
-/// about system design, which are called statements.
+/// Reads the `review` section of a scenario file. The section defines a course topic and the
+/// topic's statements (claims about system design).
 struct ReviewReader {
   let reader: FieldReader
   /// What the file is about, in a sentence.

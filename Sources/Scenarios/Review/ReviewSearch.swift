@@ -18,9 +18,9 @@ public struct ReviewSearch: Sendable {
     words = phrase.split(separator: Self.space).map { [Self.space] + $0 + [Self.space] }
   }
 
-  /// Creates a search for the typed text. If any of `names` contains the text as a whole phrase,
-  /// looser matches are turned off. For example, "SLO" then doesn't find "slow", and "write skew"
-  /// doesn't find "clock skew eats writes".
+  /// Creates a search for the typed text. If the text appears as a whole phrase in one of `names`,
+  /// the search accepts only whole-phrase matches. This keeps "SLO" from finding "slow", and "write
+  /// skew" from finding "clock skew eats writes".
   public init(_ typed: String, among names: some Sequence<Field>) {
     self.init(typed)
     isLoose = !names.contains { $0.isNames && $0.texts.contains { match($0) >= .phrase } }
@@ -71,8 +71,8 @@ public struct ReviewSearch: Sendable {
     }
   }
 
-  /// How well a text matches the query. The text's score is this enum's raw value times the weight
-  /// of the field that contains the text.
+  /// How well a text matches the query. To score a match, multiply the raw value by the weight of
+  /// the field that contains the text.
   private enum Match: Int, Comparable {
     case none = 0
     /// Every word of the query is a prefix of some word in the text.
@@ -137,8 +137,8 @@ public struct ReviewSearch: Sendable {
   }
 
   /// Returns the matching items, best first. Ties keep their original order. An item is left out if
-  /// it scores less than an eighth of the best score, or less than an eighth of `reference`. Such
-  /// items merely mention the query's words.
+  /// it scores less than an eighth of the best score or of `reference`, whichever is higher. A
+  /// score that low means that the item mentions the query's words only in passing.
   public func best<Item>(_ items: [Item], reference: Int = 0, _ fields: (Item) -> [Field]) -> [Item]
   {
     let scores = items.map { score(fields($0)) }

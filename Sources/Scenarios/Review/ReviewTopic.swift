@@ -4,16 +4,16 @@ public struct ReviewTopic: Equatable, Sendable {
   public let name: String
   /// A one-sentence description.
   public let about: String
-  /// Other search terms for the topic, such as related headings in the system design review.
+  /// Additional terms that find this topic in the menu's search.
   public let keywords: [String]
-  /// The topic's name and keywords. If a search matches one of them, its results include everything
-  /// in the topic.
+  /// The topic's name and keywords. A search that matches one of them returns everything in the
+  /// topic.
   public let names: ReviewSearch.Field
   /// The ID to pass to `clustertop lesson` to start this topic as a learning path (a sequence of
   /// lessons). Nil if the topic is not a learning path.
   public internal(set) var path: String?
   public internal(set) var lessons: [LessonCard] = []
-  /// If this topic is a tour of other topics, these are the lessons that it visits. The menu then
+  /// If this topic is a tour of other topics, these are the lessons on the tour. The menu then
   /// lists them instead of `lessons`.
   public internal(set) var tour: [Stop] = []
   /// The paragraphs shown at the end of the learning path, below the learner's results.

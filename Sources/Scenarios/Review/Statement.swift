@@ -51,12 +51,13 @@ public struct Statement: Equatable, Sendable {
     public let length: SimDuration
     /// All differences between the first and the last of the compared clusters.
     public let differences: [Difference]
-    /// The differences between the compared clusters that the claim declares in its `varies` field,
-    /// by name.
+    /// The names of the differences between the compared clusters, as listed in the claim's
+    /// `varies` field.
     let declared: [String]
 
-    /// The names of the differences between the compared clusters that the claim's `varies` field
-    /// doesn't list. Empty if there is only one difference, which need not be listed.
+    /// The names of the differences between the compared clusters that are missing from the claim's
+    /// `varies` field. If the clusters differ in only one way, `varies` need not list it, so the
+    /// result is empty.
     public var undeclared: [String] {
       differences.count > 1 ? differences.map(\.name).filter { !declared.contains($0) } : []
     }

@@ -95,8 +95,8 @@ extension Statement.Trial {
 
 /// Tests a claim about system design (a `Statement`) by running its experiment with several seeds.
 public struct StatementProof: Equatable, Sendable {
-  /// For each seed, the values measured for the first and the last compared cluster. A value is nil
-  /// if there was nothing to measure.
+  /// For each seed, the values measured on the first and last of the clusters being compared. A
+  /// value is nil if there was nothing to measure.
   public private(set) var values: [(first: Double?, last: Double?)] = []
   public private(set) var holds = true
   private let unit: MetricUnit

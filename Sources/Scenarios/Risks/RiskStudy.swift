@@ -31,8 +31,8 @@ public struct Risk: Equatable, Sendable {
     /// stale reads are counted during a fixed observation period after the failure. Lost writes are
     /// counted until the cluster has stabilized.
     public fileprivate(set) var loss: Loss
-    /// The number of reads in `loss.stale` that returned a value overwritten more than 100ms
-    /// earlier.
+    /// The number of stale reads (`loss.stale`) whose value had been overwritten more than 100ms
+    /// before the read.
     public let staleBeyondGrace: Int
     /// How long it takes to detect the failure, or nil if it is not detected within the observation
     /// period.
@@ -46,8 +46,8 @@ public struct Risk: Equatable, Sendable {
     /// The objectives that don't hold at the end of the observation period after the failure.
     public let missedObjectives: [Condition]
 
-    /// How long service takes to return to normal, without the failure being repaired. It is zero
-    /// if clients never notice the failure, and nil if requests keep failing.
+    /// How long service takes to return to normal if the failure is never repaired. Zero if clients
+    /// never notice the failure, and nil if requests keep failing.
     public var recoveryTime: SimDuration? { settlement.recoveryTime }
 
     /// A description of whether and when service recovers from the failure, such as `back after
@@ -94,14 +94,14 @@ public struct RiskStudy {
   private struct Trial {
     let index: Int
     var fork: Fork
-    /// The failure's cost, first recorded at the end of the observation period. Some of its fields
-    /// are filled in later, once the cluster has stabilized.
+    /// The failure's cost. It is recorded at the end of the observation period, except for some
+    /// fields that are filled in once the cluster has stabilized.
     var cost: Risk.Cost?
     var isSettled = false
   }
 
-  /// The failures to measure. The list has every kind of fault on its first target, in fault
-  /// catalog order, then every kind on its second target, and so on.
+  /// The failures to measure. The list starts with one target for each kind of fault, in the order
+  /// of the fault catalog. It continues with a second target for each kind, and so on.
   public private(set) var risks: [Risk]
   /// The objectives that are missed even without a failure.
   public private(set) var baselineMissedObjectives: [Condition] = []
@@ -112,8 +112,8 @@ public struct RiskStudy {
   /// The maximum cluster size at which reports try each fault on every node. In larger clusters,
   /// each fault is tried on only a few nodes.
   public static let maxNodesTried = 20
-  /// The share of failed requests at which the report warns that the cluster is unhealthy even
-  /// without a fault.
+  /// If this share of requests fails with no fault injected, the report warns that the cluster is
+  /// unhealthy.
   public static let notableFailedShare = 0.001
 
   /// Returns how many nodes in each location the risk report tests with each fault. In a small
@@ -131,9 +131,9 @@ public struct RiskStudy {
   /// the baseline reaches the end of the observation period.
   public private(set) var baselineClients: Outcomes?
   private var normalShares: [Double] = []
-  /// The number of writes lost in the baseline run, over time. The first sample is at the end of
-  /// the observation period, followed by one per second. A run with a failure may take longer than
-  /// that period to stabilize, and is then compared with a later sample.
+  /// Samples of the baseline run's number of lost writes. The first is taken at the end of the
+  /// observation period, and the rest at one-second intervals. The later samples are for comparison
+  /// with runs that take longer than that period to stabilize.
   private var baselineLostWrites: [(at: Instant, count: Int)] = []
 
   /// - Parameters:
@@ -187,7 +187,7 @@ public struct RiskStudy {
     } + TierCatalog.faults(simulation)
   }
 
-  /// The share of the failures that have been measured so far, from 0 to 1.
+  /// The study's progress from 0 to 1, as the share of failure scenarios that have been measured.
   public var progress: Double {
     1 - Double(pending.count + (trial == nil ? 0 : 1)) / Double(max(1, risks.count))
   }
@@ -216,8 +216,8 @@ public struct RiskStudy {
       risks[trial.index].cost = trial.cost
       return true
     } else {
-      // Advance the baseline to the next whole second. Runs with a failure are compared with the
-      // baseline only at whole seconds after their start, so no other times are needed.
+      // Advance the baseline to the next whole second since its start, because the runs with a
+      // failure are compared with it only at whole seconds.
       let seconds = (baselineLostWrites.last!.at - baseline.start.now).seconds.rounded(.down) + 1
       _ = advanceBaseline(to: baseline.start.now + .seconds(seconds), events)
     }

@@ -74,7 +74,7 @@ public struct SweepMerge {
   }
 
   /// Returns the output of the whole sweep. `holds` is false if any run missed an objective. Throws
-  /// `ScenarioError` if a shard or a run is missing.
+  /// `ScenarioError` if a run or a shard (one part of the sweep) is missing.
   public mutating func merged() throws(ScenarioError) -> (text: String, holds: Bool) {
     let missing = shards.indices.filter { shards[$0] == nil }.map { "\($0 + 1)/\(shards.count)" }
     guard missing.isEmpty, let identity else {

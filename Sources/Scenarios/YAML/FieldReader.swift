@@ -206,7 +206,7 @@ struct FieldReader {
     return value
   }
 
-  /// Reads a condition. Errors point to the column inside its text.
+  /// Parses a condition. An error gives the position of the mistake within the condition's text.
   func condition(_ node: YAMLNode, _ names: ActionNames) throws(ScenarioError) -> Condition {
     let text = try line(node, "a condition", limit: Condition.textLimit)
     do {

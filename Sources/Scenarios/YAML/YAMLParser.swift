@@ -1,13 +1,14 @@
 import CYAML
 import FileFormats
 
-/// Builds a tree from libyaml's events, with positions and with limits for untrusted files.
+/// Builds a tree from libyaml's events and records each node's position in the text. The parser
+/// enforces limits, because the file may be untrusted.
 package struct YAMLParser {
   private let parser: UnsafeMutablePointer<yaml_parser_t>
   private let file: String
   private let text: UnsafeBufferPointer<UInt8>
-  /// The line and column at which the text ends. libyaml reports an error at the end of the text
-  /// one line too far down, so this position is reported instead.
+  /// The line and column at which the text ends. When an error is at the end of the text, libyaml's
+  /// line number is too high by one, so the parser reports this position instead.
   private let end: TextPosition
   /// The position of the first no-break space. Text copied from a web page often contains such
   /// spaces, and YAML does not treat them as whitespace.
@@ -54,8 +55,8 @@ package struct YAMLParser {
     end = YAMLText.end(of: buffer)
     noBreakSpace = YAMLText.noBreakSpace(in: buffer)
     parser = .allocate(capacity: 1)
-    // Initializing the parser fails only if memory runs out. The parser is then zeroed, and every
-    // event reports an error, so the result can be ignored here.
+    // It is safe to ignore the result. Initialization fails only if memory runs out, and in that
+    // case every attempt to parse an event reports an error.
     _ = yaml_parser_initialize(parser)
     yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
     yaml_parser_set_input_string(parser, buffer.baseAddress, buffer.count)
@@ -243,8 +244,8 @@ extension YAMLParser {
     name.map { String(cString: $0) }
   }
 
-  /// Returns the name of the value's anchor, if any. Throws on an anchor or a tag, unless the file
-  /// belongs to another program (`isForeign`).
+  /// Returns the name of the value's anchor, if any. Anchors and tags are allowed only in another
+  /// program's file (`isForeign`). In any other file, they cause an error.
   private func anchor(
     _ anchor: UnsafeMutablePointer<yaml_char_t>?, tag: UnsafeMutablePointer<yaml_char_t>?,
     at position: TextPosition
@@ -311,6 +312,6 @@ extension YAMLParser {
 extension ScenarioError {
   fileprivate static let syntaxPrefix = "invalid YAML: "
 
-  /// Whether the file is not YAML at all, as opposed to YAML with wrong contents.
+  /// Whether the error is invalid YAML syntax, as opposed to valid YAML with invalid contents.
   public var isYAMLSyntaxError: Bool { message.hasPrefix(Self.syntaxPrefix) }
 }

@@ -1,4 +1,4 @@
-/// The contents and counters of one cache server. The contents are lost when it dies.
+/// The contents and counters of one cache server. The contents are lost when the server dies.
 struct CacheServer {
   let host: NodeID
   var store = CacheStore()

@@ -1,4 +1,4 @@
-/// The last requests that a cache server saw, and which of them were hits.
+/// A cache server's most recent requests, and which of them were hits.
 struct RequestWindow {
   static let capacity = 20_000
   /// A ring buffer of the recent requests. Each element is a request's key shifted left by one bit,
@@ -22,12 +22,12 @@ struct RequestWindow {
     if hit { hits += 1 }
   }
 
-  /// Returns an upper bound on the hits that any eviction policy could get on the recent requests.
-  /// The cache holds `capacity` objects and starts with the best possible contents.
+  /// Returns an upper bound on the hits that any eviction policy could get on the recent requests,
+  /// with a cache that holds `capacity` objects.
   ///
-  /// The function runs Belady's optimal eviction algorithm (MIN). Before the recent requests, it
-  /// makes one warm-up request for each key. These requests all miss, but they let the algorithm
-  /// choose the cache's initial contents.
+  /// The function runs Belady's optimal eviction algorithm (MIN). It first warms up the cache by
+  /// requesting each key once. The warm-up adds no hits, but it leaves the cache with the best
+  /// possible initial contents.
   func optimum(capacity: Int) -> Int {
     var trace = CacheTrace()
     func append(_ key: UInt32) { withUnsafeBytes(of: key) { trace.append($0) } }

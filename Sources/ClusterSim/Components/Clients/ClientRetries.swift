@@ -53,8 +53,8 @@ extension Clients {
 
   private static var operationTimedOut: UInt32 { 2 }
 
-  /// Whether a failed attempt may still have taken effect. This is true only of a write that a
-  /// server may have started to apply.
+  /// Whether a failed attempt may still have taken effect. That is possible only if the operation
+  /// is a write and a server may have started to apply it.
   func mayHaveHappened(_ operation: Operation, _ reason: FailureReason) -> Bool {
     switch reason {
     case .notEnoughReplicas, .noCoordinator, .noWebServer: false
@@ -85,8 +85,8 @@ extension Clients {
       a: Self.attemptTimedOut, b: handle)
   }
 
-  /// Schedules a retry after a failed attempt, or returns false if no retry is allowed. The
-  /// operation continues under a new handle, and the caller removes the old one.
+  /// Schedules a retry after a failed attempt, or returns false if no retry is allowed. A retried
+  /// operation gets a new handle, and the caller must remove the old handle.
   @inline(never)
   mutating func scheduleRetry(
     _ operation: Operation, _ reason: FailureReason, at site: FailureSite? = nil,

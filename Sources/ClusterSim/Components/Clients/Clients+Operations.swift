@@ -446,10 +446,9 @@ extension Clients {
         key: operation.key, entry: entry))
   }
 
-  /// Whether a cache caused a stale read. A cache is responsible in three cases: the response was a
-  /// cache hit; the response came from a shared database fetch, which may have begun before the
-  /// read; or the key's latest write was acknowledged by a write-back cache rather than by the
-  /// database.
+  /// Whether a cache caused a stale read. This is true if the response was a cache hit, or if it
+  /// came from a shared database fetch, which may have begun before the read did. It is also true
+  /// if a write-back cache, rather than the database, acknowledged the key's latest write.
   func isCausedByCache(_ operation: Operation, _ message: Message, _ world: inout World) -> Bool {
     message.hit || message.shared || world.hosts[Int(operation.frontier.node)].kind == .cache
   }

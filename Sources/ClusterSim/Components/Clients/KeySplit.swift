@@ -19,8 +19,8 @@ struct KeySplit: Equatable, Sendable {
 }
 
 extension Clients {
-  /// Splits a key into `count` subkeys and writes to each new subkey. A count of 1 undoes the
-  /// split, and the old subkeys remain as unused keys.
+  /// Splits a key into `count` subkeys and writes to each new subkey. A count of 1 undoes the split
+  /// but does not delete the old subkeys.
   mutating func split(
     _ key: String, _ count: Int, _ action: Action, _ source: LogEntry.Kind,
     _ groups: inout ReplicaGroups, _ world: inout World

@@ -91,7 +91,8 @@ extension Clients {
     for key in keys {
       beginSubquery(of: handle, key: key, location: location, coordinator, &groups, &world)
     }
-    // If the cluster has a web tier, send each of the query's reads as a separate request.
+    // With a web tier, each of the query's reads is a separate request, so no query message is
+    // sent.
     guard let coordinator, !world.settings.path.isEnabled else { return }
     world.operationDeadlines.arm(.operations, of: world.operations, &world.queue, at: world.now)
     world.send(
@@ -101,8 +102,8 @@ extension Clients {
   }
 
   /// Picks one key from each nonempty replica group. For each group, it draws a random key as a
-  /// client would, then scans forward to the first key that the group owns. Successive groups
-  /// rotate through the key families, such as users and orders.
+  /// client would, then scans forward to the first key that the group owns. The keys are drawn from
+  /// each key family (such as users or orders) in turn.
   private mutating func keysOfAllGroups(_ world: inout World) -> ContiguousArray<UInt32> {
     let families = queries.samplers.count
     var found: ContiguousArray<UInt32> = []

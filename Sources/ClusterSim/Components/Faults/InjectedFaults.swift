@@ -41,7 +41,7 @@ public struct RefusedAction: Sendable, Equatable {
 // count of false suspicions.
 extension InjectedFaults {
   /// Handles changes in a node's beliefs about other nodes (alive, suspect or dead). A new belief
-  /// is logged only twice: when the first node adopts it, and when all nodes agree on it.
+  /// is logged only when the first node adopts it and when all nodes agree on it.
   mutating func observe(_ changes: [BeliefChange], by node: NodeID, _ world: inout World) {
     for change in changes {
       world.census.note(change)

@@ -18,7 +18,7 @@ struct AntiEntropy {
   /// first needed, and are nil until then.
   var shared: SharedKeys?
 
-  /// A node's anti-entropy state. The entry is created on the first write access.
+  /// A node's anti-entropy state, which is stored only once it is first modified.
   subscript(node: NodeID) -> Node {
     get { node.index < nodes.count ? nodes[node.index] : Node() }
     _modify {

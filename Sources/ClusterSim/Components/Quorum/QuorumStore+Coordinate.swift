@@ -36,9 +36,9 @@ extension QuorumStore {
       world.releaseCoordinator(at: node)
       return
     }
-    // Find the replicas that were skipped because they are believed dead, since they need hints. Do
-    // this before reducing the targets to a quorum. That step also leaves out live replicas, which
-    // must not get hints.
+    // Find the replicas that were skipped because they are believed dead, since they need hints.
+    // This must happen before the targets are reduced to a quorum, because the live replicas
+    // dropped then would look skipped too.
     let replicaCount = min(world.settings.storage.n, world.ringMemberCount)
     let skipped =
       isWrite && world.settings.storage.hints && Int(coordination.targetCount) != replicaCount

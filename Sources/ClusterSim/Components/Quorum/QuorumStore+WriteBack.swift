@@ -3,8 +3,8 @@
 // it, so that no later read returns an older value.
 extension Settings.Storage {
   /// The number of replicas that must store a value before a read may return it. Nil if reads don't
-  /// write back: either `readWriteBack` is off, or the read consistency level counts replicas per
-  /// location.
+  /// write back, which is the case if `readWriteBack` is off or the read consistency level is
+  /// location-aware, such as `each_quorum`.
   var writeBackQuorum: Int? {
     guard readWriteBack, !readLevel.isLocationAware else {
       return nil

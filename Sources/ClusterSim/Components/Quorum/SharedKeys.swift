@@ -51,7 +51,7 @@ struct SharedKeys {
     peers = ContiguousArray(shares.map { ContiguousArray($0) })
   }
 
-  /// The nodes that share a key with `node`.
+  /// The nodes that are replicas of at least one of the same keys as `node`.
   func peers(of node: NodeID) -> ContiguousArray<NodeID> {
     node.index < peers.count ? peers[node.index] : []
   }

@@ -1,10 +1,10 @@
 /// One anti-entropy comparison of two replicas, which descends from the roots of their Merkle trees
 /// to the keys that differ.
 ///
-/// Only one message is in flight at a time, and each message carries a step number. A lost message
-/// therefore ends the exchange, and a duplicate is ignored. The initiating node keeps the tree
-/// `mine` in memory, and its partner keeps the tree `theirs`, so a restart of either node ends the
-/// exchange.
+/// Only one message is in flight at a time, so a lost message ends the exchange. Each message
+/// carries a step number, so that duplicates can be ignored. A restart of either node also ends the
+/// exchange, because the trees are kept only in memory: `mine` on the initiator and `theirs` on its
+/// partner.
 struct TreeExchange {
   let initiator: NodeID
   let partner: NodeID

@@ -14,8 +14,8 @@ public struct ReplicaArrival: Sendable, Equatable {
   /// values.
   public internal(set) var keys = 0
   public internal(set) var bytes = 0
-  /// The furthest that the server fell behind after receiving the snapshot, in log entries and in
-  /// time.
+  /// The server's maximum replication lag since it received the snapshot, measured in log entries
+  /// and in time.
   public internal(set) var maxLagEntries = 0
   public internal(set) var maxLag = SimDuration.zero
 
@@ -98,9 +98,9 @@ extension GroupEngine {
     return step
   }
 
-  /// Returns a free slot (server index within the replica group), or nil if there is none. A slot
-  /// that was never used is preferred. Otherwise picks the oldest removed server that no member
-  /// still refers to, and reuses its slot.
+  /// Returns a free slot (server index within the replica group), or nil if there is none. Prefers
+  /// a slot that was never used. Otherwise reuses the slot of the oldest removed server that no
+  /// member still refers to.
   private func freeSlot(in group: Int, _ servers: GroupServers) -> Int? {
     let all = servers.groups[group]
     guard all.count == RaftNode.maxServers else { return all.count }
@@ -191,8 +191,8 @@ extension GroupServers {
   }
 
   /// Records a new server's replication lag. `backlog` holds the number of log entries that the
-  /// server lacks and the age of the oldest one. It is nil until the server has received its
-  /// snapshot.
+  /// server lacks, and the age of the oldest missing entry. `backlog` is nil until the server has
+  /// received its snapshot.
   mutating func recordLag(
     _ step: GroupReshuffle.Step, backlog: (entries: Int, age: SimDuration?)?, at now: Instant
   ) {

@@ -20,7 +20,8 @@ struct GroupScaling {
 }
 
 extension GroupServers {
-  /// The hosts that each group has once the `add` and `remove` actions under way have finished.
+  /// The hosts of each group, as they will be when all pending `add` and `remove` actions have
+  /// finished.
   var layout: [[NodeID]] {
     scaling?.layout
       ?? groups.indices.map { present($0).filter { self[$0].counts }.map { self[$0].host } }

@@ -99,7 +99,7 @@ protocol GroupEngine: SendableMetatype {
 
   // MARK: Host lifecycle
 
-  /// Handles an event that only this engine schedules.
+  /// Handles an event that is specific to this engine.
   mutating func due(_ event: Event, _ servers: inout GroupServers, _ world: inout World)
   /// Discards the server's unsynced writes. Called when its machine crashes.
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World)

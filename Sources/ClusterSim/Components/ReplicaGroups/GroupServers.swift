@@ -52,9 +52,9 @@ struct GroupServers {
   /// finish, or nil if none are pending. These actions never run at the same time as a `join` or
   /// `decommission`.
   var scaling: GroupScaling?
-  /// Whether an `add`, `remove` or `resize` action has changed the replica groups. Only after such
-  /// a change do reads prefer nearby replicas and avoid lagging ones. This keeps routing unchanged
-  /// for existing recordings, which must replay exactly.
+  /// Whether an `add`, `remove` or `resize` action has changed the replica groups. Some behavior,
+  /// such as preferring nearby replicas for reads, is enabled only when this is true. That way,
+  /// existing recordings without those actions still replay exactly.
   var isScaled = false
   /// The number of servers that were added to or removed from a running group.
   var memberChanges = 0

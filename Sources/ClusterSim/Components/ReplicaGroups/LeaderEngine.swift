@@ -56,9 +56,9 @@ extension LeaderEngine {
   static var reusesSlots: Bool { true }
 
   /// Returns the leader that may change the replica group's membership, or nil if there is none.
-  /// During an `add` or `remove`, only the leader with the newest term qualifies. Without fencing,
-  /// a deposed primary may still act as leader, and any membership change that it made would be
-  /// lost.
+  /// During an `add` or `remove`, only the leader with the newest term qualifies. The reason is
+  /// that, without fencing, a deposed primary may still act as leader, and its membership changes
+  /// would be lost.
   private func latestLeader(
     of group: Int, _ servers: inout GroupServers, _ world: inout World
   ) -> Int? {

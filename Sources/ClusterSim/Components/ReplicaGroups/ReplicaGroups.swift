@@ -28,8 +28,8 @@ struct ReplicaGroups {
     }
   }
 
-  /// Handles a message for the replica groups. It is called either when the message arrives or, if
-  /// the message needs a worker, when the worker has finished with it.
+  /// Handles a message for the replica groups. If the message needs a worker, this method is called
+  /// after the worker has finished. Otherwise it is called on arrival.
   @inline(never)
   mutating func receive(_ message: Message, _ world: inout World) {
     switch message.kind {
@@ -73,8 +73,8 @@ struct ReplicaGroups {
 
 extension ReplicaGroups {
   /// Returns the node to which a client sends a request when `client.routing` is `direct`. The
-  /// client picks the most recent leader of the key's replica group. If the request needs no
-  /// leader, the client picks nodes round-robin. It skips nodes that refuse its connection.
+  /// client picks the most recent leader of the key's replica group or, if the request needs no
+  /// leader, picks nodes round-robin. Nodes that refuse the connection are skipped.
   @inline(never)
   func directTarget(
     _ kind: Operation.Kind, key: UInt32, location: Int, _ world: inout World

@@ -7,8 +7,8 @@ struct ShardMoves {
     let directoryOwner: UInt16
     let answer: ShardMove.Answer
   }
-  /// A message that a primary holds back until its log is safe up to index `position`, meaning that
-  /// no failover can lose those entries.
+  /// A message that a primary holds back until no failover can lose its log entries up to index
+  /// `position`.
   struct HeldMessage {
     let server: Int
     /// The primary's timeline number when it created the message. If the server is no longer the

@@ -128,8 +128,8 @@ struct Balancer {
 /// A load balancer's view of a web server.
 struct BalancedServer {
   let host: NodeID
-  /// False while the server is starting, restarting or draining. It then gets no probes or
-  /// requests.
+  /// Whether the server gets health probes and requests. It is false while the server is starting,
+  /// restarting or draining.
   var isRegistered = false
   var isHealthy = false
   /// The numbers of consecutive passed and failed probes.

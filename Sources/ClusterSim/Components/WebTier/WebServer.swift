@@ -14,8 +14,7 @@ struct WebServer {
   private(set) var lost = 0
 
   /// `present` counts all requests at this server. `held` counts those that occupy a worker.
-  /// `working` counts those that a worker is processing, excluding the ones that are waiting for
-  /// the cache or the database.
+  /// `working` counts the held requests that are not waiting for the cache or the database.
   private(set) var present = 0
   private(set) var held = 0
   private(set) var working = 0

@@ -1,7 +1,7 @@
 // How the load balancer forwards requests to web servers and relays their responses.
 extension WebTier {
-  /// The CPU time that a request takes at a load balancer, in nanoseconds. A load balancer of size
-  /// `small` can therefore forward 50,000 requests per second, and rejects any beyond that.
+  /// The CPU time that a load balancer spends on one request, in nanoseconds. With its two workers,
+  /// a `small` load balancer can forward 50,000 requests per second, and rejects any beyond that.
   private static var workPerRequest: Int64 { 40_000 }
 
   /// Forwards a request to a web server. The work counts against the load balancer's CPU capacity

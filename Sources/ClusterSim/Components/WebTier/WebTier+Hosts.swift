@@ -109,7 +109,8 @@ extension WebTier {
     balancers[Int(location)].crash()
   }
 
-  /// Whether every running load balancer has every running web server in rotation.
+  /// Whether every running load balancer considers all of its running, registered web servers
+  /// healthy.
   func isPathRecovered(_ world: inout World) -> Bool {
     balancers.allSatisfy { balancer in
       world.hosts[balancer.host.index].state != .up

@@ -1,6 +1,6 @@
-/// The best that a cache could do if it knew the future. Belady's MIN (1966) evicts the object
-/// whose next request is farthest away. No policy that caches the object on every miss gets more
-/// hits.
+/// The best that a cache could do if it knew the future. Belady's MIN algorithm (1966) evicts the
+/// object whose next request is farthest in the future. It is optimal among the policies that cache
+/// every requested object.
 public struct BeladyOptimum {
   private let requests: ContiguousArray<UInt32>
   private let keyCount: Int

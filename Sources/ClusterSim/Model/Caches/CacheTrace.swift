@@ -5,7 +5,8 @@ public struct CacheTrace {
   public private(set) var requests: ContiguousArray<UInt32> = []
   public private(set) var keys = KeyInterner()
 
-  /// The maximum length of a trace, so that requests can be indexed with 32 bits.
+  /// The maximum number of requests in a trace. The limit ensures that a request's index fits in 32
+  /// bits.
   public static let limit = 1 << 28
 
   public init() {}

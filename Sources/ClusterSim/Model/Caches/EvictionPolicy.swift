@@ -28,8 +28,8 @@ extension EvictionPolicy {
   mutating func prepare(_ key: UInt32, capacity: Int) {}
 }
 
-/// Holds the cache's eviction policy and forwards calls to it. Each kind of policy has a separate
-/// stored property, so that its state can be mutated without being copied.
+/// Holds the cache's eviction policy and forwards calls to it. Each kind of policy has its own
+/// stored property, so that the policy's state can be mutated in place.
 struct Eviction {
   let policy: Settings.Policy
   private var lru = LeastRecentlyUsed()

@@ -1,12 +1,13 @@
 /// The S3-FIFO eviction policy (Yang et al., SOSP 2023, Algorithm 1). It has a small queue S for
-/// new objects (10% of the capacity), a main queue M (90%), and a ghost queue of evicted keys that
-/// is as long as M.
+/// new objects (10% of the capacity) and a main queue M (90%). A ghost queue, as long as M,
+/// remembers evicted keys.
 ///
-/// Each object has a hit counter from 0 to 3. Evictions come from S as long as S holds at least 10%
-/// of the capacity. If the oldest object in S was hit more than once, it moves to M and its counter
-/// is cleared. Otherwise it is evicted and its key joins the ghost queue. If a move fills M, then M
-/// evicts its oldest object too. An object whose counter is above 0 is spared: it is reinserted,
-/// and its counter is decremented.
+/// Each object has a hit counter from 0 to 3. Evictions come from S while S holds at least 10% of
+/// the capacity. If the oldest object in S was hit more than once, it moves to M and its counter is
+/// cleared. Otherwise it is evicted and its key joins the ghost queue.
+///
+/// If such a move fills M, then M also evicts an object: the oldest one whose counter is 0. Any
+/// older objects are reinserted with their counters decremented.
 struct S3FIFO: EvictionPolicy {
   private var queues = TwoQueues()
   private var ghosts = GhostList()

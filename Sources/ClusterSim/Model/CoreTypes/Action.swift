@@ -23,14 +23,14 @@ public enum Action: Hashable, Sendable {
   case outage(location: String)
   /// Ends the fault with this number. If `fault` is nil, ends every link fault and every outage.
   case heal(fault: Int?)
-  // The cases from `coldCache` to `hotKey` are actions that change the load on the cluster.
+  // The next three actions change the load on the cluster.
   case coldCache(location: String?)
   case burst(factor: Double, length: SimDuration)
   case hotKey(share: Double, length: SimDuration)
   // The following actions change the cluster's membership or key placement.
   case join(node: String, location: String?, weight: Int)
   case decommission(node: String)
-  /// Splits the range that has the most keys into two. It applies to the `range` scheme.
+  /// Splits the range with the most keys in two. This action applies to the `range` scheme.
   case reshard
   /// Makes the node the leader of Raft group `group`, numbered from 1. If `group` is nil, the node
   /// becomes the leader of every group that it belongs to.

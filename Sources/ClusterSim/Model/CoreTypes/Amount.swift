@@ -1,4 +1,4 @@
-/// A number with a unit that is a parameter of a fault, such as `x10`, `20%` or `200ms`.
+/// A parameter of a fault, written as a number and a unit, such as `x10`, `20%` or `200ms`.
 public enum Amount: Hashable, Sendable {
   case factor(Int)
   case share(Double)

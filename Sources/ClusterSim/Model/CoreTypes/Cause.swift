@@ -41,9 +41,9 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     case cache, cdn, proxy
     /// The latest acknowledged write was still waiting in the message queue.
     case queue
-    /// The replicas that served the read did not have the latest write. This is also the cause of a
-    /// stale cache hit if the cache got the stale value from the database, or if a partition keeps
-    /// the cache from getting a newer one.
+    /// The replicas that served the read did not have the latest write. A stale cache hit also has
+    /// this cause if the database gave the cache a stale value, or if a partition keeps the cache
+    /// from getting a newer value.
     case replica
     /// Last-write-wins discarded the latest write, because the clock of the node that coordinated
     /// the write was skewed.
@@ -64,8 +64,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   }
 
   public private(set) var kind: Kind
-  /// Whether the cause failed the request only indirectly. The cause held up other requests, which
-  /// then filled a queue.
+  /// Whether the request failed only indirectly: this cause delayed other requests, and those
+  /// filled a queue.
   public internal(set) var isQueued = false
   private let hostNumber: UInt16
   private let faultNumber: Int16
@@ -80,9 +80,9 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   public var host: NodeID? { hostNumber == .max ? nil : NodeID(hostNumber) }
   /// The `FaultTimeline.number` of the fault or planned restart responsible, or nil if there is none.
   public var fault: Int? { faultNumber == 0 ? nil : Int(faultNumber) }
-  /// The ID of a second fault that contributed, or nil if there is none. Without that fault, the
-  /// request would probably have succeeded. For example, the fault killed a cache that would have
-  /// served the request.
+  /// The ID of a second fault that contributed to the outcome, or nil if there is none. Without the
+  /// second fault, the request would probably have succeeded. An example is a fault that killed the
+  /// cache that would have served the request.
   public var contributingFault: Int? { contributorNumber == 0 ? nil : Int(contributorNumber) }
 
   /// Returns a cause with the same host and faults but a different kind.

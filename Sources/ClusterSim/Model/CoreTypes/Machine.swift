@@ -83,7 +83,8 @@ public enum SystemTier: String, CaseIterable, Sendable {
   case cdn, proxy, balancer, web, sessions, services, cache, queue, database
 }
 
-/// The monthly price of every machine, in dollars. The prices are illustrative, not a vendor's.
+/// The monthly price of each kind of machine, in dollars. The prices are illustrative and don't
+/// come from any vendor.
 public enum PriceTable {
   /// Doubling a machine's number of workers multiplies its price by this factor.
   static let doublingFactor = 2.3

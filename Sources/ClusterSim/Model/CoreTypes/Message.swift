@@ -60,9 +60,9 @@ extension MessageKind {
   }
 
   /// Whether the message always travels over a TCP-like connection, regardless of
-  /// `network.transport`. HTTP messages between clients, load balancers and web servers do. If they
-  /// were datagrams, the network could duplicate a write. The duplicate could then wait in a queue
-  /// and be applied long after the client got its response.
+  /// `network.transport`. This is true of HTTP messages between clients, load balancers and web
+  /// servers. If they were datagrams, the network could duplicate a write, and the duplicate could
+  /// wait in a queue and be applied long after the client got its response.
   @inline(__always)
   var isStream: Bool {
     switch self {
@@ -204,7 +204,7 @@ extension Message {
     get { slot == 0 ? nil : Int(slot) - 1 }
     set { slot = newValue.map { UInt8($0 + 1) } ?? 0 }
   }
-  /// The tier that this message is internal to. Both the sender and the receiver belong to it.
+  /// For a message that is internal to a tier, the index of that tier.
   var tier: UInt16 { other }
 }
 

@@ -77,15 +77,15 @@ public struct HostView: Sendable {
   public let writes: Int
   /// The requests per second that the host served as a replica, averaged over three seconds.
   public let servedPerSecond: Double
-  /// The rate of completed requests that this node coordinated, per second, over the last sampling
+  /// The requests per second that this node completed as coordinator, over the last sampling
   /// interval.
   public let operationsPerSecond: Double
   /// The p99 latency in milliseconds of the requests that this node coordinated during the last
   /// sampling interval, or nil if none completed.
   public let p99: Double?
 
-  /// Removes the faults that other hosts can't see directly from this view: slowness, gray failure
-  /// and clock skew.
+  /// Clears this view's slowness, gray failure and clock skew. Other hosts can't observe these
+  /// faults directly.
   public mutating func hideHostFault() {
     (slowFactor, gray, clockAhead) = (1, false, .zero)
   }

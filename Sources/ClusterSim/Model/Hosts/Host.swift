@@ -43,8 +43,8 @@ struct Host {
   /// Random numbers for this host's service times.
   var stream: RandomStream
 
-  /// `workers` serves the requests that this host receives as a replica or, on a cache server, its
-  /// reads. `coordinators` serves the requests that this host coordinates.
+  /// `workers` serves replica requests on a storage node, and reads on a cache server.
+  /// `coordinators` serves the requests that this host coordinates.
   var workers = ServicePool()
   var coordinators = ServicePool()
   /// Events that arrived or fell due while the host was frozen.

@@ -267,8 +267,9 @@ private struct ReplicaSelector {
   }
 
   func list(for name: String, count: Int) -> [UInt16] {
-    // Spreading replicas over failure domains may skip any number of nodes. In that case, ask the
-    // placement scheme for all nodes in preference order, not just the first `count`.
+    // To spread replicas over failure domains, any number of nodes may have to be skipped. So if
+    // spreading is on, ask the placement scheme for all nodes in preference order, not just the
+    // first `count`.
     let isSpread = rules.spread != .none || !rules.replicasPerLocation.isEmpty
     let members = ring.members.count
     let wanted = min(isSpread ? members : count, members)

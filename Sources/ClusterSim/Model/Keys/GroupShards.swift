@@ -47,8 +47,9 @@ struct GroupShards: Equatable {
   /// The shard that the group owned initially. Nil for a group that was added later, because such a
   /// group starts empty.
   let firstShard: Int?
-  /// The recorded states of the shards, oldest first. Each shard's latest entry is always kept. An
-  /// older entry is kept only while it still describes a shard that was split off from that shard.
+  /// The recorded states of the shards, oldest first. Each shard's latest entry is always kept. A
+  /// newly split-off shard inherits its parent's entry from the time of the split, so an older
+  /// entry is kept as long as such a shard depends on it.
   private(set) var entries: [Entry] = []
   /// The highest shard number that has ever appeared in `entries`, or -1 if none has.
   private(set) var maxShard = -1
@@ -84,8 +85,8 @@ struct GroupShards: Equatable {
   }
 
   /// Whether a write may be applied to the shard. `known` is the number of shards that existed when
-  /// the write was proposed. The write is refused if this group has since learned of a later split,
-  /// because the split may have put the key in a new shard that has moved away.
+  /// the write was proposed. The write is rejected if this group has since learned of another
+  /// split, because the key may now belong to a new shard in a different group.
   func accepts(_ shard: Int, known: Int, parents: ContiguousArray<UInt16>) -> Bool {
     known > maxShard && entry(of: shard, parents: parents).ownership == .owned
   }

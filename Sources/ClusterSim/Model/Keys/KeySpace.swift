@@ -20,7 +20,8 @@ public struct KeySpace: Sendable {
     public let replicas: [NodeID]
     /// The ID of one workload key in this range, or nil if the range contains no workload key.
     public internal(set) var key: Int?
-    /// The indices of the shard and of its group, from 0. Nil with the leaderless engine.
+    /// The zero-based indices of the shard and of its replica group. Nil with the leaderless
+    /// engine.
     public internal(set) var shard: (index: Int, group: Int)?
   }
 
@@ -42,7 +43,7 @@ public struct KeySpace: Sendable {
   public static func position(ofToken token: UInt64) -> Double { Double(token >> 11) * 0x1p-53 }
 }
 
-/// A change in which nodes store which keys. The change may be in progress or finished.
+/// A change to the assignment of keys to nodes. It may be in progress or finished.
 public struct Rebalance: Sendable {
   /// The node that is joining and the node that is leaving. Both are nil if the rebalance was
   /// caused by a change of placement scheme or by a range split.

@@ -15,8 +15,9 @@ struct ShardDirectory: Equatable, Sendable {
   }
 
   let sharding: Settings.Sharding
-  /// The initial number of replica groups. Key hashes are taken modulo this number even after
-  /// groups are added, so that only the keys that a new group takes over have to move.
+  /// The initial number of replica groups. Key hashes are always taken modulo this number, not the
+  /// current number of groups. Adding a group therefore moves only the keys that the new group
+  /// takes over.
   let parts: Int
   var groups: Int
   private(set) var epoch = 1
@@ -79,9 +80,9 @@ struct ShardDirectory: Equatable, Sendable {
     return order[low]
   }
 
-  /// Returns the replica group that owns a shard. This directory may be too stale to list the
-  /// shard. In that case, returns the owner of the shard's nearest ancestor that is listed here.
-  /// `parents` is a newer directory in which to look up ancestors, and it must list the shard.
+  /// Returns the replica group that owns a shard. If this directory is too stale to list the shard,
+  /// returns the owner of the shard's nearest listed ancestor. Ancestors are looked up in
+  /// `parents`, a newer directory that must list the shard.
   func group(of shard: Int, parents: ShardDirectory) -> Int {
     var shard = shard
     while shard >= shards.count { shard = parents.shards[shard].parent }
@@ -114,8 +115,8 @@ struct ShardDirectory: Equatable, Sendable {
 }
 
 /// A key's position in the sorted key space, in which each shard is a range. With hash and
-/// functional sharding, keys are sorted by group number and then by token. With range sharding,
-/// they are sorted by name, byte by byte.
+/// functional sharding, keys are sorted by `part` (the replica group that they initially map to)
+/// and then by token. With range sharding, they are sorted by name, byte by byte.
 struct ShardPosition: Comparable, Sendable {
   let part: UInt32
   let token: UInt64

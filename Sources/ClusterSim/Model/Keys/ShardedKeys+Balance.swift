@@ -31,8 +31,8 @@ extension ShardedKeys {
       return Transfer(shard: own[0], keys: nil, target: target)
     }
     // Prefer moving a whole shard to splitting one, because a split enlarges the directory. Unless
-    // the source group is being removed, leave it at least its fair share of the keys. Otherwise
-    // the next move would bring the keys back.
+    // the source group is being removed, it must keep at least its fair share of the keys, or the
+    // next move would just bring keys back to it.
     let limit = min(wanted + tolerance, leaving == nil ? held[source] - share : .max)
     if let whole = own.last(where: { sizes[$0] <= limit && (sizes[$0] > 0 || leaving != nil) }) {
       return Transfer(shard: whole, keys: nil, target: target)

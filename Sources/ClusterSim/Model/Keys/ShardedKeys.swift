@@ -147,9 +147,9 @@ struct ShardedKeys {
 }
 
 extension Settings {
-  /// Places the initial servers of every replica group on the nodes, round-robin. If a node gets no
-  /// server, one is moved to it from the node that has the most, provided that node keeps at least
-  /// one. A node therefore stays empty only if there are too few servers.
+  /// Places the initial servers of every replica group on the nodes, round-robin. A node that gets
+  /// no server then takes one from the node that has the most, unless that would leave the donor
+  /// empty. A node therefore stays empty only if there are too few servers.
   func placeShards(
     among nodes: [NodeID], _ domains: ContiguousArray<FailureDomain>, _ locations: [String]
   ) -> [[NodeID]] {

@@ -29,8 +29,8 @@ public enum FailureReason: UInt8, CaseIterable, Sendable, BitwiseCopyable {
 
 /// The metrics of a group of clients.
 ///
-/// A run is divided into phases by its faults and setting changes, and an operation counts toward
-/// the phase in which it began. `ok + fail + info + unfinished` is the number of operations begun.
+/// Faults and setting changes divide a run into phases, and an operation counts toward the phase in
+/// which it began. `ok + fail + info + unfinished` equals `begun`.
 public struct ClientMetrics: Sendable {
   /// Operations that have ended, successfully or not.
   public var operations: Int { ok + fail + info }
@@ -55,13 +55,13 @@ public struct ClientMetrics: Sendable {
   public internal(set) var staleFromQuorum = 0
   /// The number of reads whose value had been overwritten more than 100ms before the read began.
   public internal(set) var staleBeyondGrace = 0
-  /// How stale each stale read was, measured from when its value was overwritten to when the read
-  /// began.
+  /// The staleness of each stale read: the time from when the returned value was overwritten until
+  /// the read began.
   public internal(set) var staleness = LatencyHistogram()
   /// The largest number of acknowledged writes that any one stale read missed.
   public internal(set) var versionsBehind = 0
-  /// A histogram of stale reads. The buckets count the reads that were 1, 2, ..., or 8 or more
-  /// acknowledged writes behind.
+  /// A histogram of stale reads by the number of acknowledged writes that they missed. The buckets
+  /// are 1 through 7, and 8 or more.
   public internal(set) var staleByVersions = [Int](repeating: 0, count: AcknowledgedWrites.depth)
   /// The number of writes that were acknowledged even though last-write-wins had already discarded
   /// them in favor of a concurrent write.
@@ -112,7 +112,7 @@ public struct Phase: Sendable {
   var isChange = false
   /// The client metrics of each location.
   public internal(set) var locations: [ClientMetrics]
-  /// The latency cost of waiting for a quorum, for each location.
+  /// The extra latency caused by waiting for a quorum, for each location.
   public internal(set) var costs: [ConsistencyCost]
 
   init(from: Instant, label: String, locations count: Int) {

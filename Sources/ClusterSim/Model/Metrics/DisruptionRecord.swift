@@ -31,9 +31,9 @@ struct DisruptionRecord: Sendable {
     count(\.sent, of: operation, at: operation.invoked)
   }
 
-  /// Records a successful request. If its first attempt took longer than `stallTime`, the request
-  /// also counts as disrupted. The disruption is recorded at `now`, on the assumption that the
-  /// outage has just ended.
+  /// Records a successful request. If it succeeded on the first attempt but took longer than
+  /// `stallTime`, it also counts as disrupted. The disruption is recorded at `now`, on the
+  /// assumption that the outage that delayed the request has just ended.
   @inline(never)
   mutating func succeeded(_ operation: Operation, at now: Int64) {
     count(\.succeeded, of: operation, at: now)
@@ -43,8 +43,8 @@ struct DisruptionRecord: Sendable {
   }
 
   /// Records that an operation's first attempt failed. If the attempt took `stallTime` or longer,
-  /// the failure is dated to when it was sent. The outage may have ended well before such an
-  /// attempt timed out.
+  /// the failure is recorded at the attempt's start time, because the outage may have ended long
+  /// before the attempt timed out.
   @inline(never)
   mutating func attemptFailed(_ operation: Operation, at now: Int64) {
     guard operation.attempt == 0 else { return }

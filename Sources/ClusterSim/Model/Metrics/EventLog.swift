@@ -54,7 +54,8 @@ public struct EventLog: Sendable {
   /// The number of entries still kept.
   public var count: Int { ring.count }
 
-  /// The entry at `age` positions before the latest; 0 is the latest.
+  /// Returns an entry, counting back from the end of the log. An `age` of 0 returns the latest
+  /// entry.
   public func latest(_ age: Int) -> LogEntry {
     precondition(age >= 0 && age < ring.count, "log entry \(age) of \(ring.count)")
     return ring[(start + ring.count - 1 - age) % ring.count]

@@ -1,8 +1,8 @@
 /// Records which nodes recently received each other's heartbeats, with one bit per pair of nodes
 /// per second.
 ///
-/// The record is kept only if the cluster is small enough for all pairs of nodes to fit on a
-/// screen. For larger clusters, only the time since the last heartbeat is tracked.
+/// This per-second history is kept only if the cluster is small enough for all pairs of nodes to
+/// fit on a screen. For larger clusters, only the time since the last heartbeat is tracked.
 public struct HeartbeatRecord: Sendable {
   public static let maxNodes = 64
   /// The number of seconds of history kept.

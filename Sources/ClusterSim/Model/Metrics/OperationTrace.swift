@@ -82,7 +82,7 @@ public struct OperationTrace: Sendable, BitwiseCopyable {
   public internal(set) var versionsBehind: Int32 = 0
   public internal(set) var hints: Int32 = 0
   public internal(set) var repairs: Int32 = 0
-  /// The server that the client sent the request to; nil if it found none.
+  /// The server that the client sent the request to, or nil if the client found no server.
   public internal(set) var server: NodeID?
   public internal(set) var coordinator: NodeID?
   public internal(set) var location: UInt8

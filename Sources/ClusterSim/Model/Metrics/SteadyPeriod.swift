@@ -13,8 +13,8 @@ public struct SteadyPeriod: Sendable, Equatable {
   public internal(set) var storeReads = 0
   public internal(set) var staleReads = 0
 
-  /// The client-side latencies of reads served by the database rather than by a cache. `writing`
-  /// holds the latencies of writes.
+  /// `reading` holds the client-side latencies of reads that the database served, which excludes
+  /// cache hits. `writing` holds the latencies of writes.
   public internal(set) var reading = LatencyTotals()
   public internal(set) var writing = LatencyTotals()
   /// The number of reads that wrote their value back to the replicas before responding.
@@ -79,8 +79,8 @@ public struct LatencyTotals: Sendable, Equatable {
   }
 }
 
-/// Statistics of the queue in front of a node's workers, since the settings, the ring or the faults
-/// last changed.
+/// Statistics of the queue in front of a node's workers. They cover the time since the last change
+/// to the settings, the ring or the faults.
 public struct QueueView: Sendable, Equatable {
   /// Jobs started per second.
   public let rate: Double

@@ -16,9 +16,9 @@ public struct TraceRing: Sendable {
   /// The number of traces kept, or 0 if tracing is off. It is a power of two, so that finding a
   /// trace's index needs no division.
   private var capacity: UInt64
-  /// The saved traces of operations that failed, were slow or were stale. Each failure reason has
-  /// its own ring buffer, and slow and stale operations share another. This keeps a flood of
-  /// rejections from evicting a few earlier timeouts.
+  /// The saved traces of failed, slow and stale operations. Each failure reason has its own ring
+  /// buffer, so that a flood of rejections can't evict a few earlier timeouts. Slow and stale
+  /// operations share one more ring buffer.
   private var notable = ContiguousArray(
     repeating: ContiguousArray<OperationTrace>(), count: FailureReason.allCases.count + 1)
   private var oldestNotable = [Int](repeating: 0, count: FailureReason.allCases.count + 1)
@@ -44,8 +44,8 @@ public struct TraceRing: Sendable {
     (chunks, owned, steps, notable, ledger, capacity) = ([], [], [], [], nil, 0)
   }
 
-  /// Records which chunks are shared with another copy of the ring, so that they are copied before
-  /// the next write to them. After copying a ring, call this before modifying it.
+  /// Marks the chunks that this ring shares with a copy of itself, so that each is copied before it
+  /// is next written. Call this after copying a ring and before modifying it.
   mutating func makeUnique() {
     for index in chunks.indices {
       owned[index] = isKnownUniquelyReferenced(&chunks[index]) ? chunks[index].cells : nil
@@ -192,8 +192,8 @@ public struct TraceRing: Sendable {
   /// Extracts the trace's number from an attempt ID.
   static func number(_ attemptID: UInt64) -> UInt64 { attemptID & (1 << attemptShift - 1) }
 
-  /// Starts a retry in an operation's trace, and returns the new attempt's ID. What the trace
-  /// recorded about the previous attempt's coordinator is cleared.
+  /// Records the start of a retry in an operation's trace, and returns the new attempt's ID. Clears
+  /// the trace's details of the previous attempt's coordinator.
   mutating func beginAttempt(_ attemptID: UInt64) -> UInt64 {
     if ledger != nil { ledger!.clearReplicaAcks(Self.number(attemptID)) }
     change(attemptID) {

@@ -1,5 +1,5 @@
-/// An event that an operation's trace has no dedicated field for, such as a failed attempt or a
-/// request to a node that was not the leader.
+/// An event in an operation's trace, such as a failed attempt or a request to a node that was not
+/// the leader. Steps are used for events that have no field of their own in the trace.
 public struct TraceStep: Sendable, Equatable {
   public enum Kind: Equatable, Sendable {
     /// An attempt sent to the host `to` failed for the given reason. The client will retry.
@@ -32,8 +32,8 @@ public struct TraceStep: Sendable, Equatable {
     case forwarded(worked: Int64)
     /// The web server responds to the load balancer.
     case responded
-    /// `passed` records that the request reached a host before the load balancer, such as a CDN
-    /// edge. `returned` records that the response came back through that host.
+    /// `passed` records that the request went through a host in front of the load balancer, such as
+    /// a CDN edge. `returned` records that the response came back through that host.
     case passed
     case returned
 

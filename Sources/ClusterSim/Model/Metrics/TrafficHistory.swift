@@ -18,7 +18,7 @@ struct TrafficHistory {
     if samples.count > 5 { samples.removeFirst() }
   }
 
-  /// Returns a tier's recent request rates per second, or nil until the tier has been sampled
+  /// Returns a tier's recent traffic in requests per second, or nil until the tier has been sampled
   /// twice.
   func rates(of tier: SystemTier) -> TierTraffic? {
     let totals = samples.compactMap { $0[tier] }

@@ -10,9 +10,9 @@ struct StreamOrder {
   private var dimension = 0
   private var table: ContiguousArray<Int64> = []
   private var recent = Arrivals()
-  /// The previous generation of `recent`, which records the last arrival time on each connection.
-  /// It is dropped once all of its messages have arrived, because they can no longer delay other
-  /// messages.
+  /// The previous generation of the `recent` table. Both tables hold the last arrival time on each
+  /// connection. This one is dropped once all of those times have passed, because they can then no
+  /// longer delay a message.
   private var older = Arrivals()
 
   private struct Arrivals {
@@ -25,8 +25,8 @@ struct StreamOrder {
       latest = max(latest, time)
     }
   }
-  /// The maximum number of host pairs in the `recent` table. When `recent` is full, it replaces the
-  /// `older` table. The limit is small so that both tables fit in the CPU cache.
+  /// The maximum number of host pairs in the `recent` table. When that table is full, it becomes
+  /// the `older` table. The limit is small so that both tables fit in the CPU cache.
   private static let generation = 512
 
   mutating func grow(to count: Int) {
@@ -44,8 +44,8 @@ struct StreamOrder {
     hosts = count
   }
 
-  /// Grows the table of host pairs to hold `larger` hosts, which should leave spare room. Growing
-  /// it once per new host used to take most of the startup time with a few hundred hosts.
+  /// Grows the table of host pairs to hold `larger` hosts. Pass more than are needed now: with a
+  /// few hundred hosts, growing the table for each new host would take most of the startup time.
   private mutating func widen(to larger: Int) {
     var wide = ContiguousArray<Int64>(repeating: 0, count: larger * larger)
     for from in 0..<hosts {

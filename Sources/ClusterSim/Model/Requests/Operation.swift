@@ -160,7 +160,7 @@ struct ClientGroup {
     return next - 1
   }
 
-  /// Makes a logical client process available for another operation. As in Jepsen, never call this
-  /// after an operation whose outcome is unknown.
+  /// Makes a logical client process available for another operation. As in Jepsen, a process must
+  /// not be reused after an operation whose outcome is unknown.
   mutating func release(process: UInt32) { idle.append(process) }
 }

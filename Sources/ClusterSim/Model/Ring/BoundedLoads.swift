@@ -42,8 +42,7 @@ public struct BoundedLoads {
     loads[owner] += 1
   }
 
-  /// Moves the node that a key was assigned to, `owner`, to the front of the key's preference list,
-  /// `owners`.
+  /// Moves `owner`, the node that a key was assigned to, to the front of the key's preference list.
   public static func moveToFront(_ owner: Int, _ owners: inout [Int]) {
     let last = owners.firstIndex(of: owner) ?? owners.count - 1
     owners.remove(at: last)

@@ -3,10 +3,10 @@
 /// share of the keys, and no other keys move. Removing a node from the middle renumbers all later
 /// buckets.
 ///
-/// To choose further replicas, the token is rehashed with SplitMix64 repeatedly, and each node not
-/// chosen yet becomes a replica. When a bucket is added, replicas therefore also move only to that
-/// bucket. If 64 attempts per requested replica find too few nodes, the missing nodes are taken in
-/// list order.
+/// Further replicas are chosen by rehashing the token with SplitMix64 and skipping nodes that are
+/// already chosen. Each rehashed token is mapped in the same way, so replicas too move only to a
+/// newly added bucket. If 64 attempts per replica find too few nodes, the rest are taken in list
+/// order.
 struct JumpPlacement: PlacementTable {
   let slots: WeightedSlots
 

@@ -22,7 +22,7 @@ public struct KeyHash: Equatable, Sendable {
   }
 
   /// The number of possible hash values. twemproxy's `crc32`, inherited from libmemcached, has only
-  /// 2^15. On a 32-bit hash ring, it therefore sends nearly all keys to the same server.
+  /// 2^15. These cover a tiny part of a 32-bit hash ring, so nearly all keys go to the same server.
   public var valueCount: UInt64 {
     function == .crc32 ? 1 << 15 : 1 << 32
   }

@@ -2,8 +2,8 @@
 /// cluster runs, like Bigtable's tablets (OSDI 2006 section 5) and HBase's regions. Names are
 /// compared byte by byte.
 ///
-/// A range is stored on its owner and replicated to the owners of the next ranges. If these are too
-/// few, nodes that own no range are used too, in the order in which they joined.
+/// A range is stored on its owner and replicated to the owners of the following ranges. If that
+/// yields too few replicas, nodes that own no range are added, in the order in which they joined.
 struct KeyRanges: Equatable, Sendable {
   /// The key name at which each range begins. The first range begins before every name.
   private(set) var starts: [String]

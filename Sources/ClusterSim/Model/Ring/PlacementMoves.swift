@@ -47,9 +47,9 @@ public struct PlacementMoves: Sendable {
   /// Returns the expected share of keys that change owner, from 0 to 1.
   ///
   /// `ring` and `ketama` give a key to the nearest node clockwise, and `rendezvous` gives it to the
-  /// node with the highest score. Apply that rule to the old and new nodes together. The key keeps
-  /// its owner if the winning node is in both placements. The same holds approximately for
-  /// `maglev`. For `modulo`, `jump` and `range`, the share follows from the scheme's arithmetic.
+  /// node with the highest score. With these schemes, a key keeps its owner if its best node among
+  /// all old and new nodes belongs to both placements. The same is approximately true of `maglev`.
+  /// `modulo`, `jump` and `range` each have their own calculation.
   public static func expectedShare(from old: Placement, to new: Placement) -> Double {
     let oldIndices = Dictionary(
       uniqueKeysWithValues: old.nodes.enumerated().map { ($1.name, $0) })
@@ -57,8 +57,8 @@ public struct PlacementMoves: Sendable {
     switch new.scheme {
     case .ring, .ketama, .rendezvous, .maglev:
       // Changing a node's weight adds or removes some of its ring points and leaves the rest in
-      // place. A key whose nearest point was added or removed still keeps its owner if its nearest
-      // points before and after belong to the same node.
+      // place. A key keeps its owner if its nearest point is unchanged, or if its old and new
+      // nearest points belong to the same node.
       var (common, same) = (0, 0.0)
       for (index, node) in new.nodes.enumerated() where before[index] >= 0 {
         let (was, now) = (old.nodes[before[index]].weight, node.weight)
@@ -96,8 +96,9 @@ public struct PlacementMoves: Sendable {
 
   /// Returns the share of keys that keep their owner under jump hashing.
   ///
-  /// Suppose that the bucket count shrinks (growth is symmetric). A key stays in its bucket if that
-  /// bucket still exists. Otherwise it moves to a uniformly random remaining bucket.
+  /// When the number of buckets shrinks, the keys of each removed bucket are spread uniformly over
+  /// the remaining buckets, and all other keys stay where they are. Growth is the same process in
+  /// reverse.
   private static func sameByJump(
     _ old: WeightedSlots, _ new: WeightedSlots, _ before: [Int]
   ) -> Double {

@@ -50,8 +50,8 @@ public struct Placement: Sendable {
   public let nodes: [PlacementNode]
   /// The hash function for keys, or nil to use the scheme's own hash.
   public let hash: KeyHash?
-  /// Each node's expected share of the keys, from 0 to 1. The shares are exact for schemes that
-  /// divide up a fixed space, such as a hash ring.
+  /// Each node's expected share of the keys, from 0 to 1. If the scheme divides up a fixed space,
+  /// such as a hash ring, this is the exact fraction of that space that the node owns.
   public let shares: [Double]
   let table: any PlacementTable
 

@@ -1,5 +1,4 @@
-/// Counts how keys are distributed over nodes. Each key is placed twice, to compare the cluster
-/// before and after nodes are added or removed.
+/// Counts how many keys each node holds, both before and after nodes are added or removed.
 package struct RingTally {
   package let before: Placement
   package let after: Placement?
@@ -84,7 +83,8 @@ package struct RingTally {
     moves?.record(owners, ownersAfter)
   }
 
-  /// Whether adding or removing the nodes changes the owners of the key that was last assigned.
+  /// Whether the most recently assigned key has different owners after the nodes are added or
+  /// removed.
   package var hasMoved: Bool {
     after != nil && owners.map { names[$0] } != ownersAfter.map { namesAfter[$0] }
   }

@@ -55,7 +55,8 @@ extension Placement {
     case .ring: tokens = weight * Double(virtualNodes)
     case .ketama: tokens = Double((table as? KetamaPlacement)?.pointCount ?? 0)
     case .modulo, .jump, .rendezvous, .maglev: tokens = nil
-    // Range placement divides the given keys exactly, so there is no random deviation.
+    // Range placement splits the actual keys among the nodes instead of hashing them, so there is
+    // no random deviation.
     case .range: return 0
     }
     var sum = 0.0

@@ -90,7 +90,8 @@ extension ClusterConfiguration {
 }
 
 extension Settings {
-  /// How many replicas each of these locations holds; empty if replicas may be anywhere.
+  /// The number of replicas in each of these locations. The result is empty if the settings don't
+  /// specify replica counts per location.
   func replicaCounts(in locations: [String]) -> [Int] {
     if storage.replicasPerLocation.isEmpty { return [] }
     return locations.map { name in

@@ -4,8 +4,8 @@ public struct SettingDefinition: Sendable {
   public let path: String
   public let kind: SettingKind
   public let meaning: String
-  /// Whether the setting can be changed while the cluster is running. For example, the key space
-  /// and the ring tokens cannot be changed during a run.
+  /// Whether the setting can be changed while the cluster is running. For example, this is false
+  /// for the key space and the ring tokens.
   public let live: Bool
   public let get: @Sendable (Settings) -> SettingValue
   let put: @Sendable (inout Settings, SettingValue) -> Void
@@ -368,7 +368,7 @@ extension Settings {
   }
 }
 
-// Recognizes the names that users are likely to guess for a setting.
+// Handles other names that users are likely to type for a setting.
 extension SettingCatalog {
   /// Other accepted names for a setting, keyed by the setting's path. Only unambiguous names belong
   /// here.
@@ -388,9 +388,9 @@ extension SettingCatalog {
     (["latency"], ["network.local", "network.between"]),
   ]
 
-  /// Returns the setting to change when the user assigns `text` to `path`. This is usually the
-  /// setting at `path`. The exception is a level assigned to R or W: `storage.r=quorum` changes
-  /// `storage.read_level`, so that the quorum size adapts if N changes.
+  /// Returns the setting to change when the user assigns `text` to `path`. This is the setting at
+  /// `path`, unless a consistency level is assigned to R or W. For example, `storage.r=quorum`
+  /// changes `storage.read_level`, so that the quorum size adapts if N changes.
   public static func find(_ path: String, for text: String) -> SettingDefinition? {
     guard let definition = find(path) else { return nil }
     return definition.level.flatMap { (try? $0.kind.parse(text)) == nil ? nil : $0 } ?? definition
@@ -619,8 +619,8 @@ extension SettingCatalog {
 }
 
 extension Settings {
-  /// A message that explains why the replica group settings conflict with the key settings, or nil
-  /// if they don't.
+  /// An error message if there are too few keys or shards for each key family to have one, or nil
+  /// if there are enough.
   var shardContradiction: String? {
     if workload.families, workload.keys < KeyFamily.allCases.count {
       return

@@ -146,8 +146,9 @@ extension SettingDefinition {
 }
 
 extension Settings.Engine {
-  /// Explains why this engine ignores the setting, or returns nil if it uses the setting. The text
-  /// is `not with ENGINE` if only one engine ignores it, and `only with ENGINE` otherwise.
+  /// Returns a note that this engine ignores the setting, or nil if it uses the setting. The note
+  /// is `not with ENGINE` if no other engine ignores the setting. Otherwise it is `only with`
+  /// followed by the engines that use the setting.
   fileprivate func ignores(_ path: String) -> String? {
     guard !uses(path) else { return nil }
     let (users, others) = (

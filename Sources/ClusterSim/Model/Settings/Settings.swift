@@ -30,7 +30,7 @@ public struct Settings: Equatable, Sendable {
     public var shardMoveTimeout = SimDuration.seconds(5)
     /// How many keys per second are copied when a replica or a shard is added or removed.
     public var cloneRate = 2500
-    /// The replication factor (N). A read waits for R replies, and a write for W acknowledgments.
+    /// The replication factor (N).
     public var n = 3
     /// How many of the N replicas each location holds. If this is empty, the hash ring places
     /// replicas without a fixed count per location.
@@ -64,8 +64,8 @@ public struct Settings: Equatable, Sendable {
     /// How many hints a node replays per second.
     public var hintRate = 400
     /// Whether anti-entropy runs. It is off by default, because hinted handoff and read repair
-    /// already handle the common faults. Turning it on shows which damage only anti-entropy can
-    /// repair. In Cassandra, too, repair must be started manually.
+    /// already handle the common faults. Turning it on shows what those two leave unrepaired.
+    /// Cassandra also runs anti-entropy only on request.
     public var antiEntropy = false
     public var antiEntropyInterval = SimDuration.seconds(5)
     /// How many keys one anti-entropy exchange compares per second.
@@ -73,8 +73,8 @@ public struct Settings: Equatable, Sendable {
     /// The number of levels below the root of a Merkle tree. The tree has 2^depth leaves.
     public var treeDepth = 8
 
-    /// Whether a replica can discard every version of a key but the newest. It can't if it must
-    /// keep concurrent versions, or if a crash may roll back unsynced writes.
+    /// Whether a replica needs only the newest version of each key. It needs more if it keeps
+    /// concurrent versions, or if a crash can lose unsynced writes and restore an older version.
     @inline(__always)
     var keepsOnlyLatest: Bool { fsync && versions == .lastWriteWins }
   }
@@ -95,7 +95,7 @@ public struct Settings: Equatable, Sendable {
 
   /// Settings of the `raft` engine. Every duration is measured on a server's own clock.
   public struct Raft: Equatable, Sendable {
-    /// Each election timeout is drawn from this range.
+    /// Each election timeout is chosen at random between `electionMin` and `electionMax`.
     public var electionMin = SimDuration.milliseconds(150)
     public var electionMax = SimDuration.milliseconds(300)
     public var heartbeat = SimDuration.milliseconds(50)
@@ -103,7 +103,7 @@ public struct Settings: Equatable, Sendable {
     public var ticks = false
     public var startsWithLeader = false
     public var reads = RaftReads.index
-    /// The number of applied Raft log entries to keep before a snapshot replaces them.
+    /// The Raft log is compacted into a snapshot once it holds this many applied entries.
     public var snapshotAfter = 1000
   }
 
@@ -189,8 +189,8 @@ public struct Settings: Equatable, Sendable {
     public var phiModel = PhiModel.exponential
     public var phiSuspect = 5.0
     public var phiThreshold = 8.0
-    /// The number of a peer's heartbeat intervals that the phi detector's statistics cover. See
-    /// `ArrivalColumns`.
+    /// How many of a peer's heartbeat intervals the phi accrual detector's statistics are based on.
+    /// See `ArrivalColumns`.
     public var phiWindow = 1000
     /// The heartbeat interval that the phi accrual failure detector assumes until it has heard from
     /// a peer. The detector's statistics ignore any interval longer than this.
@@ -220,7 +220,7 @@ public struct Settings: Equatable, Sendable {
     public var moveRate = 400
     public var scheme = PlacementScheme.ring
     public var spread = Spread.none
-    /// The initial key ranges of the `range` placement scheme.
+    /// How the `range` placement scheme initially divides the keys into ranges.
     public var ranges = Ranges.even
     /// A range with more keys than this may be split.
     public var rangeLimit = 100
@@ -237,9 +237,10 @@ public struct Settings: Equatable, Sendable {
     public var zone = SimDuration.microseconds(300)
     /// One-way base latency between locations.
     public var between = SimDuration.milliseconds(8)
-    /// The pairs of locations, such as `east/west`, whose latency overrides the default.
+    /// Latencies for specific pairs of locations, such as `east/west`. They override `between`.
     public var pairs: [LocationValue<SimDuration>] = []
-    /// The random delay that is drawn for every message and added to the base latency.
+    /// The random delay that is added to each message's base latency. `localJitter` applies within
+    /// a location, and `betweenJitter` applies between locations.
     public var localJitter = Distribution.exponential(.microseconds(150))
     public var betweenJitter = Distribution.exponential(.milliseconds(1))
     /// Share of all messages lost, 0 to 1.
@@ -275,7 +276,7 @@ public struct Settings: Equatable, Sendable {
 
   public struct Client: Equatable, Sendable {
     public var routing = ClientRouting.roundRobin
-    /// How often a location's clients ping every node and their cache server.
+    /// The interval at which a location's clients ping their cache server and every node.
     public var pingInterval = SimDuration.milliseconds(500)
     /// Clients stop using a server that has not responded for this long, until it responds again.
     public var downAfter = SimDuration.milliseconds(1200)
@@ -284,15 +285,15 @@ public struct Settings: Equatable, Sendable {
     /// The maximum number of retries of a failed operation. No retry starts after `timeout` has
     /// passed.
     public var retries = 0
-    /// The timeout of a single attempt. The last attempt, which has no retries left, is exempt from
-    /// it.
+    /// How long a client waits for a response to one attempt before it retries. The last attempt is
+    /// limited only by `timeout`.
     public var attemptTimeout = SimDuration.milliseconds(400)
     /// The backoff before the first retry; it doubles with each retry.
     public var retryBackoff = SimDuration.milliseconds(50)
     /// Each backoff before a retry is shortened by a random amount, up to this share of its length.
     public var retryJitter = 0.5
-    /// The number of retries that each new request adds to the retry budget. The clients in a
-    /// location share one budget. If this value is at least `retries`, the budget never runs out.
+    /// The retry credit that each new request earns; a retry costs 1. The clients in a location
+    /// share one budget of credit. If this value is at least `retries`, the budget never runs out.
     public var retryBudget = 10.0
     /// The maximum number of unused retries that a location's retry budget can hold.
     public var retryBurst = 50
@@ -304,8 +305,8 @@ public struct Settings: Equatable, Sendable {
     /// The extra operations per second that misbehaving ("greedy") clients send on top of `rate`.
     /// Each location has one such client.
     public var greedyRate = 0.0
-    /// The share of `rate` that comes from remote locations, meaning those whose traffic weight is
-    /// 0.
+    /// The share of `rate` that comes from remote locations. A scenario marks a location as remote
+    /// by giving it a weight of 0.
     public var remoteShare = 0.0
     public var readShare = 0.9
     public var keys = 1000
@@ -334,8 +335,8 @@ public struct Settings: Equatable, Sendable {
     public var verdict = true
     /// The number of most recent operations whose traces are kept.
     public var traces = 4096
-    /// The number of failed, slow or stale operations whose traces are kept even after they drop
-    /// out of the most recent `traces`.
+    /// The maximum number of extra traces kept for failed, slow or stale operations. These are kept
+    /// even after they fall outside the `traces` most recent operations.
     public var notable = 512
     /// A request that takes longer than this counts as slow.
     public var slow = SimDuration.milliseconds(100)

@@ -1,18 +1,18 @@
 /// Records each key's latest acknowledged write and when it was acknowledged, as an outside
 /// observer would. The simulated protocols never read this record.
 ///
-/// An acknowledged write is called an advance if it is newer than all earlier writes to its key.
-/// Every checkpoint copies this record, so it keeps only the two latest advances per key. About
-/// 250,000 older advances are kept in a separate history, which checkpoints share instead of
-/// copying.
+/// An acknowledged write is called an advance if it is newer than all previously acknowledged
+/// writes to its key. Only the two latest advances per key are stored directly, which keeps
+/// checkpoints cheap to copy. About 250,000 older advances are kept in a separate history that all
+/// checkpoints share.
 struct AcknowledgedWrites {
   /// An acknowledged write that advanced its key's latest version. That is, its version is newer
   /// than that of any previously acknowledged write to the key.
   struct Advance {
     var write: Versioned
     var at: Int64
-    /// The number of times that an acknowledged write has advanced this key's latest version, up to
-    /// and including this write.
+    /// This write's position, counted from 1, among the acknowledged writes that advanced the key's
+    /// latest version.
     var ordinal: UInt32
     /// Whether the write has been counted as permanently lost.
     var isLost = false
@@ -69,8 +69,8 @@ struct AcknowledgedWrites {
       let (since, _) = staleness(of: version, frontier: frontier(key), key: key)
       guard since < invoked else { return .discarded }
       let latest = slot(index, counts[index] - 1)
-      // Check that the winning write came first in real time, which means that it was acknowledged
-      // before this write began.
+      // Check whether the winning write was acknowledged before this write began, and so came first
+      // in real time.
       if advances[latest].at < invoked {
         hasOvertaken = true
         advances[latest].overtakenAt = min(advances[latest].overtakenAt, now)
@@ -112,9 +112,10 @@ struct AcknowledgedWrites {
     return at
   }
 
-  /// Returns the time, in nanoseconds, at which a later write with an older timestamp superseded
-  /// this version, or nil if none did. From then on, a read of this version counts as stale, even
-  /// though the version has the highest acknowledged timestamp.
+  /// Returns the time, in nanoseconds, at which this version was overtaken, or nil if it never was.
+  /// A version is overtaken when a later write gets an older timestamp. Clients expect to see the
+  /// later write, so a read of this version then counts as stale, even if it has the highest
+  /// acknowledged timestamp.
   @inline(__always)
   func overtaken(_ version: Version, key: UInt32) -> Int64? {
     hasOvertaken ? overtakenAt(version, key) : nil
@@ -132,9 +133,9 @@ struct AcknowledgedWrites {
   /// Measures how stale a read was. `version` is what the read returned, and `frontier` is the
   /// newest version acknowledged before the read began.
   ///
-  /// In the result, `since` is the time in nanoseconds at which `version` was overwritten. If that
-  /// write is no longer recorded, it is the time of the oldest recorded write. `behind` is the
-  /// number of acknowledged versions that the read missed.
+  /// In the result, `behind` is the number of acknowledged versions that the read missed. `since`
+  /// is the time in nanoseconds of the write that replaced `version`. If that write is no longer on
+  /// record, the oldest recorded write is used instead.
   func staleness(of version: Version, frontier: Version, key: UInt32) -> (since: Int64, behind: Int)
   {
     var since = Int64.max

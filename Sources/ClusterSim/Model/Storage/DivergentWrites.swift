@@ -24,8 +24,8 @@ struct DivergentWrites {
   /// For each key, the latest write on each side of a network partition. A write is removed from
   /// the list when the key is written again by a writer that could have seen it.
   private var lastWrites: ContiguousArray<[Write]> = []
-  /// The number of keys that lost a write to a conflicting one when a network partition healed. The
-  /// count accumulates over the whole run.
+  /// The number of keys for which a write was overwritten by a conflicting write when a network
+  /// partition healed. This is a total for the whole run.
   private(set) var overwritten = 0
 
   mutating func beginPartition(_ fault: Int, at now: Int64) {
@@ -57,8 +57,8 @@ struct DivergentWrites {
     return keys
   }
 
-  /// Removes each write that was overwritten by a later write that could have seen it. Such an
-  /// overwrite is not a conflict.
+  /// Removes a write if it could have been visible to a later write that replaced it. Two such
+  /// writes are not in conflict.
   private static func dropKnownWrites(_ writes: inout [Write], _ network: Network) {
     let all = writes
     writes.removeAll { write in

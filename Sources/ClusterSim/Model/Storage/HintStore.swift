@@ -42,10 +42,11 @@ struct HintStore {
   /// uses it to serve reads.
   private var latest = ReplicaStore()
   private(set) var count = 0
-  /// No hint was created before this time. This lets most checks for expired hints skip the scan.
+  /// A lower bound on the creation time of every stored hint. Until a hint that old would have
+  /// expired, there is no need to scan for expired hints.
   private var oldest = Int64.max
-  /// Whether the hint store has paused its attempts to send hints. It resumes when a hint is added,
-  /// acknowledged or overdue, or when a target node comes back.
+  /// Whether the hint store has paused its attempts to send hints. Sending resumes when a hint is
+  /// added or acknowledged, when an acknowledgment is overdue, or when a target node comes back.
   private var isBlocked = false
 
   var isEmpty: Bool { count == 0 }
@@ -83,8 +84,8 @@ struct HintStore {
     }
   }
 
-  /// Records that no hint's target is reachable, so that the hints are not scanned again until
-  /// `unblock()` is called.
+  /// Records that the target nodes of all waiting hints are unreachable. The hints are not scanned
+  /// again until `unblock()` is called.
   mutating func block() { isBlocked = true }
 
   /// Call this when the target node of a waiting hint may have become reachable again.
@@ -227,9 +228,9 @@ struct HintStore {
     return dropped
   }
 
-  /// Drops the hints that were not synced to disk, which are those stored at `time` or later.
-  /// Returns their keys. No hint may be in flight. This also forgets every key's latest hinted
-  /// version, so the caller must restore those with `setLatest`.
+  /// Drops the hints stored at `time` or later, which were not synced to disk, and returns their
+  /// keys. Call this only when no hint is in flight. It also clears the record of each key's latest
+  /// hinted version, which the caller must rebuild with `setLatest`.
   mutating func dropUnsynced(since time: Int64) -> ContiguousArray<UInt32> {
     precondition(sent.isEmpty, "hints lost while some are in flight")
     var lost: ContiguousArray<UInt32> = []

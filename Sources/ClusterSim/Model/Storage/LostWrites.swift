@@ -1,8 +1,9 @@
 /// An acknowledged write that is permanently lost.
 public struct LostWrite: Sendable, Equatable {
   public enum Cause: UInt8, CaseIterable, Sendable {
-    /// The write was lost to clock skew. Last-write-wins kept another write that had a later
-    /// timestamp, although that write was acknowledged before this one began.
+    /// The write was lost to clock skew. Last-write-wins discarded it in favor of an earlier write
+    /// that had a higher timestamp. The earlier write had been acknowledged before the lost write
+    /// began.
     case clocks
     /// The write survived only on one disk, which was then wiped.
     case wiped
@@ -47,7 +48,7 @@ public struct LostWrite: Sendable, Equatable {
   public let key: String
   public let coordinator: NodeID
   public let acknowledged: Instant
-  /// When the write was lost, which is never before it was acknowledged.
+  /// When the write was lost. This is never earlier than `acknowledged`.
   public let at: Instant
   /// `winner` is the write that superseded the lost one, and `winnerCoordinator` is the node that
   /// coordinated it. Both are nil if no write superseded it.

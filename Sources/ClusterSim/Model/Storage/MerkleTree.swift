@@ -22,7 +22,8 @@ struct MerkleTree: Equatable {
   /// The leaf that holds the keys with this hash.
   func leaf(of hash: UInt64) -> UInt32 { UInt32(1 << depth) | UInt32(hash >> (64 - UInt64(depth))) }
 
-  /// Adds a key and its content to its leaf. Inner nodes are valid only after `seal`.
+  /// Adds a key and its content to the leaf for that key. The inner nodes are out of date until
+  /// `seal` is called.
   @inline(__always)
   mutating func add(key hash: UInt64, content: UInt64) {
     hashes[Int(leaf(of: hash))] &+= Self.mix(hash &+ Self.mix(content))

@@ -1,6 +1,6 @@
 /// The older history of acknowledged writes. `AcknowledgedWrites` holds each key's two latest
-/// writes, and this holds the earlier ones. A write is recorded only if its version was newer than
-/// the key's latest acknowledged version. The oldest entries are dropped first.
+/// writes, and this type holds the earlier ones. A write is recorded only if its version was the
+/// key's newest acknowledged version at the time. The oldest entries are dropped first.
 ///
 /// Without this history, a read that is a hundred versions behind would seem only two versions
 /// behind, and only two of a hundred lost writes would be found.

@@ -8,7 +8,7 @@ package enum PlantedBug: CaseIterable {
   case countsReplicaTwice
   /// A read returns the last reply to arrive instead of the latest version.
   case returnsLastReply
-  /// A write is acknowledged when the first replica has it.
+  /// A write is acknowledged as soon as one replica has it, without waiting for the write quorum.
   case acknowledgesEarly
   /// A hint is replayed to a node other than the one that missed the write.
   case hintToWrongNode

@@ -76,7 +76,7 @@ struct QueuedWrites {
     pendingIndex(key: key, value: value).map { remove(at: $0, key: key) }
   }
 
-  /// Forgets the writes that were stored before `time`, in nanoseconds.
+  /// Forgets the writes that were stored before `time`, which is in nanoseconds.
   mutating func forget(storedBefore time: Int64) {
     while let (key, at) = stored.first, at < time {
       stored.removeFirst()

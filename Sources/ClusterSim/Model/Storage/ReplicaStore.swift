@@ -18,8 +18,9 @@ struct ReplicaStore {
   /// The number of stored keys.
   private(set) var count = 0
 
-  /// The store switches from a dense array to a sorted list once the array has this many slots per
-  /// stored key. It switches back when an array would need only half as many.
+  /// The store switches from a dense array to a sorted list if the array would need more than this
+  /// many slots per stored key. It switches back once an array would need fewer than half that
+  /// number.
   private static var maxSlotsPerKey: Int { 16 }
 
   @inline(__always)

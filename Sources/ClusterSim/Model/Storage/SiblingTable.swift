@@ -123,8 +123,9 @@ struct SiblingTable {
     let (both, ownLeft, ownRight) = Self.compared(ids(left), ids(right))
     if ownRight.isEmpty { return left }
     if ownLeft.isEmpty { return right }
-    // A sibling never supersedes another sibling in the same set. So versions that are in both sets
-    // are always kept, and only the others need to be compared.
+    // Siblings within one set never supersede each other. A version that is in both sets therefore
+    // can't be superseded by anything in either, so only the remaining versions need to be
+    // compared.
     let own = ownLeft + ownRight
     var stays = ContiguousArray<Bool?>(repeating: nil, count: own.count)
     func isKept(_ index: Int) -> Bool {

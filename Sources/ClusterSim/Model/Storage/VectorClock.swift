@@ -1,10 +1,10 @@
 /// A vector clock, which records the writes that a version has seen. It holds one (node, counter)
 /// pair per coordinator, sorted by node (Dynamo, section 4.4).
 ///
-/// A pair means that the version has seen all of that node's writes up to the counter. Writes can
-/// also be seen out of order, because a coordinator need not store the key itself. For example, a
-/// client may read a coordinator's fifth write but not its fourth, which is a sibling. The fifth
-/// write is then kept in `dots` until the fourth is seen.
+/// A pair means that the version has seen all of that node's writes up to the counter. A pair can't
+/// express a gap, and gaps occur because a coordinator may not be a replica of the key. For
+/// example, a coordinator's fourth and fifth writes may be siblings, and a client may read only the
+/// fifth. The fifth write is then kept in `dots` until the fourth is seen.
 public struct VectorClock: Equatable, Sendable {
   public struct Entry: Equatable, Sendable {
     public var node: NodeID
@@ -54,7 +54,7 @@ public struct VectorClock: Equatable, Sendable {
     dots.insert(Entry(node: node, counter: counter, raised: time), at: index)
   }
 
-  /// Raises the counter of a node to `counter` if it is lower.
+  /// Sets the node's counter to `counter`, unless the stored counter is already at least that high.
   mutating func raise(_ node: NodeID, to counter: UInt32, at time: Int64) {
     let index = entries.firstIndex { $0.node >= node } ?? entries.count
     if index < entries.count, entries[index].node == node {

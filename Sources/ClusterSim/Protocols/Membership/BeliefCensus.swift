@@ -29,7 +29,8 @@ struct BeliefCensus {
     node.index < deaths.count ? Int(deaths[node.index]) : 0
   }
 
-  /// Records that a running member changed its belief.
+  /// Updates the counts when a running member changes its belief about a host, such as from alive
+  /// to suspect.
   mutating func note(_ change: BeliefChange) {
     count(change.subject, change.from, -1)
     count(change.subject, change.to, 1)

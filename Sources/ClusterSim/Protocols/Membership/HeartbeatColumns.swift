@@ -6,7 +6,8 @@
 /// counters that are updated by one message share a timestamp.
 struct HeartbeatColumns {
   /// Each host's state, with the belief (alive, suspect or dead) in the top 2 bits and the
-  /// heartbeat counter in the rest. With a heartbeat every 10ms, the counter lasts for four months.
+  /// heartbeat counter in the other 30. With a heartbeat every 10ms, the counter would take four
+  /// months to overflow.
   private(set) var beats: ContiguousArray<UInt32> = []
   /// When each host's heartbeat counter last increased. The time is stored as an index into
   /// `moments`, or as `noMoment` if the host is not a member.
@@ -15,7 +16,8 @@ struct HeartbeatColumns {
   /// dead). Each time is an index into `moments`, or `noMoment` if the belief never changed. The
   /// array is empty until the first change.
   private var held: ContiguousArray<UInt16> = []
-  /// The distinct timestamps. They are sorted, so that comparing indexes compares times.
+  /// The distinct timestamps, in ascending order. Two timestamps can therefore be compared by their
+  /// indexes.
   private var moments: ContiguousArray<Int64> = []
   /// The size at which `moments` is compacted by removing the timestamps that no host refers to.
   private var momentLimit = 256
@@ -137,8 +139,9 @@ struct HeartbeatColumns {
           for index in 0..<count {
             let held = beats[index]
             let counter = remote[index] < left ? remote[index] & Self.counterMask : 0
-            // This comparison is always false for a host that is not believed alive. Such a host
-            // has the top bits of `held` set, which makes `held` larger than any heartbeat counter.
+            // This comparison is always false for a host that is not believed alive. The top 2 bits
+            // of `held` store the belief and are nonzero for such a host, so `held` exceeds any
+            // heartbeat counter.
             let isNewer = counter > held
             beats[index] = isNewer ? counter : held
             rises[index] = isNewer ? moment : rises[index]
@@ -246,8 +249,9 @@ struct HeartbeatColumns {
     return UInt16(moments.count - 1)
   }
 
-  /// Removes the unused timestamps from `moments` when it is full. The rest always fit 16-bit
-  /// indexes, because there are at most 20,000 hosts and each uses at most two timestamps.
+  /// Removes the unused timestamps from `moments` when it is full. A 16-bit index is always enough
+  /// for the remaining timestamps, because there are at most 20,000 hosts and each uses at most
+  /// two.
   private mutating func compactMoments() {
     guard moments.count >= momentLimit else { return }
     var isReferenced = ContiguousArray(repeating: false, count: moments.count)

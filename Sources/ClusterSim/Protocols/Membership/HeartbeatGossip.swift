@@ -27,9 +27,9 @@ struct HeartbeatGossip {
   private var recent: ContiguousArray<NodeID> = []
   private var oldest = 0
 
-  /// Begins a round: increments the node's own counter and chooses the targets. With probability
-  /// dead / (alive + 1), a peer that is believed dead is added, so that a healed partition is
-  /// detected.
+  /// Begins a gossip round: increments this node's heartbeat counter and chooses the peers to
+  /// gossip to. With probability dead / (alive + 1), the targets also include a peer that is
+  /// believed dead. This lets the node discover that a partition has healed.
   mutating func beginRound(
     _ table: inout MembershipTable, now: Int64, fanout: Int, stream: inout RandomStream,
     into targets: inout [NodeID]
@@ -56,9 +56,9 @@ struct HeartbeatGossip {
   }
 
   /// Builds a gossip message of at most `packet` entries. If the whole membership table fits, the
-  /// message carries all of it. Otherwise the message starts with this node's own entry. Up to half
-  /// of it then goes to the peers whose heartbeat counters increased most recently. The rest is a
-  /// run of consecutive table entries that starts at a random index.
+  /// message carries all of it. Otherwise the message starts with this node's own entry, followed
+  /// by the peers whose heartbeat counters increased most recently. Those peers fill up to half of
+  /// the message. The rest is a run of consecutive table entries that starts at a random index.
   func snapshot(
     of table: MembershipTable, packet: Int, stream: inout RandomStream
   ) -> GossipPayload {
@@ -139,8 +139,8 @@ struct HeartbeatGossip {
     return Array(candidates.prefix(count))
   }
 
-  /// A node asks a few random peers to confirm a suspicion. Up to this many peers, it picks them by
-  /// shuffling the whole peer list. With more, it draws them one at a time. In a 5,000-node
+  /// The longest peer list that a node will shuffle to pick the few peers that it asks to confirm a
+  /// suspicion. From a longer list, the node draws random peers one at a time. In a 5,000-node
   /// cluster, shuffling on every suspicion took two thirds of the run time.
   private static var drawingLimit: Int { 256 }
 
@@ -236,8 +236,8 @@ struct HeartbeatGossip {
 }
 
 extension MembershipTable {
-  /// Sometimes returns a peer that is believed dead, as Cassandra's Gossiper does, and otherwise
-  /// returns nil. The probability of returning a peer is dead peers / (live peers + 1).
+  /// Randomly returns either a peer that is believed dead or nil. As in Cassandra's Gossiper, the
+  /// probability of returning a peer is dead peers / (live peers + 1).
   func deadPeer(_ stream: inout RandomStream) -> NodeID? {
     guard deadCount > 0, stream.below(peerCount - deadCount + 1) < deadCount else { return nil }
     var skip = stream.below(deadCount)

@@ -1,10 +1,10 @@
 /// One node's view of all other members (van Renesse et al. 1998). Two nodes' tables may disagree,
 /// and a node can read only its own.
 ///
-/// All tables share one member list. Each member starts as alive with no heartbeat, and a table
-/// stores only the differences from that state. In a cluster of n nodes, the tables' per-member
-/// data grows as n² and takes most of the memory. It is therefore allocated only if the protocol
-/// uses heartbeat counters.
+/// All tables share one member list. By default a member is alive and has sent no heartbeat, and a
+/// table stores only what differs from that default. Heartbeat counters take O(n²) memory across a
+/// cluster of n nodes, more than anything else, so they are allocated only if the protocol uses
+/// them.
 struct MembershipTable {
   /// A copy of everything that the table knows about one member.
   struct Entry {
@@ -18,27 +18,27 @@ struct MembershipTable {
   }
 
   private(set) var me: NodeID
-  /// This node's current incarnation number. It can be newer than the number in the node's own
-  /// table entry, which is the one that the node last gossiped.
+  /// This node's current incarnation number. The node's own table entry holds the number that it
+  /// last gossiped, which may be older.
   var incarnation: UInt32
   /// The number of peers that are believed dead, and the number that are suspected.
   private(set) var deadCount = 0
   private(set) var suspectCount = 0
-  /// Members that have left since the table was created.
+  /// The number of members that have left since the table was created.
   private var leftCount = 0
 
   private(set) var memberList: MemberList
   private var ownIndex = 0
-  /// The time at which the table was created or last reset. For a member that has never sent a
-  /// heartbeat, the timeout runs from this time or from when it joined, whichever is later.
+  /// The time at which the table was created or last reset. If a member has never sent a heartbeat,
+  /// its timeout starts at this time or at the time it joined, whichever is later.
   private var since: Int64
 
   /// This node's beliefs about other hosts. Only beliefs that differ from the initial state are
   /// stored.
   ///
-  /// Once `columns` is allocated, it stores whether each host is alive, suspect or dead. This
-  /// property then holds only the incarnation numbers that differ from the default, which is 0
-  /// before a member's first heartbeat and 1 afterward.
+  /// Once `columns` is allocated, each host's status (alive, suspect or dead) is kept there
+  /// instead, and `opinions` holds only non-default incarnation numbers. The default is 0 before a
+  /// member's first heartbeat and 1 afterward.
   private(set) var opinions = Opinions()
 
   /// The heartbeat data, which is empty until the first heartbeat.
@@ -133,9 +133,9 @@ struct MembershipTable {
   @inline(__always)
   func isAlive(_ node: NodeID) -> Bool { node == me || belief(node) == .alive }
 
-  /// Whether this node still sends messages to `node`. It does if it believes `node` alive or
-  /// suspect. It also does if `node` is unknown, which happens when an address saved on disk
-  /// belongs to a node that left before this one restarted.
+  /// Whether this node still sends messages to `node`. It does if `node` is believed to be alive,
+  /// is suspected, or is unknown. An unknown node is one whose address was saved on disk, but that
+  /// left the cluster before this node restarted.
   @inline(__always)
   func isNotDead(_ node: NodeID) -> Bool {
     if node.index < columns.count {
@@ -193,8 +193,8 @@ struct MembershipTable {
     raise(me, to: columns.counter(me.index) &+ 1, incarnation, now: now)
   }
 
-  /// Whether the table has an entry for the node. A node that joined while this one was down has no
-  /// entry yet.
+  /// Whether the table has an entry for `node`. There is no entry yet if `node` joined while the
+  /// table's owner was down.
   func hasEntry(for node: NodeID) -> Bool { node.index < width }
 
   /// Records a node's heartbeat counter and incarnation number, if they are newer than the table's
@@ -264,8 +264,8 @@ struct MembershipTable {
     return true
   }
 
-  /// Merges the remote table's entries for the nodes that this node believes to be suspect or dead.
-  /// Each entry is merged individually.
+  /// Merges, one by one, the remote table's entries for the nodes that this node considers suspect
+  /// or dead.
   private mutating func mergeNonAlive(
     _ remote: WholeTable, now: Int64, _ changes: inout [BeliefChange], _ risen: (Rise) -> Void
   ) {
@@ -301,8 +301,9 @@ struct MembershipTable {
     opinions.restartAges(now: now)
   }
 
-  /// The oldest of the last-heartbeat times of the peers that are believed alive. Nil if there are
-  /// no such peers, or if the failure detector doesn't use heartbeats.
+  /// The time of the last heartbeat from the peer that has been silent the longest, among the peers
+  /// believed alive. Nil if no peer is believed alive, or if the failure detector doesn't use
+  /// heartbeats.
   var oldestRise: Int64? { columns.isEmpty ? nil : columns.oldestRise(except: me.index) }
 
   /// The number of bytes that this table adds to each copy of the simulation. The member list is

@@ -4,8 +4,9 @@
 /// `phi_suspect` and dead above `phi_threshold`.
 ///
 /// The `exponential` model is Cassandra's (`FailureDetector.java`): `phi = silence / (mean * ln
-/// 10)`. The setting `phi_first` is used as the first gap, and longer gaps are not recorded. A node
-/// that resumes from a pause longer than `phi_local_pause` suspends detection for that duration.
+/// 10)`. The setting `phi_first` is both the initial estimate of the gap and the longest gap that
+/// is recorded. If a node was itself paused for longer than `phi_local_pause`, it waits another
+/// `phi_local_pause` before it resumes detection.
 ///
 /// The `normal` model is Akka's. It assumes that gaps are normally distributed around their mean
 /// plus an acceptable pause, and it enforces a minimum standard deviation.

@@ -3,8 +3,8 @@ struct Rumor: Equatable {
   var about: NodeID
   var belief: Belief
   var incarnation: UInt32
-  /// The node that raised the suspicion. Receivers need it because only suspicions from other nodes
-  /// count as confirmations.
+  /// The node that raised the suspicion. Receivers use this to count independent confirmations,
+  /// because the same node can't confirm a suspicion twice.
   var from: NodeID
 }
 

@@ -34,8 +34,8 @@ struct Swim {
   /// The suspicions that have been neither refuted nor timed out, oldest first.
   private var suspicions: ContiguousArray<Suspicion> = []
   /// When `expire` must next run, or `.max` for never. All of a node's suspicions share this timer.
-  /// One timer each would be too many, because a thousand nodes hold half a million suspicions
-  /// during a partition.
+  /// A timer per suspicion would be too costly, because a partitioned cluster of 1,000 nodes has
+  /// half a million suspicions.
   private var expiresAt = Int64.max
 
   private var order = SwimOrder()
@@ -43,8 +43,8 @@ struct Swim {
 
   static let worstHealth = 8
   /// How long a node waits for an ack when it pings on another node's behalf, as a percentage of
-  /// `ping_timeout`. If no ack comes, it sends a nack, which then still arrives before the protocol
-  /// period ends (Lifeguard, section IV-A).
+  /// `ping_timeout`. If no ack comes, the node sends a nack. The wait is shortened so that the nack
+  /// reaches the requester before the protocol period ends (Lifeguard, section IV-A).
   private static let nackPercent: Int64 = 80
   /// The number of independent confirmations at which the suspicion timeout reaches its minimum
   /// (Lifeguard's K). The `Suspicion` type has no room for a higher count.
@@ -111,8 +111,8 @@ struct Swim {
     guard let probe, probe.sequence == due, !probe.isAcked else { return }
     var asked: [NodeID] = []
     let candidates = table.peerCount - table.deadCount
-    // Limit the attempts to find live peers for indirect pings, because nearly all peers may be
-    // suspected.
+    // Limit the number of random picks when choosing live peers for indirect pings. If nearly all
+    // peers are suspected, there may not be enough live ones to find.
     for _ in 0..<(8 * turn.settings.indirect) where asked.count < turn.settings.indirect {
       guard candidates > asked.count + 1 else { break }
       let peer = table.peer(at: stream.below(table.peerCount))
@@ -326,8 +326,8 @@ extension Swim {
   /// a million suspicions during a partition.
   struct Suspicion {
     let subject: NodeID
-    /// The first three nodes that suspected this member, kept so that no node is counted twice.
-    /// Counting stops at the fourth node, so that node needn't be stored.
+    /// The first three nodes that suspected this member, kept so that no node is counted twice. A
+    /// fourth node needn't be stored, because no more suspicions are counted after it.
     private var from: (NodeID, NodeID, NodeID)
     /// Packs two values: the low 2 bits hold the number of confirmations, and the other bits hold
     /// the suspicion's start time.
@@ -342,8 +342,8 @@ extension Swim {
       mark = since << 2
     }
 
-    /// Counts a confirmation. Returns false if the node has already confirmed, or if there are
-    /// enough confirmations.
+    /// Records that `node` has confirmed this suspicion. Returns false if `node` was already
+    /// counted, or if the suspicion already has enough confirmations.
     mutating func confirm(by node: NodeID) -> Bool {
       guard confirmations < Swim.confirmationsWanted,
         node != from.0, node != from.1, node != from.2
@@ -356,11 +356,12 @@ extension Swim {
   }
 
   /// Returns how long a member stays suspected before it is declared dead, in nanoseconds. For n
-  /// members, the timeout is `mult * max(1, log10 n)` protocol periods (memberlist's `util.go`).
+  /// members, the base timeout is `mult * max(1, log10 n)` protocol periods (memberlist's
+  /// `util.go`).
   ///
-  /// With Lifeguard, that value is the minimum, Min. The timeout starts at `Max = max_mult * Min`
-  /// and shrinks as other members confirm the suspicion. After C of the K wanted confirmations, it
-  /// is `max(Min, Max - (Max - Min) * log(C + 1) / log(K + 1))`.
+  /// With Lifeguard, the timeout starts at `Max = max_mult * Min`, where `Min` is the base timeout,
+  /// and shrinks as other members confirm the suspicion. After C of the K expected confirmations,
+  /// it is `max(Min, Max - (Max - Min) * log(C + 1) / log(K + 1))`.
   static func suspicionTimeout(
     members: Int, confirmations: Int, _ settings: Settings.Membership
   ) -> Int64 {

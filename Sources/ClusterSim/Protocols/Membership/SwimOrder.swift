@@ -14,8 +14,9 @@ struct SwimOrder {
   /// For a large cluster, a permutation of the host indexes that gives this round's ping order.
   /// Hosts that are not peers are skipped.
   private var numbers: KeyedPermutation?
-  /// The members that joined during the current round of pings, sorted by `position`. Each is
-  /// pinged just before the host at that position in the ping order, `numbers`.
+  /// The members that joined during the current round of pings, sorted by `position`. A newcomer is
+  /// pinged just before the host that has the same position in `numbers`, which is the round's ping
+  /// order.
   private var newcomers: ContiguousArray<(node: NodeID, position: Int)> = []
   private var position = 0
 

@@ -14,7 +14,8 @@ struct SwimPacket {
   var origin: NodeID
   /// The member that is being probed.
   var subject: NodeID
-  /// The sequence number that `origin` gave this probe, or 0 for a ping whose ack is ignored.
+  /// The sequence number that `origin` gave this probe. It is 0 in a ping to a member that is
+  /// believed dead.
   var sequence: UInt32
   var rumors: ContiguousArray<Rumor> = []
 }

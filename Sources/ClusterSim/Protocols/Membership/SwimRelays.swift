@@ -1,5 +1,6 @@
-/// Outstanding pings on behalf of other members. With Lifeguard (arXiv 1707.00788, section IV-A),
-/// the requesting node gets a nack if no ack arrives.
+/// The unacknowledged indirect pings that this member has sent on behalf of other members. With
+/// Lifeguard (arXiv 1707.00788, section IV-A), if the target doesn't acknowledge a ping, the member
+/// that requested the ping gets a nack.
 struct SwimRelays {
   struct Relay {
     let number: UInt32

@@ -39,7 +39,7 @@ struct PeerMessage: Equatable {
 /// out in the order in which they are returned.
 enum PeerEffect: Equatable {
   case send(PeerMessage)
-  /// Store another primary's write if its version is later than the local one.
+  /// Store another primary's write if its version is newer than the local version.
   case apply(PeerEntry)
   /// Merge the received snapshot: for each key, store the snapshot's version if it is newer than
   /// the local one.
@@ -93,8 +93,8 @@ struct MultiPrimaryNode {
   /// intervals since the last chunk arrived.
   var source: Int?
   var silentBeats = 0
-  /// A bit mask of the other primaries whose disks are blank. This primary uses it while its own
-  /// disk is blank too.
+  /// A bit mask of the other primaries that have reported having no data. It is used only while
+  /// this primary has no data either.
   var blankPeers: UInt32 = 0
 
   init(me: UInt8, peers: UInt32, disk: Disk, options: PrimaryReplicaOptions, now: Int64) {
@@ -222,8 +222,9 @@ struct MultiPrimaryNode {
       next[from] = max(next[from], message.position + 1)
       trim()
     case .behind:
-      // Don't start another snapshot while one is in flight. The one in flight already has the data
-      // that the peer lacks, and if every heartbeat restarted the transfer, it would never finish.
+      // Don't send another snapshot while one is in flight, because that snapshot already has the
+      // data that the peer lacks. If every heartbeat restarted the transfer, the transfer would
+      // never finish.
       if snapshotTargets >> UInt32(from) & 1 == 1, snapshotBeatsLeft[from] > 0 { return }
       snapshotTargets &= ~(1 << UInt32(from))
       match[from] = message.position

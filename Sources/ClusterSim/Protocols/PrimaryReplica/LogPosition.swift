@@ -7,8 +7,8 @@
 public struct LogPosition: Equatable, Sendable {
   static let positionBits: Int64 = 30
   static let timelineBits: Int64 = 25
-  /// A shard can move at most this many times. Each version encodes its shard's move count, and has
-  /// no bits for a higher count.
+  /// The maximum number of times that a shard can move. A version stores its shard's move count in
+  /// 8 bits, so a higher count would not fit.
   static let maxGeneration = 255
 
   public let generation: UInt8

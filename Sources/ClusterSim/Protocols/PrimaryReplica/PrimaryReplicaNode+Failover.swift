@@ -71,8 +71,8 @@ extension PrimaryReplicaNode {
       if grants {
         if role == .primary {
           demote(to: nil, now, &effects)
-          // Plan to start an election on this server, in case the current candidate dies before a
-          // new primary is promoted.
+          // Schedule an election on this server, in case the current candidate dies before a new
+          // primary is promoted.
           resumesAt = now + 5 * options.heartbeat
         }
         disk.timeline = message.timeline

@@ -34,13 +34,13 @@ extension PrimaryReplicaNode {
       && isReplicated(max(disk.log.membership.from, promotedAt), byMajorityOf: voters)
   }
 
-  /// The voters from before the last membership change, or nil once they can no longer elect a
-  /// primary that misses the change. Until then, a write needs a majority of both the old and the
-  /// new voters (joint majorities: Ongaro, section 4.3).
+  /// The voters from before the last membership change, or nil once a majority of the new voters
+  /// has logged the change. Until then, a write needs a majority of both the old and the new voters
+  /// (joint majorities: Ongaro, section 4.3).
   ///
-  /// This becomes nil once a majority of the new voters has logged the change. Every majority of
-  /// the old voters then includes a server that knows of the change, and an election uses the most
-  /// up-to-date log that it finds.
+  /// After that, the old voters can't elect a primary that lacks the change. Every majority of them
+  /// includes a server that has logged it, and an election uses the most up-to-date log that it
+  /// finds.
   var outgoingVoters: UInt32? {
     let memberships = disk.log.memberships
     guard memberships.count > 1, !isReplicated(disk.log.membership.from, byMajorityOf: voters)

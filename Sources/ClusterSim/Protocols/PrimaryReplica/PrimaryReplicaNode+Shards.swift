@@ -22,9 +22,9 @@ extension PrimaryReplicaNode {
   /// an entry is safe once a majority has it, because an election picks the most advanced log among
   /// a majority. Without fencing, any server may be promoted, so every voter must have the entry.
   ///
-  /// The value is 0 until this primary's first entry is safe. Until then, a server with a later
-  /// timeline could still win an election. Raft has the same rule: it never directly commits
-  /// entries from earlier terms.
+  /// The value is 0 until this primary's first entry is safe. Before that, entries from earlier
+  /// primaries could still be overwritten if a server with a later timeline than theirs won an
+  /// election. For the same reason, Raft never directly commits entries from earlier terms.
   var secured: UInt64 {
     guard role == .primary, isReady else { return 0 }
     var matches = ContiguousArray<UInt64>()

@@ -1,4 +1,5 @@
-// Log shipping: the primary writes, ships and counts acknowledgments; replicas receive and replay.
+// Implements log shipping. The primary appends writes to its log, sends them to the replicas and
+// counts their acknowledgments. The replicas receive and replay the log.
 extension PrimaryReplicaNode {
   // MARK: At the primary
 
@@ -182,8 +183,8 @@ extension PrimaryReplicaNode {
       }
       return best
     case .majority:
-      // Return at least `promotedAt`, the index of this primary's first entry, so that a new
-      // primary can serve reads without waiting for a majority.
+      // Treat the log as acknowledged at least up to `promotedAt`, this primary's first entry.
+      // Otherwise a new primary would have to wait for a majority before it could serve reads.
       var positions: [UInt64] = []
       Self.each(voters) { positions.append($0 == Int(me) ? last : progress[$0].match) }
       return max(promotedAt, positions.sorted(by: >)[majorityWriteSize - 1])
@@ -239,8 +240,8 @@ extension PrimaryReplicaNode {
     reply(.shipped, message, message.position, &effects)
   }
 
-  /// Returns whether this server accepts the message's sender as its primary. A server that was the
-  /// primary itself steps down when it accepts.
+  /// Returns whether this server accepts the message's sender as its primary. If it does, and it is
+  /// currently a primary itself, it steps down.
   private mutating func accepts(
     _ message: PrimaryReplicaMessage, _ now: Int64, _ effects: inout [PrimaryReplicaEffect]
   ) -> Bool {
@@ -278,8 +279,8 @@ extension PrimaryReplicaNode {
     return disk.log[applied + 1]
   }
 
-  /// Marks the next log entry as applied. The caller calls this after replaying the entry that
-  /// `unreplayed` returned.
+  /// Marks the next log entry as applied. Call this after replaying the entry that `unreplayed`
+  /// returned.
   mutating func replayed(now: Int64, _ effects: inout [PrimaryReplicaEffect]) {
     guard unreplayed != nil else { return }
     applied += 1

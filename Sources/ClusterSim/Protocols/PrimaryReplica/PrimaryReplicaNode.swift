@@ -33,7 +33,7 @@ struct PrimaryReplicaNode {
     /// The log index from which the primary started replicating to this server. Entries sent after
     /// this index count as in flight until the server acknowledges them.
     var start: UInt64 = 0
-    /// The send time of the primary's latest message that the other server has acknowledged.
+    /// When the primary sent the latest message that the other server has acknowledged.
     var ackedAt = Int64.min
     /// The deadline for the snapshot in flight. The snapshot is resent if it has made no progress
     /// by then. Nil if no snapshot is in flight.

@@ -59,8 +59,9 @@ struct ReplicationLog {
   /// The history of the group's membership changes. It is never trimmed, because a restarted server
   /// must know whose votes count.
   private(set) var memberships: [Membership]
-  /// The history of which shards the replica group has held. It is kept back to log index `base`,
-  /// because a server may not have replayed any entries after that.
+  /// The history of which shards the replica group has held. It goes back to log index `base`,
+  /// because a server that is still replaying its log may need the shards as of any index from
+  /// `base` on.
   private(set) var holdings: [Holding]
   /// For each shard, the shard that it was split from.
   var parents: ContiguousArray<UInt16> = []

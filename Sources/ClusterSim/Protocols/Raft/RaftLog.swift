@@ -20,9 +20,9 @@ struct RaftEntry: Equatable {
   var key: UInt32 = 0
   /// For a put, the shard that the proposer believed the key to be in.
   var shard: UInt16 = 0
-  /// This field has two uses. Before the entry is applied, it holds the number of shards that
-  /// existed when the entry was proposed. After a put is applied, it holds the number of times that
-  /// the key's shard has moved.
+  /// Before the entry is applied, this field holds the number of shards that existed when the entry
+  /// was proposed. Applying a put overwrites the field with the number of times that the key's
+  /// shard has moved.
   var stamp: UInt16 = 0
   /// The entry's value, whose meaning depends on its kind. It is the write's sequence number, a bit
   /// mask of the voters, or the number of a shard move.
@@ -33,12 +33,13 @@ struct RaftEntry: Equatable {
 }
 
 extension RaftEntry {
-  /// A version's timestamp holds the log index in this many low bits. See `versionTime(at:)`.
+  /// The number of low bits of a version's timestamp that hold the log index. See
+  /// `versionTime(at:)`.
   static var indexBits: UInt64 { 36 }
 
   /// Returns the version timestamp for the value that this entry writes at log index `index`. The
-  /// low bits hold the index and the high bits count the shard's moves, so a write after a move is
-  /// always newer than one before it.
+  /// high bits hold the number of times the shard has moved, and the low bits hold the index. A
+  /// write made after a move is therefore always newer than a write made before it.
   func versionTime(at index: UInt64) -> UInt64 { UInt64(stamp) << RaftEntry.indexBits | index }
 }
 

@@ -63,10 +63,10 @@ struct RaftOptions {
   /// Whether a server asks for votes before it increments its term (Pre-Vote, in section 9.6 of
   /// Ongaro's dissertation).
   var preVote = false
-  /// Whether servers measure time in whole heartbeat ticks, as in etcd. The servers' ticks are not
-  /// aligned. After hearing from its leader, a server ignores vote requests for the shortest
-  /// election timeout, counted in its own ticks. A candidate may therefore start an election while
-  /// the others are still ignoring vote requests.
+  /// Whether servers measure time in whole heartbeat ticks, as in etcd. After hearing from its
+  /// leader, a server ignores vote requests for the minimum election timeout. Servers tick at
+  /// different moments, so one may start an election while the others are still ignoring vote
+  /// requests.
   var ticks = false
   var reads = Reads.readIndex
   /// The length of a lease, in thousandths of the shortest election timeout.

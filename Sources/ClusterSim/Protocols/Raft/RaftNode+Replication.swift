@@ -37,8 +37,8 @@ extension RaftNode {
           indexTerm: disk.log.baseTerm, round: round, sentAt: now, voters: disk.baseVoters,
           digest: disk.baseDigest, writes: disk.baseWrites,
           shards: disk.baseShards)))
-    // Continue replication from the entry after the snapshot. Otherwise, while the log keeps being
-    // compacted, every duplicate reply would trigger another snapshot.
+    // Advance `next` past the snapshot without waiting for a reply. Otherwise `next` would stay in
+    // the compacted part of the log, and every duplicate reply would trigger another snapshot.
     if !progress[slot].probing { progress[slot].next = disk.log.base + 1 }
   }
 

@@ -27,7 +27,7 @@ struct RaftNode {
   let me: UInt8
   var options: RaftOptions
 
-  // `disk` holds the state that survives a crash.
+  // The state that survives a crash.
   var disk: RaftDisk
 
   // The state below is lost in a crash.
@@ -62,8 +62,8 @@ struct RaftNode {
   /// `transferDeadline`.
   var successor: UInt8?
   var transferDeadline: Int64 = 0
-  /// Whether the leader's lease is void for the rest of this term. This is set during a leadership
-  /// transfer, once the successor could take over at any moment.
+  /// Whether the leader's lease is void for the rest of this term. It becomes void when the leader
+  /// tells a successor to take over, because the successor could then be elected at any moment.
   var leaseVoid = false
 
   /// A bug injected by a test.

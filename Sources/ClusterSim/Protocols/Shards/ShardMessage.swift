@@ -19,11 +19,12 @@ struct ShardCommand {
   let step: GroupShards.Step
   let move: UInt32
   let request: UInt64
-  /// The generation that the shard will have after this move, which is its total number of moves.
-  /// It is used only by the `own` step, which makes the target group the owner.
+  /// The generation that the shard will have after this move. A shard's generation counts how many
+  /// times it has moved. Only the `own` step, which makes the target group the owner, uses this
+  /// field.
   let generation: UInt32
-  /// The number of shards that existed when the command was sent. The moving shard itself is never
-  /// split during its move.
+  /// The number of shards that existed when the command was sent. If the shard is split later, the
+  /// command also applies to the new shards, whose numbers are `known` or higher.
   let known: Int
 }
 
@@ -34,15 +35,15 @@ struct ShardCopyRequest {
   let shard: Int
   let source: Int
   let target: Int
-  /// The host to send the keys to. It leads the shard's new replica group, as far as the host that
-  /// manages the shard directory knows.
+  /// The host to send the keys to. The owner of the shard directory believes that this host leads
+  /// the shard's new replica group.
   let to: UInt16
   let cursor: UInt32
   let limit: Int
   let since: UInt64?
   let settles: Bool
-  /// The first key number that was assigned after the shard move began. Keys numbered this or
-  /// higher were created during the move.
+  /// The number of the first key created after the shard move began. Keys with this number or a
+  /// higher one were created during the move.
   let firstNew: UInt32
 }
 

@@ -15,8 +15,8 @@ struct Inquiry {
     options.isEmpty ? nil : options[Int(turn % UInt64(options.count))]
   }
 
-  /// A copy of this inquiry with a different `turn`, the number that drives pseudo-random choices.
-  /// The copy's choices are thus independent of the original's.
+  /// A copy of this inquiry whose pseudo-random choices are independent of the original's. Only
+  /// `turn`, which seeds those choices, is different.
   var reshuffled: Inquiry {
     var other = self
     other.turn = ((turn &+ 1) &* 0x9E37_79B9_7F4A_7C15) >> 32
@@ -94,9 +94,9 @@ extension Simulation {
       if host == world.writeQueue?.host, let cause = backlog(at: host) { return cause }
       if world.hosts[host.index].machineKind == .edge { return overload(of: host, inquiry) }
       if world.hosts[host.index].kind == .tier { return Cause(.rateLimited, host: host) }
-      // Look for what the host's workers are waiting on. For a web server or cache, do so even if
-      // nothing is queued. Such a host may have no queue, and then rejects requests as soon as all
-      // its workers are busy.
+      // Find out what the host's workers are waiting for. Do this for a web server or cache even if
+      // nothing is queued there, because such a host may be rejecting requests instead of queuing
+      // them.
       let isWaiting =
         world.hosts[host.index].kind != .storage || hasQueue(host) && !isSaturated(host)
       return (isWaiting ? backlog(at: host) : nil) ?? overload(of: host, inquiry)
@@ -183,9 +183,10 @@ extension Simulation {
     let entryPoints = world.entryPoints.joined()
     var causes: [Cause] = []
     for other in world.tierHosts where world.hosts[other.index].tier == tier {
-      // Decide whether the request depends on the host `other`. In a tier that is called, such as
-      // the services, it depends on every host in the caller's location. Among the entry points, it
-      // depends only on the one that it went through.
+      // Decide whether the request depends on the host `other`. If web servers call the tier, as
+      // they do the services, the request depends on all of its hosts in the caller's location. If
+      // the tier's hosts are entry points, the request depends only on the host that it went
+      // through.
       let isNeeded =
         isCalled
         ? world.hosts[other.index].location == location
@@ -206,7 +207,8 @@ extension Simulation {
     guard !present.isEmpty else { return Cause(.noServer) }
     let server = present[Int(inquiry.turn % UInt64(present.count))]
     let obstacle = obstacle(from: checker, to: server, inquiry)
-    // A long queue can fail a health check, because the check waits in the same queue as requests.
+    // A long queue can cause a health check to fail, because the check waits in the same queue as
+    // requests.
     if obstacle?.isBlocking != true, hasQueue(server), let cause = backlog(at: server) {
       return cause
     }
@@ -230,7 +232,8 @@ extension Simulation {
     {
       found.append(
         others.first {
-          // After one TTL, the emptied values would have expired anyway.
+          // Blame a cold-cache fault for only one TTL. After that, the values that it removed would
+          // have expired anyway.
           if case .cold = $0.effect { return world.now - $0.timeline.at < world.settings.cache.ttl }
           return $0.down?.contains {
             world.hosts[$0.index].kind == .cache
@@ -249,14 +252,15 @@ extension Simulation {
       found.append(
         others.first { $0.obstacle(from: client, to: host) == .packetLoss }?
           .timeline.number)
-      // If most other replicas are unavailable too, they can't choose a successor.
+      // If most of the other replicas are unavailable too, they can't elect a new leader, so also
+      // blame the fault on one of them.
       let successors = groups.servers.replicaNodes(of: operation.key, world).filter { $0 != host }
       let lost = successors.compactMap { obstacle(from: client, to: $0, inquiry) }.filter(
         \.isBlocking)
       if lost.count * 2 > successors.count { found.append(inquiry.reshuffled.pick(lost)?.fault) }
     case .unresponsive, .slow, .packetLoss, .overloaded:
-      // A fault on a peer may have contributed too. Check only one random peer, so that a peer's
-      // fault is blamed more often the more peers are unavailable or slow.
+      // A fault on a peer may have contributed too. Check one peer at random, so that the chance of
+      // blaming a peer grows with the fraction of peers that are unavailable or slow.
       if let peer = inquiry.reshuffled.pick(peers(of: host, key: operation.key)),
         let obstacle = obstacle(from: client, to: peer, inquiry),
         obstacle.isBlocking || obstacle.kind == .slow && [.slow, .overloaded].contains(cause.kind)
@@ -265,7 +269,8 @@ extension Simulation {
       }
     default: break
     }
-    // A fault that began during an overload didn't cause the overload, unless it slowed a server.
+    // A fault that began after the overload is not blamed for it. The exception is a fault that
+    // slows a server.
     let slowdowns = others.filter { $0.timeline.action.record?.cause == .slow }.map(
       \.timeline.number)
     let later = cause.kind == .overloaded ? faultsAfterOverloadBegan : []
@@ -321,8 +326,8 @@ extension Simulation {
     return inquiry.pick(severe) ?? inquiry.pick(causes)
   }
 
-  /// Returns the cause that makes `sender` avoid `host`, if it is an active fault or one that ended
-  /// recently.
+  /// Looks for an active or recently ended fault that affects requests from `sender` to `host`, and
+  /// returns that fault as a cause.
   mutating func recentObstacle(from sender: NodeID, to host: NodeID) -> Cause? {
     let since = (world.now - Self.aftermath).nanoseconds
     let found = faults(since: since).compactMap { fault in

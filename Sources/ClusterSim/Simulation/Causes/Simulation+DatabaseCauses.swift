@@ -8,8 +8,9 @@ extension Simulation {
   mutating func databaseCause(
     _ inquiry: Inquiry, at coordinator: NodeID, target: NodeID? = nil, reason: FailureReason? = nil
   ) -> Cause? {
-    // Ignore faults from before the coordinator started waiting. It waited for at most its timeout,
-    // or not at all if it rejected the request for lack of replicas.
+    // Ignore faults that ended before the coordinator started waiting for replicas. The wait is at
+    // most the coordinator's timeout, and is zero if the request was rejected because too few
+    // replicas were available.
     let wait = reason == .notEnoughReplicas ? .zero : world.settings.storage.timeout
     var inquiry = inquiry
     inquiry.since = max(inquiry.since, (world.now - wait - Outcomes.slowAfter).nanoseconds)
@@ -54,8 +55,9 @@ extension Simulation {
       level == .eachQuorum
       && !world.isAvailableOnRing(inquiry.kind, key: inquiry.key, location: Int(location))
     if missing.count > spare || lacksLocation {
-      // With a sloppy quorum, the coordinator replaces any replica that it knows is unavailable. So
-      // blame a replica that the coordinator still believes is alive.
+      // With a sloppy quorum, the coordinator uses a substitute for any replica that it knows is
+      // unavailable, so such a replica can't have caused the failure. Blame a replica that the
+      // coordinator still believes is alive.
       if world.settings.storage.quorum == .sloppy, reason != .notEnoughReplicas,
         !level.isLocationAware
       {
@@ -108,8 +110,8 @@ extension Simulation {
     if missing.count > spare, isRaft || leader == nil {
       return noQuorum(missing, spare: spare, inquiry).with(isRaft ? .noQuorum : .noReplica)
     }
-    // First check the server that the request was actually sent to. It may have been the leader
-    // then, but have been replaced since.
+    // First check the server that the request was actually sent to. That server may be a former
+    // leader that has since been replaced.
     if let target, let cause = missing.first(where: { $0.host == target }) {
       return isRaft || leader != nil ? cause.with(.noLeader) : cause
     }
@@ -148,9 +150,10 @@ extension Simulation {
     if target == nil, let cause = falseSuspicion(of: [leader], by: coordinator) { return cause }
     let isSteady = reason == .timeout && world.now - (leadership?.from ?? world.now) > .seconds(2)
     var fault = recentObstacle(from: coordinator, to: leader)?.fault
-    // Also look for a fault on the link from the leader to each follower. In Raft, a follower that
-    // misses heartbeats can depose the leader. The follower could also be a former leader to which
-    // some nodes still send requests.
+    // Also look for a fault on the link from the leader to each follower. Such a fault can make
+    // requests fail in two ways. In Raft, a follower that misses heartbeats can depose the leader.
+    // And with any engine, the affected follower may be a former leader to which some nodes still
+    // send requests.
     for follower in followers where (isRaft || !isSteady) && fault == nil {
       fault = recentObstacle(from: leader, to: follower)?.fault
     }

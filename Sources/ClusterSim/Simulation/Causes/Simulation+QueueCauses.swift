@@ -70,8 +70,8 @@ extension Simulation {
     }) {
       return busier
     }
-    // Most of this server's workers may be waiting for a saturated storage node whose queue happens
-    // to be empty right now. Check the node's utilization instead of its queue.
+    // Most of this server's workers may be waiting for a saturated storage node. Detect that from
+    // the node's utilization, because its queue may happen to be empty right now.
     let needed = waits.filter { $0.server.map { world.hosts[$0.index].kind != .tier } ?? false }
       .map { groups.servers.replicaNodes(of: $0.key, world) }
     if world.hosts[host.index].kind == .web, needed.count * 2 > waits.count,
@@ -117,8 +117,8 @@ extension Simulation {
   /// queued, in nanoseconds.
   mutating func queueLagCause(since: Int64) -> Cause {
     let queue = world.writeQueue!.host
-    // Writes always wait briefly in the queue, so blame a short wait on the queue itself rather
-    // than on a fault.
+    // Every write waits briefly in the queue, even without a fault. So if the wait is short, blame
+    // the queue itself.
     guard world.now.nanoseconds - since > Outcomes.grace.nanoseconds else {
       return Cause(.queue, host: queue)
     }
@@ -154,7 +154,8 @@ extension Simulation {
         guard fetch.cache == host.rawValue, fetch.coordinator != .max else { return }
         waits.append((NodeID(fetch.coordinator), fetch.key, fetch.kind == .put ? .write : .read))
       }
-      // A coalesced read waits for the node that the key's one real fetch went to.
+      // A coalesced read shares an earlier fetch of the same key, so it is waiting for the
+      // coordinator of that fetch.
       let cache = world.hosts[host.index].cacheIndex
       for (index, wait) in waits.enumerated() where wait.kind == .read {
         guard let leader = caches.servers[cache].leader(of: wait.key),
@@ -168,8 +169,8 @@ extension Simulation {
       webTier.calls.visit { _, call in
         guard call.web == host.rawValue, call.began > 0 else { return }
         // A request that hasn't been forwarded yet is either being processed here or waiting for
-        // the services tier. Assume that the first `working` such requests are being processed, and
-        // that the rest are waiting.
+        // the services tier. `working` is the number being processed. Assume that those are the
+        // first ones visited, and that the rest are waiting.
         if call.sentTo == .max { working -= 1 }
         let server = call.sentTo != .max ? NodeID(call.sentTo) : working < 0 ? services : nil
         waits.append((server, call.key, call.isRead ? .read : .write))
@@ -216,9 +217,10 @@ extension Simulation {
       \.timeline.number)
   }
 
-  /// Returns the cause of a host's overload. It prefers a fault that is slowing the host or adding
-  /// load to it now. Failing that, it picks a fault that was doing so when the overload began,
-  /// because a retry storm can outlast its trigger, or else a later hot key that the host serves.
+  /// Returns the cause of a host's overload. The first choice is a fault that is slowing the host
+  /// or adding load to it now. The second is a fault that was doing so when the overload began,
+  /// because a retry storm can outlast its trigger. The third is a key on this host that became hot
+  /// after the overload began.
   mutating func overload(of host: NodeID, _ inquiry: Inquiry) -> Cause {
     let start = overloadStart ?? world.now
     let kind = world.hosts[host.index].kind
@@ -261,7 +263,7 @@ extension Simulation {
         if isActive, isTrigger, fault.obstacle(from: client, to: host) == .packetLoss {
           triggering.append(cause)
         }
-        // Requests that fail on a faulty link come back as retries.
+        // A faulty link can also add load, because clients retry the requests that fail on it.
         if world.settings.client.retries > 0, fault.timeline.at <= start { shifting.append(cause) }
       }
     }

@@ -1,6 +1,6 @@
-// A machine is unavailable while it restarts for a resize, so failed requests can be blamed on the
-// restart, just as on a fault. Otherwise a restart is not treated as a fault. For example, it can't
-// be healed.
+// These methods record the restarts needed to resize machines. A machine is unavailable while it
+// restarts, so a restart can be reported as the cause of failed requests. In other respects it is
+// not a fault: for example, it can't be healed.
 extension Simulation {
   /// The planned restarts of machines, oldest first. Restarts have negative ID numbers, so that
   /// they never clash with the numbers of faults.

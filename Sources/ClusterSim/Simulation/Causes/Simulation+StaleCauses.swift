@@ -18,8 +18,9 @@ extension Simulation {
     let faults = faults(since: read.since)
     let cause = staleCause(of: operation, read, faults)
     guard cause.fault == nil else { return cause }
-    // Extra load makes a read more likely to race with a recent write. A hot key is also more likely
-    // to be overwritten while a CDN holds it.
+    // A burst or a hot key makes a read more likely to race with a recent write, so either can be
+    // blamed for such a race. A hot key can also be blamed for a stale CDN hit, because frequent
+    // writes soon make the cached value stale.
     let isRace = !read.isLong(at: operation.invoked)
     var (hotKey, burst): (Int?, Int?)
     for fault in faults {
@@ -75,8 +76,8 @@ extension Simulation {
       let cause = replicaCause(of: operation, read, faults)
       if cause.fault != nil { return cause }
     }
-    // A fault can make a cache stale only by delaying the message that would have updated the
-    // cache.
+    // The only other way for a fault to make a cache stale is to delay an update or invalidation.
+    // So don't blame a fault if this cache is configured to receive neither.
     let isUpdated =
       kind == .cdn
       ? world.settings.tiers.cdn.mode == .push
@@ -108,8 +109,8 @@ extension Simulation {
       .isEmpty
   }
 
-  /// Whether the cache server was refilled with a stale value. That is, it read the database after
-  /// the newer write, and still got the old value.
+  /// Whether the cache server was refilled with a stale value, meaning that it read the database
+  /// after the key was overwritten but still got the previous value.
   private mutating func wasRefilledStale(_ operation: Operation, _ read: StaleRead, at host: NodeID)
     -> Bool
   {
@@ -124,8 +125,8 @@ extension Simulation {
       }
   }
 
-  /// Whether the database is also stale. That is the case if a read that skipped the caches would
-  /// succeed but find no newer value.
+  /// Whether the database is also stale, meaning that a read that bypassed the caches would succeed
+  /// but return nothing newer than `read` did.
   private mutating func isStaleInDatabase(_ operation: Operation, _ read: StaleRead) -> Bool {
     let location = Int(operation.location)
     guard world.hosts[read.writer.index].kind == .storage,
@@ -145,8 +146,8 @@ extension Simulation {
     -> Cause
   {
     guard !faults.isEmpty else { return Cause(.replica) }
-    // If only primaries serve reads, a write is missing because its primary died or was fenced off
-    // before any replica had received the write.
+    // When only primaries serve reads, a stale read means that a write was lost: the primary died
+    // or was fenced off before any replica had received the write.
     let replication = world.settings.replication
     if world.settings.storage.engine == .primaryReplica, replication.reads != .any,
       let fault = faults.first(where: { $0.down?.contains(read.writer) == true })

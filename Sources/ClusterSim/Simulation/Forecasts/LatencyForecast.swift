@@ -34,8 +34,8 @@ struct TrialMean {
 
 extension ForecastSampler {
   /// Simulates one request, or returns nil if its consistency level can't be met. `first` is the
-  /// request's latency in nanoseconds. For a read, `second` is the extra time that a write-back
-  /// would take.
+  /// request's latency in nanoseconds. For a read, `second` is the extra time that it would take to
+  /// write the value back to the replicas.
   mutating func latency(
     of simulation: Simulation, reads: Bool
   ) -> (location: Int, first: Double, second: Double?)? {
@@ -89,9 +89,10 @@ extension ForecastSampler {
       return (location, first, nil)
     }
     guard writeBackQuorum > 1 else { return (location, first, 0) }
-    // Assume that too few replicas returned the latest version, so the read writes it back to all
-    // the others. Each of them counts toward the write quorum as soon as it acknowledges the
-    // write-back or, if earlier, as soon as its response to the original read arrives.
+    // Assume that the responses with the latest version fall short of a write quorum, so the read
+    // must write that version back to the other replicas. A replica counts toward the quorum when
+    // it acknowledges the write-back, or when its late response to the original read arrives,
+    // whichever happens first.
     let current = min(needed, writeBackQuorum - 1)
     let end = answers[needed - 1].at
     let ackTimes = answers.indices.dropFirst(current).map { index in

@@ -1,11 +1,11 @@
 /// The harm that an action did to clients, such as failed requests and stale reads. The cost is the
-/// harm in the real run minus the harm in the baseline, a fork without the action. It is measured
-/// until the next action. Repairing a fault doesn't end the measurement, because the baseline gets
-/// the repair too.
+/// harm in the real run minus the harm in the baseline, a fork without the action.
+///
+/// The next action ends the measurement, unless that action repairs a fault. A repair is applied to
+/// the baseline too, so the two runs stay comparable.
 public struct ActionCost: Sendable {
-  /// The actions whose combined cost is measured. Usually there is one. There are several if
-  /// settings change at the same moment, such as R and W, or if one planned fault hits several
-  /// hosts.
+  /// The actions whose combined cost is measured. There is usually only one, unless several
+  /// settings (such as R and W) change at the same moment or a planned fault hits several hosts.
   public internal(set) var actions: [Action]
   public let at: Instant
   /// The time of the user's next action, or nil if there hasn't been one. The cost of this action
@@ -27,7 +27,7 @@ public struct ActionCost: Sendable {
   /// counts less.
   private var recent = 0.0
 
-  /// Says whether the action caused one kind of harm, such as failed requests. It comes from
+  /// Whether the action caused a given kind of harm, such as failed requests. This is determined by
   /// comparing the run with its baseline, a fork without the action.
   public enum Finding: Equatable, Sendable {
     /// The runs with and without the action differ by a few requests at most.
@@ -40,8 +40,8 @@ public struct ActionCost: Sendable {
     case notCompared
   }
 
-  /// Request counts that differ by at most this much are treated as equal. Any two forks of a run
-  /// differ by a few requests.
+  /// The largest difference in request counts that is treated as noise. Two forks of a run can
+  /// differ by a few requests by chance.
   public static let noiseThreshold = 5
 
   init(_ action: Action, at: Instant, isCompared: Bool) {
@@ -81,10 +81,10 @@ public struct ActionCost: Sendable {
     return Double(abs(cost)) > 3 * error ? .cost(cost) : .withinNoise
   }
 
-  /// Decides whether an action changed a metric that rises in sudden jumps. For example, many
-  /// writes are lost at once when a partition heals. For such a metric, the noise is estimated from
-  /// the total counts, not from changes per second. If the baseline lost no writes, every loss is
-  /// attributed to the action.
+  /// Decides whether an action changed a metric that rises in sudden jumps, such as lost writes
+  /// when a partition heals. The noise in such a metric is estimated from the totals, not from the
+  /// changes per second. If the metric is 0 in the baseline, the whole count is attributed to the
+  /// action.
   private func batchFinding(_ metric: KeyPath<Loss, Int>) -> Finding {
     guard isCompared else { return .notCompared }
     let (actual, baseline) = (actualLoss[keyPath: metric], baselineLoss[keyPath: metric])
@@ -93,9 +93,9 @@ public struct ActionCost: Sendable {
     return isClear || baseline == 0 ? .cost(actual - baseline) : .withinNoise
   }
 
-  /// Extends the period over which the run is compared with its baseline (the fork without the
-  /// action) to the time `end`. `actual` and `baseline` are the harm to clients in each since the
-  /// action.
+  /// Extends the comparison of the run with its baseline (the fork without the action) up to `end`.
+  /// `actual` is the harm to clients in the run since the action, and `baseline` is the same for
+  /// the fork.
   mutating func extend(to end: Instant, actual: Loss, baseline: Loss) {
     let difference = actual - baseline - loss
     if end - comparedUntil == .seconds(1) {
@@ -128,7 +128,7 @@ private struct Noise: Sendable {
   }
 
   /// Returns the standard error of the total loss so far, estimated from per-second samples. The
-  /// estimate is inflated while there are only a few samples.
+  /// estimate is deliberately increased when there are only a few samples.
   func standardError(_ metric: KeyPath<Loss, Int>) -> Double {
     guard seconds > 1 else { return .infinity }
     let steps = Double(seconds - 1)

@@ -1,9 +1,9 @@
-/// Tracks what would have happened without each action. For each action it runs a baseline, which
-/// is a fork of the run that omits the action.
+/// Measures the cost of each action by comparing the main run with a baseline, which is a fork that
+/// omits the action.
 ///
-/// When a fault is repaired in the main run, the baseline applies the same repair. Any other action
-/// finalizes the previous action's cost and starts a new baseline. So each cost compares two runs
-/// that differ by just one action, and it never exceeds the harm that clients really suffered.
+/// A repair of a fault is applied to the baseline too. Any other action finalizes the previous
+/// action's cost and starts a new baseline, so the two runs always differ by just one action. A
+/// cost never exceeds the harm that clients suffered in the main run.
 public struct Counterfactuals {
   private struct Entry {
     var cost: ActionCost
@@ -11,8 +11,9 @@ public struct Counterfactuals {
     var baseline: Fork?
     /// The cumulative harm to clients in the main run, recorded just before the action was applied.
     let lossBefore: Loss
-    /// Whether the action changes a setting, or is any other non-fault action taken while a fault
-    /// was active. Such actions are also applied to the latest fault's baseline fork.
+    /// True for a setting change, and for any action that is taken during a fault but is not itself
+    /// a fault. Adjustments are also applied to the latest fault's baseline (the fork without that
+    /// fault).
     let isAdjustment: Bool
     /// Samples of the main run's total harm to clients. The baseline (the fork without the action)
     /// may lag behind the main run, so each sample waits here until the baseline reaches the
@@ -146,8 +147,8 @@ public struct Counterfactuals {
     entries[latest].cost.frozenAt = now
   }
 
-  /// Records the main run's harm to clients so far, to be compared with the latest action's
-  /// baseline once that fork reaches the same time.
+  /// Records the harm that clients have suffered so far in the main run. When the baseline (the
+  /// fork without the latest action) reaches the same time, the two are compared.
   private mutating func requestComparison(at now: Instant, _ simulation: Simulation) {
     guard let entry = entries.last, entry.baseline != nil,
       now >= entry.pending.last?.at ?? entry.cost.comparedUntil

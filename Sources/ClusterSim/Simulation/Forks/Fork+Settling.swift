@@ -48,8 +48,8 @@ extension Fork {
   public mutating func settle(normalShares: [Double] = [], events: Int = Fork.slice) -> Bool {
     let settings = start.settings
     let first = simulation.eventsProcessed
-    // Failure detectors may notice a fault that this fork added, and clients may feel no effect
-    // until they do. In that case, keep simulating until all timeouts have had time to expire.
+    // A fault may not affect clients until a failure detector notices it. So if this fork added a
+    // detectable fault, keep simulating until all timeouts have had time to expire.
     let startsTimers = simulation.injected.activeFaults.contains {
       $0.timeline.number >= start.injected.nextFault && $0.isDetectable
     }
@@ -106,9 +106,9 @@ extension Fork {
     return record.slices
   }
 
-  /// Returns when the disruption to clients ended, or zero if there was none. It finds the last
-  /// second in which the share of disrupted requests was clearly above `normalShare`, and returns
-  /// the time of the last disrupted request in it.
+  /// Returns the time at which the disruption to clients ended, or zero if there was no disruption.
+  /// A second counts as disrupted if its share of disrupted requests is clearly above
+  /// `normalShare`. The disruption ends with the last disrupted request in the last such second.
   private static func endOfDisruption(
     _ slices: [DisruptionRecord.Slice], beyond normalShare: Double
   ) -> SimDuration {

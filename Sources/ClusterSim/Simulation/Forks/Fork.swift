@@ -10,8 +10,8 @@ public struct Fork {
   /// An action that the fork applies at a scheduled time.
   struct Step: Sendable {
     var planned: TimedAction
-    /// If the step is a `heal`, the action that started the fault to heal. The fault is identified
-    /// by its action because fault numbers differ between forks.
+    /// For a `heal` step, the action that caused the fault being healed. The fault is identified by
+    /// its action because fault numbers differ between forks.
     var healedFault: Action?
   }
 
@@ -133,7 +133,8 @@ extension Simulation {
     approximateBytes * count < Self.forkMemoryLimit
   }
 
-  /// What happened since an earlier moment of this run.
+  /// Returns the request outcomes, the lost writes and the fault detection time for the period
+  /// since `earlier`, a snapshot of this run.
   public func outcome(since earlier: Simulation) -> ForkOutcome {
     ForkOutcome(
       clients: metrics.outcomes.total - earlier.metrics.outcomes.total,

@@ -7,7 +7,8 @@ public struct Recovery {
   /// A forecast, for each coming second, of how many keys will have replicas that disagree. It
   /// comes from a fork that runs ahead of the main run.
   public private(set) var ahead: [Int] = []
-  /// When all replicas converge, or nil if that is not known yet or takes more than a minute.
+  /// The time at which all replicas converge. Nil if that time is not known yet, or if converging
+  /// takes more than a minute.
   public private(set) var convergedAt: Instant?
 
   @OnHeap private var fork: Fork?
@@ -62,10 +63,10 @@ public struct Recovery {
 /// Simulated request outcomes for the period before the run began, so that the chart never starts
 /// empty. The outcomes come from an identical cluster in which no actions are applied.
 public struct ChartBackfill {
-  /// The length of the period before the start of the run that the backfill covers.
+  /// How far the backfill extends before the start of the run.
   public static let span = SimDuration.seconds(30)
-  /// The simulated request outcomes that fill the chart for the 30 seconds (`span`) before the run
-  /// starts. Nil until they have been computed.
+  /// The simulated request outcomes for the 30 seconds (`span`) before the run starts. Nil until
+  /// they have been computed.
   public private(set) var outcomes: OutcomeRecord?
 
   @OnHeap private var fork: Fork?
@@ -76,8 +77,8 @@ public struct ChartBackfill {
   mutating func advance(_ simulation: Simulation) -> Bool {
     guard !isDone else { return false }
     if fork == nil {
-      // The backfill needs a second simulation and only keeps the chart from starting empty. Skip
-      // it unless there is plenty of memory.
+      // The backfill is only cosmetic and needs a second simulation, so skip it unless there is
+      // plenty of memory.
       guard simulation.hasRoom(forForks: 10) else {
         isDone = true
         return false

@@ -25,17 +25,17 @@ extension Simulation {
       }
     }
     guard !world.staying(.web, in: location).isEmpty else { return false }
-    // A location whose load balancer was killed has no data center until the load balancer is
-    // replaced. An outage of the whole location is the exception: the data center still counts as
-    // existing.
+    // A location whose load balancer was killed doesn't count as having a data center until the
+    // load balancer is replaced. It does still count if the load balancer is down as part of an
+    // outage of the whole location.
     let balancer = world.balancerHosts[location]
     let host = world.hosts[balancer.index]
     return host.state != .killed || host.phase != .serving || isInOutage(balancer)
   }
 
-  /// Adds a data center that has the same set of machines as the first data center, including
-  /// replicas of the data. `name` is the location to put it in, which is created if needed. If
-  /// `name` is nil, uses the first location that has no data center, or else a new location.
+  /// Adds a data center with the same machines as the first one, and with replicas of the data.
+  /// `name` is the new data center's location, which is created if it doesn't exist. If `name` is
+  /// nil, uses the first location that has no data center, or creates a location if there is none.
   mutating func addDataCenter(_ name: String?) throws(ActionError) {
     let model = world.clients.indices.first(where: hasDataCenter) ?? 0
     let names = world.locationNames

@@ -148,9 +148,9 @@ extension Simulation {
 
   // MARK: Removing
 
-  /// Removes a node, which undoes `add replica` or `add shard`. The node's replica is normally
-  /// dropped. If the node hosts replicas of several groups and enough other nodes remain, those
-  /// replicas move to other nodes instead.
+  /// Removes a node, as the reverse of `add replica` or `add shard`. The node's replica group
+  /// normally just gets smaller. If the node belongs to several groups and enough other nodes
+  /// remain, those nodes take over its replicas instead.
   mutating func removeNode(_ node: NodeID) throws(ActionError) {
     let name = world.name(node)
     guard stayingNodes.contains(node) else { throw ActionError("\(name) is already leaving") }
@@ -158,8 +158,8 @@ extension Simulation {
     var layout = try editableLayout()
     let own = layout.indices.filter { layout[$0].contains(node) }
     if own.count == 1, layout[own[0]].count == 1, layout.count > 1, whyKeysCannotMove == nil {
-      // Only the highest-numbered replica group can be removed. Move this node's group onto that
-      // group's machines, and then remove that group.
+      // Only the highest-numbered replica group can be removed. So give its machines to this node's
+      // group, and then remove the highest-numbered group.
       layout.swapAt(own[0], layout.count - 1)
       layout.removeLast()
     } else {
@@ -168,8 +168,8 @@ extension Simulation {
     try setLayout(layout, removing: [node])
   }
 
-  /// Shrinks each of the largest replica groups by one, by removing its newest replica other than
-  /// the leader.
+  /// Removes the newest non-leader replica from the largest replica group, or from each of them if
+  /// several are equally large.
   mutating func removeNewestReplica() throws(ActionError) {
     guard world.hasGroups else { return try removeRingNode(stayingNodes.last!) }
     var layout = try editableLayout()
@@ -206,9 +206,9 @@ extension Simulation {
     try setLayout(layout, removing: nodes)
   }
 
-  /// Removes `nodes` from their replica groups in `layout`. A group normally just gets smaller.
-  /// Another node takes over the replica if the group would otherwise be empty, or if
-  /// `keepingReplicas` is set and there are enough other nodes.
+  /// Removes `nodes` from their replica groups in `layout`. Normally a group just gets smaller. A
+  /// removed node is replaced only if its group would otherwise be empty, or if `keepingReplicas`
+  /// is set and there are enough other nodes.
   private func vacate(
     _ nodes: [NodeID], keepingReplicas: Bool, in layout: inout [[NodeID]]
   ) throws(ActionError) {

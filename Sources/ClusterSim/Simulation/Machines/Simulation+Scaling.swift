@@ -57,8 +57,8 @@ extension Simulation {
     let candidates = location.map { [$0] } ?? usualLocations(of: kind)
     // If the tier has no machines yet, add `count` machines to each candidate location.
     if world.staying(kind).isEmpty { count *= candidates.count }
-    // The default number of workers per web server exceeds that of the largest machine size. When
-    // the first web servers are added, lower it to the worker count of a `large` machine.
+    // By default, a web server has more workers than even the largest machine size provides. When
+    // the first web servers are added, reduce the setting to the worker count of a `large` machine.
     if kind == .web, world.webServers.isEmpty,
       world.settings.path.workers == Settings().path.workers
     {
@@ -90,8 +90,9 @@ extension Simulation {
       kind == .edge ? $0 == location : world.servingLocations[$0] == location
     }.reduce(0) { $0 + world.clients[$1].weight }
     let count = world.staying(kind, in: location).count
-    // The location with the lowest result gets the next machine. A location without users therefore
-    // gets one machine, in case users arrive, and then ranks last.
+    // The next machine goes to the location with the fewest machines per user. A location with no
+    // machines ranks first even if it has no users, because users may arrive later. Once it has a
+    // machine, a location without users ranks last.
     return count == 0 ? 0 : users > 0 ? Double(count) / users : .infinity
   }
 

@@ -37,7 +37,7 @@ public struct RaftGroupView: Sendable, Equatable {
   public let number: Int
   /// The running leader with the highest term, or nil if no leader is running.
   public let leader: NodeID?
-  /// The leader's term, or else the newest term of any server.
+  /// The leader's term. If no leader is running, this is the highest term of any server.
   public let term: Int
   /// The highest index that any server knows to be committed.
   public let commit: UInt64
@@ -52,8 +52,8 @@ public struct RaftMetrics: Sendable, Equatable {
   public let elections: Int
   public let forwarded: Int
   public let snapshotsSent: Int
-  /// The number of leadership transfers that were started. `memberChanges` counts the servers that
-  /// were added to or removed from a group.
+  /// `transfers` counts the leadership transfers that were started. `memberChanges` counts the
+  /// servers that were added to or removed from a group.
   public let transfers: Int
   public let memberChanges: Int
 }
@@ -73,7 +73,8 @@ public struct ReplicationMetrics: Sendable, Equatable {
   public let snapshotsSent: Int
   public let entriesShipped: Int
   public let acknowledgements: Int
-  /// How often a semi-synchronous primary stopped waiting for its replicas.
+  /// The number of times that a semi-synchronous primary stopped waiting for its replicas and fell
+  /// back to asynchronous replication.
   public let fallbacks: Int
   /// The number of semi-synchronous replica groups that have currently fallen back to asynchronous
   /// replication.
@@ -102,11 +103,11 @@ public struct MultiPrimaryMetrics: Sendable, Equatable {
   /// conflict's outcome is final. If the write was acknowledged, it also counts as a lost write.
   /// Nil with vector clocks, which keep both writes.
   public let conflicts: Int?
-  /// The number of writes that could still be lost in a conflict. These are the writes that some
-  /// primary still stores or has not received yet.
+  /// The number of writes that could still be lost in a conflict. A write is counted as long as
+  /// some primary stores it or some primary has yet to receive it.
   public let open: Int
-  /// The number of writes that the check for lost writes stopped tracking because it was tracking
-  /// too many.
+  /// The number of writes that were dropped from the check for lost writes because the check had
+  /// reached its size limit.
   public let untracked: Int
   /// Keys whose versions currently differ between the primaries.
   public let divergentKeys: Int
@@ -202,8 +203,8 @@ extension Simulation {
       worstLag: running.compactMap(\.lag).max() ?? .zero)
   }
 
-  /// The largest replication lag of any running server. Nil while a Raft follower lacks entries,
-  /// because Raft's log doesn't record when entries were written.
+  /// The longest time by which any running server lags in replication. Nil while a Raft follower is
+  /// behind: Raft's log entries have no timestamps, so that lag can't be expressed as a time.
   var replicaLag: SimDuration? {
     if raftGroups.contains(where: { $0.servers.contains { $0.lag ?? 0 > 0 } }) { return nil }
     return replicaGroups.joined().filter(\.isRunning).compactMap(\.lag).max() ?? .zero

@@ -39,9 +39,9 @@ extension Simulation {
   /// The number of shard splits so far.
   package var shardSplits: Int { groups.servers.moves.splits }
 
-  /// Verifies the list of lost writes, and returns a message for each error. A key's latest write
-  /// must be listed if it is gone, and a listed write must not still exist. If `mayBeLost` is
-  /// false, losing a key's latest write is an error even if it is listed.
+  /// Checks the list of lost writes against the stored data, and returns a message for each error.
+  /// If a key's latest write is gone, it must be on the list, and no write on the list may still
+  /// exist. If `mayBeLost` is false, any loss of a key's latest write is an error.
   package func misreportedLosses(latestMayBeLost mayBeLost: Bool) -> [String] {
     var wrong: [String] = []
     let reported = world.lostWrites.latest

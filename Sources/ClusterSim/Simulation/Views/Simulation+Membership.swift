@@ -43,8 +43,8 @@ extension Simulation {
     heartbeats = noted(heartbeats)
   }
 
-  /// Returns a copy of `heartbeats` that also covers the last second. If this method mutated the
-  /// record in place, Swift would copy the whole simulation once for each pair of nodes.
+  /// Returns a copy of `heartbeats` with the last second added. Updating the record in place would
+  /// be slow, because Swift would copy the whole simulation for each call to `isSilent`.
   private func noted(_ heartbeats: HeartbeatRecord) -> HeartbeatRecord {
     var heartbeats = heartbeats
     heartbeats.record(world.storageNodes) { isSilent($1, to: $0) }
@@ -94,8 +94,9 @@ extension Simulation {
   }
 
   /// Returns how long a node must be silent for the phi detector's suspicion level to reach `phi`,
-  /// assuming normally distributed heartbeat intervals. The result is in standard deviations above
-  /// the mean: the z for which -log10 Q(z) = phi.
+  /// in standard deviations above the mean heartbeat interval. The intervals are assumed to be
+  /// normally distributed, so this is the z for which -log10 Q(z) = phi, where Q is the upper tail
+  /// probability.
   public static func deviations(forPhi phi: Double) -> Double {
     var (low, high) = (-8.0, 40.0)
     for _ in 0..<80 {

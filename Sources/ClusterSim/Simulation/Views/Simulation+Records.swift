@@ -30,9 +30,9 @@ extension Simulation {
   /// The number of history lines that were dropped because the buffer was full.
   public var historyRefused: Int { clients.recorder?.dropped ?? 0 }
 
-  /// How many hints and repairs are missing from the exported history. They are missing if they
-  /// happened after their operation was exported, or belong to no client operation. Nil if traces
-  /// are not recorded.
+  /// The number of hints and repairs that the exported history omits. A hint or repair is omitted
+  /// if it belongs to no client operation, or if its operation had already been exported. Nil if
+  /// traces are not recorded.
   public var unrecordedRepairs: (hints: Int, repairs: Int)? {
     world.traces.ledger.map { ($0.unreportedHints, $0.unreportedRepairs) }
   }

@@ -35,8 +35,8 @@ extension Simulation {
     trafficHistory.sample(totals)
   }
 
-  /// The hosts of the optional tiers, each with its tier's name. `before` has those in front of the
-  /// web servers, and `behind` has the rest.
+  /// The hosts of the optional tiers, each with its tier's name. `before` lists the hosts that are
+  /// in front of the web servers, and `behind` lists the rest.
   public var tierMembers:
     (before: [(tier: String, host: NodeID)], behind: [(tier: String, host: NodeID)])
   {

@@ -21,8 +21,8 @@ extension Simulation {
   public var messageCounts: MessageCount { world.messageCount }
 
   public func host(_ id: NodeID) -> HostView {
-    // Count pending hints only if this host is a storage node. No hints are addressed to other
-    // hosts, and counting them would visit every node.
+    // Counting the pending hints for a host means visiting every storage node. Skip the count
+    // unless the host is itself a storage node, because hints are addressed only to storage nodes.
     let isStorage = world.hosts[id.index].kind == .storage
     return host(
       id,

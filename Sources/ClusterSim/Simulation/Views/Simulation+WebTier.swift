@@ -22,12 +22,12 @@ public struct WebServerView: Sendable {
   public let succeeded: Int
   public let failed: Int
   public let lost: Int
-  /// A histogram of the time that requests spent in the queue. `responses` is a histogram of the
-  /// time from a request's arrival to its response.
+  /// `waits` is a histogram of the time that requests spent in the queue. `responses` is a
+  /// histogram of the time from a request's arrival to its response.
   public let waits: LatencyHistogram
   public let responses: LatencyHistogram
-  /// The responses per second in the last sampling interval. `p99` is their 99th percentile latency
-  /// in milliseconds.
+  /// `rate` is the number of responses per second in the last sampling interval, and `p99` is their
+  /// 99th percentile latency in milliseconds.
   public let rate: Double
   public let p99: Double?
   /// The mean number of requests in progress or queued at the server, over the whole run.

@@ -26,8 +26,8 @@ extension PastedCluster {
   }
 
   static func readKafkaTopics(_ lines: PastedLines) throws(PasteError) -> PastedCluster? {
-    // Rejoin lines that the terminal wrapped. Join a line with the next only if its last field is
-    // missing. This way, a shell prompt is never appended to a complete line.
+    // Rejoin lines that the terminal wrapped. Extend a record only while its last field (`Isr`) is
+    // missing, so that a shell prompt is never appended to a complete record.
     var records: [String] = []
     for (index, line) in lines.lines.enumerated() {
       if line.contains("Topic:") {

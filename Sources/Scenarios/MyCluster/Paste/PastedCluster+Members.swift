@@ -135,8 +135,8 @@ extension PastedCluster {
       throw PasteError(
         message: "the header row is missing; paste the full output of `patronictl list`")
     }
-    // The output may list several clusters. They appear either in separate tables or, like Citus
-    // groups, in one table with a column that identifies the cluster.
+    // The output may list several clusters. Either each has its own table, or they share one table
+    // and a column tells them apart, as with Citus groups.
     let all = zip(table.rows, table.repetitions).filter { !table.cell($0.0, "member").isEmpty }
     let groups = all.map { row, repetition in
       "\(names.dropFirst(repetition).first ?? "") \(table.cell(row, "cluster")) \(table.cell(row, "group"))"

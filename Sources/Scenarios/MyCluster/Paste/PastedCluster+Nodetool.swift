@@ -61,9 +61,9 @@ extension PastedCluster {
         current = dataCenters.firstIndex { $0.name == name }!
       }
       guard let row = Row(line), !dataCenters.isEmpty || row.rack != nil else {
-        // This line may start a new table. From here on, a row is a duplicate only if it appeared
-        // in an earlier table. Identical rows within one table are different nodes whose addresses
-        // were masked.
+        // If this line starts a new table, remember the rows so far, so that a row that the new
+        // table repeats is counted once. Rows are not compared within one table, because different
+        // nodes look identical if their addresses were masked.
         if !dataCenters.isEmpty, dataCenterName(line) != nil || line.contains("Address") {
           earlierRows = dataCenters[current].rows
         }
@@ -163,8 +163,8 @@ extension PastedCluster {
         "the token counts are not in the pasted output, so the default num_tokens is used")
       return
     }
-    // Convert each node's token count to a weight, such that the count is the weight times
-    // `ring.vnodes`. A weight can be at most 16, and `ring.vnodes` at most 4,096.
+    // Express each node's token count as a weight multiplied by `ring.vnodes`. The maximum weight
+    // is 16, and the maximum for `ring.vnodes` is 4,096.
     let exact = (1...min(fewest, 4096)).last { unit in tokens.allSatisfy { $0 % unit == 0 } }!
     let unit = most / exact <= 16 ? exact : min(4096, max(fewest, most / 16))
     for (index, count) in tokens.enumerated() {

@@ -44,9 +44,11 @@ struct PastedTable {
     unreadableRows = cells[(head + 1)...].count { $0.count != titles.count }
   }
 
-  /// Returns the number of `|` characters in a complete row, or 0 if unknown. This counts the `+`
-  /// characters in the table's border. Checking that a row ends with `|` would not work, because
-  /// the user may have typed a remark after it.
+  /// Returns the number of `|` characters in a complete row, or 0 if unknown. It equals the number
+  /// of `+` characters in the table's border.
+  ///
+  /// The count is needed because a complete row doesn't always end with `|`: the user may have
+  /// typed a remark after the row.
   private static func bars(_ lines: PastedLines) -> Int {
     var (maxCount, runningCount) = (0, 0)
     for line in lines.lines {

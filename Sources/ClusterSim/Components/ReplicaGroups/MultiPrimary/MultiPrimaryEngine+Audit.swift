@@ -155,11 +155,12 @@ extension MultiPrimaryEngine {
     }
   }
 
-  /// Whether a write that has disappeared from every primary was written again by a client's retry.
-  /// If so, the write is not lost. The duplicate counts if it is still stored, is still tracked, or
-  /// was overwritten normally.
+  /// Whether a write that has disappeared from every primary survives as a duplicate, created by a
+  /// client's retry. Such a write is not lost. The duplicate must be still stored, still tracked by
+  /// the audit, or overwritten by a later write.
   ///
-  /// If the original write was acknowledged, this also marks a tracked duplicate as acknowledged.
+  /// If the original write was acknowledged and the audit still tracks the duplicate, this also
+  /// marks the duplicate as acknowledged.
   private mutating func survivesAsDuplicate(
     _ write: OpenWrite, _ present: [Int],
     _ left: inout ContiguousArray<OpenWrite>, _ servers: inout GroupServers, _ world: inout World

@@ -22,8 +22,9 @@ extension MultiPrimaryEngine {
     from sender: Int, to receiver: Int, _ servers: inout GroupServers, _ world: inout World
   ) { nodes[sender].noteSnapshotProgress(to: servers[receiver].slot) }
 
-  /// Advances a step that replaces one primary with another. Returns nil once the new primary is
-  /// serving and the outgoing primary's writes have reached all other primaries.
+  /// Advances the replacement of one primary by another, and returns the updated step. Returns nil
+  /// when the step is finished: the new primary is serving, and the outgoing primary's writes have
+  /// reached all other primaries.
   mutating func advance(
     _ step: GroupReshuffle.Step, _ servers: inout GroupServers, _ world: inout World
   ) -> GroupReshuffle
@@ -85,9 +86,9 @@ extension MultiPrimaryEngine {
     }
   }
 
-  /// Returns how far a primary lags behind the other primaries' logs: the number of missing entries
-  /// and the age of the oldest one. If that entry has been trimmed, the age of the oldest remaining
-  /// entry is used.
+  /// Returns how far a primary lags behind the other primaries: the number of log entries that it
+  /// is missing, and the age of the oldest of them. If that entry has been trimmed from its log,
+  /// the age is that of the log's oldest remaining entry.
   func lag(of server: Int, at now: Instant, _ servers: GroupServers) -> (
     entries: Int, age: SimDuration?
   ) {

@@ -1,8 +1,7 @@
 /// The `multi-primary` storage engine, in which every server accepts writes.
 struct MultiPrimaryEngine: GroupEngine {
-  /// A write that is tracked in case it gets lost. It is not lost if a client overwrites it at a
-  /// primary that still stores it. If it disappears from all primaries in any other way, it counts
-  /// as lost.
+  /// A write that is tracked to detect its loss. It counts as lost if it disappears from all
+  /// primaries, unless a client overwrote it at a primary that still stored it.
   struct OpenWrite {
     var key: UInt32
     var entry: Versioned

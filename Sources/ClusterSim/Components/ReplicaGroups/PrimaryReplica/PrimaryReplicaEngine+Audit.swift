@@ -94,10 +94,10 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Transfers the tracking of a shard's acknowledged writes to the shard's new replica group,
-  /// which checks them for loss from now on. Called once all of the shard's data has been copied
-  /// from the old group's primary. Each write is then tracked under the log index of the entry that
-  /// made the new group the shard's owner.
+  /// Makes a shard's new replica group responsible for detecting the loss of the shard's
+  /// acknowledged writes. Called once all of the shard's data has been copied from the old group's
+  /// primary. The new group tracks all of these writes at one log index: that of the entry that
+  /// made it the shard's owner.
   mutating func handOver(
     shard: Int, from source: Int, to target: Int, _ servers: inout GroupServers,
     _ world: inout World

@@ -123,8 +123,8 @@ extension PrimaryReplicaEngine {
     noteRedirected(server, timeline, &servers, &world)
   }
 
-  /// Records when the last node switched to routing requests to the new primary. Only running nodes
-  /// that can reach the new primary count.
+  /// Records the time by which all nodes had started routing requests to the new primary. Nodes
+  /// that are down or can't reach the new primary are ignored.
   private mutating func noteRedirected(
     _ server: Int, _ timeline: UInt32, _ servers: inout GroupServers, _ world: inout World
   ) {

@@ -75,8 +75,8 @@ extension PrimaryReplicaEngine {
   mutating func handOver(
     from leader: Int, to successor: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
-    // Prevent failback to a server that is leaving the group, even if that server was the group's
-    // original primary.
+    // If the server that is leaving is the group's original primary, turn off failback so that it
+    // doesn't become the primary again.
     if servers[leader].slot == 0 {
       for server in servers.groups[servers[leader].group] { nodes[server].options.failBack = false }
     }

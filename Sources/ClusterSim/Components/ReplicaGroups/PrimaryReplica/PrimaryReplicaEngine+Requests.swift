@@ -56,7 +56,8 @@ extension PrimaryReplicaEngine {
     case (.primary, _), (.any, .cold): return primary
     case (.any, .manual), (.any, .hot): break
     }
-    // Only voters serve reads, so a new server is not a candidate yet.
+    // The candidates exclude any newly added server, which serves no reads until it becomes a
+    // voter.
     let replicas = servers.hosts(ofGroup: group)
     if replicas.contains(node) { return node }
     let table = world.members[node.index]!.table

@@ -57,8 +57,8 @@ extension PrimaryReplicaEngine {
       dropUnserved(by: server, &servers, &world)
     case .mark, .freeze: break
     }
-    // Sync the disk, so that a crash cannot undo this step of the shard move. The step changed keys
-    // that have no log entries of their own.
+    // This step of the shard move may have changed many keys without logging each change. Sync the
+    // disk so that a crash cannot undo those changes.
     syncDisk(with: server, appliedTo: position, &servers, &world)
   }
 
@@ -75,9 +75,9 @@ extension PrimaryReplicaEngine {
     }
   }
 
-  /// Drops the keys that no server on this host owns anymore. A key is kept if the shard directory
-  /// assigns it to another server on this host. That server will own the key as soon as it replays
-  /// the shard move from its log.
+  /// Drops the keys that no server on this host owns, except those that the shard directory assigns
+  /// to one of the host's other servers. That server will own them as soon as it replays the shard
+  /// move from its log.
   private mutating func dropUnserved(
     by server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {

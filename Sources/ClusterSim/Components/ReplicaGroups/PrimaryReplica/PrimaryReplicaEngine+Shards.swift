@@ -90,7 +90,8 @@ extension PrimaryReplicaEngine {
   }
 
   /// Sends the next batch of a moving shard's keys from the old replica group to the new one. The
-  /// old group first waits until the keys are replicated well enough to survive a failover.
+  /// batch is held back until its data is replicated widely enough to survive a failover of the old
+  /// group.
   mutating func serve(
     _ order: ShardCopyRequest, at host: NodeID, directoryOwner: UInt16,
     _ servers: inout GroupServers,

@@ -156,9 +156,9 @@ extension PrimaryReplicaEngine {
     arm(server, &servers, &world)
   }
 
-  /// Syncs the host's disk, and makes `applied` the log index to which a crash rolls the server
-  /// back. Later entries may already be marked as applied, but their writes have not reached the
-  /// key-value store yet.
+  /// Syncs the host's disk. After a crash, the server will roll back to log index `applied`. The
+  /// caller passes this index because the server marks entries as applied before their writes reach
+  /// the key-value store.
   mutating func syncDisk(
     with server: Int, appliedTo applied: UInt64, _ servers: inout GroupServers, _ world: inout World
   ) {

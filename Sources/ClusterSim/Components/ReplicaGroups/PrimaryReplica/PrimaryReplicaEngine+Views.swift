@@ -68,8 +68,9 @@ extension Settings.Engine {
 
 extension PrimaryReplicaNode {
   /// Returns the replication lag of a replica whose log ends at index `position`. `entries` is the
-  /// number of entries that it is missing, and `age` is the age of the oldest one. If both logs
-  /// have trimmed that entry, the age of the nearest remaining entry is used.
+  /// number of entries that the replica is missing, and `age` is the age of the oldest missing
+  /// entry. If that entry is in neither the primary's log nor this server's, the age of the nearest
+  /// available entry is used.
   func lag(from position: UInt64, behind primary: ReplicationLog, at now: Instant) -> (
     entries: Int, age: SimDuration
   ) {

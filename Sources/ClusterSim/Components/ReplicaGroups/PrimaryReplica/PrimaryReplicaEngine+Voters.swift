@@ -15,8 +15,8 @@ struct VoterState {
   var lastContact: [Instant] = []
 }
 
-// The methods below handle failover, fencing and in-sync replica sets when dedicated voter hosts,
-// such as Redis Sentinels, decide them by majority.
+// The methods below apply when dedicated voter hosts, such as Redis Sentinels, make decisions by
+// majority vote. They handle failover, fencing and in-sync replica sets.
 extension PrimaryReplicaEngine {
   /// Tells the failover voters, if there are any, about a new group. The group's first server is
   /// its primary.
@@ -80,8 +80,8 @@ extension PrimaryReplicaEngine {
   }
 
   /// Updates the set of in-sync replicas by removing unresponsive replicas and adding those that
-  /// have caught up. The set is stored by the hosts that vote on failovers, so a primary can change
-  /// it only while it can reach them.
+  /// have caught up. The hosts that vote on failovers store the set, so the primary can change the
+  /// set only while those hosts are reachable.
   private mutating func updateInSyncSet(
     of group: Int, _ servers: inout GroupServers, _ world: inout World
   ) {

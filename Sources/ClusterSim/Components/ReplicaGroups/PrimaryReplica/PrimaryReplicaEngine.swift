@@ -29,9 +29,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
   /// been no attempt since the last promotion.
   var electionBegan: [Instant?] = []
   /// For each server, the keys received so far from a shard that is moving to the server's group.
-  /// They join the host's store only once the whole shard has arrived. They are kept apart until
-  /// then because a server of the shard's old group may run on the same host and still write those
-  /// keys.
+  /// These keys are added to the host's store only once the whole shard has arrived. Until then, a
+  /// server of the shard's old group may still be writing the same keys on the same host.
   var staged: [Int: ReplicaStore] = [:]
   /// The primary that each host routes to, indexed by group and then by host.
   var addresses: [ContiguousArray<Address>] = []
@@ -99,11 +98,11 @@ struct PrimaryReplicaEngine: LeaderEngine {
     world.topologyChanged()
   }
 
-  /// Wipes the server's disk, but keeps three facts that a real cluster also records elsewhere:
+  /// Wipes the server's disk, but keeps three facts that a real cluster also records elsewhere.
   ///
-  /// The timeline number, so that the server never reuses one. Whether the server was the primary,
-  /// so that it starts an election if it was. The group's shards, which the shard directory also
-  /// lists.
+  /// The timeline number is kept so that the server never reuses one. The `wasPrimary` flag is kept
+  /// so that a former primary starts an election. The group's shards are kept because the shard
+  /// directory also lists them.
   mutating func wipe(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     let previous = nodes[server].disk
     nodes[server].disk = PrimaryReplicaNode.Disk(
@@ -184,8 +183,8 @@ public struct Failover: Sendable, Equatable {
   public let promotedAt: Instant
   /// When the new primary began to accept requests.
   public internal(set) var readyAt: Instant?
-  /// When the last node switched to routing requests to the new primary. Only running nodes that
-  /// could reach the new primary count.
+  /// The time by which all nodes were routing requests to the new primary. Nodes that were down or
+  /// could not reach the new primary are ignored.
   public internal(set) var redirectedAt: Instant?
   /// The number of acknowledged writes that are not in the new primary's log.
   public internal(set) var missing = 0

@@ -143,8 +143,8 @@ extension RaftEngine {
     _ group: Int, since marks: [UInt64], _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
     let running = servers.running(group, &world)
-    // If most of the servers are down, the group cannot elect a leader. Some other fault is the
-    // cause of that, so report that the group has recovered from the fault in question.
+    // Without a running majority, the group cannot elect a leader. That outage is due to another
+    // fault, so treat recovery from this fault as complete.
     guard running.count > servers.hosts(ofGroup: group).count / 2 else { return true }
     let leaders = running.filter { nodes[$0].role == .leader }
     guard let leader = leaders.max(by: { nodes[$0].term < nodes[$1].term }) else { return false }

@@ -98,7 +98,7 @@ extension RaftEngine {
 
   /// Records which pending writes a follower has replicated, according to its Raft match index.
   /// Only exported histories need this. Call it before the leader processes the follower's reply,
-  /// because the leader may then respond to the clients.
+  /// because the reply may complete those writes, and they would then no longer be pending.
   @inline(never)
   mutating func noteReplicatedWrites(
     _ message: RaftMessage, _ server: Int, from host: NodeID, _ servers: inout GroupServers,

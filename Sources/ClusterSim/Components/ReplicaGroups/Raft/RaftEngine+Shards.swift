@@ -34,8 +34,8 @@ extension RaftEngine {
   func refusal(of request: GroupServers.Pending, _ world: inout World) -> GroupRefusal {
     switch shardEntry(of: request.key, request.server, &world).ownership {
     case .away: .moved
-    // If the group owns the shard but refused the write, the write was proposed with an outdated
-    // shard directory. It is safe to retry.
+    // If the group still owns the shard, a refused write must have been proposed with an outdated
+    // shard directory, and the client can safely retry it.
     case .frozen, .receiving, .owned: request.isRead ? .notLeader : .frozen
     }
   }
@@ -163,9 +163,8 @@ extension RaftEngine {
     }
   }
 
-  /// Drops the keys of shards that the replica group no longer owns. This is needed after a
-  /// snapshot replaces the log, because the discarded log may have held the entries that released
-  /// those shards.
+  /// Drops the keys of shards that the replica group no longer owns. Normally a log entry triggers
+  /// this, but a server that installs a snapshot may never apply that entry.
   mutating func dropGoneShards(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     let host = servers[server].host
     for entry in nodes[server].shards.entries where entry.ownership == .away {
@@ -244,8 +243,8 @@ extension RaftEngine {
     }
   }
 
-  /// Appends the received keys of a moving shard to the log of the shard's new replica group, and
-  /// replies once they are applied.
+  /// Handles a batch of keys from a shard that is being moved. Appends the keys to the log of the
+  /// shard's new replica group, and replies once they have been applied.
   mutating func serve(
     _ batch: CopyBatch, at host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) {

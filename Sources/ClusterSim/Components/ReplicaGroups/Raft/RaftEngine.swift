@@ -28,8 +28,9 @@ struct RaftEngine: LeaderEngine {
 
   /// The initial number of servers in the first Raft group.
   let size: Int
-  /// For each Raft group, a bit mask of the slots that its initial servers occupy. The whole mask
-  /// is cleared once a new server reuses one of those slots.
+  /// For each Raft group, a bit mask of the slots of its initial servers. If one of these servers
+  /// is wiped, it restarts with this mask as its voters. The whole mask is cleared once a new
+  /// server reuses one of the slots.
   var initialVoters: [UInt32] = []
   var groups: Int { initialVoters.count }
 
@@ -116,8 +117,9 @@ extension Settings.Raft {
     options.preVote = preVote
     options.ticks = ticks
     if ticks {
-      // The election timer counts in ticks, and its first tick may come immediately. A leader lease
-      // must therefore end one tick before the shortest election timeout.
+      // The election timer counts ticks, and the first tick may come immediately, so the timer can
+      // fire up to one tick early. A leader lease must therefore be at least one tick shorter than
+      // the shortest election timeout.
       let whole = options.shortestTicks
       options.leaseThousandths = min(options.leaseThousandths, 1000 * (whole - 1) / whole)
     }
