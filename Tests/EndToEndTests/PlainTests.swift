@@ -96,7 +96,7 @@ struct PlainTests {
     #expect(probe.code == 0 && probe.errors.isEmpty)
     for text in [
       "TERM        xterm-256color", "COLORTERM   truecolor", "locale      UTF-8",
-      "colors      none: ", "locale      not UTF-8, so only ASCII is sent",
+      "colors      none, because", "locale      not UTF-8, so only ASCII is sent",
       "colors      8, according to TERM", "standard output is not a terminal",
     ] { #expect(probe.output.contains(text), "\(text): \(probe.output)") }
     #expect(!probe.output.contains("\u{1b}"))

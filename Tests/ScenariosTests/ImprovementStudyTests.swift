@@ -85,7 +85,7 @@ import Testing
     #expect(web.action == .add(.web, count: 4) && !web.helps && web.readyAfter == nil)
     #expect(web.catchText.hasPrefix("limited by the database; p50 rises"))
     #expect(cache.meetsDemand && cache.catchText.contains("fail if c-east dies"))
-    #expect(resize.meetsDemand && resize.catchText.contains("while it restarts"))
+    #expect(resize.meetsDemand && resize.catchText.contains("to restart"))
   }
 
   /// A replica replays 200 writes a second, although the primary could accept 400.
@@ -123,7 +123,7 @@ import Testing
   @Test func cdn_namesTheShareOfStaticFilesThatItAssumes() throws {
     let scenario = try Self.shop(rate: 70, web: "servers: 1, workers: 2")
     let edge = try Self.study(scenario, [.add(.edge)]).changes[0]
-    #expect(edge.catchText.hasPrefix("assumes 40% static requests"))
+    #expect(edge.catchText.hasPrefix("assumes 40% static files"))
   }
 
   /// Four nodes that serve 400 req/s each, with three replicas per request, carry about 533 req/s.

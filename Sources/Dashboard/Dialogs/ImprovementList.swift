@@ -123,7 +123,7 @@ struct ImprovementList: Dialog {
       capacity = bar.upperBound + (bar.isEmpty ? 5 : 8)
       price = capacity + (bar.isEmpty ? 9 : 10)
       ready = price + (bar.isEmpty ? 2 : 3)
-      catches = ready + (bar.isEmpty ? 8 : 10)
+      catches = ready + (bar.isEmpty ? 9 : 10)
     }
   }
 

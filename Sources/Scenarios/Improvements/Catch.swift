@@ -42,9 +42,9 @@ public enum Catch: Equatable, Sendable {
     case .missedObjective(let objective): "misses \(objective)"
     case .lostWrites(let count): "loses \(counted(count, "acknowledged write"))"
     case .downtime(let seconds, let isRestart):
-      "down for \(seconds)s " + (isRestart ? "while it restarts" : "during the change")
+      "down for \(seconds)s " + (isRestart ? "to restart" : "during the change")
     case .failedRequests(let count): "\(counted(count, "request fails", "requests fail")) meanwhile"
-    case .assumesStaticFiles(let share): "assumes \(NumberFormat.percent(share)) static requests"
+    case .assumesStaticFiles(let share): "assumes \(NumberFormat.percent(share)) static files"
     case .growingLag(isAtDemand: true), .limited(.replicaLag): "replica lag keeps growing"
     case .growingLag(isAtDemand: false): "replica lag grows at high load"
     case .staleReads(let share): "\(NumberFormat.percent(share)) of reads are stale"

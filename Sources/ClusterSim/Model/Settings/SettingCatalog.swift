@@ -523,7 +523,7 @@ extension SettingCatalog {
       "where reads go. primary: to the primary; any: to any replica, which may be stale"),
     span(
       "replication.ship_delay", \.replication.shipDelay,
-      "with async replication: delay before a log entry is sent to the replicas", anySpan),
+      "with asynchronous replication: delay before a log entry is sent to replicas", anySpan),
     span(
       "replication.semi_sync_timeout", \.replication.semiSyncTimeout,
       "semi-sync: how long a write waits for a replica; after a timeout, replication is "
