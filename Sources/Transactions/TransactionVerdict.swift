@@ -51,7 +51,7 @@ public struct TransactionVerdict: Sendable {
       case .g1a: "aborted read"
       case .g1b: "intermediate read"
       case .g1c: "circular information flow"
-      case .dirtyUpdate: "a committed write builds on an aborted one"
+      case .dirtyUpdate: "a committed write depends on an aborted write"
       case .futureRead: "a transaction read its own future write"
       case .internal: "a read contradicts an earlier operation in its transaction"
       case .lostUpdate: "lost update"

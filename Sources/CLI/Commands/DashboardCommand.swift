@@ -74,7 +74,7 @@ extension Command {
     })
 
   static let lesson = Command(
-    "lesson", operands: "[ID]", count: 0...1, "Opens the lesson menu, or a lesson",
+    "lesson", operands: "[ID]", count: 0...1, "Opens a lesson or the lesson menu",
     options: screenOptions,
     notes: """
       ID is a lesson name from `clustertop lessons`, a lesson file, or a learning path (cap,

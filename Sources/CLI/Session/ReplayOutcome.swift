@@ -23,7 +23,7 @@ struct ReplayOutcome {
     if let rejected {
       return "the replay differs from the recording: an action was rejected (\(rejected))"
     }
-    guard let recorded else { return "end of the recording; it has no state hash" }
+    guard let recorded else { return "end of the recording: no state hash was recorded" }
     return matches
       ? "end of the recording: state hash \(reached) matches"
       : "the replay differs from the recording: state hash \(reached), expected \(recorded)"

@@ -36,7 +36,7 @@ struct ReverseProxy: Tier {
     .count("connections", "connections opened", \.connections),
     .count("limited", "requests rejected by the rate limit (path.proxy.limit)", \.limited),
     .count("bytes", "bytes sent to clients", \.bytes),
-    .count("takeovers", "times the standby proxy took over", \.takeovers),
+    .count("takeovers", "failovers to the standby proxy", \.takeovers),
   ]
 
   struct Options: TierOptionSet {

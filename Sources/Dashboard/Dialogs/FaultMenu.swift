@@ -175,7 +175,7 @@ enum FaultMenu {
     if isMeasured, measured < entries.count {
       dialog.notePrefix = .soft("\(measured) of \(entries.count) measured    ")
     } else if !simulation.canFork {
-      dialog.notePrefix = .soft("run too large to forecast    ")
+      dialog.notePrefix = .soft("forecast needs too much memory    ")
     } else if simulation.plannedDone < simulation.configuration.actions.count, !scene.hidesCause {
       dialog.notePrefix = .soft("forecast omits scheduled actions    ")
     } else if simulation.storageNodes.count > RiskStudy.maxNodesTried {

@@ -239,7 +239,7 @@ struct ImprovementList: Dialog {
   private var details: Phrase {
     guard let selected else { return "" }
     if isTopRowPending {
-      return .strong("Still measuring. Enter works once the best change is known.")
+      return .strong("Still measuring. Press Enter once the best change is known.")
     }
     if row == 0, selected.action == nil, isInGrowthStage {
       return .strong(
@@ -250,7 +250,7 @@ struct ImprovementList: Dialog {
     var lead: Phrase =
       selected.action.map { .strong(":\($0.text)") }
       ?? .strong(selected.meetsDemand ? "The system handles its load." : "Current system:")
-    if selected.helps, !selected.meetsDemand { lead = lead + Phrase(" is not enough alone.") }
+    if selected.helps, !selected.meetsDemand { lead = lead + Phrase(" alone is not enough.") }
     return selected.catches.enumerated().reduce(lead) { phrase, entry in
       phrase + .soft(entry.offset == 0 ? "  " : "; ")
         + Phrase(entry.element.text, entry.element.style)

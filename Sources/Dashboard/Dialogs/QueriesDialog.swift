@@ -21,7 +21,7 @@ struct QueriesDialog: Dialog {
     }
   }
 
-  var title: String { "What a query costs" }
+  var title: String { "Query costs" }
   var note: Phrase { .soft("SQLite on disk, 10,000 posts by 1,000 users") }
   var width: Int { 108 }
   var keys: [(key: String, does: String)] {
@@ -49,7 +49,7 @@ struct QueriesDialog: Dialog {
     }
     let first = 2 * measured.queries.count + 2
     canvas.hline(0, first - 1, canvas.width)
-    canvas.text(1, first, "Time by model (ms)", .strong)
+    canvas.text(1, first, "Query time (ms)", .strong)
     let names = canvas.width < 90 ? 21 : 29
     let column = max(8, (canvas.width - names - 1) / DataModels.all.count)
     for (index, model) in DataModels.all.enumerated() {

@@ -152,13 +152,13 @@ struct ViolationDialog: Dialog {
       }
       if let newer {
         return newer.function == .read
-          ? "One read got \(text(newer.value)). A later read got an older result: "
+          ? "One read returned \(text(newer.value)). A later read returned a stale value: "
             + "\(text(read.value))."
-          : "The write of \(text(newer.value)) was acknowledged, but a later read still got "
+          : "The write of \(text(newer.value)) was acknowledged, but a later read returned "
             + "\(text(read.value))."
       }
     }
-    return "No order of these \(operations.count) requests explains their results."
+    return "No ordering of these \(operations.count) requests explains their results."
   }
 
   func enter(_ reducer: inout AppReducer) {

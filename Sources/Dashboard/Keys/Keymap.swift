@@ -51,7 +51,7 @@ public enum Keymap {
       "Show why requests failed since the last fault, and which guarantees hold."),
     KeyBinding(
       [character("p")], .show(.predictions), word: "predictions",
-      "Compare what formulas predict for these settings with what was measured."),
+      "Compare analytical predictions for these settings with the measurements."),
     KeyBinding(
       [character("Q")], .show(.queries()), word: "queries",
       "Show what database queries cost, and how an index or a materialized view helps."),
@@ -87,7 +87,7 @@ public enum Keymap {
       [character("T")], .nextTheme, word: "theme", "Switch to the next theme."),
     KeyBinding(
       [character("m")], .mouse, word: "mouse",
-      "Turn the mouse on or off. When it is off, the terminal can select text."),
+      "Turn the mouse on or off. Turn it off to select text in the terminal."),
     KeyBinding(
       [character("y")], .copyScreen, word: "copy", "Save the screen as SVG and as text."),
     KeyBinding(
@@ -136,8 +136,8 @@ public enum Keymap {
       KeyBinding([.right, character("l")], .move(.right), "Move the selection right."),
       KeyBinding([character("g"), .home], .move(.first), "Go to the first entry."),
       KeyBinding([character("G")], .move(.last), "Go to the last entry."),
-      KeyBinding([.pageUp], .move(.pageUp), "Move ten entries up."),
-      KeyBinding([.pageDown], .move(.pageDown), "Move ten entries down."),
+      KeyBinding([.pageUp], .move(.pageUp), "Move up ten entries."),
+      KeyBinding([.pageDown], .move(.pageDown), "Move down ten entries."),
       KeyBinding(
         [.enter], .details, "Show details of the selection."),
       KeyBinding(
@@ -158,7 +158,7 @@ public enum Keymap {
       "List the faults and changes you can apply."),
     KeyBinding(
       [character("I")], .show(.improve), word: "improve",
-      "Measure which change would help most. Shows the capacity, price and catch of each."),
+      "Measure which change would help most, and show each one's capacity, price and catch."),
     KeyBinding(
       [character("u")], .undo, word: "undo", "Undo the last fault or change."),
     KeyBinding(
@@ -203,10 +203,10 @@ public enum Keymap {
   private static let panels: [KeyBinding] = [
     KeyBinding(
       [character("+"), character("=")], .increase, in: .panel(.quorum),
-      "Raise the selected value (N, R or W) by one."),
+      "Increase the selected value (N, R or W) by one."),
     KeyBinding(
       [character("-")], .decrease, in: .panel(.quorum),
-      "Lower the selected value (N, R or W) by one."),
+      "Decrease the selected value (N, R or W) by one."),
     KeyBinding(
       [character("A")], .addMachine, in: .panel(.path), "Add a machine to the selected tier."),
     KeyBinding([character("D")], .removeMachine, in: .panel(.path), "Remove the selected machine."),

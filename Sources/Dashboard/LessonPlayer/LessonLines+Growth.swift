@@ -16,7 +16,7 @@ extension LessonLines {
       second = lines(lesson.text(predict.ask, in: lesson.start), Self.emphasis) + answers(predict)
     case .watching:
       first = story
-      second = lines("Watch the bars fill.", Self.emphasis)
+      second = lines("Watch the utilization bars.", Self.emphasis)
       second += lines("Traffic: " + NumberFormat.rate(scene.settings.workload.rate), .text)
       second += predictionText(step).map { [blank] + lines($0, .soft) } ?? []
     case .acting:
@@ -32,7 +32,7 @@ extension LessonLines {
   }
 
   private static let predictionHint =
-    "A bar shows how busy a machine is now. Which one fills first when the load grows? "
+    "A bar shows how busy a machine is now. Which saturates first as the load grows? "
     + "A wrong guess costs nothing."
 
   private var verdict: [Line] {

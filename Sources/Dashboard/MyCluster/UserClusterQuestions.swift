@@ -95,7 +95,7 @@ struct UserClusterQuestions: Dialog {
       5, "Latency between data centers?", from: "ping", y + 1 + gap, &canvas)
     canvas.phrase(6, y, pingPhrase)
     y += 1 + gap
-    drawHeading("This is your cluster", &canvas, y)
+    drawHeading("Your cluster", &canvas, y)
     y += 1 + gap
     let freeRows = canvas.height - y - 2 * gap - 3
     if freeRows >= 5 {
@@ -308,8 +308,8 @@ struct UserClusterQuestions: Dialog {
     }
     if case .total = cluster.replicas {
       return
-        "Each key has \(counted(replicas, "replica")), but nothing spreads them across data centers, "
-        + "so one data center can hold most of them."
+        "Each key has \(counted(replicas, "replica")), but placement ignores data centers, "
+        + "so one data center can hold most of the replicas."
     }
     return "Each data center has its own replication factor."
   }

@@ -59,7 +59,7 @@ public struct Scenario: Equatable, Sendable {
     for override in overrides {
       let option = "\(name) \(override)"
       guard let sign = override.firstIndex(of: "=") else {
-        throw ScenarioError(file: option, message: "write \(name) PATH=VALUE, as in storage.r=1")
+        throw ScenarioError(file: option, message: "expected PATH=VALUE, such as storage.r=1")
       }
       let path = String(override[..<sign])
       let value = String(override[override.index(after: sign)...])

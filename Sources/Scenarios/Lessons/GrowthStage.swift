@@ -56,8 +56,8 @@ extension LessonReader {
     "`stage`",
     [
       Field("name", .text, "the stage's heading", isRequired: true),
-      Field("load", actions, "the actions that raise the load", isRequired: true),
-      Field("every", .duration, "the interval at which the load's actions repeat"),
+      Field("load", actions, "the actions that increase the load", isRequired: true),
+      Field("every", .duration, "the interval at which the `load` actions repeat"),
       Field(
         "watch", .duration, "how long the learner watches before changing anything",
         isRequired: true),

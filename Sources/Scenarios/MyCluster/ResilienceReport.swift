@@ -121,7 +121,7 @@ public struct ResilienceReport: Sendable {
     return Sentence(
       verdict: verdict,
       evidence: isHarmless
-        ? "No pause, and no writes lost." : "Without \(name): \(worst.cost.summary()).",
+        ? "No downtime and no lost writes." : "Without \(name): \(worst.cost.summary()).",
       isBad: !lasting.isEmpty || worst.cost.loss.writes > 0)
   }
 

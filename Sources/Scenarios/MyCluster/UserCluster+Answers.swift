@@ -203,7 +203,7 @@ extension UserCluster {
     }
     guard let choice = ConsistencyChoice.find(name ?? text, among: accepted) else {
       throw AnswerError(
-        "'\(Sanitized.line(text))' is not a consistency level of \(product.name); expected "
+        "'\(Sanitized.line(text))' is not a valid \(product.name) consistency level; expected "
           + choices.map(\.id).joined(separator: ", "))
     }
     return choice
@@ -237,7 +237,7 @@ extension UserCluster {
         pairs.append(LocationValue(name, try time(value)))
       } else {
         throw AnswerError(
-          "'\(Sanitized.line(name))' does not name two of the cluster's data centers; "
+          "'\(Sanitized.line(name))' is not a pair of this cluster's data centers; "
             + "expected input \(example)")
       }
     }

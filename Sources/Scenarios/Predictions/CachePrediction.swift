@@ -39,7 +39,7 @@ enum CachePrediction {
         .init("the eviction policy is LRU or FIFO", predicted != nil),
         .init("nothing expires", view.expired == 0),
         .init("writes don't invalidate cached objects", view.invalidated == 0),
-        .init("the cache is full, or has every key", isWarm(view, simulation)),
+        .init("the cache is full or holds every key", isWarm(view, simulation)),
         .init("requests are independent of each other", true),
       ],
       caveat: "Expired and invalidated objects cause extra misses, so the measured hit ratio is "

@@ -70,7 +70,7 @@ extension GroupEngine {
       now: world.now.nanoseconds)
     world.note(
       .storage,
-      "shard \(shard + 1) starts moving from group \(source + 1) to group \(target + 1)")
+      "shard \(shard + 1) started moving from group \(source + 1) to group \(target + 1)")
     servers.moves.arm(&world)
   }
 
@@ -210,7 +210,7 @@ extension World {
 
   fileprivate func targetGroup(_ number: Int?, not source: Int) throws(ActionError) -> Int {
     let count = sharded!.directory.groups
-    guard count > 1 else { throw ActionError("there is no other replica group to move to") }
+    guard count > 1 else { throw ActionError("the cluster has only one replica group") }
     if let number {
       guard (1...count).contains(number) else {
         throw ActionError("the group number must be from 1 to \(count)")

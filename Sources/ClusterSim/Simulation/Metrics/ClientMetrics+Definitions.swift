@@ -38,14 +38,14 @@ extension ClientMetrics {
         \.staleBeyondGrace),
       .count(
         "stale_reads.cache", key: "stale_reads_by.cache", metric: "stale_reads{source=cache}",
-        "stale reads caused by an outdated cache entry or an unflushed write-back cache",
+        "stale reads caused by a stale cache entry or an unflushed write-back cache",
         \.staleFromCache),
       .count(
         "stale_reads.queue", key: "stale_reads_by.queue", metric: "stale_reads{source=queue}",
         "stale reads caused by a write still waiting in the message queue", \.staleFromQueue),
       .count(
         "stale_reads.quorum", key: "stale_reads_by.quorum", metric: "stale_reads{source=quorum}",
-        "stale reads caused by an outdated database replica", \.staleFromQuorum),
+        "stale reads caused by a stale database replica", \.staleFromQuorum),
     ]
     + MetricDefinition.latencies(
       "staleness.", ["p50", "p99", "max"], key: "staleness_ms",
@@ -92,7 +92,7 @@ extension QueryMetrics {
       .init(
         "queries.availability", .share, key: "availability",
         "share of finished queries that succeeded", \.availability),
-      .count("parts", key: "parts", "subqueries issued by queries that have finished", \.parts),
+      .count("parts", key: "parts", "subqueries issued by finished queries", \.parts),
       .count("parts.answered", key: "parts_ok", "subqueries that succeeded", \.partsOk),
     ]
     + MetricDefinition.latencies("queries.", key: "latency_ms", "latency of queries", \.latency)

@@ -66,7 +66,7 @@ extension PastedCluster {
       return node.flags.contains("master")
         ? !node.isDown : !masters.contains { $0.id == node.masterID }
     }
-    cluster.note(count - nodes.count, "node", "not part of any shard; left out")
+    cluster.note(count - nodes.count, "node", "not part of any shard and will be ignored")
     var shards = nodes.indices.filter { nodes[$0].servesSlots }.map { [$0] }
     for (index, node) in nodes.enumerated() where !node.flags.contains("master") {
       shards[masters.firstIndex { $0.id == node.masterID }!].append(index)
@@ -130,7 +130,8 @@ extension PastedCluster {
       Int($0.split(separator: ":").last!)
     }
     cluster.note(
-      max(0, stated ?? 0) - replicas.count, "replica", "connected but not listed; left out")
+      max(0, stated ?? 0) - replicas.count, "replica",
+      "connected but not listed, and will be ignored")
     cluster.note(
       words.count { $0.hasPrefix("role:") } - 1, "extra INFO section",
       "ignored; only the first master's section is used")
