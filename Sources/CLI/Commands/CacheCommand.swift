@@ -14,7 +14,7 @@ extension Option {
 extension Command {
   static let cache = Command(
     "cache", operands: "TRACE", count: 1...1,
-    "Replays a request trace to compare cache eviction policies with the optimum",
+    "Replays a request trace to compare eviction policies with the optimal policy",
     options: [.policies, .sizes, .column, .bits, .textOrJSON],
     notes: """
       TRACE is a file with one key per line, or - for standard input. It can also be the output of

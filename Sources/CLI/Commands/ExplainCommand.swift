@@ -12,8 +12,8 @@ extension Command {
         let topics = Topic.all.map { ([$0.name], $0.summary) }
         try Descriptor.print("Topics:\n" + HelpText.table(topics))
         try Descriptor.print(
-          "\nYou can also name any setting, metric, action or scenario, or a system design\n"
-            + "term such as cdn or split brain.\n")
+          "\nYou can also look up any setting, metric, action or scenario,\n"
+            + "or a system design term such as cdn or split brain.\n")
         return ExitCode.success
       }
       let text = Explanation.text(name)

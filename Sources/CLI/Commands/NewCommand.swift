@@ -11,7 +11,8 @@ extension Option {
     "replication factor, in total or per data center, such as frankfurt=3,paris=2")
   static let read = Option(
     "read", value: "LEVEL", "read consistency level, such as quorum or local_one")
-  static let write = Option("write", value: "LEVEL", "write consistency level; for Kafka, acks")
+  static let write = Option(
+    "write", value: "LEVEL", "write consistency level, or Kafka's acks setting")
   static let voters = Option(
     "voters", value: "DC=COUNT,…",
     "dedicated failover voters per data center: Sentinels, etcd members, arbiters or controllers")
@@ -118,7 +119,8 @@ extension Command {
   private static func paste(to cluster: inout UserCluster) throws(Failure) -> Bool {
     var input = try InputFile("-")
     guard let bytes = try input.readAll(limit: PastedCluster.limit) else {
-      throw Failure("standard input: too long; expected status output, as from `nodetool status`")
+      throw Failure(
+        "standard input is too long; expected the output of a command such as `nodetool status`")
     }
     let text = String(decoding: bytes, as: UTF8.self)
     guard text.contains(where: { !$0.isWhitespace }) else { return false }

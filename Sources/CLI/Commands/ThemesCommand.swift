@@ -7,7 +7,7 @@ import Scenarios
 
 extension Command {
   static let themes = Command(
-    "themes", "Lists the themes with samples", options: [.color],
+    "themes", "Lists the color themes and shows a sample of each", options: [.color],
     notes: """
       Put your own base16 or btop themes into ~/.config/clustertop/themes.
       Samples are shown in color only if the output is a terminal and NO_COLOR is not set.

@@ -188,7 +188,7 @@ struct DashboardSession {
       if isBusy {
         if let destination = timeline.destination {
           state.message = Message(
-            .note, "still seeking to \(destination); End jumps to the latest time")
+            .note, "still seeking to \(destination); press End to jump to the latest time")
         }
         return
       }

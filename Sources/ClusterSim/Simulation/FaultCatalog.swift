@@ -238,16 +238,16 @@ public enum FaultCatalog {
     // The remaining actions are not in the menu. Some have their own keyboard shortcuts. The others
     // are available only in scenario files and at the prompt.
     FaultDefinition(
-      verb: "restart", name: "restart", summary: "a dead host restarts from its disk",
+      verb: "restart", name: "restart", summary: "a dead host restarts with the data on its disk",
       target: .host),
     FaultDefinition(
       verb: "thaw", name: "thaw", summary: "a frozen host resumes and handles its backlog",
       target: .host),
     FaultDefinition(
-      verb: "recover", name: "recover", summary: "end every fault on the host", target: .host),
+      verb: "recover", name: "recover", summary: "clear all faults on the host", target: .host),
     FaultDefinition(
       verb: "heal", name: "heal links",
-      summary: "end all link faults and outages, or one by its NUMBER",
+      summary: "clear all link faults and outages, or only the one with this NUMBER",
       extraSyntax: "[NUMBER]"),
     FaultDefinition(
       verb: "duplicate", name: "duplicating link",

@@ -160,7 +160,8 @@ public struct Flow: Sendable, Equatable {
     .gauge("passed", metric: "requests{state=passed}", "requests forwarded", \.passed),
     .gauge("refused", metric: "requests{state=refused}", "requests rejected on arrival", \.refused),
     .gauge("lost", metric: "requests{state=lost}", "requests accepted but never served", \.lost),
-    .gauge("waiting", metric: "requests{state=waiting}", "requests now in the tier", \.waiting),
+    .gauge(
+      "waiting", metric: "requests{state=waiting}", "requests in flight in the tier", \.waiting),
   ]
 
   enum End { case served, passed, refused, lost }

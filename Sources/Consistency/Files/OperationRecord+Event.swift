@@ -148,7 +148,8 @@ extension OperationRecord {
       } else if !item.isPlain, !mayLackValue(item) {
         throw forms.notWhole(
           item.offset,
-          "a whole number, a string or \(forms.isJSON ? "null" : "nil"), alone or as [key value]")
+          "a whole number, a string or \(forms.isJSON ? "null" : "nil"), "
+            + "either on its own or in a [key value] pair")
       }
     }
   }

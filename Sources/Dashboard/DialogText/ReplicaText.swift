@@ -45,26 +45,28 @@ enum ReplicaText {
     writer.add("")
     if isMulti {
       let lag =
-        "Lag: how many of the other primaries' log entries this replica lacks, and the age of the "
-        + "oldest missing entry. "
+        "Lag: how many of the other primaries' log entries this replica is missing, "
+        + "and the age of the oldest missing entry. "
       if scene.settings.storage.versions == .vector {
         writer.add(
           lag
-            + "Concurrent writes are all kept, as siblings, until a client "
-            + "that has read all of them writes again.", .soft)
+            + "Concurrent writes are kept as siblings "
+            + "until a client reads all of them and writes a new value.", .soft)
         return
       }
       writer.add(
         lag
-          + "Of two concurrent writes, the one with the later timestamp wins. The losing write "
-          + "counts as lost once no primary has it, unless a subsequent write replaced it.", .soft)
+          + "Of two concurrent writes, the one with the later timestamp wins. "
+          + "The other write counts as lost once no primary has it, "
+          + "unless a subsequent write overwrote it.", .soft)
       return
     }
     writer.add(
-      "Lag: how many of the current primary's log entries this replica lacks, and the age of the "
-        + "oldest missing entry. "
-        + "A failover has three steps: detected (a replica asks for promotion), promoted "
-        + "(the new primary accepts requests) and redirected (all reachable nodes route to it).",
+      "Lag: how many of the current primary's log entries this replica is missing, "
+        + "and the age of the oldest missing entry. "
+        + "A failover goes through three stages: detected (a replica requests promotion), "
+        + "promoted (the new primary accepts requests) "
+        + "and redirected (all reachable nodes route requests to the new primary).",
       .soft)
   }
 
@@ -135,8 +137,8 @@ enum ReplicaText {
     if let metrics = scene.simulation.replicationMetrics {
       writer.pair(
         "unavailable writes",
-        "\(scene.simulation.unservedWrites(ofGroup: index)) acknowledged writes are missing from "
-          + "the current primary but still exist on another node")
+        "\(scene.simulation.unservedWrites(ofGroup: index)) acknowledged writes "
+          + "are missing from the current primary but still exist on another node")
       unknown(metrics.auditDropped, &writer)
     } else if let metrics = scene.simulation.multiPrimaryMetrics {
       unknown(metrics.untracked, &writer)

@@ -40,7 +40,10 @@ struct RowPreview {
         "answer five questions"
       )
     case .results(let path)?:
-      (path.name, "Your results", "", ["Your predictions vs. the measurements."], "show results")
+      (
+        path.name, "Your results", "", ["Compare your predictions with the measured results."],
+        "show results"
+      )
     case .question(let question)?:
       (
         "Interview question", "", "", [question.text, "Answer it aloud first."],

@@ -32,7 +32,7 @@ extension AppReducer {
     switch Keymap.record(for: key, focus: state.focus)?.intent {
     case .quit where !isQuitting:
       state.isQuitting = true
-      say(.note, "Press q again to quit, or X to leave only the lesson (t resumes it).")
+      say(.note, "Press q again to quit, or X to leave the lesson (resume it with t).")
       return true
     case .open, .returnToCluster:
       say(.note, "Press X to leave the lesson first. You can resume it later with t.")

@@ -68,7 +68,9 @@ extension AppReducer {
     let next = up ? Self.rates.first { $0 > current } : Self.rates.last { $0 < current }
     guard let rate = next else {
       return say(
-        .note, "Traffic is set to \(NumberFormat.rate(current)); this shortcut goes no further.")
+        .note,
+        "Traffic is set to \(NumberFormat.rate(current)); "
+          + "this shortcut can't set it any \(up ? "higher" : "lower").")
     }
     inject(.ramp(rate: rate, length: .seconds(3)))
   }

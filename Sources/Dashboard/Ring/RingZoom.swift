@@ -197,7 +197,7 @@ struct RingZoom {
       if count == shown { canvas.put(1, y, "▸", .strong) }
       canvas.rightAlignedText(6, y, "\(count)", count == shown ? .strong : .text)
       let value = NumberFormat.fixed(ratio, 1) + "x"
-      let texts = ["fullest node: \(value) its fair share", "fullest: \(value) fair share"]
+      let texts = ["max ownership: \(value) fair share", "max: \(value) fair share"]
       canvas.phrase(
         8, y,
         .longest(texts.map { Phrase($0, count == shown ? .text : .soft) }, within: canvas.width - 9)

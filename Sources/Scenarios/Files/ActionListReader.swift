@@ -193,8 +193,8 @@ struct ActionListReader {
       else {
         throw reader.fail(
           list.position,
-          "a partition must have two sides, with every node on exactly one side; to separate "
-            + "some nodes from the rest, list only those nodes")
+          "a partition must have two sides, with every node on exactly one side; "
+            + "to partition some nodes from the others, list only those nodes")
       }
     }
     return try parse((["partition"] + sides[0]).joined(separator: " "), names) { _ in list.position

@@ -27,7 +27,7 @@ struct ScenarioReader {
   static let fields = FieldTable(
     "a scenario",
     [
-      Field("name", .text, "the name in reports and menus; by default, the file's name"),
+      Field("name", .text, "the name shown in reports and menus (default: the file name)"),
       Field("about", .text, "a description of the scenario and what to watch for"),
       Field("seed", .seed, "the random seed"),
       Field("for", .duration, "how long `run` simulates (default 60s)", aliases: ["duration"]),
@@ -35,7 +35,9 @@ struct ScenarioReader {
       Field("actions", .list(.record(ActionListReader.plannedFields)), "what happens, and when"),
       Field("objectives", .list(.text), "conditions that must hold, such as availability >= 99%"),
       Field("lesson", LessonReader.type, "steps that guide a learner"),
-      Field("review", .record(ReviewReader.topicFields), "design claims to test by simulation"),
+      Field(
+        "review", .record(ReviewReader.topicFields),
+        "claims about a design, to be tested in the simulator"),
       Field("on_call", .record(OnCallReader.fields), "incidents for the on-call exercise"),
       Field(
         "events", .integer(0...Recording.maxEvents),

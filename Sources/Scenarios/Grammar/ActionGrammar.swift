@@ -219,7 +219,7 @@ extension ActionGrammar {
         else {
           throw LineError(
             column: side[1].column,
-            message: "too many locations; name just one, to separate it from the rest")
+            message: "too many locations; specify one location to partition from the others")
         }
         return .dataCenter(location: side[side.count - 1].text)
       }
@@ -231,7 +231,7 @@ extension ActionGrammar {
           column: first.column,
           message: Nearest.message(
             "partition", Sanitized.line(first.text), among: shapes,
-            otherwise: "name the location or nodes to separate from the rest, or use one of: "
+            otherwise: "specify a location or nodes to partition from the others, or use one of: "
               + shapes.joined(separator: ", ")))
       }
       let nodes = try side.map { word throws(LineError) in
@@ -240,7 +240,7 @@ extension ActionGrammar {
       if let names, names.nodes.allSatisfy(nodes.contains) {
         throw LineError(
           column: first.column,
-          message: "all nodes are on one side of the partition; list only the nodes to separate")
+          message: "every node is listed; list only the nodes to partition from the others")
       }
       return .nodes(nodes)
     }
@@ -376,7 +376,7 @@ extension ActionGrammar {
       var count = 1
       if words.peek?.hasPrefix("x") == true, let word = words.optional() {
         guard let number = Int(word.text.dropFirst()), (1...64).contains(number) else {
-          throw unexpected(word, "a count from x1 to x64")
+          throw unexpected(word, "a machine count from x1 to x64")
         }
         count = number
       }

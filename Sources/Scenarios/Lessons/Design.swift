@@ -157,10 +157,10 @@ struct DesignReader {
         "for", .duration, "how long the cluster runs before its goals are checked", isRequired: true
       ),
       Field(
-        "passes", .map(.text), "example designs, by name, that must meet the goals",
+        "passes", .map(.text), "named example designs that must meet the goals",
         aliases: ["wins"]),
       Field(
-        "fails", .map(.text), "example designs, by name, that must miss the goals",
+        "fails", .map(.text), "named example designs that must not meet the goals",
         aliases: ["loses"]),
     ])
 

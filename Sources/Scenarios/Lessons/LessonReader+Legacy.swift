@@ -56,7 +56,7 @@ extension LessonReader {
   private static let bypassFields = FieldTable(
     "a bypass",
     [
-      Field("name", .text, "the sequence's name in reports", isRequired: true),
+      Field("name", .text, "the name shown in reports", isRequired: true),
       Field("actions", plan, "the actions that must not finish the lesson", isRequired: true),
     ])
 

@@ -49,7 +49,7 @@ extension PastedCluster {
     var cluster = PastedCluster(product: "kafka")
     cluster.note(
       Set(topics).count - 1, "other topic",
-      "left out; only \(topic) is simulated (choose another with --topic)")
+      "omitted; only \(topic) is simulated (choose another with --topic)")
     let own = all.filter { $0["Topic"] == topic }
     let listed = own.filter { !$0.brokers("Replicas").isEmpty }
     var seen: Set<Substring?> = []
@@ -59,13 +59,13 @@ extension PastedCluster {
     cluster.note(Int(stated) - partitions.count, "partition", "missing from the pasted output")
     cluster.note(
       partitions.count - UserCluster.maxShards, "partition",
-      "left out; at most \(UserCluster.maxShards) partitions are simulated")
+      "omitted; at most \(UserCluster.maxShards) partitions are simulated")
     cluster.note(
       partitions.count { $0.brokers("Isr").count < $0.brokers("Replicas").count }, "partition",
       "under-replicated; simulated as fully in sync")
     cluster.note(
       partitions.count { ($0.brokers("Leader").first ?? -1) < 0 }, "partition",
-      "without a leader; the simulation assigns a leader")
+      "missing a leader; the simulation assigns one")
     let shards = partitions.prefix(UserCluster.maxShards).map { partition in
       let (replicas, leader) = (partition.brokers("Replicas"), partition.brokers("Leader").first)
       return replicas.filter { $0 == leader } + replicas.filter { $0 != leader }

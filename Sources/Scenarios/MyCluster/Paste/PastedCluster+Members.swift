@@ -118,9 +118,10 @@ extension PastedCluster {
     }
     var cluster = PastedCluster(
       product: "consul", rows.filter { $0.dataCenter == first }.map(\.member))
-    cluster.note(agents, "client agent", "not part of Raft; left out")
-    cluster.note(departed, "server", "no longer a member; left out")
-    cluster.note(rows.count { $0.dataCenter != first }, "server", "in another Raft group; left out")
+    cluster.note(agents, "client agent", "not part of Raft and not simulated")
+    cluster.note(departed, "server", "no longer in the cluster and not simulated")
+    cluster.note(
+      rows.count { $0.dataCenter != first }, "server", "in another Raft group and not simulated")
     return cluster
   }
 
@@ -175,7 +176,8 @@ extension PastedCluster {
         .init(path: "replication.failover", value: "manual", meaning: "Patroni is paused"))
       cluster.notes.append("Patroni is paused, so automatic failover is off")
     }
-    cluster.note(all.count - own.count, "member", "in another cluster or Citus group; left out")
+    cluster.note(
+      all.count - own.count, "member", "in another cluster or Citus group and not simulated")
     cluster.note(table.unreadableRows, "row", "unreadable; left out")
     cluster.note(
       table.rows.count {
