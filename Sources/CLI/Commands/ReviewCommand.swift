@@ -6,7 +6,7 @@ import Scenarios
 extension Command {
   static let review = Command(
     "review", operands: "[TOPIC]", count: 0...1,
-    "Prints a system design topic's pros and cons, backed by measurements",
+    "Prints the pros and cons of a system design topic, backed by measurements",
     options: [.textOrJSON],
     notes: "Without a TOPIC, all topics are reviewed.",
     run: { arguments throws(Failure) in

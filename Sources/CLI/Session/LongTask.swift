@@ -57,7 +57,7 @@ extension DashboardSession {
     case .show(var steps):
       guard !playSolutions(until: &steps, while: mayContinue) else { return }
       self.longTask = .show(until: steps)
-      state.message = Message(.note, "Playing the solution. Esc stops it.")
+      state.message = Message(.note, "Playing the solution. Press Esc to stop.")
     case nil: break
     }
   }
@@ -66,6 +66,6 @@ extension DashboardSession {
     self.longTask = longTask
     let end = lagging.destination.map(StepText.clock) ?? ""
     state.message = Message(
-      .note, "\(what): \(StepText.clock(lagging.simulation.now)) of \(end). Esc stops it.")
+      .note, "\(what): \(StepText.clock(lagging.simulation.now)) of \(end). Press Esc to stop.")
   }
 }

@@ -133,7 +133,7 @@ extension SimDuration {
   }
 
   private static func tooLong(_ text: some StringProtocol) -> ParseError {
-    ParseError("`\(text)` is too long", expected: "a duration under 292 years")
+    ParseError("`\(text)` exceeds the maximum duration", expected: "a duration under 292 years")
   }
 
 }

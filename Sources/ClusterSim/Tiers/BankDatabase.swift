@@ -38,7 +38,7 @@ struct BankDatabase: Tier {
     .count("corrupt", "power failures that left the database file unreadable", \.corrupt),
     .count("unsent", "transfers rejected because no database was running", \.unsent),
     .init(
-      "wait", .milliseconds, "how long the last transfer took, including its wait in the queue",
+      "wait", .milliseconds, "latency of the latest transfer, including queueing time",
       \.wait),
   ]
 

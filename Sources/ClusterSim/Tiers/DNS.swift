@@ -19,7 +19,7 @@ struct DNS: Tier {
   static let verbs = [
     Verb<Self>(
       verb: "move-name", name: "change the DNS record",
-      summary: "make DNS send each location's clients to the next data center"
+      summary: "make DNS send each location's clients to the next data center in order"
     ) { dns, _ in dns.move() }
   ]
 

@@ -19,7 +19,7 @@ struct FeedDatabase: Tier {
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("pages_shown", "feed pages shown to users", \.shown),
-    .count("old_pages", "stale feed pages, which were missing a published post", \.stalePages),
+    .count("old_pages", "stale feed pages (missing a published post)", \.stalePages),
     .init(
       "page_time", .milliseconds,
       "mean latency of the last 100 feed page loads, including queueing time", \.pageTime.mean),

@@ -102,7 +102,7 @@ extension World {
       write.winner.map {
         ": write \($0) by \(name(write.winnerCoordinator!)) has a later timestamp"
       }
-      ?? (write.cause == .clocks ? "" : ": no replica has it (\(write.cause.name))")
+      ?? (write.cause == .clocks ? "" : ": no replica has the write (\(write.cause.name))")
     note(
       .storage,
       "acknowledged write \(write.value) of \(write.key) by \(name(write.coordinator)) is lost"

@@ -33,7 +33,7 @@ struct LogLines {
       words[0].first == colon || words[0].allSatisfy(FormReader.isDigit), words[1].first == colon
     else { return nil }
     return SyntaxError(
-      line.startIndex, "this line is not an operation",
+      line.startIndex, "this line is not a valid operation",
       expected: "an operation such as `0 :invoke :read nil`")
   }
 

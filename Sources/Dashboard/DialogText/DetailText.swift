@@ -80,7 +80,7 @@ enum DetailText {
       writer.pair(
         observer.name, describe(view, observer, scene), Words.belief(view?.belief, .ascii).style)
     }
-    writer.heading("Its view of other nodes")
+    writer.heading("This node's view of other nodes")
     for subject in scene.nodes where subject.id != host.id {
       let view = scene.simulation.belief(of: host.id, about: subject.id)
       writer.pair(
@@ -92,7 +92,7 @@ enum DetailText {
     _ view: BeliefView?, _ observer: HostView, _ scene: Scene
   ) -> String {
     guard observer.state != .killed else { return "- (killed, so its membership list is lost)" }
-    guard let view else { return "- (not in its membership list)" }
+    guard let view else { return "- (not in the membership list)" }
     let word = view.belief.name.leftAligned(9)
     return switch scene.settings.membership.detector {
     case .heartbeat, .phi:
@@ -189,7 +189,8 @@ enum DetailText {
         "\(NumberFormat.age(silence)) without a heartbeat from a running node; "
           + "suspect_after is \(limit)"
           + (isNear
-            ? ": raise the limit\(needed > limit ? " to \(needed)" : ""), or use the SWIM detector"
+            ? ": increase this timeout\(needed > limit ? " to \(needed)" : ""), "
+              + "or use the SWIM detector"
             : ""),
         Style(isNear ? .strong : .text))
     }

@@ -136,7 +136,7 @@ struct PartitionDialog: Dialog {
       }
     }
     guard overlay.filter.text.isEmpty else { return }
-    drawCell(choices.count, "custom", "Type the nodes to separate.", &canvas) { cell in
+    drawCell(choices.count, "custom", "Type the nodes to partition.", &canvas) { cell in
       cell.phrase(2, 2, .key(example))
     }
   }

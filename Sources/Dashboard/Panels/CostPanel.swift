@@ -127,7 +127,7 @@ enum CostPanel: Panel {
   private static func drawSuggestions(_ scene: Scene, _ canvas: inout Canvas) {
     guard !scene.hidesCause, !scene.isInLesson else {
       drawTitle("What it cost", note: "", scene, &canvas)
-      canvas.text(1, 1, "You have changed nothing yet.", .text)
+      canvas.text(1, 1, "You have made no changes yet.", .text)
       return
     }
     let isBuilding = scene.state.focus == .path
@@ -145,7 +145,7 @@ enum CostPanel: Panel {
     if canvas.height >= 6 { suggestions.insert(("A", "add a node", "Which keys move?"), at: 2) }
     if isBuilding {
       suggestions = [
-        (")", "raise the traffic", "Which tier saturates first?"),
+        (")", "increase the traffic", "Which tier saturates first?"),
         ("A", "add a machine", "Does it help, and what does it cost?"),
         ("I", "rank improvements", "What would help most?"),
         (">", "use larger machines", "Scale up, or scale out?"),

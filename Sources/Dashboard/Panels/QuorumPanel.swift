@@ -163,11 +163,11 @@ enum QuorumPanel: Panel {
     func line(_ role: Role, _ texts: String...) -> Phrase {
       .longest(texts.map { Phrase($0, Style(role)) }, within: width)
     }
-    let mayBeStale = line(.stale, "reads can miss the last write", "reads can be stale")
-    let isFresh = line(.soft, "reads see the last write", "reads are fresh")
+    let mayBeStale = line(.stale, "reads can miss the latest write", "reads can be stale")
+    let isFresh = line(.soft, "reads see the latest write", "reads are fresh")
     if let engine = storage.engine.record {
       guard let allowsStale = engine.allowsStaleReads(scene.settings) else {
-        return line(.soft, "only a failover can lose the last write", "failover may lose data")
+        return line(.soft, "only a failover can lose the latest write", "failover may lose data")
       }
       return allowsStale ? mayBeStale : isFresh
     }
@@ -185,7 +185,7 @@ enum QuorumPanel: Panel {
     }
     guard reads + writes > storage.n else {
       let sum = reads + writes == storage.n ? "R+W = N" : "R+W < N"
-      return line(.stale, "\(sum): reads can miss the last write", "\(sum): may be stale")
+      return line(.stale, "\(sum): reads can miss the latest write", "\(sum): may be stale")
     }
     return storage.quorum == .sloppy
       ? line(.stale, "sloppy quorum: reads can still be stale", "sloppy: may be stale")

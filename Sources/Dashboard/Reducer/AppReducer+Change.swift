@@ -157,7 +157,7 @@ extension AppReducer {
       say(
         .note,
         storage.engine == .leaderless
-          ? "To change the quorums here, set storage.read_level and storage.write_level."
+          ? "To change these quorums, set storage.read_level and storage.write_level."
           : "This engine's quorum size is fixed. Press O to open another cluster.")
       return
     }

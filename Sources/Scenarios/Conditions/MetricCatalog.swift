@@ -210,13 +210,13 @@ public enum MetricCatalog {
   /// is off or undecided.
   private static let verdicts =
     [
-      verdict("linearizable", "every key's history has been linearizable") { $0.linearizable },
+      verdict("linearizable", "every key's history is linearizable so far") { $0.linearizable },
       violations("linearizable", "keys whose history is not linearizable") { $0.keysViolated },
-      verdict("causal", "causal consistency has held") { $0.causal },
+      verdict("causal", "causal consistency holds so far") { $0.causal },
     ]
     + SessionGuarantee.allCases.flatMap { guarantee in
       [
-        verdict(guarantee.rawValue, "the session guarantee \"\(guarantee.title)\" has held") {
+        verdict(guarantee.rawValue, "the session guarantee \"\(guarantee.title)\" holds so far") {
           $0.answer(guarantee)
         },
         violations(guarantee.rawValue, "operations that violated \"\(guarantee.title)\"") {

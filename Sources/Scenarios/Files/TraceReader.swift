@@ -63,7 +63,7 @@ struct TraceReader {
     }
     let path = resolvePath(try reader.line(node, "trace", limit: 1024))
     guard FileSystem.isFile(path) else {
-      throw reader.fail(node.position, "\(Sanitized.line(path)): there is no such file")
+      throw reader.fail(node.position, "\(Sanitized.line(path)): no such file")
     }
     var column: String?
     if let node = workload.node("trace_column") {
@@ -124,7 +124,7 @@ struct TraceReader {
 
   private static func tooLarge(_ limit: String, line: Int) -> ReadError {
     ReadError(
-      "has more than \(limit); keep the lines before this one with `head -n \(line - 1)`",
+      "has more than \(limit); shorten it with `head -n \(line - 1)`",
       line: line)
   }
 }

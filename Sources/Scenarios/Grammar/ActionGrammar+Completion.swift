@@ -86,7 +86,7 @@ extension ActionGrammar {
       names.hosts.map { ($0, names.nodes.contains($0) ? "node" : "server") }
     case .location: names.locations.map { ($0, "location") }
     case .partition: PartitionShape.forms().map { ($0.word, $0.summary) }
-    case .newNode: [(newNode(names), "the next free name")]
+    case .newNode: [(newNode(names), "the next unused name")]
     case .key, .noTarget: []
     }
   }

@@ -163,7 +163,7 @@ public enum CapacityLimit: Equatable, Sendable {
     switch verdict.part {
     case .replicaLag: self = .replicaLag
     case .queueBacklog: self = .queueBacklog
-    case .inFlight: self = bottleneck.map(Self.bottleneck) ?? .goal("requests pile up")
+    case .inFlight: self = bottleneck.map(Self.bottleneck) ?? .goal("request backlog grows")
     case .clause(let clause, let measured):
       let value =
         clause.metric.unit == .share ? NumberFormat.percent(measured) : clause.format(measured)

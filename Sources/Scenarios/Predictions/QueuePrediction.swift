@@ -21,7 +21,7 @@ enum QueuePrediction {
         + "of workers, S is the mean service time, and a is the arrival rate times S",
       source: "the M/M/c queueing model (Erlang, 1917)",
       inputs: [
-        "the busiest node: \(NumberFormat.fixed(queue.rate, 1)) jobs per second, S = "
+        "the busiest node: \(NumberFormat.fixed(queue.rate, 1)) operations per second, S = "
           + "\(Prediction.Unit.milliseconds.text(queue.service)), c = \(queue.servers), "
           + "\(NumberFormat.percent(queue.utilization, decimals: 1)) busy",
         PredictionCatalog.since(simulation),
@@ -38,7 +38,7 @@ enum QueuePrediction {
           "arrivals are Poisson, without bursts of cache misses",
           !simulation.settings.cache.enabled || simulation.settings.cache.coalesce),
         .init("the queue is not full", queue.wait <= queue.service * Double(host.queue)),
-        .init("the workers can keep up", load < Double(queue.servers)),
+        .init("the workers are not overloaded", load < Double(queue.servers)),
         PredictionCatalog.steadyLoad(queue, capacity: host.queue, simulation),
         .init(
           "the measurement period is long enough",

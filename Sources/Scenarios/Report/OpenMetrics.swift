@@ -10,7 +10,7 @@ public enum OpenMetrics {
     text.family("run", .info, "the scenario that was run")
     text.sample(
       "_info", [("scenario", configuration.name), ("seed", "\(configuration.seed)")], 1)
-    text.family("virtual_time_seconds", .gauge, "virtual time of the run")
+    text.family("virtual_time_seconds", .gauge, "simulated time since the start of the run")
     text.sample("", [], simulation.now.seconds)
     text.add(Simulation.metricDefinitions, [([], simulation)])
     clients(simulation, &text)
@@ -58,7 +58,7 @@ public enum OpenMetrics {
       "web_response_seconds", .summary,
       "time from a request's arrival at a web server to its response")
     for (name, server) in servers { text.summary([("server", name)], server.responses) }
-    text.family("web_wait_seconds", .summary, "time in a web server's queue")
+    text.family("web_wait_seconds", .summary, "queueing time at a web server")
     for (name, server) in servers { text.summary([("server", name)], server.waits) }
   }
 }

@@ -226,7 +226,7 @@ extension YAMLParser {
     case YAML_ALIAS_EVENT where isForeign:
       return Event(kind: .alias(Self.text(event.data.alias.anchor) ?? ""), position: position)
     case YAML_ALIAS_EVENT:
-      throw fail(position, "aliases (`*name`) are not supported; write the value out")
+      throw fail(position, "aliases (`*name`) are not supported; repeat the value instead")
     // This covers the end-of-stream event, and the empty event that libyaml returns after it.
     default: return Event(kind: .end, position: position)
     }

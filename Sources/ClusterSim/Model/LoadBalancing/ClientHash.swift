@@ -2,7 +2,7 @@
 /// gets the healthy server with the highest hash score for that client. When a server is marked
 /// unhealthy, only that server's clients move.
 enum ClientHash: BalancerRule {
-  static let meaning = "a client always gets the same server, unless that server is down"
+  static let meaning = "a client always uses the same server, unless that server is down"
 
   static func choose(
     _ pool: inout BalancerPool, client: UInt32, _ stream: inout RandomStream

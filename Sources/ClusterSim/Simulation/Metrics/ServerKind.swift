@@ -73,7 +73,7 @@ public struct ServerKind: Sendable {
         $0.caches.sum(\.coalesced)
       },
       .count(
-        "invalidated", metric: "invalidations", "objects dropped because their key was written"
+        "invalidated", metric: "invalidations", "objects invalidated by a write to their key"
       ) { $0.caches.sum(\.store.invalidated) },
       .gauge("objects", "objects in the cache") { $0.caches.sum(\.store.count) },
       .count("stale_fills", "values that were already stale when they were cached") {

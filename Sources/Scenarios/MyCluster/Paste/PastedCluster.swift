@@ -91,7 +91,7 @@ public struct PastedCluster: Equatable, Sendable {
     if count > 0 { notes.append("\(counted(count, noun)) \(plural(count, "is", "are")) \(state)") }
   }
 
-  mutating func noteDown(_ count: Int) { note(count, "node", "down; simulated as running") }
+  mutating func noteDown(_ count: Int) { note(count, "node", "down but simulated as running") }
 
   mutating func noteRepeated(_ count: Int) { note(count, "row", "repeated; counted once") }
 
@@ -103,7 +103,7 @@ public struct PastedCluster: Equatable, Sendable {
     let distinct = hosts.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
     guard distinct.count < hosts.count, !hosts.contains("") else { return }
     guard distinct.count > 1 else {
-      notes.append("all nodes have the address \(hosts[0]); simulated on separate machines")
+      notes.append("all nodes have the address \(hosts[0]) but are simulated on separate machines")
       return
     }
     for (index, host) in hosts.enumerated() {

@@ -26,7 +26,7 @@ extension PrimaryReplicaEngine {
     world.note(
       .storage,
       "\(world.name(host)) is promoted: group \(group + 1), timeline \(timeline >> 4)"
-        + (missing > 0 ? ", \(counted(missing, "acknowledged write")) not in its log" : ""))
+        + (missing > 0 ? "; its log is missing \(counted(missing, "acknowledged write"))" : ""))
     world.topologyChanged()
   }
 
