@@ -107,7 +107,7 @@ public struct KeyLayout: Sendable {
       }
       throw ColumnError(
         message: "has \(count) columns\(shown); specify the key column by name or number, "
-          + "or column 0 to use whole lines as keys")
+          + "or specify column 0 to use whole lines as keys")
     }
     if let index = lower.firstIndex(of: wanted.lowercased()) { return index }
     if let number = Int(wanted), (1...count).contains(number) { return number - 1 }

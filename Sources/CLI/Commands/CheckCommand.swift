@@ -14,12 +14,12 @@ extension Option {
     "initial value of every key, or `any` if the initial values are unknown (default nil)")
   static let failedCas = Option(
     "failed-cas", choices: CheckOptions.FailedCas.allCases.map(\.rawValue),
-    "a failed compare-and-set is ignored (`drop`, the default, as in Knossos) or proves "
-      + "that the key did not hold the expected value (`observed`)")
+    "whether a failed compare-and-set is ignored (`drop`, the default, as in Knossos) "
+      + "or proves that the key did not hold the expected value (`observed`)")
   static let nilRead = Option(
     "nil-read", choices: CheckOptions.NilRead.allCases.map(\.rawValue),
-    "a read of nil means that the value was nil (`value`, the default) or is unknown "
-      + "(`any`, as in Knossos)")
+    "whether a read of nil means that the value was nil (`value`, the default) "
+      + "or that the value is unknown (`any`, as in Knossos)")
   static let limit = Option(
     "limit", value: "STATES",
     "maximum states to search per key before giving up (default \(CheckOptions().limit))")
@@ -81,8 +81,8 @@ private struct CheckCommand {
       if other.overall != .no {
         (history, verdict) = (histories[1], other)
         Descriptor.printError(
-          "clustertop: note: \(file.name): line order and time order disagree; using the order "
-            + "in which no violation was found\n")
+          "clustertop: note: \(file.name): line order and time order disagree; "
+            + "using the order in which no violation was found\n")
       }
     }
     try Descriptor.print(

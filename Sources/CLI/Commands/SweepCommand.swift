@@ -9,7 +9,7 @@ extension Option {
     "vary", value: "PATH=V1,V2", isRepeatable: true,
     "values to try for a setting; repeat the option to run every combination")
   static let jobs = Option(
-    "jobs", value: "J", "parallel runs (default: the number of cores)")
+    "jobs", value: "J", "number of parallel runs (default: the number of cores)")
   static let shard = Option(
     "shard", value: "I/N", "run only part I of N, to split a sweep across machines")
 }

@@ -56,7 +56,7 @@ struct TerminalProbe {
         : "standard input is not a terminal, so the dashboard would not start")
     pair(
       "size",
-      size.map { "\($0.columns) columns, \($0.rows) rows; 80x24 or larger fits all panels" }
+      size.map { "\($0.columns) columns, \($0.rows) rows; all panels fit at 80x24 or larger" }
         ?? "unknown")
     pair(
       "TERM",
@@ -68,7 +68,7 @@ struct TerminalProbe {
     pair(
       "mouse",
       environment.hasXtermModes
-        ? "clicks and scrolling; press m or use --no-mouse to turn them off"
+        ? "clicks and scrolling are supported; press m or use --no-mouse to disable them"
         : "probably not supported")
     pair(
       "theme",
@@ -79,9 +79,9 @@ struct TerminalProbe {
     let meaning =
       switch environment.effectiveDepth {
       case .mono: "none, because of NO_COLOR, --color mono or a terminal without color"
-      case .eight: "8, according to TERM; change TERM if the terminal supports more"
+      case .eight: "8, according to TERM; change TERM if the terminal has more colors"
       case .sixteen: "16, because of --color 16 or TERM"
-      case .indexed: "256; try --color rgb if the terminal supports more"
+      case .indexed: "256; try --color rgb if the terminal supports 24-bit color"
       case .direct: "24-bit; try --color 256 if the rgb gradient below is not smooth"
       }
     pair("colors", meaning)

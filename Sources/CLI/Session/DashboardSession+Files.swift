@@ -39,9 +39,9 @@ extension DashboardSession {
       let picture = SVGPicture(shown, theme.theme).text(title: "clustertop: \(scenarioName)")
       let path = try StateFolder.write(name + ".svg", picture)
       try StateFolder.write(name + ".txt", shown.withoutColor.text)
-      state.message = Message(.done, "picture saved to \(path), and also as a .txt file")
+      state.message = Message(.done, "screenshot saved to \(path), with a .txt version")
     } catch {
-      state.message = Message(.error, "picture not saved: \(error.message)")
+      state.message = Message(.error, "screenshot not saved: \(error.message)")
     }
   }
 }

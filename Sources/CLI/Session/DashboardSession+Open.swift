@@ -70,7 +70,7 @@ extension DashboardSession {
     var configuration = timeline.simulation.configuration
     configuration.settings.storage.engine = engine
     open(configuration, scenarioName, nil, .zero)
-    state.message = Message(.done, "Engine: \(engine.title); b returns to the previous cluster")
+    state.message = Message(.done, "Engine: \(engine.title); press b for the previous cluster")
   }
 
   mutating func open(with changes: [String]) {
@@ -84,7 +84,7 @@ extension DashboardSession {
     }
     open(configuration, scenarioName, nil, .zero)
     if changes.isEmpty {
-      state.message = Message(.done, "\(scenarioName) was reset; b returns to the previous run")
+      state.message = Message(.done, "\(scenarioName) was reset; press b for the previous run")
     }
   }
 
@@ -111,7 +111,7 @@ extension DashboardSession {
     AppReducer.clusterChanged(&state)
     focusPathIfTiered()
     pacer.reset()
-    state.message = Message(.done, "\(name) is open; b returns to the previous cluster")
+    state.message = Message(.done, "\(name) is open; press b for the previous cluster")
   }
 
   mutating func returnToCluster() {

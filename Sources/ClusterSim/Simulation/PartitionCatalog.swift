@@ -38,10 +38,10 @@ public enum PartitionShape: Hashable, Sendable {
   public static func forms(node: String = "", location: String = "") -> [Form] {
     [
       Form(
-        shape: .halves, word: "halves", summary: "separates half of the nodes from the rest"),
+        shape: .halves, word: "halves", summary: "partitions half of the nodes from the rest"),
       Form(
         shape: .majorityMinority, word: "majority-minority",
-        summary: "separates a bare majority from the rest"),
+        summary: "partitions a bare majority from the rest"),
       Form(
         shape: .isolate(node: node), word: "isolate", target: .node,
         summary: "isolates one node"),
@@ -56,7 +56,7 @@ public enum PartitionShape: Hashable, Sendable {
         summary: "half of the nodes can send to the rest, but can't receive from them"),
       Form(
         shape: .nodes(node.split(separator: " ").map(String.init)), word: "nodes", target: .node,
-        takesSeveral: true, summary: "separates the nodes you name from the rest"),
+        takesSeveral: true, summary: "partitions the listed nodes from the rest"),
       Form(
         shape: .dataCenter(location: location), word: "data-center", target: .location,
         summary: "isolates one data center"),

@@ -17,23 +17,26 @@ enum Definitions {
     ("fresh", "the share of successful reads that were not stale."),
     (
       "N, R, W",
-      "N is the number of replicas per key. R and W are how many of them a read and a write wait "
-        + "for. If R + W > N, every read quorum overlaps every write quorum."
+      "N is the number of replicas per key. "
+        + "A read waits for R of them, and a write waits for W. "
+        + "If R + W > N, every read quorum overlaps every write quorum."
     ),
     (
       "CP, AP",
-      "the database's choice during a partition. CP: its reads are fresh, but some requests "
-        + "fail. AP: nearly every request succeeds, but some reads are stale."
+      "the database's choice during a partition. "
+        + "CP: reads are fresh, but some requests fail. "
+        + "AP: nearly every request succeeds, but some reads are stale."
     ),
     (
       "overwritten",
-      "keys that were written on both sides of a partition. When the partition heals, one "
-        + "side's last acknowledged write is discarded."
+      "keys that were written on both sides of a partition. "
+        + "When the partition heals, one side's last acknowledged write is discarded."
     ),
     (
       "cost",
-      "the failed requests and stale reads between an action and the next one, minus those in the "
-        + "same run without the action. @ marks an action scheduled by the scenario."
+      "the failed requests and stale reads between an action and the next one, "
+        + "minus those in the same run without the action. "
+        + "@ marks an action scheduled by the scenario."
     ),
     (
       "reachable keys",
@@ -41,35 +44,38 @@ enum Definitions {
     ),
     (
       "arc",
-      "the keys between two tokens of the hash ring. They belong to the node whose token ends the "
-        + "arc. White marks the selected node or moving keys. Red marks a dead node."
+      "the keys between two tokens of the hash ring. "
+        + "They belong to the node whose token ends the arc. "
+        + "White marks the selected node or moving keys. Red marks a dead node."
     ),
     ("heartbeats", "a square for each second with a heartbeat, a dot for each second without one."),
     (
       "state",
-      "each node's status as seen by the node in the panel title; press o to see the selected "
-        + "node's view. 'Unreachable' means the node is running, but no message reaches it."
+      "each node's status as seen by the node in the panel title; "
+        + "press o to see the selected node's view. "
+        + "'Unreachable' means the node is running, but no message reaches it."
     ),
-    ("ops/s of a node", "the reads and writes this node serves as a replica."),
+    ("ops/s per node", "the reads and writes this node serves as a replica."),
     (
       "hints",
       "writes that this node missed. Other nodes store them until it recovers (hinted handoff)."
     ),
     ("divergent keys", "keys whose replicas have different values."),
-    ("detected after", "how long it took until every running node knew about the fault."),
+    ("detected after", "how long it took until every running node detected the fault."),
   ].map { Entry(group: "On the screen", term: $0.0, meaning: $0.1) }
 
   private static let details: [Entry] = [
     ("p50, p99", "50% (the median) or 99% of responses took at most this long."),
     (
       "quorum cost",
-      "the extra latency of waiting for more than one replica: the price of consistency when there "
-        + "is no partition (PACELC)."
+      "the extra latency of waiting for more than one replica: "
+        + "the price of consistency when there is no partition (PACELC)."
     ),
     (
       "linearizable",
-      "the database behaves as if there were only one replica: every read returns the last "
-        + "write. Checked for each key while the cluster runs."
+      "the database behaves as if there were only one replica: "
+        + "every read returns the last write. "
+        + "This is checked for each key while the cluster runs."
     ),
     (
       "siblings",
@@ -86,8 +92,8 @@ enum Definitions {
     ("false suspicions", "how often a node was suspected although it was running and reachable."),
     (
       "predicted",
-      "the value that a published formula predicts for these settings. Press Enter to see the "
-        + "formula's source and any assumption that does not hold here."
+      "the value that a published formula predicts for these settings. "
+        + "Press Enter to see the formula's source and any assumption that does not hold here."
     ),
     ("hit ratio", "the share of reads served from the cache."),
     (
@@ -96,8 +102,8 @@ enum Definitions {
     ),
     (
       "in rotation",
-      "the load balancer sends requests to this web server. The choice is based on health checks, "
-        + "which can be wrong."
+      "the load balancer sends requests to this web server. "
+        + "The choice is based on health checks, which can be wrong."
     ),
     (
       "workers, busy",
@@ -105,15 +111,15 @@ enum Definitions {
     ),
     (
       "retries, over budget",
-      "requests sent again after a failure, and retries that client.retry_budget did not allow. A "
-        + "write that is sent twice may be applied twice."
+      "requests sent again after a failure, and retries that client.retry_budget did not allow. "
+        + "A write that is sent twice may be applied twice."
     ),
     (
       "term, vote, commit, lag",
-      "Raft elects at most one leader per term. A write is committed once a majority has it. Lag "
-        + "is the number of log entries that this node does not have yet."
+      "Raft elects at most one leader per term. A write is committed once a majority has it. "
+        + "Lag is the number of log entries that this node does not have yet."
     ),
-  ].map { Entry(group: "In the details", term: $0.0, meaning: $0.1) }
+  ].map { Entry(group: "In detail views", term: $0.0, meaning: $0.1) }
 
   private static let failures: [Entry] = [
     ("not-enough-replicas", "too few replicas were reachable. Nothing was written."),

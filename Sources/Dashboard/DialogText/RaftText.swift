@@ -46,8 +46,8 @@ enum RaftText {
     }
     writer.add("")
     writer.add(
-      "Vote: the candidate that the node voted for in its current term. Lag: how many of the "
-        + "leader's log entries the node lacks.", .soft)
+      "Vote: the candidate that the node voted for in its current term. "
+        + "Lag: the number of entries in the leader's log that the node does not have.", .soft)
   }
 
   /// Lists the followers of each leader, which shows how a partition has divided the group.

@@ -34,9 +34,9 @@ enum TopologyText {
     }
     writer.add("")
     writer.add(
-      "Latencies are one-way: base latency plus mean jitter, excluding queueing. Each direction "
-        + "can be blocked separately. The commands `partition`, `lossy` and `delay` degrade links; "
-        + "`heal` repairs them.",
+      "Latencies are one-way: base latency plus mean jitter, excluding queueing. "
+        + "Each direction can be blocked separately. "
+        + "The commands `partition`, `lossy` and `delay` degrade links; `heal` repairs them.",
       .soft)
   }
 

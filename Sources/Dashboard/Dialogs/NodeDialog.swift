@@ -60,7 +60,7 @@ struct NodeDialog: Dialog {
       kept == all
         ? "This node has a replica of every key."
         : scene.settings.ring.vnodes > 1
-          ? "Its keys are spread out, so if it dies, many nodes share its load."
+          ? "Its keys are not contiguous, so if it dies, many nodes share its load."
           : "Its keys are contiguous, so if it dies, a few nodes take all its load.", .soft)
   }
 
@@ -95,11 +95,11 @@ struct NodeDialog: Dialog {
     if scene.settings.storage.engine == .leaderless {
       rows += [
         (
-          "pending hints", NumberFormat.count(host.hintsAwaited), "missed writes, held by peers",
+          "pending hints", NumberFormat.count(host.hintsAwaited), "held by peers for this node",
           Double(host.hintsAwaited) / keys
         ),
         (
-          "hints held", NumberFormat.count(host.hintsHeld), "writes for unreachable nodes",
+          "hints held", NumberFormat.count(host.hintsHeld), "held for unreachable nodes",
           Double(host.hintsHeld) / keys
         ),
       ]

@@ -104,7 +104,7 @@ extension Overlay {
     }
     return ListDialog(
       "Predictions", width: 110, columns: ["measured", "predicted", "difference"], self,
-      rows: rows, rest: "hidden because their assumptions don't hold now: type to search",
+      rows: rows, rest: "hidden because their assumptions are violated; type to search",
       enterLabel: "show the formula"
     ) { index, reducer in
       reducer.state.overlays.append(self)

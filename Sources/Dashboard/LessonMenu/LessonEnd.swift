@@ -144,7 +144,7 @@ struct LessonEnd: PageDialog {
     let takeaway = entry?.card?.takeaway ?? scene.lesson?.results.last?.conclusion ?? ""
     var y = top
     if isLarge {
-      page.text(x, y, "The term to remember", .soft)
+      page.text(x, y, "Key term", .soft)
       y += 1
     }
     // Draw only the text before the comma in large letters. For example, "Tail latency, p99"

@@ -42,7 +42,7 @@ struct RelationalModel: DataModel {
 /// The key-value model. Values are opaque to the database, so the client has to search them.
 struct KeyValueModel: DataModel {
   static let name = "key-value"
-  static let useCases = "lookups by key, such as for sessions, carts and caches"
+  static let useCases = "lookups by key (sessions, carts, caches)"
   private let users: RecordStore<User>
   private let posts: RecordStore<Post>
 

@@ -24,11 +24,11 @@ enum GossipPrediction {
       predicted: predicted,
       formula: "n/(n-1) ln(n / (1+f)) / f + h d, where n is the number of nodes, f is the fan-out, "
         + "d is the message delay in rounds, and h = 1 + ln(n / (1+f)) / ln(1+f) is the hop count",
-      source: "logistic model of rumor spreading (Demers et al., 1987), as in Serf's convergence "
-        + "curve",
+      source: "logistic model of rumor spreading (Demers et al., 1987), "
+        + "as in Serf's convergence curve",
       inputs: [
-        "\(running.count) running nodes, fan-out \(fanout); gossip lag is the average number of "
-          + "heartbeats by which one node's view of another is out of date"
+        "\(running.count) running nodes, fan-out \(fanout); "
+          + "gossip lag is the average staleness of one node's view of another, in heartbeats"
       ],
       assumptions: [
         .init("no message is lost", simulation.settings.network.loss == 0),
@@ -39,8 +39,9 @@ enum GossipPrediction {
           settings.gossipInterval.seconds > 10 * oneWay(running, simulation)),
       ],
       caveat:
-        "The formula is a mean-field approximation. In a small cluster, randomness, round timing "
-        + "and network delays matter more. The measurement is a snapshot, so it fluctuates.",
+        "The formula is a mean-field approximation. "
+        + "Randomness, round timing and network delays matter more in a small cluster. "
+        + "The measurement is a snapshot, so it fluctuates.",
       // Estimate the error by treating each running node as one independent sample, because each
       // node's heartbeat spreads through the cluster separately.
       error: 2 * (predicted / Double(running.count)).squareRoot())
@@ -63,14 +64,15 @@ enum GossipPrediction {
       predicted: timeout + period * spread(nodes: nodes) / 2,
       formula:
         "suspicion_mult max(1, log10 n) T + S/2, where T is the protocol period, "
-        + "S = T (n-1)/n H(n-1) is the time for a rumor to reach all n nodes, and H is the "
-        + "harmonic number. The result is the time until all nodes consider the suspect dead.",
-      source: "SWIM (Das et al., DSN 2002, section 4.1), with rumors spread by pairwise contacts "
-        + "at exponentially distributed intervals",
+        + "S = T (n-1)/n H(n-1) is the time for a rumor to reach all n nodes, "
+        + "and H is the harmonic number. "
+        + "The result is the time until all nodes consider the suspect dead.",
+      source: "SWIM (Das et al., DSN 2002, section 4.1), "
+        + "with rumors spread by pairwise contacts at exponentially distributed intervals",
       inputs: [
         "\(nodes) running nodes; a rumor reaches all of them in "
-          + "\(NumberFormat.fixed(spread(nodes: nodes), 2)) protocol periods, and each node "
-          + "forwards it at most \(simulation.rumorLimit(members: nodes + 1)) times",
+          + "\(NumberFormat.fixed(spread(nodes: nodes), 2)) protocol periods, "
+          + "and each node forwards it at most \(simulation.rumorLimit(members: nodes + 1)) times",
         times.isEmpty
           ? "no node has stopped yet (press K to kill one)"
           : "mean over \(times.count) node failures",
@@ -82,12 +84,12 @@ enum GossipPrediction {
           "the membership settings have not changed",
           DetectionPrediction.isUnchanged(simulation)),
         .init(
-          "rumors are passed on until every node has them",
+          "rumors are forwarded until every node has them",
           simulation.rumorLimit(members: nodes + 1) >= 4),
       ],
       caveat:
-        "The prediction is a mean over random choices of peers. The first node to raise a "
-        + "suspicion may itself fail, and acks also carry rumors.")
+        "The prediction is a mean over random choices of peers. "
+        + "The first node to raise a suspicion may itself fail, and acks also carry rumors.")
   }
 
   /// Returns the expected number of protocol periods for a rumor to spread from one node to all n

@@ -21,8 +21,8 @@ enum QueryPrediction {
       source: "Dean and Barroso, The Tail at Scale, CACM 56(2), 2013",
       inputs: inputs(metrics), assumptions: assumptions(simulation, measured, predicted),
       caveat:
-        "Subqueries that share a queue or a slow host have correlated delays, so the tail latency "
-        + "is lower than predicted.")
+        "Subqueries that share a queue or a slow host have correlated delays, "
+        + "so the tail latency is lower than predicted.")
   }
 
   private static func availability(

@@ -16,7 +16,7 @@ struct ReviewReader {
     [
       Field("topic", .text, "the topic's name in the menu", isRequired: true),
       Field(
-        "keywords", .list(.text), "extra terms for the menu's search", aliases: ["also"]),
+        "keywords", .list(.text), "additional search terms for the menu", aliases: ["also"]),
       Field("path", .text, "the learning path's ID; start it with `clustertop lesson ID`"),
       Field("lessons", .map(.record(cardFields)), "the topic's lessons, by name"),
       Field(
@@ -36,7 +36,7 @@ struct ReviewReader {
       Field("term", .text, "the term that the lesson teaches", isRequired: true),
       Field("teaser", .text, "menu text to show instead of `about`", aliases: ["line"]),
       Field(
-        "keywords", .list(.text), "extra terms for the menu's search", aliases: ["also"]),
+        "keywords", .list(.text), "additional search terms for the menu", aliases: ["also"]),
       Field("takeaway", .text, "the lesson's main point", aliases: ["keep"]),
       Field("advice", .text, "how to apply the lesson at work", aliases: ["work"]),
       Field("try", .text, "an experiment to try after the lesson"),
@@ -67,9 +67,9 @@ struct ReviewReader {
         Field("why", .text, "the explanation", isRequired: true),
         Field(
           "setup", .record(ScenarioReader.setupFields),
-          "changes to this scenario's cluster and settings that apply to all compared clusters",
+          "changes to the scenario's cluster and settings, applied to every cluster in `compare`",
           aliases: ["fresh"]),
-        Field("do", LessonReader.actions, "actions to run in each of the compared clusters"),
+        Field("do", LessonReader.actions, "actions to run in each cluster in `compare`"),
         Field("measure", .map(.text), "the metric to compare, as `label: metric`"),
         Field("compare", .map(.record(sideFields)), "2 to 5 named clusters to compare"),
         Field(
@@ -285,7 +285,7 @@ struct ReviewReader {
   ) throws(ScenarioError) -> Statement.Side {
     var cluster = common
     var changes: [String] = []
-    let fields = try reader.entries(entry.value, "a compared cluster", example: "cache.enabled")
+    let fields = try reader.entries(entry.value, "a cluster to compare", example: "cache.enabled")
     if let nodes = fields.first(where: { $0.key == "cluster" }) {
       let change = YAMLNode(position: entry.value.position, content: .mapping([nodes]))
       cluster = try self.cluster(setup + [change])

@@ -94,7 +94,7 @@ public struct Placement: Sendable {
     case .maglev:
       guard nodes.count <= 5000 else {
         throw ParseError(
-          "too many nodes for maglev (\(nodes.count))", expected: "no more than 5000")
+          "too many nodes for maglev (\(nodes.count))", expected: "no more than 5,000")
       }
       table = MaglevPlacement(nodes)
     }
