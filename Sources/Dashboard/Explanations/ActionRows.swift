@@ -281,7 +281,7 @@ struct ActionRows {
       let fault = simulation.faults.first { $0.number == number }
       switch fault?.action {
       case .burst?: return .strong("end the burst")
-      case .hotKey?: return .strong("end the hot key")
+      case .hotKey?: return .strong("end hot-key load")
       case .partition?:
         let remains = simulation.activeFaultTimelines.contains {
           $0.action.isPartition && $0.at < fault?.endedAt ?? .zero
@@ -314,7 +314,7 @@ struct ActionRows {
     case .moveShard: return .strong("move a shard")
     case .splitShard: return .strong("split a shard")
     case .split(let key, let replicas): return .strong("\(replicas) replicas of \(key)")
-    case .transfer(let node, _): return .strong("\(node) leads its groups")
+    case .transfer(let node, _): return .strong("\(node) becomes leader")
     case .promote(let node, _): return .strong("\(node) becomes the primary")
     default: return .strong(action.text)
     }

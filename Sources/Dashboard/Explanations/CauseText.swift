@@ -40,7 +40,7 @@ struct CauseText {
     case .syncReplica: ["writes wait for \(hosts)\(because)", "writes wait for \(hosts)"]
     case .falseSuspicion:
       [
-        "the failure detector still has \(hosts) marked down\(because)",
+        "the failure detector still marks \(hosts) as down\(because)",
         "\(hosts) still marked down",
       ]
     case .unresponsive: unresponsive
@@ -51,15 +51,15 @@ struct CauseText {
     case .noServer: noServer
     case .packetLoss where fault != nil && !isActive && settings.network.transport == .tcp:
       [
-        "\(state), but requests waited behind TCP's retransmissions",
-        "requests waited behind TCP's retransmissions", "TCP was retransmitting",
+        "\(state), but requests waited for TCP retransmissions",
+        "requests waited for TCP retransmissions", "TCP was retransmitting",
       ]
     case .packetLoss, .slow:
       isActive ? ["\(state), and requests wait too long", state] : fault == nil ? nil : inFlight
     case .overloaded: overloaded
     case .distance:
       [
-        "the workers of \(hosts) all wait for another data center",
+        "all workers on \(hosts) wait for another data center",
         "workers wait for another data center",
       ]
     case .cache: cache
@@ -76,8 +76,8 @@ struct CauseText {
         : nil
     case .lostWrite:
       [
-        "acknowledged writes are gone, so their keys stay stale until written again",
-        "acknowledged writes are gone",
+        "acknowledged writes were lost, so their keys stay stale until written again",
+        "acknowledged writes were lost",
       ]
     case .shardMove, .rateLimited, .serviceError, .timeout, .proxy: nil
     }
@@ -94,7 +94,7 @@ struct CauseText {
   private var host: HostView? { finding.hosts.first.map(simulation.host) }
   private var hosts: String { FaultText.list(finding.hosts.sorted().map(scene.name)) }
   private var inFlight: [String] {
-    ["\(state), but these requests were sent before that", "sent before the fault ended"]
+    ["\(state), but these requests were sent earlier", "requests began before the fault ended"]
   }
 
   /// Describes how many replicas must respond to a read or a write in the leaderless engine.
@@ -139,7 +139,7 @@ struct CauseText {
     let general =
       ["\(rule), but \(state)"]
       + (isPartition
-        ? ["\(rule), but too few are in reach", "too few replicas are in reach"] : [state])
+        ? ["\(rule), but too few are reachable", "too few replicas are reachable"] : [state])
     let names = simulation.shortLocationNames
     // Consider only the locations whose requests fail because of this finding. Skip those that fail
     // for another reason, such as having no server at all.
@@ -154,8 +154,8 @@ struct CauseText {
       let shares = scene.usable.map { NumberFormat.percent($0) }
       return [
         "\(names[0]) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        "only one side can reach \(quorum) of a key",
-      ].prefix(needed * 2 > replicas ? 2 : 1) + ["a side reaches too few replicas"]
+        "for each key, only one side can reach \(quorum)",
+      ].prefix(needed * 2 > replicas ? 2 : 1) + ["too few replicas are reachable"]
     }
     let who =
       failing.count == names.count || failing.count > 3
@@ -174,7 +174,7 @@ struct CauseText {
     return isPartition
       ? [
         "some keys have no working replica on the client's side of the partition",
-        "some keys have no replica on this side",
+        "some keys have no reachable replica",
       ]
       : ["\(state), which leaves some keys without a working \(replica)", state]
   }
@@ -182,7 +182,7 @@ struct CauseText {
   private var noLeader: [String] {
     let isRaft = settings.storage.engine == .raft
     if let fault, let end = fault.endedAt {
-      let unsettled = "nodes have yet to agree on who is in charge"
+      let unsettled = "nodes have yet to agree on the \(isRaft ? "leader" : "primary")"
       return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
     }
     guard let host, fault != nil else {
@@ -193,7 +193,7 @@ struct CauseText {
     let role = isRaft ? "leader" : "primary"
     if isPartition, !isRaft, scene.leaders.isSplit {
       return [
-        "requests went to a primary across the partition, before nodes learned of one on their side",
+        "requests went to a primary across the partition until nodes discovered a reachable one",
         "requests went to the primary across the partition", "it was across the partition",
       ]
     }
@@ -203,14 +203,14 @@ struct CauseText {
     if isPartition {
       let what = !isRaft && settings.replication.reads == .any ? "write it" : "use it"
       return [
-        "a key has one \(role), and only its side of the partition can \(what)",
+        "a key has one \(role), so only one side of the partition can \(what)",
         "it is across the partition",
       ]
     }
     if host.gray, host.state == .up {
       return [
-        "\(host.name) sends heartbeats but serves nothing, so it stays the \(role)",
-        "\(host.name) serves nothing, yet stays \(role)",
+        "\(host.name) sends heartbeats but no responses, so it remains the \(role)",
+        "\(host.name) is \(role) but unresponsive",
       ]
     }
     let leaderships = simulation.leaderships
@@ -239,8 +239,11 @@ struct CauseText {
       return ["\(state), and no other server\(place) can take the requests", state]
     }
     return host?.kind == .web
-      ? ["no web server\(place) passes its health checks", "all fail their health checks"]
-      : ["clients\(place) can't reach any working database node", "clients\(place) reach no node"]
+      ? ["no web server\(place) passes its health checks", "web servers fail health checks"]
+      : [
+        "clients\(place) can't reach any working database node",
+        "clients\(place) can't reach any node",
+      ]
   }
 
   private var unresponsive: [String]? {
@@ -251,12 +254,12 @@ struct CauseText {
     if gray == views.count {
       return gray == 1
         ? [
-          "\(hosts) sends heartbeats but serves nothing, so it keeps getting requests",
-          "\(hosts) looks healthy but serves nothing",
+          "\(hosts) sends heartbeats but no responses, so it keeps getting requests",
+          "\(hosts) looks healthy but never responds",
         ]
         : [
-          "\(hosts) send heartbeats but serve nothing, so they keep getting requests",
-          "\(hosts) look healthy but serve nothing",
+          "\(hosts) send heartbeats but no responses, so they keep getting requests",
+          "\(hosts) look healthy but never respond",
         ]
     }
     if gray > 0 || views.contains(where: { $0.kind != host.kind })
@@ -292,9 +295,9 @@ struct CauseText {
       let rate = NumberFormat.count(Int(Double(outcomes.retries) / seconds))
       let storm = "retries multiply the load"
       let trigger = fault == nil ? "" : isActive ? "\(state), and " : "\(state), but "
-      return ["\(trigger)\(storm) (\(rate) retries a second)", trigger + storm, storm]
+      return ["\(trigger)\(storm) (\(rate) retries/s)", trigger + storm, storm]
     }
-    guard let fault else { return [excess, "\(hosts) can't keep up"] }
+    guard let fault else { return [excess, "too much load on \(hosts)"] }
     if let end = fault.endedAt {
       guard end < scene.diagnosis.end else { return inFlight }
       return ["\(state), but \(hosts) can't catch up yet", "the backlog remains"]
@@ -302,13 +305,13 @@ struct CauseText {
     if [" is ", " are "].contains(where: { state.hasPrefix(hosts + $0) }), !state.contains(", and ")
     {
       return [
-        "\(state) and can't keep up with the requests", "\(state) and can't keep up",
-        "\(hosts) can't keep up",
+        "\(state) and overloaded with requests", "\(state) and overloaded",
+        "too much load on \(hosts)",
       ]
     }
     return [
-      "\(state), so \(excess)", "\(state), so \(hosts) can't keep up", excess,
-      "\(hosts) can't keep up",
+      "\(state), so \(excess)", "\(state), which overloads \(hosts)", excess,
+      "too much load on \(hosts)",
     ]
   }
 
@@ -318,14 +321,14 @@ struct CauseText {
     let ttl = "until the \(settings.cache.ttl) TTL expires"
     if isPartition {
       let blocked = "invalidations can't cross the partition"
-      return ["\(blocked), so values stay \(ttl)", blocked]
+      return ["\(blocked), so stale values remain \(ttl)", blocked]
     }
     if fault != nil, !isLoad, settings.cache.mode != .writeBack {
-      return ["invalidations were held up\(because)", "invalidations were held up"]
+      return ["invalidations were delayed\(because)", "invalidations were delayed"]
     }
     if settings.cache.mode == .writeBack {
       return [
-        "a write-back cache keeps a write to itself until it flushes",
+        "a write-back cache buffers writes until it flushes them",
         "writes wait for the next flush",
       ]
     }
@@ -336,7 +339,7 @@ struct CauseText {
       return ["a write invalidates only its own data center's cache", "invalidation is only local"]
     default:
       return [
-        "reads race with invalidations, and can put a replaced value back in the cache",
+        "reads race with invalidations, and can put a stale value back in the cache",
         "reads race with invalidations",
       ]
     }
@@ -345,10 +348,10 @@ struct CauseText {
   private var cdn: [String] {
     let ttl = SettingCatalog.find("path.cdn.ttl")!.text(in: settings)
     return SettingCatalog.find("path.cdn.mode")!.text(in: settings) == "push"
-      ? ["a write reaches the edge servers only after it is acknowledged", "pushes arrive late"]
+      ? ["a write reaches the edge servers only after it is acknowledged", "updates arrive late"]
       : [
-        "edge servers keep a value for \(ttl), even if it is overwritten",
-        "edges keep a value for \(ttl)",
+        "edge servers cache a value for \(ttl), even if it is overwritten",
+        "values are cached for \(ttl)",
       ]
   }
 
@@ -365,20 +368,20 @@ struct CauseText {
     switch storage.engine {
     case .leaderless where storage.usesNumericQuorum && storage.r + storage.w <= storage.n:
       (rule, short) = (
-        "with R=\(storage.r) W=\(storage.w), a read can miss the last write", "R+W ≤ N"
+        "with R=\(storage.r) W=\(storage.w), a read can miss the latest write", "R+W ≤ N"
       )
     case .leaderless where storage.quorum == .sloppy:
-      (rule, short) = ("sloppy read and write quorums need not overlap", "the quorum is sloppy")
+      (rule, short) = ("sloppy read and write quorums might not overlap", "the quorum is sloppy")
     case .leaderless where !storage.usesNumericQuorum:
       (rule, short) = (
-        Self.quorumRule(scene) + ", which need not overlap", "quorums need not overlap"
+        Self.quorumRule(scene) + ", which might not overlap", "quorums might not overlap"
       )
     case .primaryReplica where settings.replication.reads == .any:
       (rule, short) = (
         "replicas serve reads before they have applied a write", "replicas serve reads"
       )
     case .primaryReplica where isPartition && !settings.replication.fencing:
-      (rule, short) = ("the old primary keeps serving without fencing", "two primaries serve")
+      (rule, short) = ("the unfenced old primary still serves requests", "two primaries are active")
     case .multiPrimary:
       (rule, short) = (
         "each primary acknowledges a write before the others have it", "replication is asynchronous"

@@ -123,12 +123,12 @@ enum FaultText {
     case .partition: "the network was partitioned"
     case .resize(let host, _): "\(host) was restarting"
     case .coldCache: "the caches were cold"
-    case .burst: "there was a burst"
+    case .burst: "there was a traffic burst"
     case .hotKey: "one key was hot"
     case .outage(let location): "\(simulation.shorteningLocations(location)) was down"
     case .fault("slow", let host, _): "\(host) was slow"
     case .fault("gray", let host, _): "\(host) had a gray failure"
-    case .fault("lossy", let host, _): "\(host) was losing messages"
+    case .fault("lossy", let host, _): "\(host) was dropping messages"
     case .fault(_, let host, _): "\(host) was faulty"
     default: "\(action.host ?? "a server") was down"
     }
@@ -144,7 +144,7 @@ enum FaultText {
     case .outage(let location): "\(simulation.shorteningLocations(location)) is back"
     case .fault("slow", let host, _): "\(host) is no longer slow"
     case .fault("gray", let host, _): "\(host)'s gray failure has ended"
-    case .fault("lossy", let host, _): "\(host) no longer loses messages"
+    case .fault("lossy", let host, _): "\(host) no longer drops messages"
     case .fault(_, let host, _): "\(host)'s fault has ended"
     default: "\(action.host ?? "the server") is back"
     }

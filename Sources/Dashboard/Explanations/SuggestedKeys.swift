@@ -20,14 +20,14 @@ enum SuggestedKeys {
         }
       keys.append((key, "switch to " + target))
     }
-    if choice?.hasFork == true { keys.append(("V", "watch both side by side")) }
+    if choice?.hasFork == true { keys.append(("V", "watch runs side by side")) }
     if scene.diagnosis.affectsClients {
       keys.append(
         ("w", scene.diagnosis.isFailing ? "trace a failed request" : "trace a stale read"))
     }
     if !scene.simulation.activeFaultTimelines.isEmpty { return keys + [("U", "heal")] }
     if scene.state.focus == .path {
-      return keys + [("I", "what would help most?"), (")", "raise the traffic")]
+      return keys + [("I", "what would help most?"), (")", "increase traffic")]
     }
     if scene.bottleneck != nil {
       return [("I", "what would help most?"), ("9", "add machines")] + keys

@@ -76,7 +76,7 @@ struct Why {
       guard scene.situation.isRepaired, scene.overwrittenWrites > 0 else { return nil }
       let keys = counted(scene.overwrittenWrites, "key")
       return [
-        "Both sides wrote to \(keys) without seeing each other. Last-write-wins kept only one side's write.",
+        "Both sides of the partition wrote to \(keys). Last-write-wins kept only one side's write.",
         "Both sides wrote to \(keys), and last-write-wins kept one write.",
       ]
     }
@@ -89,9 +89,9 @@ struct Why {
       case .message: "Those writes existed only in messages that never arrived."
       case .cache: "The write-back cache died before it had flushed those writes."
       case .failover: "The old primary acknowledged writes that never reached the new one."
-      case .splitBrain: "Both sides had a primary, and one side's writes were discarded."
+      case .splitBrain: "Split brain: the writes of one of the two primaries were discarded."
       case .conflict: "Of two concurrent writes to a key, last-write-wins keeps only one."
-      case .queue: "The message queue acknowledged those writes, and dropped them unwritten."
+      case .queue: "The message queue dropped those writes after acknowledging them."
       case .repeated: "A client's retry of an older write overwrote a newer one."
       }
     return [text]
@@ -119,7 +119,7 @@ struct Why {
         storage.hints ? "hinted handoff" : nil, storage.antiEntropy ? "anti-entropy" : nil,
         storage.readRepair ? "read repair" : nil,
       ].compactMap { $0 }
-      let catchUp = means.isEmpty ? "only new writes" : FaultText.list(means)
+      let catchUp = means.isEmpty ? "new writes only" : FaultText.list(means)
       return [
         "Replicas missed writes. They catch up through \(catchUp).",
         "Catching up through \(catchUp).",
@@ -159,7 +159,7 @@ struct Why {
     let timeout = scene.settings.client.timeout
     return [
       "The fault has only just begun: \(waiting) in flight, and can take up to \(timeout) to fail.",
-      "Too early: \(waiting) in flight, with a timeout of \(timeout).",
+      "Too early to tell: \(waiting) in flight (timeout: \(timeout)).",
     ]
   }
 
@@ -181,7 +181,7 @@ struct Why {
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,
       needed < scene.replicationFactor, diagnosis.slowShare < 0.01
-    else { return [busy + ", and its responses still beat the timeout."] }
+    else { return [busy + ", but it still responds within the timeout."] }
     let rule = "Requests wait only for the fastest \(needed) of \(scene.replicationFactor) replicas"
     return ["\(rule). \(busy).", rule + "."]
   }
@@ -190,7 +190,7 @@ struct Why {
     guard case .fault("lossy", _, _) = fault.action, scene.settings.network.transport == .tcp else {
       return []
     }
-    return ["TCP retransmits the lost messages, which costs only time."]
+    return ["TCP retransmits the lost messages, which only adds latency."]
   }
 
   private var redundancy: [String] {
@@ -203,9 +203,9 @@ struct Why {
     switch storage.engine {
     case .raft:
       return [
-        "Every key still has a majority of its \(counted(replicas, "replica")), and so a leader."
+        "Every key still has a leader and a majority of its \(counted(replicas, "replica"))."
       ]
-    case .multiPrimary: return ["Every key still has a reachable primary, and one is enough."]
+    case .multiPrimary: return ["Every key still has a reachable primary, and needs only one."]
     case .primaryReplica:
       if simulation.replicationMetrics?.fallenBack ?? 0 > 0 {
         return [
