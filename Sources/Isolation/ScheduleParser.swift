@@ -128,7 +128,7 @@ extension Schedule {
     default:
       var ids = [try reader.number("a row id, `all` or `where`")]
       while allowsMultiple, reader.peek != nil, reader.peek != "for" {
-        ids.append(try reader.number("the id of a row"))
+        ids.append(try reader.number("a row id"))
       }
       return .ids(ids)
     }

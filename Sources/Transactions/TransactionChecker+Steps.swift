@@ -113,7 +113,7 @@ extension TransactionChecker {
             + (state.value == NameTable.none
               ? "in its initial state"
               : "when its latest value was \($0.history.names.text(state.value))")
-            + ", and both wrote to it"
+            + ", and both wrote to that key"
         }
       }
       first = end

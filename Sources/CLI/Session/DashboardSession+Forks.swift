@@ -13,7 +13,7 @@ extension DashboardSession {
     } catch { return AppReducer.refused(&state, action, error) }
     didFork(
       (state.isPaused ? "Space starts a new fork here." : "The run forks here.")
-        + " v switches to the original, V compares both.")
+        + " v switches to the original, V compares them.")
   }
 
   /// Undoes an action by rewinding the simulation to just before that action. This is for actions
@@ -51,7 +51,7 @@ extension DashboardSession {
     pacer.reset()
     updateLesson()
     state.message = Message(
-      .done, "Switched forks. v switches back, V compares both forks.")
+      .done, "Switched forks. v switches back, V compares the forks.")
   }
 
   /// Shows the CAP trade-off by comparing the real run with a fork, from the latest fault onward.

@@ -395,24 +395,24 @@ extension Services {
     ),
     SettingCatalog.share(
       "path.services.errors", \.tiers.services.errors,
-      "error rate of one faulty service: the service that comes last in a request's call order"),
+      "error rate of the last service that a request calls; only that service is faulty"),
     SettingCatalog.span(
-      "path.services.timeout", \.tiers.services.timeout, "how long a caller waits for a service"),
+      "path.services.timeout", \.tiers.services.timeout, "timeout for each call to a service"),
     SettingCatalog.integer(
       "path.services.retries", \.tiers.services.retries, 0...10,
       "how many times a failed call is retried"
     ),
     SettingCatalog.number(
       "path.services.retry_budget", \.tiers.services.retryBudget, 0...10,
-      "maximum ratio of retries to original calls; the limit has no effect if it is greater than "
-        + "or equal to path.services.retries"),
+      "maximum ratio of retries to original calls; "
+        + "the limit has no effect if it is greater than or equal to path.services.retries"),
     SettingCatalog.flag(
       "path.services.breaker", \.tiers.services.breaker,
       "circuit breaker: a caller stops calling a service if 50% or more of recent calls fail"),
     SettingCatalog.share(
       "path.autoscaler.target", \.tiers.services.target,
-      "utilization that the autoscaler aims for by adding or removing pods; 0% disables "
-        + "autoscaling"),
+      "target utilization for the autoscaler, which adds or removes pods; "
+        + "0% disables autoscaling"),
     SettingCatalog.span(
       "path.autoscaler.start_up", \.tiers.services.startUp, "how long a new pod takes to start",
       .zero...(.seconds(3600))),
@@ -422,7 +422,7 @@ extension Services {
     .count("retries", "calls that were retried", \.retries),
     .count("not_asked", "calls blocked by an open circuit breaker", \.shortCircuited),
     .count("opened", "times a circuit breaker opened", \.opened),
-    .gauge("pods", "pods running now", \.pods),
+    .gauge("pods", "running pods", \.pods),
   ]
   struct Options: TierOptionSet {
     typealias Owner = Services

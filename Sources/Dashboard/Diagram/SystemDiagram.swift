@@ -140,7 +140,7 @@ struct SystemDiagram {
     case .cdn: dotted(id, ["CDN"], "static files", "files")
     case .proxy: dotted(id, ["Proxy"])
     case .balancer: dotted(id, ["Balancer"])
-    case .web: dotted(id, ["Web servers", "Web"], "run the app")
+    case .web: dotted(id, ["Web servers", "Web"], "app code")
     case .sessions:
       dotted(id, ["Session store", "Sessions"], isOn ? "now sticky" : "shared logins", "logins")
     case .services: dotted(id, ["Services"], "microservices", "app logic")

@@ -13,8 +13,8 @@ enum PathText {
     case .queueFull: ("\(by) rejects the request: its queue is full", Style(.failed))
     case .begun(let waited):
       (
-        "a worker on \(by) starts the request after \(NumberFormat.duration(nanoseconds: waited)) "
-          + "in the queue",
+        "a worker on \(by) picks up the request "
+          + "after \(NumberFormat.duration(nanoseconds: waited)) in the queue",
         waited > 0 ? Style(.strong) : .text
       )
     case .forwarded(let worked):
@@ -47,7 +47,7 @@ enum PathText {
       return (simulation.host(server).kind == .balancer ? "load balancer " : "")
         + "\(name(server)) never received the request"
     case (.overloaded?, .passed?):
-      return "the client sent \(name(steps.last!.by)) more requests than path.proxy.limit allows"
+      return "the client exceeded the rate limit (path.proxy.limit) on \(name(steps.last!.by))"
     case (.noAnswer?, .passed?):
       return "\(name(steps.last!.by)) forwarded the request and never got a response"
     case (.noAnswer?, .asked?), (.timeout?, .asked?):
@@ -57,8 +57,8 @@ enum PathText {
     case (.noAnswer?, .begun?):
       return "\(name(steps.last!.by)) was still processing the request when the client gave up"
     case (.noAnswer?, .forwarded?):
-      return "\(name(steps.last!.by)) was still waiting for \(name(steps.last!.to)) when the "
-        + "client gave up"
+      return "\(name(steps.last!.by)) was still waiting for \(name(steps.last!.to)) "
+        + "when the client gave up"
     case (.timeout?, .responded?),
       (.timeout?, .returned?) where trace.repliedAt == 0:
       let asked = steps.last {
@@ -168,7 +168,7 @@ enum PathText {
     writer.pair(
       "no response", "\(view.noResponse)", view.noResponse > 0 ? Style(.failed) : .text)
     writer.pair("rejected", "\(view.rejected) requests while no web server was healthy")
-    writer.heading("Its view of the web servers")
+    writer.heading("Web servers, as seen by the load balancer")
     for index in scene.simulation.webServers(ofLocation: location) {
       let server = scene.simulation.webServer(index)
       let truth = Words.truth(scene.simulation.host(server.host), .ascii)
@@ -205,9 +205,9 @@ enum PathText {
         + "\(view.queued) requests in the queue")
     writer.pair(
       "since the start",
-      "\(NumberFormat.percentDigits(view.utilization))% of the workers busy: "
-        + "\(NumberFormat.percentDigits(view.workingShare))% processing, the rest blocked on the "
-        + "cache or database"
+      "\(NumberFormat.percentDigits(view.utilization))% worker utilization: "
+        + "\(NumberFormat.percentDigits(view.workingShare))% processing, "
+        + "the rest blocked on the cache or database"
     )
     writer.pair("requests", "\(view.requests): \(view.succeeded) succeeded, \(view.failed) failed")
     writer.pair(
@@ -224,8 +224,8 @@ enum PathText {
     guard let line = scene.simulation.queueStats(ofWeb: index) else { return }
     writer.pair(
       "M/M/c",
-      "press p on the dashboard for the queueing model's prediction at "
-        + "\(NumberFormat.fixed(line.rate, 1)) req/s with \(line.servers) workers")
+      "press p on the dashboard for the queueing model's prediction "
+        + "at \(NumberFormat.fixed(line.rate, 1)) req/s with \(line.servers) workers")
   }
 
   private static func style(_ count: Int) -> Style { count > 0 ? Style(.failed) : .text }

@@ -35,7 +35,7 @@ struct WhyDialog: Dialog {
       let seconds = Double(diagnosis.window.count) * OutcomeRecord.slice.seconds
       return .soft(diagnosis.window.lowerBound == 0 ? "since the start" : "last \(Int(seconds))s")
     }
-    if hidesCause { return .soft("since the incident") }
+    if hidesCause { return .soft("since the incident began") }
     return .soft("since ") + ActionRows.label(fault.action, simulation)
       + .soft(" at \(NumberFormat.clock(fault.at))")
   }
@@ -47,7 +47,7 @@ struct WhyDialog: Dialog {
   }
   var keys: [(key: String, does: String)] {
     [
-      ("Enter", "show each hop"), ("↑ ↓", "choose"), ("Tab", "what clients can rely on"),
+      ("Enter", "show each hop"), ("↑ ↓", "choose"), ("Tab", "consistency guarantees"),
       ("Esc", "close"),
     ]
   }
@@ -134,9 +134,9 @@ struct WhyDialog: Dialog {
     switch finding.kind {
     case .packetLoss where hidesCause, .slow where hidesCause, .unreachable where hidesCause,
       .unresponsive where hidesCause:
-      return ("Timeouts", "No response arrived in time.")
+      return ("Timeouts", "The requests timed out.")
     case .clockSkew where hidesCause:
-      return ("Stale reads", "The database returned an outdated value.")
+      return ("Stale reads", "The database returned a stale value.")
     default:
       let faults = hidesCause ? [] : finding.faults.map { $0.action.label(simulation) }
       return (

@@ -270,7 +270,7 @@ struct LessonLines {
       return keys(("Q", "show query costs")) + keys((",", "all settings")).dropFirst()
     }
     let servers = scene.simulation.hasWebTier ? "9 z" : "3 z"
-    return keys(("w", "which requests fail")) + keys((servers, "what each server does")).dropFirst()
+    return keys(("w", "show failures")) + keys((servers, "compare servers")).dropFirst()
   }
 
   /// Returns the lines that show this lesson step's adjustable setting. The possible values are

@@ -150,10 +150,10 @@ enum NodeGridView {
     }
     let record = scene.gossipSpread
     if let half = record.time(of: 0.5, of: scene.up) {
-      events.append((half, "half of all nodes know", "half of all nodes will know"))
+      events.append((half, "detected by 50% of nodes", "50% of nodes will detect it"))
     }
     if let all = record.time(of: 1, of: scene.up) ?? fault.agreement {
-      events.append((all, "all nodes know", "all nodes will know"))
+      events.append((all, "detected by all nodes", "all nodes will detect it"))
     }
     var takeaway: [Phrase] = [.strong("Each node gossips to a few peers.")]
     if case .partitioned(_, let since) = scene.situation.status {
@@ -161,7 +161,7 @@ enum NodeGridView {
       if !isDetectedByAll(scene) {
         takeaway = [
           .strong("Gossip can't cross the partition."),
-          .strong("Sides detect failures separately."),
+          .strong("Detection is local to a partition."),
         ]
       }
     }

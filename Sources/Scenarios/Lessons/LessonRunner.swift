@@ -166,7 +166,7 @@ public struct LessonRunner {
   /// scaling steps of a lesson restrict actions.
   public func objection(to action: Action, at now: Instant) -> String? {
     guard step?.growth != nil, !action.isOperation else { return nil }
-    if action.isSetting { return "Traffic and settings are locked; change machines instead." }
+    if action.isSetting { return "Traffic and settings are locked; scale machines instead." }
     if stage == .concluding { return "This stage is done. Press Enter to continue." }
     return now < actingStart ? "First watch what the new load does to the system." : nil
   }
@@ -249,8 +249,8 @@ public struct LessonRunner {
         "\(plural(missed.count, "Goal")) missed: "
         + missed.map(\.text).joined(separator: "; ")
         + (began < first + .seconds(1)
-          ? ". The design fell short from the start."
-          : ". The design first fell short after \(Int(began.seconds))s.")
+          ? ". The design missed a goal from the start."
+          : ". The design first missed a goal after \(Int(began.seconds))s.")
     } else {
       results.append(
         StepResult(

@@ -85,8 +85,8 @@ extension Scenario {
         .init(
           say: .init(parts: [.text(onCall.say)]), cluster: nil, predict: nil, control: nil,
           goals: [Self.shiftEndGoal(at + OnCall.length)], holdDuration: .zero,
-          hint: "Shifts have no hints. Press w to see failing requests, "
-            + "or 3 then z to compare servers.",
+          hint: "There are no hints during a shift. Press w to see failing requests, "
+            + "or press 3 and then z to compare servers.",
           conclude: .init(parts: []), act: [], bypasses: [], isUnguided: true, shift: shift)
       ])
     return scenario

@@ -27,8 +27,8 @@ enum DetectionPrediction {
         .init(
           "heartbeats have been running for more than 20s", simulation.now > .zero + .seconds(20)),
       ] + timeoutAssumptions(simulation, nodes),
-      caveat: "The formula gives a mean; a single failure can fall anywhere between two heartbeats "
-        + "or pings, and network delays vary.")
+      caveat: "The formula gives a mean. "
+        + "A node can fail at any moment between two heartbeats or pings, and network delays vary.")
   }
 
   /// Returns the assumption that `suspect_after` is long enough for the cluster's size, and whether
@@ -79,9 +79,10 @@ enum DetectionPrediction {
     case .heartbeat:
       return (
         settings.suspectAfter.seconds + between,
-        "suspect_after + network delay - I/2 + I/(f+1), where I is the gossip interval and f is "
-          + "the fan-out. On average, the last heartbeat is I/2 old when the node fails, and the "
-          + "first of its f receivers checks for a timeout after I/(f+1).",
+        "suspect_after + network delay - I/2 + I/(f+1), "
+          + "where I is the gossip interval and f is the fan-out. "
+          + "On average, the last heartbeat is I/2 old when the node fails, "
+          + "and the first of its f receivers checks for a timeout after I/(f+1).",
         "derived from the membership.* settings, for a failure at a random moment"
       )
     case .swim:
@@ -91,8 +92,9 @@ enum DetectionPrediction {
       case .roundRobin:
         return (
           period * (others / Double(nodes) + 1),
-          "T (n-1)/n + T, where T is the protocol period and n is the number of nodes. The first "
-            + "term is the wait for the first ping, and the second is the wait for its ack.",
+          "T (n-1)/n + T, where T is the protocol period and n is the number of nodes. "
+            + "The first term is the wait for the first ping, "
+            + "and the second is the wait for its ack.",
           "SWIM (Das et al., DSN 2002, section 4.3), adapted to continuous time"
         )
       case .random:
@@ -103,8 +105,9 @@ enum DetectionPrediction {
         let first = (1 - power(nodes)) / (q * Double(nodes) * (1 - power(nodes - 1)))
         return (
           period * (first + 1),
-          "T (1-(1-q)^n) / (q n (1-(1-q)^(n-1))) + T, where T is the protocol period, n is the "
-            + "number of nodes, and q = 1/(n-1). The first term is the wait for the first ping, "
+          "T (1-(1-q)^n) / (q n (1-(1-q)^(n-1))) + T, where T is the protocol period, "
+            + "n is the number of nodes, and q = 1/(n-1). "
+            + "The first term is the wait for the first ping, "
             + "and the second is the wait for its ack.",
           "SWIM (Das et al., DSN 2002, section 3.1), adapted to continuous time"
         )
@@ -119,10 +122,11 @@ enum DetectionPrediction {
         }
         return (
           silence.map { $0 + between },
-          "phi ln(10) m + network delay - I/2 + I/(f+1), where m is the measured mean time "
-            + "between heartbeats, I is the gossip interval, and f is the fan-out",
-          "phi accrual failure detector (Hayashibara et al., SRDS 2004), with exponentially "
-            + "distributed heartbeat intervals, as in Cassandra"
+          "phi ln(10) m + network delay - I/2 + I/(f+1), "
+            + "where m is the measured mean time between heartbeats, "
+            + "I is the gossip interval, and f is the fan-out",
+          "phi accrual failure detector (Hayashibara et al., SRDS 2004), "
+            + "with exponentially distributed heartbeat intervals, as in Cassandra"
         )
       case .normal:
         let silence = simulation.heartbeatGaps.map { gaps in
@@ -132,11 +136,12 @@ enum DetectionPrediction {
         }
         return (
           silence.map { $0 + between },
-          "m + phi_pause + z s + network delay - I/2 + I/(f+1), where m and s are the measured "
-            + "mean and standard deviation of the time between heartbeats, z is the z-score with "
-            + "tail probability 10^-phi, I is the gossip interval, and f is the fan-out",
-          "phi accrual failure detector (Hayashibara et al., SRDS 2004), with normally "
-            + "distributed heartbeat intervals, as in Akka"
+          "m + phi_pause + z s + network delay - I/2 + I/(f+1), "
+            + "where m and s are the measured mean and standard deviation of heartbeat intervals, "
+            + "z is the z-score with tail probability 10^-phi, "
+            + "I is the gossip interval, and f is the fan-out",
+          "phi accrual failure detector (Hayashibara et al., SRDS 2004), "
+            + "with normally distributed heartbeat intervals, as in Akka"
         )
       }
     }

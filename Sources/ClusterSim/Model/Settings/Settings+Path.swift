@@ -53,8 +53,8 @@ extension SettingCatalog {
       "web servers per location, behind a load balancer (0 means no web tier)", live: false),
     integer(
       "path.data_centers", \.path.dataCenters, 0...64,
-      "number of locations that have a data center at the start (0 means all). The other "
-        + "locations have only clients",
+      "number of locations that have a data center at the start (0 means all); "
+        + "the other locations have only clients",
       live: false),
     integer(
       "path.web.workers", \.path.workers, 1...10_000,
@@ -66,7 +66,8 @@ extension SettingCatalog {
       "path.web.service", \.path.service,
       "service time of a request on a web server, before it calls the cache or database"),
     span(
-      "path.web.timeout", \.path.timeout, "how long a web server waits for the cache or database"),
+      "path.web.timeout", \.path.timeout,
+      "timeout for a web server's calls to the cache or database"),
     choice(
       "path.balancer.policy", \.path.policy,
       "how the load balancer chooses a web server; hash: a client always gets the same server"),
@@ -75,13 +76,13 @@ extension SettingCatalog {
       "the load balancer probes its web servers and stops using those that fail"),
     choice(
       "path.health.probe", \.path.probe,
-      "what a health check tests. process: that the web server is running; worker: that it also "
-        + "has a free worker"
+      "type of health check; process: passes if the web server is running; "
+        + "worker: passes only if the web server also has a free worker"
     ),
     span("path.health.interval", \.path.checkInterval, "time between probes of a web server"),
     span(
       "path.health.timeout", \.path.checkTimeout,
-      "a probe fails after this long without a response"),
+      "timeout for each health check probe"),
     integer(
       "path.health.unhealthy", \.path.unhealthy, 1...100,
       "consecutive failed probes before a web server is marked unhealthy"),

@@ -28,7 +28,7 @@ extension Simulation {
     ) {
       $0.metrics.total.retriesRefused
     },
-    .count("read_repairs", "stale replicas repaired by reads", \.readRepairs),
+    .count("read_repairs", "stale replicas updated by read repair", \.readRepairs),
     .count("hints_stored", "hints kept for a replica that missed a write", \.hintsStored),
     .count("hints_delivered", "hints delivered to their replica", \.hintsDelivered),
     .count(
@@ -50,7 +50,7 @@ extension Simulation {
       "false_suspicions", "times a host was suspected although it was running and reachable",
       \.falseSuspicions),
     .count("retransmissions", "TCP segments retransmitted", \.retransmissions),
-    .count("duplicates", "datagrams that arrived twice", \.duplicates),
+    .count("duplicates", "duplicate datagrams delivered", \.duplicates),
     .count(
       "anti_entropy_exchanges", "Merkle tree comparisons started", \.antiEntropyMetrics.exchanges),
     .count(
@@ -67,15 +67,15 @@ extension Simulation {
       \.antiEntropyMetrics.bytes),
     .count(
       "keys_moved", key: "moved_keys", metric: "moved_keys",
-      "key replicas moved because nodes joined or left", \.keysMoved),
+      "replicas of keys moved because nodes joined or left", \.keysMoved),
     .count("moved_bytes", "bytes moved because nodes joined or left", \.bytesMoved),
     .count("events", "simulation events processed", \.eventsProcessed),
     .count("messages.sent", metric: "messages{state=sent}", "messages sent", \.messageCounts.sent),
     .count(
-      "messages.delivered", metric: "messages{state=delivered}", "messages that arrived",
+      "messages.delivered", metric: "messages{state=delivered}", "messages delivered",
       \.messageCounts.delivered),
     .count(
-      "messages.lost", metric: "messages{state=lost}", "messages that did not arrive",
+      "messages.lost", metric: "messages{state=lost}", "messages lost",
       \.messageCounts.lost),
     .count("faults", "faults injected so far") { $0.faults.last?.number ?? 0 },
   ]
@@ -112,7 +112,7 @@ extension Simulation {
     .count("shards.moved", "completed shard moves") {
       $0.shardMoves.count { $0.state == .moved }
     },
-    .gauge("shards.moving", "shards that are moving now") { $0.shardMoves.count { !$0.isOver } },
+    .gauge("shards.moving", "shard moves in progress") { $0.shardMoves.count { !$0.isOver } },
     .count(
       "routes.stale", "requests sent to the wrong replica group because of a stale shard directory",
       \.routing.stale),
@@ -125,7 +125,7 @@ extension Simulation {
       "replicas_converged", .yesOrNo,
       "whether all replicas of every key are equal, ignoring keys that are being written"
     ) { $0.replicasConverged ? 1 : 0 },
-    .gauge("divergent_keys", "keys whose replicas differ now") { $0.divergentKeys() },
+    .gauge("divergent_keys", "keys with divergent replicas") { $0.divergentKeys() },
     .gauge("faults.active", "faults that are still active") { $0.faults.count(where: \.isActive) },
     .init("ring.largest", .share, "largest share of the ring that one node owns") {
       $0.storageViews.map(\.ringShare).max()

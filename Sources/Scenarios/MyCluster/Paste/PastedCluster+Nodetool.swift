@@ -83,7 +83,7 @@ extension PastedCluster {
     dataCenters.removeAll { $0.rows.isEmpty }
     guard !dataCenters.isEmpty else {
       throw PasteError(
-        message: "no node is listed; paste the full output of `nodetool status`")
+        message: "no nodes are listed; paste the full output of `nodetool status`")
     }
     let rows = dataCenters.flatMap(\.rows)
     cluster.noteDown(rows.count { $0.state.first != "U" })

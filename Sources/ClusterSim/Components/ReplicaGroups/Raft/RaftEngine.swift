@@ -10,7 +10,7 @@ struct RaftEngine: LeaderEngine {
       raft.reads sets how a leader confirms its leadership before it serves
       a read.
       """,
-    who: nil, does: "nodes must agree", then: "and one of them leads",
+    who: nil, does: "nodes must agree", then: "and one is the leader",
     allowsStaleReads: { _ in false }, bothSidesWrite: { _ in false },
     version: { "log index \($0.nanoseconds)" }, settings: ["raft."])
 
