@@ -175,8 +175,8 @@ public struct ByteSource: ~Copyable {
       state.written += step.written
       if state.written > max(Self.alwaysAllowedBytes, Self.maxRatio * state.bytesRead) {
         throw ReadError(
-          "is compressed with \(format), and unpacks to more than \(Self.maxRatio) times its size; "
-            + "unpack it first, with `\(format.tool)`")
+          "is compressed with \(format) and expands to more than \(Self.maxRatio) times its size; "
+            + "decompress it first with `\(format.tool)`")
       }
       if step.written > 0 { return step.written }
       if step.used > 0 || decompressor.isComplete { continue }

@@ -33,5 +33,5 @@ enum Compression: CaseIterable {
   /// The shell command that decompresses a file in this format.
   var tool: String { self == .zip ? "unzip" : "\(self) -d" }
 
-  var unpackFirst: String { "is compressed with \(self); unpack it first, with `\(tool)`" }
+  var unpackFirst: String { "is compressed with \(self); decompress it first with `\(tool)`" }
 }

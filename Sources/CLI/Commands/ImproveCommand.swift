@@ -5,7 +5,8 @@ import Platform
 import Scenarios
 
 extension Option {
-  static let changeTime = Option("at", value: "TIME", "when the change is made (default 20s)")
+  static let changeTime = Option(
+    "at", value: "TIME", "simulated time at which to apply the change (default 20s)")
 }
 
 extension Command {
@@ -42,7 +43,7 @@ private struct ImproveCommand {
   func run() throws(Failure) -> Int32 {
     if scenario.configuration.trace?.repeats == false {
       throw Failure(
-        "\(scenario.name): the trace would run out during the load tests; "
+        "\(scenario.name): the trace would end before the load tests finish; "
           + "set `trace_end: repeat` in the scenario's workload")
     }
     var simulation: Simulation

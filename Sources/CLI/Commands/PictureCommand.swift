@@ -5,26 +5,26 @@ import Scenarios
 
 extension Option {
   fileprivate static let pictureSize = Option(
-    "size", value: "WxH", "picture size in columns and rows, as in 120x40")
+    "size", value: "WxH", "screen size in columns and rows, such as 120x40")
   fileprivate static let pictureTime = Option(
-    "at", value: "TIME", "simulated time of the picture, as in 30s")
+    "at", value: "TIME", "simulated time at which to take the screenshot, such as 30s")
   fileprivate static let pictureKeys = Option(
     "keys", value: "KEYS", "keys to press; +N waits N seconds, as in \"+15 P Enter +15\"")
   fileprivate static let pictureFrames = Option(
-    "every", value: "TIME", "animate, with one frame every TIME, as in 500ms")
+    "every", value: "TIME", "create an animation with this interval between frames, such as 500ms")
   fileprivate static let pictureForm = Option(
-    "format", choices: ["svg", "text"], "format of the picture")
+    "format", choices: ["svg", "text"], "output format")
 }
 
 extension Command {
   static let picture = Command(
     "picture", operands: "[SCENARIO]", count: 0...1,
-    "Prints a picture of the dashboard, without a terminal",
+    "Prints a screenshot of the dashboard; no terminal is needed",
     options: [
       .pictureSize, .pictureTime, .pictureKeys, .pictureFrames, .theme, .pictureForm, .seed, .set,
     ],
     notes: """
-      The picture goes to standard output: clustertop picture --keys "+15 P Enter +15" > split.svg
+      The screenshot is written to stdout: clustertop picture --keys "+15 P Enter +15" > split.svg
       SCENARIO can also be a lesson: clustertop picture reload --keys "Enter B +25"
       If --keys has no +N wait, the keys are pressed halfway between the start and the --at time.
       An animation: clustertop picture --every 500ms --keys "+4 P Enter +8 U +6" > split.svg

@@ -18,7 +18,7 @@ extension Option {
   static let vnodes = Option(
     "vnodes", value: "N", "virtual nodes per unit of weight on the ring (default 64)")
   static let keys = Option(
-    "keys", value: "FILE", "keys to place, one per line; - for standard input")
+    "keys", value: "FILE", "file of keys to place, one per line; use - for standard input")
   static let replicas = Option("replicas", value: "N", "replication factor (default 3)")
   static let join = Option("join", value: "LIST", "add nodes and report how many keys move")
   static let leave = Option("leave", value: "LIST", "remove nodes and report how many keys move")
@@ -106,7 +106,7 @@ struct RingCommand {
       throw Failure("--bound needs --scheme ring, not \(scheme.rawValue)")
     }
     if bound != nil && path == nil {
-      throw Failure("--bound needs keys; give them with --keys FILE")
+      throw Failure("--bound requires a list of keys; add --keys FILE")
     }
   }
 

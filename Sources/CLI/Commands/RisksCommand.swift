@@ -6,7 +6,7 @@ import Scenarios
 
 extension Option {
   static let failureTime = Option(
-    "at", value: "TIME", "when the failure happens (default 20s)")
+    "at", value: "TIME", "simulated time at which to inject the failure (default 20s)")
   static let failureDuration = Option(
     "for", value: "TIME", "how long to measure after the failure (default 20s)")
   static let failure = Option(
@@ -16,7 +16,7 @@ extension Option {
 extension Command {
   static let risks = Command(
     "risks", operands: "[SCENARIO]", count: 0...1,
-    "Shows what each single failure would cost clients, worst first",
+    "Shows how each single failure would affect clients, worst first",
     options: [.failure, .failureTime, .failureDuration, .seed, .set, .textOrJSON],
     notes: """
       Each failure in the dashboard's fault menu (`x`) is injected into every node, zone, data
@@ -159,12 +159,13 @@ private struct RisksCommand {
     ]
     if let healthy, 1 - healthy >= RiskStudy.notableFailedShare {
       lines.insert(
-        "\(NumberFormat.percent(1 - healthy)) of requests fail even without a failure.", at: 0)
+        "\(NumberFormat.percent(1 - healthy)) of requests fail even with no fault injected.",
+        at: 0)
     }
     if isSampled {
       lines.append(
-        "The cluster has more than \(RiskStudy.maxNodesTried) nodes, so failures are tested on "
-          + "only a sample of its nodes and zones.")
+        "The cluster has more than \(RiskStudy.maxNodesTried) nodes, "
+          + "so failures are tested on only a sample of its nodes and zones.")
     }
     for (before, heading) in [(true, "Every run includes"), (false, "No run includes")] {
       let actions = plannedActions(before: before).map {

@@ -89,11 +89,11 @@ extension Simulation {
   mutating func reshard(_ action: Action, _ source: LogEntry.Kind) throws(ActionError) {
     if world.hasGroups {
       throw ActionError(
-        "`reshard` needs storage.engine to be leaderless, not "
+        "`reshard` requires storage.engine to be leaderless, not "
           + "\(world.settings.storage.engine.rawValue)")
     }
     guard let ranges = world.placement.ranges else {
-      throw ActionError("`reshard` needs ring.scheme to be 'range'")
+      throw ActionError("`reshard` requires ring.scheme to be 'range'")
     }
     let limit = world.settings.ring.rangeLimit
     guard ranges.splittingFullest(world.keys.names, limit: limit) != nil else {

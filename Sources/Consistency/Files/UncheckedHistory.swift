@@ -61,7 +61,8 @@ public enum UncheckedHistory: String, Sendable {
   }
 
   public var message: String {
-    "is a history of \(rawValue), which clustertop does not check; it checks registers, key-value "
-      + "stores, locks and transactions (`clustertop explain histories`)"
+    "is a history of \(rawValue), which clustertop does not check; "
+      + "clustertop checks registers, key-value stores, locks and transactions "
+      + "(see `clustertop explain histories`)"
   }
 }

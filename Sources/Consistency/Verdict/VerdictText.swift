@@ -62,7 +62,7 @@ public enum VerdictText {
       : "what these operations and those before them"
     var text =
       "\(name(violation.key)) is not linearizable (\(violation.outOf) operations in total). "
-      + "No order explains \(these) returned:\n"
+      + "No sequential order explains \(these) returned:\n"
     for row in OverlapChart.rows(violation.operations) { text += "  \(row)\n" }
     for note in violation.notes { text += "  \(note)\n" }
     return text

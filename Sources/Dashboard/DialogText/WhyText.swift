@@ -26,7 +26,8 @@ enum WhyText {
   static func lines(_ number: UInt64, _ scene: Scene, _ writer: inout LineWriter) {
     let simulation = scene.simulation
     guard let trace = simulation.traces.trace(number) else {
-      writer.add("This operation's trace was discarded. Raise observe.traces to keep more.", .soft)
+      writer.add(
+        "This operation's trace was discarded. Increase observe.traces to keep more traces.", .soft)
       return
     }
     let tried =
@@ -121,7 +122,7 @@ enum WhyText {
       writer.pair("-", "the coordinator \(name) never processed the request")
     }
     if trace.outcome != .pending {
-      writer.pair(at(trace.ended), trace.failure == .noAnswer ? "the client gives up" : "done")
+      writer.pair(at(trace.ended), trace.failure == .noAnswer ? "the client times out" : "done")
     }
   }
 
@@ -137,16 +138,16 @@ enum WhyText {
           + "is shown above" : "Intermediate hops")
     if steps.isEmpty {
       writer.add(
-        "traces of earlier attempts were discarded; raise observe.traces to keep more", .soft)
+        "traces of earlier attempts were discarded; increase observe.traces to keep more", .soft)
     }
     for step in steps {
       let to = step.to.map { simulation.host($0).name } ?? "nobody"
       let by = simulation.host(step.by).name
       let text: (String, Style) =
         switch step.kind {
-        case .failed(let reason): ("the attempt on \(to) fails: \(reason.name)", Style(.strong))
+        case .failed(let reason): ("the request to \(to) fails: \(reason.name)", Style(.strong))
         case .retried: ("the client retries the request on \(to)", .text)
-        case .overBudget: ("no more retries: client.retry_budget is used up", Style(.failed))
+        case .overBudget: ("no more retries: client.retry_budget is exhausted", Style(.failed))
         case .notLeader: ("\(to) replies 'not the leader' to \(by)", Style(.strong))
         case .shardMoves:
           ("\(to) tells \(by) that the shard is moving or has moved", Style(.strong))
@@ -233,7 +234,7 @@ enum WhyText {
       }
       return trace.repliedAt > 0
         ? "\(coordinator)'s response did not reach the client in time"
-        : "the client gave up when \(coordinator) had \(counted(responses, "replica response")) "
+        : "the client timed out when \(coordinator) had \(counted(responses, "replica response")) "
           + "(quorum: \(quorum))"
     case (_, nil): break
     }

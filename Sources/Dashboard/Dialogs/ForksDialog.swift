@@ -37,7 +37,7 @@ struct ForksDialog: Dialog {
     guard let this else { return "" }
     return .soft(
       "forked at \(NumberFormat.clock(this.branchPoint.at)), compared at \(NumberFormat.clock(this.now))"
-        + (this.now > now ? " (if left unchanged)" : ""))
+        + (this.now > now ? " (if you do nothing)" : ""))
   }
   var width: Int { 112 }
   var keys: [(key: String, does: String)] { (switchKey.map { [$0] } ?? []) + [("Esc", "close")] }
@@ -66,7 +66,7 @@ struct ForksDialog: Dialog {
       Row(name: "failed requests", values: both { $0.outcomes.failed }, role: .failed),
       Row(name: "stale reads", values: both { $0.outcomes.stale }, role: .stale),
       Row(name: "responses slower than 100ms", values: both { $0.outcomes.slow }),
-      Row(name: "divergent keys now", values: both { $0.differingKeys }),
+      Row(name: "currently divergent keys", values: both { $0.differingKeys }),
     ]
   }
 

@@ -170,7 +170,7 @@ struct SequenceDiagram {
       hops.append(
         Hop(at: latency, from: from, to: 0, text: "rejected: no web server", isFailure: true))
     case (_, .noAnswer?), (_, .noCoordinator?), (_, nil):
-      hops.append(Hop(at: latency, from: 0, to: nil, text: "the client gives up", isFailure: true))
+      hops.append(Hop(at: latency, from: 0, to: nil, text: "failed: no response", isFailure: true))
     }
   }
 

@@ -49,7 +49,7 @@ struct LessonReader {
         aliases: ["fresh"]),
       Field("predict", .record(predictionFields), "a question asked before the learner acts"),
       Field("control", .anyOf([.text, .map(.text)]), "a setting that the + and - keys adjust"),
-      Field("goal", .map(.text), "goal descriptions mapped to conditions", isRequired: true),
+      Field("goal", .map(.text), "the goals, as `DESCRIPTION: CONDITION` pairs", isRequired: true),
       Field("for", .duration, "how long the goals must hold", aliases: ["duration"]),
       Field("hint", .text, "the keys to press, shown on request", isRequired: true),
       Field("conclude", .text, "the conclusion shown after the step", isRequired: true),
@@ -78,8 +78,8 @@ struct LessonReader {
     "`number`",
     [
       Field(
-        "metric", .text, "the metric that decides the answer", aliases: ["figure"], isRequired: true
-      ),
+        "metric", .text, "the metric whose value is the correct answer", aliases: ["figure"],
+        isRequired: true),
       Field(
         "tolerance", .text, "the largest prediction error that still counts as correct",
         aliases: ["near"], isRequired: true),

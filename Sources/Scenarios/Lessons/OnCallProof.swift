@@ -37,8 +37,8 @@ public struct OnCallProof: Equatable, Sendable {
       let best = row.best.reduce(0, +)
       if Double(best) > Double(baseline) * Self.maxImpactShare {
         problems.append(
-          "'\(incident.what)': the fix is not effective enough; the number of failed, stale or "
-            + "lost requests goes from \(baseline) to \(best)")
+          "'\(incident.what)': the fix is not effective enough; "
+            + "it changes the number of failed, stale or lost requests from \(baseline) to \(best)")
       }
       rows.append(row)
     }

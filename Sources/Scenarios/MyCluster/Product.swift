@@ -63,7 +63,7 @@ public struct Product: Equatable, Sendable {
   public static func == (one: Product, two: Product) -> Bool { one.id == two.id }
 
   public var isFullyReplicated: Bool { replicasSource == nil }
-  public var replicasFrom: String { replicasSource ?? "every node has all keys" }
+  public var replicasFrom: String { replicasSource ?? "each node stores all keys" }
 
   func setting(_ path: String) -> Setting? { settings.first { $0.path == path } }
 

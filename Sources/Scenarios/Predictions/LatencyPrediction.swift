@@ -46,8 +46,9 @@ enum LatencyPrediction {
       predicted: forecast?.mean,
       formula: formula(level, reads: reads, writesBack: writesBack),
       source: writesBack
-        ? "WARS latency model (Bailis et al., VLDB 2012, section 4.1), with the write-back phase "
-          + "of the ABD algorithm (Attiya, Bar-Noy and Dolev, JACM 1995)"
+        ? "WARS latency model (Bailis et al., VLDB 2012, section 4.1), "
+          + "with the write-back phase of the ABD algorithm "
+          + "(Attiya, Bar-Noy and Dolev, JACM 1995)"
         : "order statistics of the WARS latency model (Bailis et al., VLDB 2012, section 4.1)",
       inputs: inputs,
       assumptions: [
@@ -62,8 +63,9 @@ enum LatencyPrediction {
         .init("strict quorum", storage.quorum == .strict),
         .init("no keys are being rebalanced", simulation.movement == nil),
       ] + (simulation.hasWebTier ? [.init("there is no web tier", false)] : []),
-      caveat: "A request's replica operations share queues with each other and with other "
-        + "requests, so their delays are not fully independent.")
+      caveat:
+        "A request's replica operations share queues with each other and with other requests, "
+        + "so their delays are not fully independent.")
   }
 
   private static func formula(

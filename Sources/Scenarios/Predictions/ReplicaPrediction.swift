@@ -22,7 +22,8 @@ enum ReplicaPrediction {
       name: "lost_at_failover", title: "writes lost per failover", unit: .ratio,
       measured: failovers == 0 ? nil : Double(count) / Double(failovers),
       predicted: forecast.lost,
-      formula: "w D, where w is a shard's write rate and D is the replication delay (ship_delay). "
+      formula:
+        "w * D, where w is a shard's write rate and D is the replication delay (ship_delay). "
         + "With semi-sync or sync replication, the prediction is 0.",
       source: "Little's law (Little, 1961), applied to writes that are not yet replicated",
       inputs: [
@@ -34,7 +35,7 @@ enum ReplicaPrediction {
       ],
       assumptions: [
         .init(
-          "keys are spread evenly over the shards",
+          "keys are evenly distributed across the shards",
           metrics.groups == 1 || simulation.hottestShare < 0.02),
         .init("semi-sync has not fallen back to async", metrics.fallbacks == 0),
         .init("no split brain", simulation.lostWrites.count(.splitBrain) == 0),
@@ -42,9 +43,10 @@ enum ReplicaPrediction {
         .init("the settings have not changed", isUnchanged(simulation)),
       ],
       caveat:
-        "The prediction is a mean: the number of writes lost in one failover is Poisson "
-        + "distributed. Writes that are in flight when the primary dies still reach the replicas. "
-        + "Writes for which the dead primary was also the coordinator are never acknowledged.",
+        "The prediction is a mean: "
+        + "the number of writes lost in one failover follows a Poisson distribution. "
+        + "Writes that are in flight when the primary dies still reach the replicas. "
+        + "Writes that the dead primary itself coordinated are never acknowledged.",
       error: failovers == 0 ? nil : 2 * (forecast.lost / Double(failovers)).squareRoot())
   }
 
@@ -57,12 +59,13 @@ enum ReplicaPrediction {
         ? nil : Double(steadyPeriod.staleReads) / Double(steadyPeriod.storeReads),
       predicted: forecast.stale,
       formula:
-        "r * sum(p (1 - e^(-w p (D - T)))). The sum is over all keys, r is the share of reads "
-        + "that replicas serve, p is a key's share of requests, w is the write rate, D is the "
-        + "replication lag (ship_delay + network delay + service time), and T is the time from "
-        + "a write on the primary until the client's next read runs on a replica",
-      source: "Poisson arrivals: a key with write rate w was written in the last t seconds with "
-        + "probability 1 - e^(-w t)",
+        "r * sum(p (1 - e^(-w p (D - T)))). The sum is over all keys, "
+        + "r is the share of reads that replicas serve, p is a key's share of requests, "
+        + "w is the write rate, "
+        + "D is the replication lag (ship_delay + network delay + service time), "
+        + "and T is the time from a write on the primary to the client's next read on a replica",
+      source: "Poisson arrivals: if a key has write rate w, "
+        + "the probability that it was written in the last t seconds is 1 - e^(-w t)",
       inputs: [
         "replication.reads = \(replication.reads.rawValue); a replica lags by "
           + Prediction.Unit.milliseconds.text(forecast.lag * 1000) + " on average",
@@ -77,7 +80,7 @@ enum ReplicaPrediction {
           "no shard has changed its primary",
           simulation.lostWrites.count(.splitBrain) == 0
             && !simulation.failovers.contains { $0.promotedAt >= steadyPeriod.since }),
-        .init("replicas keep up with the writes", forecast.lag < 10),
+        .init("the expected replication lag is below 10s", forecast.lag < 10),
         .init(
           "ship_delay is much longer than network delays",
           replication.shipDelay.seconds > 0.7 * forecast.lag),

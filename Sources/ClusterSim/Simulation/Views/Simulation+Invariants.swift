@@ -51,7 +51,7 @@ extension Simulation {
       let name = world.keys.names[Int(key)]
       for write in world.acknowledged.newer(than: held.version, key: key)
       where !(mayBeLost && reported.contains { $0.value == write.write.value }) {
-        wrong.append("\(name): write \(write.write.value) is gone but not reported as lost")
+        wrong.append("\(name): write \(write.write.value) is missing but not reported as lost")
       }
       if reported.contains(where: { $0.key == name && $0.value == held.value }) {
         wrong.append("\(name): write \(held.value) is reported as lost but still exists")

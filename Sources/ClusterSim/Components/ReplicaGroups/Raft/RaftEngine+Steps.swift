@@ -55,7 +55,7 @@ extension RaftEngine {
         "\(world.name(host)) leads group \(group + 1), term \(nodes[server].term)")
     case .steppedDown:
       servers.endLeaderships(of: [server], at: world.now)
-      world.note(.storage, "\(world.name(host)) no longer leads group \(group + 1)")
+      world.note(.storage, "\(world.name(host)) steps down in group \(group + 1)")
     }
   }
 
