@@ -45,7 +45,8 @@ struct RingReport {
     var text = before.scheme.rawValue
     if let hash = before.hash { text += " by \(hash.function.rawValue)" }
     if before.scheme == .ring { text += ", \(virtualNodes) virtual nodes per unit of weight" }
-    text += isSample ? "; shares refer to the whole key space\n\n" : ", \(keysText)\n\n"
+    text +=
+      isSample ? "; each share is a fraction of the whole key space\n\n" : ", \(keysText)\n\n"
     text += table.text
     if let spread {
       text += "\nratio of actual to target share: standard deviation \(formatted(spread.deviation))"

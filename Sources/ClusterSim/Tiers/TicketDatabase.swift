@@ -23,7 +23,7 @@ struct TicketDatabase: Tier {
     .count(
       "sold_twice", "ticket sales missing from the database's counter (lost updates)", \.soldTwice),
     .count(
-      "retries", "times the database aborted a purchase and the buyer retried", \.aborts),
+      "retries", "purchase attempts that the database aborted and the buyer retried", \.aborts),
   ]
 
   enum Isolation: String, CaseIterable, Sendable {

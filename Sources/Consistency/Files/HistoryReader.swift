@@ -89,7 +89,7 @@ public struct HistoryReader: Sendable {
   private func tooLong() -> HistoryProblem {
     HistoryProblem(
       line: position.line, column: position.column,
-      "no complete operation within the limit of \(limits.operationBytes) bytes",
+      "no complete operation was found within the limit of \(limits.operationBytes) bytes",
       expected: "shorter operations")
   }
 }

@@ -44,7 +44,7 @@ enum PredictionText {
     for assumption in prediction.assumptions {
       writer.add(
         (assumption.holds ? "✓ " : "✗ ") + assumption.text
-          + (assumption.holds ? "" : " (not true now)"),
+          + (assumption.holds ? "" : " (not met)"),
         assumption.holds ? .text : Style(.failed), hanging: 2)
     }
     writer.heading("Why the measurement may differ")

@@ -85,7 +85,7 @@ enum ConsistencyMenu {
     case .readYourWrites: "a client sees its own writes"
     case .monotonicReads: "a client's reads never go back in time"
     case .monotonicWrites: "a client's writes apply in order"
-    case .writesFollowReads: "a client's writes apply after what it read"
+    case .writesFollowReads: "a client's writes follow the writes it read"
     }
   }
 }

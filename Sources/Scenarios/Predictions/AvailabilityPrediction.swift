@@ -50,7 +50,7 @@ enum AvailabilityPrediction {
       measured: ended == 0 ? nil : Double(ok) / Double(ended), predicted: predicted,
       formula: needed == nil && predicted != nil
         ? "A location has a quorum with probability sum(k = n/2+1..n) C(n,k) p^k (1-p)^(n-k), "
-          + "where n is its number of replicas and p is the share of its nodes that are up. "
+          + "where n is the location's replica count and p is the share of its nodes that are up. "
           + "Availability is the product over all locations that need a quorum."
         : "sum(k = \(needed.map(String.init) ?? "R")..N) C(N,k) p^k (1-p)^(N-k), "
           + "where N is the replication factor and p is the probability that a node is up",

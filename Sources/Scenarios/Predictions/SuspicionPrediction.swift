@@ -49,7 +49,7 @@ enum SuspicionPrediction {
           settings.fanout >= nodes - 1 && isNormal(simulation.settings.network.localJitter)),
         .init("no message is lost", simulation.settings.network.loss == 0),
         .init(
-          "the heartbeat interval's initial estimate contributes less than 5% of the variance",
+          "the initial estimate of the heartbeat interval causes less than 5% of the variance",
           isFirstGapNegligible(gaps, simulation)),
       ],
       caveat:

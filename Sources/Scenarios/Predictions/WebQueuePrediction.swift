@@ -40,10 +40,10 @@ enum WebQueuePrediction {
           QueuePrediction.isExponential(path.service) && own > 0.9 * queue.service),
         .init("the load balancer picks servers at random", keepsPoisson),
         .init("the queue is not full", queue.wait <= queue.service * Double(path.queue)),
-        .init("the workers can keep up", load < Double(queue.servers)),
+        .init("the workers are not overloaded", load < Double(queue.servers)),
         PredictionCatalog.steadyLoad(queue, capacity: path.queue, simulation),
         .init(
-          "the measurement period is long enough",
+          "the measurement period is long enough for a stable mean",
           PredictionCatalog.isLongEnough(queue, simulation)),
         PredictionCatalog.hasNoRetries(simulation),
         PredictionCatalog.noFaults(simulation),

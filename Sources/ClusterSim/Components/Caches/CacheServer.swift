@@ -65,7 +65,7 @@ extension Settings.CacheMode {
     case .cacheAside:
       "on a miss, the client reads the database and fills the cache, possibly with a stale value"
     case .writeThrough: "a write is acknowledged once the database and the cache have it"
-    case .writeBack: "writes are acknowledged at once; unflushed ones are lost if the cache dies"
+    case .writeBack: "writes are acknowledged at once; unflushed writes are lost if the cache dies"
     }
   }
 }

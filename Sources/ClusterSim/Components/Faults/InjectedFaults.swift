@@ -60,9 +60,9 @@ extension InjectedFaults {
     let others = otherObservers(than: observer, of: subject, &world)
     let doubting = world.census.suspecting(subject) + world.census.believingDead(subject)
     if doubting == others, others > 0 {
-      world.note(.membership, "\(world.name(observer)) sees \(world.name(subject)) again")
+      world.note(.membership, "\(world.name(observer)) sees \(world.name(subject)) as alive again")
     } else if doubting == 0 {
-      world.note(.membership, "every running node sees \(world.name(subject)) again")
+      world.note(.membership, "every running node sees \(world.name(subject)) as alive again")
     }
   }
 

@@ -35,8 +35,8 @@ extension ClusterConfiguration {
       warnings.append(
         (
           ["raft.election_min", "raft.election_max"],
-          "raft.election_min is not below raft.election_max: all servers start elections at the "
-            + "same time and rarely elect a leader"
+          "raft.election_min is not less than raft.election_max: "
+            + "all servers start elections at the same time and rarely elect a leader"
         ))
     }
     if workload.families, workload.usersShare + workload.ordersShare > 1 {

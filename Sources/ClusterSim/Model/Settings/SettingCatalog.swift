@@ -62,8 +62,8 @@ public enum SettingCatalog {
     integer("storage.w", \.storage.w, 1...16, "acknowledgments a write waits for (W)"),
     choice(
       "storage.quorum", \.storage.quorum,
-      "strict: only a key's own replicas count toward a quorum; sloppy: other nodes can stand in "
-        + "for unavailable replicas"),
+      "strict: only a key's own replicas count toward a quorum; "
+        + "sloppy: other nodes can stand in for unavailable replicas"),
     choice(
       "storage.read_targets", \.storage.readTargets,
       "all: a read goes to every replica; quorum: a read goes to R randomly chosen replicas"),
@@ -72,16 +72,16 @@ public enum SettingCatalog {
       "all: a write goes to every replica; quorum: a write goes to W randomly chosen replicas"),
     flag(
       "storage.read_write_back", \.storage.readWriteBack,
-      "a read writes its result back to W replicas before it returns; ignored with per-location "
-        + "consistency levels"),
+      "a read writes its result back to W replicas before it returns; "
+        + "ignored with per-location consistency levels"),
     choice(
       "storage.versions", \.storage.versions,
       "last-write-wins: the latest timestamp wins; vector: concurrent writes are kept as siblings",
       live: false),
     choice(
       "storage.merge", \.storage.merge,
-      "how siblings are merged. client: the reader writes back one merged version; union: reads "
-        + "return all siblings until the next write"),
+      "how siblings are merged. client: the reader writes back one merged version; "
+        + "union: reads return all siblings until the next write"),
     integer(
       "storage.vector_limit", \.storage.vectorLimit, 1...64,
       "max entries in a vector clock; beyond that, the least recently updated entry is dropped"),
@@ -93,12 +93,14 @@ public enum SettingCatalog {
       "time between disk syncs while fsync is off"),
     choice(
       "storage.read_level", \.storage.readLevel,
-      "read consistency level. count: any R replicas; local_one, local_quorum: only replicas in "
-        + "the coordinator's location; each_quorum: a majority in every location"),
+      "read consistency level. count: any R replicas; "
+        + "local_one, local_quorum: only replicas in the coordinator's location; "
+        + "each_quorum: a majority in every location"),
     choice(
       "storage.write_level", \.storage.writeLevel,
-      "write consistency level. count: any W replicas. The per-location levels (local_one, "
-        + "local_quorum, each_quorum) never use a sloppy quorum"),
+      "write consistency level. count: any W replicas. "
+        + "The per-location levels (local_one, local_quorum, each_quorum) "
+        + "never use a sloppy quorum"),
     span("storage.timeout", \.storage.timeout, "how long a coordinator waits for replicas"),
     flag("storage.read_repair", \.storage.readRepair, "a read repairs the stale replicas it finds"),
     flag(
@@ -106,7 +108,7 @@ public enum SettingCatalog {
       "hinted handoff: store the writes that a replica misses, and deliver them when it returns"),
     span(
       "storage.hint_window", \.storage.hintWindow,
-      "how long a hint is kept; older ones are dropped",
+      "how long a hint is kept before it is dropped",
       .zero...(.seconds(864_000))),
     integer("storage.hint_limit", \.storage.hintLimit, 0...1_000_000, "max hints a node stores"),
     integer("storage.hint_rate", \.storage.hintRate, 1...100_000, "hints replayed per second"),
@@ -118,7 +120,7 @@ public enum SettingCatalog {
       "time between a node's anti-entropy rounds; each round compares data with the next peer"),
     integer(
       "storage.anti_entropy_rate", \.storage.antiEntropyRate, 1...100_000,
-      "keys per second that anti-entropy checks once it has found a difference"),
+      "keys checked per second after anti-entropy finds a difference between replicas"),
     integer(
       "storage.tree_depth", \.storage.treeDepth, 1...16,
       "depth of the Merkle trees; each extra level doubles the number of hash ranges"),
@@ -133,18 +135,18 @@ public enum SettingCatalog {
       "a server checks that it could win an election before it increments its term"),
     flag(
       "raft.ticks", \.raft.ticks,
-      "as in etcd, measure timeouts in ticks of one heartbeat interval, and ignore vote requests "
-        + "right after a heartbeat",
+      "as in etcd, measure timeouts in ticks of one heartbeat interval, "
+        + "and ignore vote requests right after a heartbeat",
       live: false),
     flag(
       "raft.start_with_leader", \.raft.startsWithLeader,
-      "each group starts with its first server as leader, instead of with an election",
+      "each group starts with its first server as leader, without holding an election",
       live: false),
     choice(
       "raft.reads", \.raft.reads,
-      "how a leader avoids stale reads. log: commits each read to the log; index: confirms its "
-        + "leadership with a majority (ReadIndex); lease: skips that check while its lease "
-        + "is valid"
+      "how a leader avoids stale reads. log: commits each read to the log; "
+        + "index: confirms its leadership with a majority (ReadIndex); "
+        + "lease: skips that check while its lease is valid"
     ),
     integer(
       "raft.snapshot_after", \.raft.snapshotAfter, 1...1_000_000,
@@ -158,15 +160,15 @@ public enum SettingCatalog {
     span("cache.ttl", \.cache.ttl, "age at which a cached object expires", longSpan),
     choice(
       "cache.invalidate", \.cache.invalidate,
-      "which locations' caches drop a key when it is written"),
+      "the locations in which a write invalidates the cached key"),
     distribution("cache.service", \.cache.service, "service time of a cache request"),
     integer(
       "cache.workers", \.cache.workers, 1...10_000,
       "max requests that a cache server handles at once"),
     choice(
       "cache.mode", \.cache.mode,
-      "the caching pattern: whether the client or the cache reads the database on a miss, and "
-        + "when writes reach the database"),
+      "the caching pattern: whether the client or the cache reads the database on a miss, "
+        + "and when writes reach the database"),
     integer(
       "cache.servers", \.cache.servers, 1...16,
       "cache servers per location; consistent hashing divides the keys among them",
@@ -174,8 +176,9 @@ public enum SettingCatalog {
     ),
     number(
       "cache.bound", \.cache.bound, 0...16,
-      "max requests in flight per cache server, as a multiple of the average across its "
-        + "location (0 means no limit). Ignored by write-back caches"),
+      "max requests in flight per cache server, "
+        + "as a multiple of the average per server in the same location (0 means no limit). "
+        + "Ignored by write-back caches"),
     share(
       "cache.ttl_jitter", \.cache.ttlJitter,
       "max fraction by which each TTL is randomly shortened"),
@@ -224,12 +227,12 @@ public enum SettingCatalog {
       "swim: the order in which a node pings its peers, either shuffled round robin or random"),
     integer(
       "membership.rumour_mult", \.membership.rumorMult, 1...32,
-      "swim: retransmission multiplier (m). In a cluster of n nodes, each membership update is "
-        + "sent `m * ceil(log10(n + 1))` times"),
+      "swim: retransmission multiplier (m). In a cluster of n nodes, "
+        + "each membership update is sent `m * ceil(log10(n + 1))` times"),
     integer(
       "membership.suspicion_mult", \.membership.suspicionMult, 1...64,
-      "swim: suspicion timeout multiplier (m). In a cluster of n nodes, the timeout is "
-        + "`m * max(1, log10(n))` protocol periods"),
+      "swim: suspicion timeout multiplier (m). "
+        + "In a cluster of n nodes, the timeout is `m * max(1, log10(n))` protocol periods"),
     integer(
       "membership.suspicion_max_mult", \.membership.suspicionMaxMult, 1...64,
       "with Lifeguard: the longest suspicion timeout, as a multiple of the shortest"),
@@ -250,11 +253,11 @@ public enum SettingCatalog {
       "phi accrual: suspicion level (phi) above which a node is declared dead"),
     integer(
       "membership.phi_window", \.membership.phiWindow, 1...10_000,
-      "phi accrual: how many recent heartbeat intervals the detector's statistics cover"),
+      "phi accrual: number of recent heartbeat intervals in the detector's sliding window"),
     span(
       "membership.phi_first", \.membership.phiFirst,
-      "phi accrual: initial estimate of the heartbeat interval. The detector also ignores any "
-        + "measured interval that is longer than this"),
+      "phi accrual: initial estimate of the heartbeat interval. "
+        + "The detector also ignores any measured interval that is longer than this"),
     span(
       "membership.phi_min_deviation", \.membership.phiMinDeviation,
       "phi accrual with a normal distribution: minimum standard deviation of heartbeat intervals"),
@@ -264,8 +267,8 @@ public enum SettingCatalog {
       anySpan),
     span(
       "membership.phi_local_pause", \.membership.phiLocalPause,
-      "phi accrual: if a node itself pauses for longer than this duration, it then suspends "
-        + "failure detection for the same duration"),
+      "phi accrual: after a local pause longer than this duration, "
+        + "a node suspends failure detection for this duration"),
   ]
 
   private static let ring: [SettingDefinition] = [
@@ -286,7 +289,7 @@ public enum SettingCatalog {
       live: false),
     integer(
       "ring.range_limit", \.ring.rangeLimit, 1...1_000_000,
-      "with range placement: the `reshard` action only splits a range with more keys than this"),
+      "with range placement: the `reshard` action splits only ranges with more keys than this"),
   ]
 
   private static let network: [SettingDefinition] = [
@@ -302,12 +305,12 @@ public enum SettingCatalog {
     share("network.loss", \.network.loss, "share of all messages that are lost"),
     choice(
       "network.transport", \.network.transport,
-      "tcp: messages arrive in order, and lost ones are retransmitted; udp: messages may be "
-        + "lost, duplicated or reordered"),
+      "tcp: messages arrive in order, and lost ones are retransmitted; "
+        + "udp: messages may be lost, duplicated or reordered"),
     choice(
       "network.replica_delays", \.network.replicaDelays,
-      "latency between coordinators and replicas. links: use the network settings; the other "
-        + "choices use production latencies published by Bailis et al. (2012)"
+      "latency between coordinators and replicas. links: use the network settings; "
+        + "the other choices use production latencies published by Bailis et al. (2012)"
     ),
     span(
       "network.retransmit", \.network.retransmit,
@@ -337,7 +340,7 @@ public enum SettingCatalog {
   private static let observe: [SettingDefinition] = [
     flag(
       "observe.verdict", \.observe.verdict,
-      "check the consistency of what clients read, while the cluster runs",
+      "check clients' reads for consistency while the cluster runs",
       live: false),
     integer(
       "observe.traces", \.observe.traces, 64...1_000_000,
@@ -447,8 +450,8 @@ extension SettingCatalog {
       "clients stop using a server that hasn't responded for this long"),
     choice(
       "client.routing", \.client.routing,
-      "round-robin: clients use each node in turn as coordinator; direct: clients connect to the "
-        + "key's leader, if the engine has leaders"),
+      "round-robin: clients use each node in turn as coordinator; "
+        + "direct: clients connect to the key's leader, if the engine has leaders"),
     span("client.timeout", \.client.timeout, "how long a client waits for a response"),
     integer(
       "client.retries", \.client.retries, 0...10,
@@ -475,8 +478,8 @@ extension SettingCatalog {
     share("workload.read_share", \.workload.readShare, "share of operations that are reads"),
     share(
       "workload.remote_share", \.workload.remoteShare,
-      "share of operations that come from remote locations, which a scenario marks with a "
-        + "weight of 0"),
+      "share of operations that come from remote locations, "
+        + "which a scenario marks with a weight of 0"),
     integer(
       "workload.keys", \.workload.keys, 1...1_000_000, "number of distinct keys", live: false),
     choice("workload.distribution", \.workload.distribution, "how clients choose a key"),
@@ -484,8 +487,8 @@ extension SettingCatalog {
       "workload.zipf_theta", \.workload.zipfTheta, 0.01...5, "skew of the Zipf key distribution"),
     number(
       "workload.greedy_rate", \.workload.greedyRate, 0...1_000_000,
-      "total extra operations per second from misbehaving clients; each location has one such "
-        + "client"),
+      "total extra operations per second from misbehaving clients; "
+        + "each location has one such client"),
     share("workload.hot_share", \.workload.hotShare, "share of operations on the hot key"),
     bytes("workload.value_size", \.workload.valueSize, 0...1_048_576, "size of a value"),
     flag(
@@ -515,8 +518,8 @@ extension SettingCatalog {
   static let replication: [SettingDefinition] = [
     choice(
       "replication.mode", \.replication.mode,
-      "how many replicas a write waits for. async: none; semi-sync: one, with a timeout; sync: "
-        + "all in-sync replicas; majority: more than half"
+      "how many replicas a write waits for. async: none; semi-sync: one, with a timeout; "
+        + "sync: all in-sync replicas; majority: more than half"
     ),
     choice(
       "replication.reads", \.replication.reads,
@@ -526,13 +529,13 @@ extension SettingCatalog {
       "with asynchronous replication: delay before a log entry is sent to replicas", anySpan),
     span(
       "replication.semi_sync_timeout", \.replication.semiSyncTimeout,
-      "semi-sync: how long a write waits for a replica; after a timeout, replication is "
-        + "asynchronous until a replica catches up"
+      "semi-sync: how long a write waits for a replica; "
+        + "after a timeout, replication is asynchronous until a replica catches up"
     ),
     choice(
       "replication.failover", \.replication.failover,
-      "how a failed primary is replaced. manual: with the `promote` action; hot: a standby takes "
-        + "over at once; cold: a standby must start up first"),
+      "how a failed primary is replaced. manual: with the `promote` action; "
+        + "hot: a standby takes over at once; cold: a standby must start up first"),
     span(
       "replication.start_up", \.replication.startUp, "how long a cold standby takes to start"),
     choice(
@@ -547,15 +550,15 @@ extension SettingCatalog {
     ),
     span(
       "replication.step_down", \.replication.stepDown,
-      "with fencing: how long a primary keeps serving after it loses contact with a majority of "
-        + "the failover voters"),
+      "with fencing: how long a primary keeps serving "
+        + "after it loses contact with a majority of the failover voters"),
     flag(
       "replication.full_coverage", \.replication.fullCoverage,
       "if any shard has no primary, all shards stop serving requests, as in Redis Cluster"),
     integer(
       "replication.min_in_sync", \.replication.minInSync, 1...16,
-      "with sync replication: min in-sync replicas needed to accept a write, like Kafka's "
-        + "min.insync.replicas"),
+      "with sync replication: min in-sync replicas needed to accept a write, "
+        + "like Kafka's min.insync.replicas"),
     integer(
       "replication.max_in_sync", \.replication.maxInSync, 1...16,
       "with sync replication: max replicas that a write waits for, including the primary"),
@@ -567,8 +570,8 @@ extension SettingCatalog {
       "if no in-sync replica is left, promote an out-of-sync one, which can lose writes"),
     flag(
       "replication.fencing", \.replication.fencing,
-      "prevent split brain: a promotion needs a majority, and a primary that can't reach a "
-        + "majority stops serving when its lease expires"),
+      "prevent split brain: a promotion needs a majority, "
+        + "and a primary that can't reach a majority stops serving when its lease expires"),
     span(
       "replication.lease", \.replication.lease,
       "how long a primary can go without reaching a majority before it may be replaced"),
@@ -582,16 +585,16 @@ extension SettingCatalog {
       "how long a failover waits for replicas to report their log positions"),
     span(
       "replication.redirect", \.replication.redirect,
-      "time from when a node learns of a new primary until it sends requests to that primary",
+      "how long a node takes to route requests to a new primary after learning of it",
       anySpan),
     integer(
       "replication.log_limit", \.replication.logLimit, 10...1_000_000,
-      "number of log entries kept for lagging replicas; a replica that falls further behind needs "
-        + "a full snapshot"),
+      "number of log entries kept for lagging replicas; "
+        + "a replica that falls further behind needs a full snapshot"),
     flag(
       "replication.replay_on_workers", \.replication.replayOnWorkers,
-      "a replica uses one of its workers to apply each replicated write. The `add replica` and "
-        + "`add shard` actions turn this setting on"),
+      "a replica uses one of its workers to apply each replicated write. "
+        + "The `add replica` and `add shard` actions turn this setting on"),
   ]
 }
 
@@ -603,18 +606,18 @@ extension SettingCatalog {
       "number of shards, each stored by a replica group", live: false),
     choice(
       "storage.sharding", \.storage.sharding,
-      "how keys are sharded: by hash, by key range, or by function (users, orders and products "
-        + "in separate replica groups)",
+      "how keys are sharded: by hash, by key range, or by function "
+        + "(users, orders and products in separate replica groups)",
       live: false),
     integer(
       "storage.shard_copy_rate", \.storage.shardCopyRate, 1...1_000_000,
-      "keys per second copied while a shard moves"),
+      "keys copied per second while a shard moves"),
     span(
       "storage.shard_patience", \.storage.shardMoveTimeout,
       "a shard move that stalls for this long is canceled, unless it is too late to roll it back"),
     integer(
       "storage.clone_rate", \.storage.cloneRate, 1...1_000_000,
-      "keys per second copied when a replica or a shard is added or removed"),
+      "keys copied per second when a replica or a shard is added or removed"),
   ]
 }
 
