@@ -22,7 +22,7 @@ import Testing
     while session.doBackgroundWork() {}
     session.draw()
     #expect(session.faultStudy == nil)
-    #expect(session.shown.text.contains("too large to forecast"))
+    #expect(session.shown.text.contains("forecast needs too much memory"))
   }
 
   /// The study needs thousands of slices, and the main loop polls for a key after each.

@@ -49,7 +49,7 @@ struct MalformedHistoryTests: ReadsHistories {
       ("{:process‸\u{a0}0, :type :ok, :f :read}", "a no-break space"),
       ("[{‸'process': 0, 'type': 'ok'}]", "a single quote"),
       ("{:process 0, ‸\u{201c}type\u{201d} :ok}", "a curly quote"),
-      ("0 :invoke :write 1\n‸0 :write 1\n", "is not an operation"),
+      ("0 :invoke :write 1\n‸0 :write 1\n", "is not a valid operation"),
       ("0 :invoke :write 1\n0‸\u{a0}:ok :write 1\n", "a no-break space"),
       ("0 :invoke :read nil\n0 :ok :read‸\n1 :invoke :read nil\n", "the value that was read"),
       ("‸0;:invoke;:read;nil\n0;:ok;:read;1\n", "semicolons"),

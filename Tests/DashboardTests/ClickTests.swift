@@ -55,7 +55,7 @@ import Testing
   @Test func keysOfADialog_canBeClicked() throws {
     var bench = ReducerBench()
     bench.press("w")
-    try Self.click(&bench, "Tab what clients can rely on", offset: 6)
+    try Self.click(&bench, "Tab consistency guarantees", offset: 6)
     #expect(bench.state.top?.kind == .consistency)
     try Self.click(&bench, "Esc close")
     #expect(bench.state.overlays.isEmpty)

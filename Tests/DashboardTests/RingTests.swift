@@ -138,7 +138,7 @@ import Testing
     let shares = try Self.placement(.ring, 1...8, tokens: 16).shares
     let largest = NumberFormat.fixed(shares.max()! * 8, 1)
     #expect(
-      Self.screen(bench.simulation, bench.state).text.contains("▸  16  fullest node: \(largest)x"))
+      Self.screen(bench.simulation, bench.state).text.contains("▸  16  max ownership: \(largest)x"))
     #expect(bench.press(.enter) == [.openWith(["ring.vnodes=16"])])
   }
 

@@ -53,7 +53,7 @@ import Testing
       seconds: 7, actions: [(3, .outage(location: "east")), (3, .outage(location: "west"))], plain)
     let (_, silence) = try why(cluster) { $0.failure == .noAnswer && $0.coordinator == nil }
     #expect(silence.hasPrefix("the server never responded to the request"))
-    #expect(silence.contains("the client gives up"))
+    #expect(silence.contains("the client times out"))
     let (nobody, alone) = try why(cluster) { $0.failure == .noCoordinator }
     #expect(nobody.server == nil && alone.hasPrefix("no server answered the client's pings"))
     #expect(!alone.contains("Replicas asked"))
@@ -99,7 +99,7 @@ import Testing
     #expect(repair.contains("\(counted(Int(repaired.repairs), "stale replica")) repaired"))
     #expect(repair.contains("ms: a stale version") && repair.contains("updated by read repair"))
     let (_, cached) = try why(Fixture.running) { $0.isStale && $0.isCacheHit }
-    #expect(cached.hasPrefix("a cache served a value that had been replaced"))
+    #expect(cached.hasPrefix("a cache served a stale value"))
     #expect(cached.contains(": cache hit") && !cached.contains("Replicas asked"))
   }
 

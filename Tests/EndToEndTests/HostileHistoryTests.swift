@@ -23,16 +23,17 @@ struct HostileHistoryTests {
       expected: "1:1: is a binary file"),
     Case(
       name: "300 MB after a good line", make: "echo '\(first)' > f; truncate -s 300M f",
-      expected: "2:1: no complete operation within the limit of 1048576 bytes"),
+      expected: "2:1: no complete operation was found within the limit of 1048576 bytes"),
     Case(
       name: "EDN of 300 MB without an end",
       make: "printf '[{:process 1 :type :invoke :f :read :value nil}\n {:process 2 \"' > f; "
         + "truncate -s 300M f",
-      expected: "2:2: no complete operation within the limit of 1048576 bytes"),
+      expected: "2:2: no complete operation was found within the limit of 1048576 bytes"),
     Case(
       name: "300 MB of blanks",
       make: "truncate -s 300M f; tr '\\0' ' ' < f | head -c 3000000 > g; "
-        + "mv g f", expected: "1:1: no complete operation within the limit of 1048576 bytes"),
+        + "mv g f",
+      expected: "1:1: no complete operation was found within the limit of 1048576 bytes"),
     Case(
       name: "deep JSON",
       make:
@@ -143,7 +144,7 @@ struct HostileHistoryTests {
       let outcome = Program.shell("printf 'BZh91AY' > f.bz2; \"$CT\" \(command) f.bz2")
       #expect(
         outcome.code == 2
-          && outcome.errors.contains("f.bz2:1:1: is compressed with bzip2; unpack it"),
+          && outcome.errors.contains("f.bz2:1:1: is compressed with bzip2; decompress it"),
         "\(outcome.errors)")
     }
   }

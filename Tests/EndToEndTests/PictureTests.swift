@@ -61,7 +61,7 @@ import Testing
   @Test func forks_thatJustDiverged_areComparedLater() {
     let keys = "+10 P Enter +10 { Space K V"
     let text = Program.run("picture --size 120x40 --format text --keys '\(keys)'").output
-    #expect(text.contains("compared at 00:30.0 (if left unchanged)"), "\(text)")
+    #expect(text.contains("compared at 00:30.0 (if you do nothing)"), "\(text)")
   }
 
   /// A skipped step is done for the learner, who then sees the result.

@@ -273,7 +273,7 @@ import Testing
         "storage.r=99",
         "--set storage.r=99: storage.r: '99' is not valid; expected 1 to 16, or a consistency level such as quorum"
       ),
-      ("storage.r", "--set storage.r: write --set PATH=VALUE, as in storage.r=1"),
+      ("storage.r", "--set storage.r: expected PATH=VALUE, such as storage.r=1"),
     ] {
       #expect(throws: ScenarioError.self) { try scenario.applying(overrides: [override]) }
       do throws(ScenarioError) {

@@ -69,7 +69,7 @@ import Testing
     #expect(errorMessage("a\n\u{1b}[2J\n").hasPrefix("t.keys:2:1: invalid key"))
     #expect(errorMessage("") == "t.keys: is empty; expected one key per line")
     #expect(
-      errorMessage("a", "trace: gone") == "s.yaml:1:19: FOLDER/gone: there is no such file")
+      errorMessage("a", "trace: gone") == "s.yaml:1:19: FOLDER/gone: no such file")
     #expect(errorMessage("a", "trace: t.keys, trace_end: no").contains("unknown trace_end 'no'"))
     #expect(errorMessage("a", "trace_end: stop").contains("needs a `trace`"))
     #expect(

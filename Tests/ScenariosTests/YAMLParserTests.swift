@@ -65,7 +65,9 @@ import Testing
         "a: &x 1\nb: *x\n",
         "f.yaml:1:4: anchors (`&name`) are not supported; write the value where it is used"
       ),
-      ("a: 1\nb: *x\n", "f.yaml:2:4: aliases (`*name`) are not supported; write the value out"),
+      (
+        "a: 1\nb: *x\n", "f.yaml:2:4: aliases (`*name`) are not supported; repeat the value instead"
+      ),
       ("a: !!int 1\n", "f.yaml:1:4: tags (`!name`) are not supported; leave the tag out"),
       ("a: 1\n---\nb: 2\n", "f.yaml:3:1: a second YAML document starts here; only one is allowed"),
       ("a:\n  \(deep)\n", "f.yaml:2:34: nesting exceeds the limit of 32 levels"),

@@ -166,8 +166,10 @@ enum PathText {
         : "off (path.health.checks)")
     writer.pair("forwarded", "\(NumberFormat.count(view.forwarded)), \(view.open) in progress")
     writer.pair(
-      "no response", "\(view.noResponse)", view.noResponse > 0 ? Style(.failed) : .text)
-    writer.pair("rejected", "\(view.rejected) requests while no web server was healthy")
+      "no response", "\(NumberFormat.count(view.noResponse))",
+      view.noResponse > 0 ? Style(.failed) : .text)
+    writer.pair(
+      "rejected", "\(NumberFormat.count(view.rejected)) requests while no web server was healthy")
     writer.heading("Web servers, as seen by the load balancer")
     for index in scene.simulation.webServers(ofLocation: location) {
       let server = scene.simulation.webServer(index)
@@ -209,12 +211,16 @@ enum PathText {
         + "\(NumberFormat.percentDigits(view.workingShare))% processing, "
         + "the rest blocked on the cache or database"
     )
-    writer.pair("requests", "\(view.requests): \(view.succeeded) succeeded, \(view.failed) failed")
     writer.pair(
-      "rejected", "\(view.refused) requests because the queue was full", style(view.refused))
+      "requests",
+      "\(NumberFormat.count(view.requests)): \(NumberFormat.count(view.succeeded)) succeeded, \(NumberFormat.count(view.failed)) failed"
+    )
+    writer.pair(
+      "rejected", "\(NumberFormat.count(view.refused)) requests because the queue was full",
+      style(view.refused))
     writer.pair(
       "no response",
-      "\(view.noResponse) of \(view.forwarded) requests; \(view.lost) lost when the server died",
+      "\(NumberFormat.count(view.noResponse)) of \(NumberFormat.count(view.forwarded)) requests; \(view.lost) lost when the server died",
       style(view.noResponse))
     writer.pair("queue time", times(view.waits))
     writer.pair("response time", times(view.responses))

@@ -17,7 +17,7 @@ extension AppState {
   /// Whether the list of improvements is open, possibly behind another dialog.
   public var showsImprovements: Bool { overlays.contains { $0.kind == .improve } }
 
-  /// Starts the study that fills the list of improvements. Returns nil if the cluster is too large
+  /// Starts measuring the possible changes for the list of improvements. Returns nil if the cluster is too large
   /// to fork. If `stage` is a lesson step about scaling, its goals and budget replace the
   /// scenario's objectives.
   public mutating func studyImprovements(

@@ -203,7 +203,7 @@ struct Why {
     switch storage.engine {
     case .raft:
       return [
-        "Every key still has a leader and a majority of its \(counted(replicas, "replica"))."
+        "Every key still has a majority of its \(counted(replicas, "replica")), which can elect a leader."
       ]
     case .multiPrimary: return ["Every key still has a reachable primary, and needs only one."]
     case .primaryReplica:

@@ -39,7 +39,7 @@ struct ResilienceReportPage: Dialog {
       keys.append((results.advice.count == 1 ? "1" : "1 2", "try a suggested fix"))
     }
     if lesson != nil { keys.append(("L", "learn why")) }
-    return keys + [("s", "save"), ("y", "picture"), ("Esc", "the questions")]
+    return keys + [("s", "save"), ("y", "screenshot"), ("Esc", "the questions")]
   }
 
   private var chosen: ResilienceReport.Row? {

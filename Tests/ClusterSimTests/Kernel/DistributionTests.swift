@@ -119,7 +119,7 @@ import Testing
       ("lognormal 1ms 5.1", "`5.1` is not a valid parameter", "sigma from 0.0 to 5.0"),
       ("61s", "`61s` is out of range", "0s to 60s"),
       ("exponential 1e300s", "`1e300s` is not a duration", "ns, us, ms, s, m or h"),
-      ("exponential 99999999999999999999s", "is too long", "under 292 years"),
+      ("exponential 99999999999999999999s", "exceeds the maximum duration", "under 292 years"),
       ("normal 1ms 61s", "`61s` is out of range", "0s to 60s"),
       ("uniform 1ms 2m", "`2m` is out of range", "0s to 60s"),
       ("lognormal 2m 1", "`2m` is out of range", "0s to 60s"),
