@@ -60,6 +60,8 @@ struct ScreenTrial {
       if commandStream.below(4) == 0 {
         let command = commandStream.pick(Self.commands)
         press([":"] + command.map { $0 == " " ? "Space" : String($0) } + ["Enter"])
+        // The prompt stays open after an invalid command, and would swallow the next keys.
+        if dashboard.showsPrompt { press(["Esc"]) }
       }
       press(random.pick(Self.presses).split(separator: " ").map(String.init))
       wait(1 + random.below(3))
@@ -69,7 +71,9 @@ struct ScreenTrial {
   }
 
   private mutating func press(_ names: [String]) {
-    let special: [String: Key] = ["Down": .down, "Enter": .enter, "Space": .character(" ")]
+    let special: [String: Key] = [
+      "Down": .down, "Esc": .escape, "Enter": .enter, "Space": .character(" "),
+    ]
     for name in names {
       dashboard.press(special[name] ?? .character(name.unicodeScalars.first!))
       keys += " \(name)"

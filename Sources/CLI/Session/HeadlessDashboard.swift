@@ -70,6 +70,7 @@ package struct HeadlessDashboard {
     return true
   }
 
+  package var showsPrompt: Bool { session.state.line != nil }
   var showsDialog: Bool { !session.state.overlays.isEmpty }
 
   /// Presses a key, and then waits for the list of improvements to fill, as a user would.

@@ -252,12 +252,11 @@ extension Simulation {
       found.append(
         others.first { $0.obstacle(from: client, to: host) == .packetLoss }?
           .timeline.number)
-      // If most of the other replicas are unavailable too, they can't elect a new leader, so also
-      // blame the fault on one of them.
+      // If half of the other replicas are unavailable too, no majority can choose a successor.
       let successors = groups.servers.replicaNodes(of: operation.key, world).filter { $0 != host }
       let lost = successors.compactMap { obstacle(from: client, to: $0, inquiry) }.filter(
         \.isBlocking)
-      if lost.count * 2 > successors.count { found.append(inquiry.reshuffled.pick(lost)?.fault) }
+      if lost.count * 2 >= successors.count { found.append(inquiry.reshuffled.pick(lost)?.fault) }
     case .unresponsive, .slow, .packetLoss, .overloaded:
       // A fault on a peer may have contributed too. Check one peer at random, so that the chance of
       // blaming a peer grows with the fraction of peers that are unavailable or slow.
@@ -269,12 +268,14 @@ extension Simulation {
       }
     default: break
     }
-    // A fault that began after the overload is not blamed for it. The exception is a fault that
-    // slows a server.
-    let slowdowns = others.filter { $0.timeline.action.record?.cause == .slow }.map(
-      \.timeline.number)
+    // A fault that began during an overload didn't cause it. It still makes the overload worse if it
+    // slows a server or takes down a cache.
+    let aggravating = others.filter { fault in
+      fault.timeline.action.record?.cause == .slow
+        || fault.down?.contains { world.hosts[$0.index].kind == .cache } == true
+    }.map(\.timeline.number)
     let later = cause.kind == .overloaded ? faultsAfterOverloadBegan : []
-    let irrelevant = [fault] + later.filter { !slowdowns.contains($0) }
+    let irrelevant = [fault] + later.filter { !aggravating.contains($0) }
     return inquiry.pick(found.compactMap { $0 }.filter { !irrelevant.contains($0) })
   }
 
