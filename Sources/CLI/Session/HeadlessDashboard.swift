@@ -97,7 +97,8 @@ package struct HeadlessDashboard {
   }
 
   package var simulation: Simulation { session.timeline.simulation }
-  /// What each action has cost clients, oldest first.
+  /// The failed requests, stale reads and lost writes that each action caused, in the order of the
+  /// actions.
   package var costs: [ActionCost] { session.timeline.counterfactuals.costs }
 
   var lesson: LessonRunner? { session.activeLesson?.runner }

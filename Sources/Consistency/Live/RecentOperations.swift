@@ -81,6 +81,6 @@ struct RecentOperations: Sendable {
     others.removeAll()
   }
 
-  /// All kept operations, in no particular order.
+  /// The recent reads and writes that have not been discarded yet, in no particular order.
   var all: ContiguousArray<Kept> { writes.kept + openWrites.kept + others.kept }
 }

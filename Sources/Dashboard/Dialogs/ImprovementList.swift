@@ -17,9 +17,9 @@ extension AppState {
   /// Whether the list of improvements is open, possibly behind another dialog.
   public var showsImprovements: Bool { overlays.contains { $0.kind == .improve } }
 
-  /// Starts measuring the possible changes for the list of improvements. Returns nil if the cluster is too large
-  /// to fork. If `stage` is a lesson step about scaling, its goals and budget replace the
-  /// scenario's objectives.
+  /// Starts measuring the possible changes for the list of improvements. Returns nil if the cluster
+  /// is too large to fork. During a lesson's growth stage, the goals and budget of `stage` replace
+  /// the scenario's objectives.
   public mutating func studyImprovements(
     _ simulation: Simulation, objectives: [Condition], stage: Lesson.Step?
   ) -> ImprovementStudy? {

@@ -16,7 +16,7 @@ public struct LearnState: Equatable, Sendable {
   var lessonPreviews: [String: LessonPreview] = [:]
   /// The system design claims to show, in order. The user presses Enter to move to the next one.
   public var playlist: [Statement] = []
-  /// The ID of the lesson to start after the user has viewed every claim in `playlist`.
+  /// The ID of the lesson to start after the last page of `playlist`.
   public var nextLesson: String?
 
   /// The failures that are simulated on the learner's system to find its weakest point.

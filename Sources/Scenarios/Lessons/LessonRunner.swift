@@ -287,9 +287,8 @@ public struct LessonRunner {
       func holds(_ now: Simulation) -> Bool {
         goal.condition.status(in: now, since: now.now > start.now ? since : start).holdsNow
       }
-      // If the learner has taken only actions that the step didn't ask for, don't give credit for
-      // goals that those actions achieved. Count only the goals that already held when the step
-      // began.
+      // Actions that the step didn't ask for earn no credit. Until the learner is on track, a goal
+      // counts only if it already held when the step began.
       let holds = holds(simulation) && (isOnTrack || holds(start))
       allHold = allHold && holds
       return GoalStatus(text: text(goal.text, in: simulation), holds: holds)

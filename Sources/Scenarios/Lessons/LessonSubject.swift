@@ -126,7 +126,7 @@ extension Lesson.Step {
 public struct LessonTrace: Sendable {
   public struct Sample: Sendable {
     public let at: Instant
-    /// The measured values, in the same order as `LessonSubject.values`.
+    /// The value of each of the subject's metrics at this time, in the subject's order.
     public let values: [Double?]
   }
   public private(set) var subject: LessonSubject?

@@ -9,8 +9,8 @@ public struct LessonText: Equatable, Sendable {
   }
   public let parts: [Part]
 
-  /// Returns the text with the current value of each metric filled in. A metric that is limited to
-  /// the current lesson step is measured from `start`.
+  /// Returns the text with the current value of each metric filled in. A metric with the `step`
+  /// window, such as `failed(step)`, is measured from `start`.
   public func text(in simulation: Simulation, since start: Simulation? = nil) -> String {
     parts.map { part in
       switch part {

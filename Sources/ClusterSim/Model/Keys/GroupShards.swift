@@ -30,7 +30,7 @@ struct GroupShards: Equatable {
     /// higher.
     var known = 0
     var ownership: Ownership
-    /// The number of the shard's latest move.
+    /// The sequence number of the shard's latest move.
     var move: UInt32
     /// The last step of the shard's latest move that this replica group has applied.
     var step: Step

@@ -401,10 +401,11 @@ extension Settings {
     public var stepDown = SimDuration.milliseconds(900)
     /// Whether all groups stop serving while any group has no primary, as in Redis Cluster.
     public var fullCoverage = false
-    /// In sync mode, writes are rejected while fewer replicas than this are in sync, counting the
-    /// primary.
+    /// With synchronous replication, writes are rejected while fewer replicas than this are in
+    /// sync, counting the primary.
     public var minInSync = 1
-    /// In sync mode, the maximum number of replicas that a write waits for, counting the primary.
+    /// With synchronous replication, the maximum number of replicas that a write waits for,
+    /// counting the primary.
     public var maxInSync = 16
     /// How long a replica may be silent before it leaves the in-sync set.
     public var inSyncTimeout = SimDuration.seconds(30)
