@@ -77,7 +77,7 @@ import Testing
     session.handleKeys(.character("I"))
     while session.doBackgroundWork() {}
     session.draw()
-    #expect(session.shown.text.contains("too large to fork"))
+    #expect(session.shown.text.contains("too much memory"))
   }
 
   @Test(arguments: MachineKind.allCases) func lessonOfEachChange_exists(kind: MachineKind) throws {
