@@ -14,7 +14,8 @@ import Testing
 
   /// In each of these sessions, a second fault that the failed requests also met must be named.
   @Test(
-    arguments: [390, 581, 1132, 2023, 2056, 2141, 2194, 2307, 3546, 4243, 4288, 4468] as [UInt64])
+    arguments: [390, 565, 581, 713, 1132, 2023, 2056, 2141, 2194, 2307, 3546, 4243, 4288, 4468]
+      as [UInt64])
   func contributingFaults_areNamed(seed: UInt64) throws {
     var trial = try ScreenTrial(seed: seed)
     trial.play()

@@ -151,9 +151,11 @@ public struct Diagnosis: Sendable {
     // cause of the rarer symptom could be left out.
     let separate = Self.blame(failed, faults) + Self.blame(stale, faults)
     let involved = faults.filter { fault in
-      // Without retries to sustain it, a fault that ended before these requests contributed little.
+      // A fault that ended before these requests contributed little, unless retries sustain its
+      // effect, or it ended together with a blamed fault and added to the same backlog.
       let end = fault.endedAt.map(Self.slice) ?? .max
-      guard end >= window.lowerBound || outcomes.retries > 0 else { return false }
+      let endedTogether = blamed.contains { $0.endedAt == fault.endedAt }
+      guard end >= window.lowerBound || outcomes.retries > 0 || endedTogether else { return false }
       let own = noticed.filter {
         [$0.cause.fault, $0.cause.contributingFault].contains(fault.number)
       }

@@ -119,7 +119,15 @@ extension Simulation {
       if isRaft { return Cause(.noLeader) }
       if let target, let cause = troubles.first(where: { $0.host == target }) { return cause }
       guard reason == .notEnoughReplicas else {
-        return troubles.count == servers.count ? inquiry.pick(troubles) : nil
+        if troubles.count == servers.count { return inquiry.pick(troubles) }
+        // A coordinator that has no replica of its own forwards the request to a nearby one, even
+        // if that replica has died and the coordinator has not detected it yet.
+        let location = world.hosts[coordinator.index].location
+        let unnoticed = missing.filter {
+          world.hosts[$0.host!.index].location == location
+            && world.members[coordinator.index]?.table.isNotDead($0.host!) ?? false
+        }
+        return servers.contains(coordinator) ? nil : inquiry.pick(unnoticed)
       }
       return falseSuspicion(of: servers, by: coordinator)
         ?? Cause(

@@ -166,7 +166,10 @@ extension Simulation {
         let cause = Cause(.replica, host: host == reader ? nil : host, fault: fault.timeline.number)
         switch fault.obstacle(from: read.writer, to: host) {
         case .unreachable? where isLong || host == reader || host.rawValue == operation.coordinator:
-          return cause
+          // Packet loss on the same link delays the replica's catching up after the partition.
+          let lossy = faults.first { $0.obstacle(from: read.writer, to: host) == .packetLoss }
+          return cause.with(
+            contributingFault: fault.timeline.isActive ? nil : lossy?.timeline.number)
         // A host's downtime matters in two cases: it accepted the write and couldn't pass it on, or
         // it missed the write and is now back to serve reads.
         case .unresponsive? where isLong && (!fault.timeline.isActive || host == read.writer):
