@@ -133,9 +133,19 @@ struct ScreenClaims {
     var configuration = simulation.configuration
     configuration.actions = []
     guard var other = try? Simulation(configuration) else { return Outcomes() }
-    for past in simulation.pastActions where !faults.contains(where: { begins($0, past) }) {
+    for past in simulation.pastActions {
       other.run(until: past.at)
       var action = past.action
+      if faults.contains(where: { begins($0, past) }) {
+        // A burst or a hot key ends the previous one. That earlier fault must still end here, or
+        // it would take the omitted fault's place.
+        guard ["burst", "hot-key"].contains(action.verb),
+          let replaced = simulation.faults.first(where: {
+            $0.endedAt == past.at && $0.action.verb == action.verb
+          })
+        else { continue }
+        action = .heal(fault: replaced.number)
+      }
       // Translate the ID of the fault to heal. The rerun omits some faults, so the same fault may
       // have a different ID there.
       if case .heal(let number?) = action {
