@@ -151,4 +151,18 @@ import Testing
     #expect(errorMessage("broken").hasPrefix("\(folder)/broken.yaml:1:5: invalid YAML"))
     #expect(errorMessage(folder) == "\(folder): is a folder, not a file")
   }
+
+  /// In `wars`, neither messages nor service take any time. After the heal, followers redirect
+  /// requests to a leader that the coordinator still believes dead.
+  @Test func raftRedirects_thatTakeNoTime_doNotStopTheClock() throws {
+    let scenario = try Catalog.find("wars", folder: nil)
+    var simulation = try Simulation(
+      scenario.applying(overrides: ["storage.engine=raft"]).configuration)
+    simulation.run(until: .second(5))
+    try simulation.inject(.partition(.majorityMinority))
+    simulation.run(until: .second(16))
+    try simulation.inject(.heal(fault: nil))
+    let didFinish = simulation.run(until: .second(18), maxEvents: 1_000_000)
+    #expect(didFinish)
+  }
 }

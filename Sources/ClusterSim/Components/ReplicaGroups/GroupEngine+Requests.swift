@@ -127,7 +127,12 @@ extension GroupEngine {
       world.coordinations[message.coordination].trace,
       reason == .notLeader ? .notLeader : .shardMoves,
       by: node, to: NodeID(message.from), at: world.now.nanoseconds)
-    if reason == .notLeader, message.leader != .max {
+    // A request can be refused again and again, for example while a follower names a leader that
+    // this node believes dead. If messages and service take no time, immediate retries would keep
+    // the clock from advancing.
+    let tookTime = world.coordinations[message.coordination].refusedAt < world.now.nanoseconds
+    world.coordinations[message.coordination].refusedAt = world.now.nanoseconds
+    if reason == .notLeader, message.leader != .max, tookTime {
       retry(message.coordination, attempt: 1, &servers, &world)
     } else {
       world.queue.push(

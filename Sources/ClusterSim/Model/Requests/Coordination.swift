@@ -19,6 +19,8 @@ struct Coordination {
   let began: Int64
   /// When the first replica replied; 0 until then.
   var firstReplyAt: Int64 = 0
+  /// When a server of a replica group last refused the request; -1 until then.
+  var refusedAt: Int64 = -1
   /// For a write, its version and value. For a read, the latest version returned so far.
   var entry: Versioned
   private(set) var targetCount: UInt8 = 0
