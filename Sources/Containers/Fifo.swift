@@ -47,11 +47,13 @@ public struct Fifo<Element> {
   @inline(__always)
   public subscript(offset: Int) -> Element {
     get {
-      precondition(offset < count, "fifo: offset \(offset) of \(count)")
+      precondition(
+        UInt(bitPattern: offset) < UInt(bitPattern: count), "fifo: offset \(offset) of \(count)")
       return slots[(head + offset) & (slots.count - 1)]!
     }
     set {
-      precondition(offset < count, "fifo: offset \(offset) of \(count)")
+      precondition(
+        UInt(bitPattern: offset) < UInt(bitPattern: count), "fifo: offset \(offset) of \(count)")
       slots[(head + offset) & (slots.count - 1)] = newValue
     }
   }
