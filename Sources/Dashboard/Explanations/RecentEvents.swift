@@ -39,7 +39,7 @@ enum RecentEvents {
     // Match lines such as `all live nodes agree on kill n3 after 3.5s`.
     let start = "all live nodes agree on "
     guard text.hasPrefix(start), let after = text.ranges(of: " after ").last else { return text }
-    return "detected by all nodes\(text[after.lowerBound...]): "
+    return "detected in \(text[after.upperBound...]): "
       + text[..<after.lowerBound].dropFirst(start.count)
   }
 }

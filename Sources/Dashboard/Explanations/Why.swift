@@ -181,7 +181,7 @@ struct Why {
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,
       needed < scene.replicationFactor, diagnosis.slowShare < 0.01
-    else { return [busy + ", but it still responds within the timeout."] }
+    else { return [busy + " and still responds within the timeout."] }
     let rule = "Requests wait only for the fastest \(needed) of \(scene.replicationFactor) replicas"
     return ["\(rule). \(busy).", rule + "."]
   }

@@ -250,7 +250,8 @@ enum QuorumPanel: Panel {
       // uses the same wording. `spare` is the width left over beside the longest possible status.
       let prefix = Phrase.strong(location == 0 ? label : "".leftAligned(label.columns))
       let spare = width - widest - 17
-      if spare >= label.columns + 8 { return prefix + who + .soft(" reaches ") + count }
+      let subject = names == ["here"] ? .soft("clients reach ") : who + .soft(" reaches ")
+      if spare >= label.columns + subject.columns - widest - 1 { return prefix + subject + count }
       return (spare >= label.columns ? prefix : "") + who + " " + count
     }
   }

@@ -142,7 +142,7 @@ extension UserCluster {
   private var choiceLines: [Line] {
     let lag = Line(
       path: "replication.ship_delay", value: "20ms",
-      meaning: "assumed: replication lag; a failover loses the writes not yet replicated")
+      meaning: "the assumed replication lag (a failover loses the writes not yet replicated)")
     return [(Question.read, "a read", read), (.write, "a write", write)].flatMap {
       question, request, choice in
       let meaning = marked(question, "\(request) waits for \(choice.meaning(replicationFactor))")

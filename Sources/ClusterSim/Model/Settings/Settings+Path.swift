@@ -76,8 +76,8 @@ extension SettingCatalog {
       "the load balancer probes its web servers and stops using those that fail"),
     choice(
       "path.health.probe", \.path.probe,
-      "type of health check; process: passes if the web server is running; "
-        + "worker: passes only if the web server also has a free worker"
+      "what a web server needs to pass a health check: a running process (process), "
+        + "or also a free worker (worker)"
     ),
     span("path.health.interval", \.path.checkInterval, "time between probes of a web server"),
     span(

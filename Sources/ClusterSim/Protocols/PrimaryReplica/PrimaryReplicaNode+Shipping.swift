@@ -171,7 +171,8 @@ extension PrimaryReplicaNode {
   }
 
   /// The highest log index that enough replicas have acknowledged. During a membership change, the
-  /// sync and semi-sync modes take both the old and the new voters into account.
+  /// sync and semi-sync modes take both the old and the new voters into account. Majority mode
+  /// doesn't need to: a change adds or removes one server, so old and new majorities overlap.
   private var acknowledged: UInt64 {
     switch options.mode {
     case .async: return last
