@@ -17,6 +17,8 @@ public struct DrawCache {
   private var accessInputs: AccessInputs?
   /// The app state when the previous frame was drawn.
   private var state: AppState?
+  /// Which faults were to blame when the previous frame was drawn.
+  private(set) var blame = Blame()
   /// For each location and key number, whether that location's clients get fresh data, stale data
   /// or no response.
   private(set) var access: [[KeyAccess]] = []
@@ -60,11 +62,15 @@ public struct DrawCache {
 
   /// Updates the cached values for the next frame. Computing `access` visits every key, so it is
   /// recomputed only when one of its inputs has changed.
-  mutating func update(_ simulation: Simulation, _ state: AppState, inLesson: Bool) {
-    if inLesson || simulation.metrics.samples != samples || state != self.state {
+  mutating func update(
+    _ simulation: Simulation, _ state: AppState, _ blame: Blame, inLesson: Bool
+  ) {
+    if inLesson || simulation.metrics.samples != samples || state != self.state
+      || blame != self.blame
+    {
       metricsChanged(simulation)
     }
-    self.state = state
+    (self.state, self.blame) = (state, blame)
     if simulation.metrics.samples != samples {
       samples = simulation.metrics.samples
       if record.nodes.count >= GossipSnapshot.minNodes {

@@ -55,9 +55,10 @@ public final class Scene {
 
   public convenience init(
     _ simulation: Simulation, _ state: AppState, lesson: LessonRunner? = nil,
-    counterfactuals: Counterfactuals = Counterfactuals(), cache: inout DrawCache
+    counterfactuals: Counterfactuals = Counterfactuals(), blame: Blame = .init(),
+    cache: inout DrawCache
   ) {
-    cache.update(simulation, state, inLesson: lesson != nil)
+    cache.update(simulation, state, blame, inLesson: lesson != nil)
     self.init(
       simulation, state, lesson: lesson, counterfactuals: counterfactuals, cache: cache,
       predictions: Self.showsPredictions(state) ? cache.predictions(simulation) : [])
@@ -85,7 +86,7 @@ public final class Scene {
     // with the chart.
     let counted = counterfactuals.recovery.counts.last
     situation = Situation(simulation) { counted ?? cache?.differingKeys ?? 0 }
-    diagnosis = Diagnosis(simulation)
+    diagnosis = Diagnosis(simulation, blame: cache?.blame ?? .init())
     self.predictions = predictions
     selected = record.nodes.firstIndex { $0.id == state.selectedNode } ?? 0
     replicas = simulation.replicas(ofKey: state.followedKey)

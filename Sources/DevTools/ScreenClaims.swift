@@ -10,6 +10,7 @@ struct ScreenClaims {
   /// the comparison bars.
   let explanation: [String]
   private let simulation: Simulation
+  private let diagnosis: Diagnosis
   private let costs: [ActionCost]
   private let window: Range<Int>
   private let outcomes: Outcomes
@@ -18,8 +19,9 @@ struct ScreenClaims {
   /// reads.
   private static let threshold = 0.05
 
-  init(_ lines: [String], _ simulation: Simulation, _ costs: [ActionCost]) {
+  init(_ lines: [String], _ simulation: Simulation, _ diagnosis: Diagnosis, _ costs: [ActionCost]) {
     self.simulation = simulation
+    self.diagnosis = diagnosis
     self.costs = costs
     window = Diagnosis.window(simulation)
     outcomes = simulation.metrics.outcomes.outcomes(in: window)
@@ -57,7 +59,6 @@ struct ScreenClaims {
   // MARK: Causes
 
   private var namesTheLargestCause: String? {
-    let diagnosis = Diagnosis(simulation)
     let causes = simulation.metrics.outcomes.causes(in: window)
     for (isLost, findings) in [(isFailing, diagnosis.failures), (isStale, diagnosis.staleReads)]
     where isLost {
@@ -87,13 +88,7 @@ struct ScreenClaims {
 
   /// The faults that the headline blames. The list is empty unless failures or stale reads are
   /// frequent enough to need an explanation.
-  var namedFaults: [FaultTimeline] {
-    let blamed = isFailing || isStale ? Diagnosis(simulation).blamedFaults : []
-    // The headline "the network is partitioned" doesn't say which partition it means. So if one
-    // active partition is blamed, count all active partitions as named.
-    guard blamed.contains(where: { $0.isActive && $0.action.isPartition }) else { return blamed }
-    return blamed + simulation.activeFaultTimelines.filter(\.action.isPartition)
-  }
+  var namedFaults: [FaultTimeline] { isFailing || isStale ? diagnosis.blamedFaults : [] }
 
   /// Checks that the headline blames the right faults, by rerunning the simulation. The check
   /// passes if the blamed faults alone cause at least half of the harm, or if removing them
@@ -101,16 +96,11 @@ struct ScreenClaims {
   private var blamesTheRightFault: String? {
     let named = namedFaults
     guard !named.isEmpty else { return nil }
-    let diagnosis = Diagnosis(simulation)
-    // Don't count stale reads as harm if the headline blames them on something other than the
-    // faults, such as the cache.
-    let blamesStale =
-      diagnosis.isStale && !headline.contains("stale (\(diagnosis.staleSource ?? "")).")
     // Measure harm as a share of requests, not as a count. If another fault is causing failures, a
     // traffic burst raises their count just by adding requests, and would wrongly be blamed.
     func loss(_ outcomes: Outcomes) -> Double {
       let lost =
-        (diagnosis.isFailing ? outcomes.failed : 0) + (blamesStale ? outcomes.stale : 0)
+        (diagnosis.isFailing ? outcomes.failed : 0) + (diagnosis.isStale ? outcomes.stale : 0)
       return Double(lost) / Double(max(1, outcomes.total))
     }
     let blamed = simulation.pastActions.filter { past in named.contains { begins($0, past) } }

@@ -17,13 +17,16 @@ import Testing
       .configuration
     configuration.actions = []
     var simulation = try Simulation(configuration)
+    var replay = Fork(simulation)
     for (second, action) in actions {
-      simulation.run(until: .zero + .seconds(Double(second)))
+      simulation.run(until: .second(second))
       try simulation.inject(action)
+      replay.schedule(TimedAction(at: simulation.now, action: action))
     }
-    simulation.run(until: .zero + .seconds(Double(end)))
-    var cache = DrawCache()
-    return Scene(simulation, AppState(), cache: &cache)
+    simulation.run(until: .second(end))
+    var (study, cache) = (BlameStudy(), DrawCache())
+    while study.advance(simulation, earlier: { _ in replay }) {}
+    return Scene(simulation, AppState(), blame: study.blame, cache: &cache)
   }
 
   private static func why(_ scene: Scene) -> String {

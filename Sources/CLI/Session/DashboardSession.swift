@@ -296,7 +296,7 @@ struct DashboardSession {
     do {
       let scene = Scene(
         timeline.simulation, state, lesson: activeLesson?.runner,
-        counterfactuals: timeline.counterfactuals,
+        counterfactuals: timeline.counterfactuals, blame: timeline.blameStudy.blame,
         cache: &drawCache)
       Screen.draw(scene, lessons: menu.entries(progress), &canvas)
     }

@@ -100,6 +100,10 @@ package struct HeadlessDashboard {
   /// The failed requests, stale reads and lost writes that each action caused, in the order of the
   /// actions.
   package var costs: [ActionCost] { session.timeline.counterfactuals.costs }
+  /// The diagnosis that the screen shows.
+  package var diagnosis: Diagnosis {
+    Diagnosis(simulation, blame: session.timeline.blameStudy.blame)
+  }
 
   var lesson: LessonRunner? { session.activeLesson?.runner }
   var now: Instant { session.timeline.simulation.now }

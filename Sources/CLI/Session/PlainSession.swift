@@ -146,7 +146,10 @@ struct PlainSession {
 // These methods run the simulation and print what happens.
 extension PlainSession {
   private mutating func scene() -> Scene {
-    Scene(timeline.simulation, state, lesson: activeLesson?.runner, cache: &drawCache)
+    while StopSignal.pending == nil, timeline.advanceBlameStudy() {}
+    return Scene(
+      timeline.simulation, state, lesson: activeLesson?.runner,
+      blame: timeline.blameStudy.blame, cache: &drawCache)
   }
 
   func printLines(_ lines: [String]) throws(Failure) {

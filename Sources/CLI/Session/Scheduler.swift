@@ -6,7 +6,7 @@ import Scenarios
 /// simulating forks of the run.
 private enum Job: CaseIterable {
   case myCluster, statements, weakestPoint, faultMenu, improvements, engines, actionCosts,
-    quorumSweep, gossipSpread
+    blame, quorumSweep, gossipSpread
 }
 
 // Schedules all background work. Each job works in slices of about a millisecond. The main loop
@@ -28,6 +28,7 @@ extension DashboardSession {
     case .improvements: advanceImprovementStudy()
     case .engines: advanceEngineTrials()
     case .actionCosts: timeline.advanceCounterfactuals()
+    case .blame: timeline.advanceBlameStudy()
     case .quorumSweep:
       drawCache.quorumSweep.advance(timeline.simulation, state) { timeline.fork(before: $0) }
     case .gossipSpread:

@@ -10,6 +10,8 @@ struct Timeline {
   /// Forks of the run that omit the user's actions. Comparing the run with them shows what each
   /// action cost.
   private(set) var counterfactuals = Counterfactuals()
+  /// Replays the recent past without some of the faults, to find the ones to blame.
+  private(set) var blameStudy = BlameStudy()
 
   /// The scenario's objectives, such as a latency target. The list of suggested improvements (the
   /// `I` key) uses them to decide how much load the system can handle.
@@ -270,6 +272,16 @@ struct Timeline {
   /// actions. Returns false if there is no work to do.
   mutating func advanceCounterfactuals() -> Bool { counterfactuals.advance(simulation) }
 
+  /// Does a little more work on the question of which faults are to blame. Returns false if the
+  /// answer is up to date.
+  mutating func advanceBlameStudy() -> Bool {
+    // Move the study out of `self`, which the closure reads.
+    var study = BlameStudy()
+    swap(&study, &blameStudy)
+    defer { blameStudy = study }
+    return study.advance(simulation) { fork(before: $0) }
+  }
+
   /// Returns a fork that starts at the last checkpoint before `moment` and replays the run up to
   /// the current time.
   func fork(before moment: Instant) -> Fork {
@@ -284,6 +296,7 @@ struct Timeline {
     simulation = checkpoint.simulation
     position = checkpoint.position
     counterfactuals.rewind(to: checkpoint.counterfactuals)
+    blameStudy = BlameStudy()
   }
 
   private mutating func updateCheckpoints() {
@@ -346,7 +359,7 @@ extension Timeline {
   /// Saves the original timeline as a fork that the user can switch back to.
   mutating func saveFork(_ original: Timeline) {
     var original = original
-    original.savedForks = []
+    (original.savedForks, original.blameStudy) = ([], BlameStudy())
     let branchPoint = BranchPoint(at: simulation.now, before: simulation.metrics.outcomes.total)
     savedForks = [SavedFork(timeline: original, branchPoint: branchPoint)]
   }

@@ -23,7 +23,7 @@ struct WhyDialog: Dialog {
     let end = simulation.metrics.outcomes.current + 1
     let start = max(Diagnosis.slice(at: since), end - OutcomeRecord.capacity)
     fault = simulation.faults.first { Diagnosis.slice(at: $0.at) == start }
-    diagnosis = Diagnosis(simulation, slices: start..<end)
+    diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame)
     let (failures, stale) = (diagnosis.failures.prefix(3), diagnosis.staleReads.prefix(2))
     findings = Array(
       scene.diagnosis.isStale && !scene.diagnosis.isFailing ? stale + failures : failures + stale)

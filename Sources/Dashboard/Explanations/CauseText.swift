@@ -28,8 +28,12 @@ struct CauseText {
     // Mention queues if at least 20% of the failures were caused by queueing. A request that
     // doesn't need the faulty host can still fail, because it waits behind requests that do.
     guard finding.queued * 5 >= finding.count, finding.kind != .overloaded else { return clauses }
-    return ["; waiting requests fill the queues", "; queues fill up"].map { clauses[0] + $0 }
-      + clauses
+    // If few of the requests went to the unresponsive host themselves, the queues matter more than
+    // the details of the longest clause.
+    let isIndirect = finding.kind == .unresponsive && finding.queued * 2 > finding.count
+    return clauses.prefix(isIndirect ? clauses.count : 1).flatMap { clause in
+      ["; waiting requests fill the queues", "; queues fill up"].map { clause + $0 }
+    } + clauses
   }
 
   private var specifics: [String]? {

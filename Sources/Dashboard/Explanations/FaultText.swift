@@ -137,7 +137,7 @@ enum FaultText {
   private static func ended(_ action: Action, _ simulation: Simulation) -> String {
     switch action {
     case .partition: "the partition has healed"
-    case .resize(let host, _): "\(host) has restarted"
+    case .resize(let host, _): "\(host) was resized and restarted"
     case .coldCache: "the caches have refilled"
     case .burst: "the burst is over"
     case .hotKey: "the hot key has cooled down"

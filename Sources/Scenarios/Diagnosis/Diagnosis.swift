@@ -15,11 +15,17 @@ public struct Diagnosis: Sendable {
     public let hosts: [NodeID]
     /// The main faults that caused these requests to fail or return stale data, most harmful first.
     /// The list is empty if those faults together account for less than half of the requests.
-    public let faults: [FaultTimeline]
+    public fileprivate(set) var faults: [FaultTimeline]
     /// How many of the requests attributed to this cause failed indirectly, in a queue that the
     /// cause had filled with other requests.
     public let queued: Int
     fileprivate let causes: Set<Cause>
+
+    /// Whether the fault's part in these outcomes is only inferred. A request can run into a dead
+    /// host or a partition, but not into the reason for an overload or into extra traffic.
+    fileprivate func infers(_ fault: FaultTimeline) -> Bool {
+      kind == .overloaded || fault.action.record?.group == .load
+    }
   }
 
   /// Whether the database gives up availability, consistency or both during a network partition.
@@ -46,16 +52,21 @@ public struct Diagnosis: Sendable {
   public let window: Range<Int>
   public let outcomes: Outcomes
   /// The causes of failures and of stale reads, most frequent first.
-  public let failures: [Finding]
-  public let staleReads: [Finding]
+  public private(set) var failures: [Finding]
+  public private(set) var staleReads: [Finding]
   public private(set) var isStale: Bool
   private let counts: [CauseCount]
   private let faults: [FaultTimeline]
   private let record: OutcomeRecord
+  /// What experiments have shown about the faults.
+  public private(set) var blame = Blame()
 
   /// Diagnoses the last two seconds.
-  public init(_ simulation: Simulation) {
-    self.init(simulation, slices: Self.window(simulation))
+  ///
+  /// - Parameter blame: Corrects which faults are blamed. Without it, the blame rests on the
+  ///   requests' causes alone.
+  public init(_ simulation: Simulation, blame: Blame = .init()) {
+    self.init(simulation, slices: Self.window(simulation), blame: blame)
     // Apply hysteresis: while the share of stale reads is between the "fresh" and "stale"
     // thresholds, the previous verdict stands. Find that verdict by going back in time until the
     // share is outside that range.
@@ -68,11 +79,13 @@ public struct Diagnosis: Sendable {
     isStale = share >= Self.staleThreshold
   }
 
-  public init(_ simulation: Simulation, slices: Range<Int>) {
+  public init(_ simulation: Simulation, slices: Range<Int>, blame: Blame = .init()) {
     let record = simulation.metrics.outcomes
     self.init(
       record, slices, record.outcomes(in: slices), record.causes(in: slices),
       simulation.faultsAndRestarts, tier: simulation.tierName)
+    // The forks fall behind a run that leaves them no CPU time.
+    if end - blame.end <= .seconds(10) { apply(blame) }
   }
 
   /// Diagnoses a run of which only the outcomes are known, so its tiers can't be told apart.
@@ -136,35 +149,48 @@ public struct Diagnosis: Sendable {
   public var mainFailures: [Finding] { isFailing ? Self.leading(failures) : [] }
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
 
-  /// The faults that caused the clients' failed requests and stale reads. The main causes come
-  /// first, followed by faults that only contributed. The list is empty if faults explain less than
-  /// half of the failed requests and stale reads.
+  /// The faults that caused the clients' failed requests and stale reads. Those that the requests'
+  /// causes name come first, followed by those that only experiments have shown to matter.
   public var blamedFaults: [FaultTimeline] {
+    guard affectsClients else { return [] }
+    let cleared = blame.cleared.subtracting(certainFaults.map(\.number))
+    let kept = countedFaults.filter { !cleared.contains($0.number) }
+    return (kept + faults.filter { blame.needed.contains($0.number) }).uniqued
+  }
+
+  /// The blamed faults that need no experiment, because many requests ran into them.
+  var certainFaults: [FaultTimeline] {
+    let met = (mainFailures + mainStaleReads).flatMap { finding in
+      finding.faults.filter { !finding.infers($0) }.map(\.number)
+    }
+    return countedFaults.filter { met.contains($0.number) }
+  }
+
+  /// The faults that the requests' causes name, most harmful first. The list is empty if faults
+  /// explain less than half of the failed requests and stale reads.
+  private var countedFaults: [FaultTimeline] {
     let failed = isFailing ? counts.filter { !$0.cause.kind.isStale } : []
     let stale = isStale ? counts.filter(\.cause.kind.isStale) : []
-    // If the failures and stale reads together point to no fault, consider the failures alone. Many
-    // unrelated stale reads could hide the fault that caused the failures.
-    let noticed = Self.blame(failed + stale, faults).isEmpty ? failed : failed + stale
-    var blamed = Self.blame(noticed, faults)
-    guard !blamed.isEmpty else { return [] }
-    // Also find the faults behind failed requests and behind stale reads separately. Otherwise the
-    // cause of the rarer symptom could be left out.
-    let separate = Self.blame(failed, faults) + Self.blame(stale, faults)
-    let involved = faults.filter { fault in
-      // A fault that ended before these requests contributed little, unless retries sustain its
-      // effect, or it ended together with a blamed fault and added to the same backlog.
-      let end = fault.endedAt.map(Self.slice) ?? .max
-      let endedTogether = blamed.contains { $0.endedAt == fault.endedAt }
-      guard end >= window.lowerBound || outcomes.retries > 0 || endedTogether else { return false }
-      let own = noticed.filter {
-        [$0.cause.fault, $0.cause.contributingFault].contains(fault.number)
-      }
-      return own.total * 7 >= noticed.total
+    // Many unrelated stale reads could hide the fault that caused the failures, and the rarer
+    // symptom's fault could be left out. So consider each symptom on its own too.
+    let main = Self.mainFaults(failed + stale, faults) + Self.mainFaults(failed, faults)
+    return main.isEmpty ? [] : (main + Self.mainFaults(stale, faults)).uniqued
+  }
+
+  /// Replaces the faults that the findings only infer with those that experiments have confirmed.
+  private mutating func apply(_ blame: Blame) {
+    self.blame = blame
+    func confirmed(_ finding: Finding) -> Finding {
+      var confirmed = finding
+      confirmed.faults.removeAll { finding.infers($0) && blame.cleared.contains($0.number) }
+      return confirmed
     }
-    for fault in separate + involved where !blamed.contains(where: { $0.number == fault.number }) {
-      blamed.append(fault)
+    (failures, staleReads) = (failures.map(confirmed), staleReads.map(confirmed))
+    guard failures.first?.kind == .overloaded, failures[0].faults.isEmpty else { return }
+    let named = failures.flatMap(\.faults).map(\.number)
+    failures[0].faults = faults.filter {
+      blame.neededForFailures.contains($0.number) && !named.contains($0.number)
     }
-    return blamed
   }
 
   /// Where most stale reads come from, such as "cache" or "replicas"; nil if there are none.
@@ -255,7 +281,7 @@ public struct Diagnosis: Sendable {
       return Finding(
         kind: group.kind, count: count, share: Double(count) / Double(counts.total),
         hosts: hosts.filter { $0.count * 5 >= hosts[0].count }.map(\.key),
-        faults: blame(own, faults), queued: own.filter(\.cause.isQueued).total,
+        faults: mainFaults(own, faults), queued: own.filter(\.cause.isQueued).total,
         causes: Set(own.map(\.cause)))
     }
   }
@@ -263,7 +289,9 @@ public struct Diagnosis: Sendable {
   /// Returns the faults that are mainly to blame for the requests in `counts`. A fault qualifies if
   /// it affected at least a fifth as many requests as the most frequent cause did. Returns an empty
   /// list if the qualifying faults together affected less than half of the requests.
-  private static func blame(_ counts: [CauseCount], _ faults: [FaultTimeline]) -> [FaultTimeline] {
+  private static func mainFaults(_ counts: [CauseCount], _ faults: [FaultTimeline])
+    -> [FaultTimeline]
+  {
     let ranked = counts.ranked(by: \.fault)
     let large = ranked.filter { $0.count * 5 >= ranked[0].count }
     guard large.reduce(0, { $0 + $1.count }) * 2 >= counts.total else { return [] }
@@ -288,6 +316,13 @@ extension [CauseCount] {
       sums[indexes[key]!].count += entry.count
     }
     return sums.sorted { $0.count > $1.count }
+  }
+}
+
+extension [FaultTimeline] {
+  fileprivate var uniqued: [FaultTimeline] {
+    var seen = Set<Int>()
+    return filter { seen.insert($0.number).inserted }
   }
 }
 

@@ -69,7 +69,6 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   public internal(set) var isQueued = false
   private let hostNumber: UInt16
   private let faultNumber: Int16
-  private var contributorNumber: Int16 = 0
 
   public init(_ kind: Kind, host: NodeID? = nil, fault: Int? = nil) {
     self.kind = kind
@@ -80,29 +79,16 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
   public var host: NodeID? { hostNumber == .max ? nil : NodeID(hostNumber) }
   /// The `FaultTimeline.number` of the fault or planned restart responsible, or nil if there is none.
   public var fault: Int? { faultNumber == 0 ? nil : Int(faultNumber) }
-  /// The ID of a second fault that contributed to the outcome, or nil if there is none. Without the
-  /// second fault, the request would probably have succeeded. An example is a fault that killed the
-  /// cache that would have served the request.
-  public var contributingFault: Int? { contributorNumber == 0 ? nil : Int(contributorNumber) }
 
-  /// Returns a cause with the same host and faults but a different kind.
+  /// Returns a cause with the same host and fault but a different kind.
   func with(_ kind: Kind) -> Cause {
     var cause = self
     cause.kind = kind
     return cause
   }
 
-  /// Returns this cause with `other` as its contributing fault. Returns the cause unchanged if
-  /// `other` is nil, if the cause blames no fault, or if it already blames `other`.
-  func with(contributingFault other: Int?) -> Cause {
-    guard let other, let fault, other != fault else { return self }
-    var cause = self
-    cause.contributorNumber = Int16(exactly: other) ?? 0
-    return cause
-  }
-
-  fileprivate var sortKey: (Int, UInt16, Int16, Int16, Int) {
-    (kind.index, hostNumber, faultNumber, contributorNumber, isQueued ? 1 : 0)
+  fileprivate var sortKey: (Int, UInt16, Int16, Int) {
+    (kind.index, hostNumber, faultNumber, isQueued ? 1 : 0)
   }
 }
 

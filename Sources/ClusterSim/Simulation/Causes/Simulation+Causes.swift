@@ -14,14 +14,6 @@ struct Inquiry {
   func pick<Option>(_ options: [Option]) -> Option? {
     options.isEmpty ? nil : options[Int(turn % UInt64(options.count))]
   }
-
-  /// A copy of this inquiry whose pseudo-random choices are independent of the original's. Only
-  /// `turn`, which seeds those choices, is different.
-  var reshuffled: Inquiry {
-    var other = self
-    other.turn = ((turn &+ 1) &* 0x9E37_79B9_7F4A_7C15) >> 32
-    return other
-  }
 }
 
 extension Inquiry {
@@ -60,8 +52,7 @@ extension Simulation {
       case .stale(let read): cause = staleCause(of: operation, read)
       case .missedQueuedWrite(let since): cause = queueLagCause(since: since)
       case .failed(let reason, let site, let retry):
-        let nearest = failureCause(of: operation, reason, at: site)
-        cause = nearest.with(contributingFault: contributingFault(to: nearest, of: operation))
+        cause = failureCause(of: operation, reason, at: site)
         noteFailure(of: operation, cause)
         if let retry {
           if world.operations.contains(retry) { world.operations[retry].earlierCause = cause }
@@ -214,82 +205,6 @@ extension Simulation {
     }
     let fault = obstacle?.fault ?? recentObstacle(from: checker, to: server)?.fault
     return Cause(.noServer, host: server, fault: fault)
-  }
-
-  /// Finds a second fault that contributed to the request's failure. Such a fault disabled a cache
-  /// or another server that could have served the request, also affected the same host, or made an
-  /// earlier attempt fail.
-  private mutating func contributingFault(to cause: Cause, of operation: Operation) -> Int? {
-    guard let fault = cause.fault, let host = cause.host else { return nil }
-    let others = faults(since: world.now.nanoseconds).filter { $0.timeline.number != fault }
-    guard !others.isEmpty else { return nil }
-    let inquiry = Inquiry(operation).reshuffled
-    let client = world.clients[Int(operation.location)].host
-    let earlier = operation.earlierCause
-    var found = [cause.contributingFault, earlier?.fault, earlier?.contributingFault]
-    if operation.kind == .read, world.settings.cache.enabled,
-      world.hosts[host.index].kind == .storage
-    {
-      found.append(
-        others.first {
-          // Blame a cold-cache fault for only one TTL. After that, the values that it removed would
-          // have expired anyway.
-          if case .cold = $0.effect { return world.now - $0.timeline.at < world.settings.cache.ttl }
-          return $0.down?.contains {
-            world.hosts[$0.index].kind == .cache
-              && world.hosts[$0.index].location == world.hosts[client.index].location
-          } ?? false
-        }?.timeline.number)
-    }
-    // If a host behind a partition is also down, healing the partition alone would not help.
-    if [.noLeader, .noReplica].contains(cause.kind) {
-      found.append(others.first { $0.down?.contains(host) == true }?.timeline.number)
-    }
-    switch cause.kind {
-    case .noLeader:
-      // Also blame packet loss, which delays both detecting a failed leader and catching up its
-      // successor.
-      found.append(
-        others.first { $0.obstacle(from: client, to: host) == .packetLoss }?
-          .timeline.number)
-      // If half of the other replicas are unavailable too, no majority can choose a successor.
-      let successors = groups.servers.replicaNodes(of: operation.key, world).filter { $0 != host }
-      let lost = successors.compactMap { obstacle(from: client, to: $0, inquiry) }.filter(
-        \.isBlocking)
-      if lost.count * 2 >= successors.count { found.append(inquiry.reshuffled.pick(lost)?.fault) }
-    case .unresponsive, .slow, .packetLoss, .overloaded:
-      // A fault on a peer may have contributed too. Check one peer at random, so that the chance of
-      // blaming a peer grows with the fraction of peers that are unavailable or slow.
-      if let peer = inquiry.reshuffled.pick(peers(of: host, key: operation.key)),
-        let obstacle = obstacle(from: client, to: peer, inquiry),
-        obstacle.isBlocking || obstacle.kind == .slow && [.slow, .overloaded].contains(cause.kind)
-      {
-        found.append(obstacle.fault)
-      }
-    default: break
-    }
-    // A fault that began during an overload didn't cause it. It still makes the overload worse if it
-    // slows a server or takes down a cache.
-    let aggravating = others.filter { fault in
-      fault.timeline.action.record?.cause == .slow
-        || fault.down?.contains { world.hosts[$0.index].kind == .cache } == true
-    }.map(\.timeline.number)
-    let later = cause.kind == .overloaded ? faultsAfterOverloadBegan : []
-    let irrelevant = [fault] + later.filter { !aggravating.contains($0) }
-    return inquiry.pick(found.compactMap { $0 }.filter { !irrelevant.contains($0) })
-  }
-
-  /// Returns the other hosts that could serve a request for `key` in place of `host`.
-  private mutating func peers(of host: NodeID, key: UInt32) -> [NodeID] {
-    let (kind, location) = (world.hosts[host.index].kind, world.hosts[host.index].location)
-    let replicas = kind == .storage ? groups.servers.replicaNodes(of: key, world) : []
-    let needsQuorum = [.leaderless, .raft].contains(world.settings.storage.engine)
-    if needsQuorum, replicas.contains(host) { return replicas.filter { $0 != host } }
-    let servers = kind == .storage ? world.storageNodes : kind == .web ? webServers : []
-    return servers.filter {
-      $0 != host && world.hosts[$0.index].location == location
-        && world.hosts[$0.index].state != .left
-    }
   }
 
   // MARK: Faults on one hop

@@ -226,9 +226,7 @@ extension Simulation {
     let counts = missing.map { cause in missing.count { $0.fault == cause.fault } }
     let decisive = min(missing.count - spare, counts.max() ?? 0)
     let causes = zip(missing, counts).filter { $1 >= decisive }.map(\.0)
-    guard let cause = inquiry.pick(causes) else { return Cause(.noQuorum) }
-    let other = inquiry.reshuffled.pick(causes.filter { $0.fault != cause.fault })
-    return cause.with(.noQuorum).with(contributingFault: other?.fault)
+    return inquiry.pick(causes)?.with(.noQuorum) ?? Cause(.noQuorum)
   }
 
   /// Returns a `falseSuspicion` cause if `observer` has declared one of `nodes` dead, and nil

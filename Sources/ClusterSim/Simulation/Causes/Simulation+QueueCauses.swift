@@ -163,6 +163,9 @@ extension Simulation {
         else { continue }
         waits[index].server = NodeID(caches.fetches[leader].coordinator)
       }
+      // The other busy workers are processing requests, and wait for no host.
+      let working = max(0, world.hosts[host.index].workers.busy - waits.count)
+      waits += repeatElement((nil, 0, .read), count: working)
     case .web:
       var working = webTier.servers[world.hosts[host.index].webIndex].working
       let services = world.tierHosts.last { world.calledTiers.contains(world.hosts[$0.index].tier) }
@@ -211,7 +214,7 @@ extension Simulation {
 
   /// The numbers of the active faults that began more than 1s after the current overload did, and
   /// so can't have caused it.
-  var faultsAfterOverloadBegan: [Int] {
+  private var faultsAfterOverloadBegan: [Int] {
     guard let start = overloadStart else { return [] }
     return injected.activeFaults.filter { $0.timeline.at > start + .seconds(1) }.map(
       \.timeline.number)
@@ -268,8 +271,8 @@ extension Simulation {
       }
     }
     let trigger = burst ?? inquiry.pick(triggering)
-    return inquiry.pick(current)?.with(contributingFault: trigger?.fault) ?? trigger
-      ?? hotKey ?? inquiry.pick(shifting) ?? Cause(.overloaded, host: host)
+    return inquiry.pick(current) ?? trigger ?? hotKey ?? inquiry.pick(shifting)
+      ?? Cause(.overloaded, host: host)
   }
 
   private mutating func servesHotKey(_ host: NodeID) -> Bool {

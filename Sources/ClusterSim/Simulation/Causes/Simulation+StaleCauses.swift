@@ -31,8 +31,7 @@ extension Simulation {
       default: break
       }
     }
-    return Cause(cause.kind, host: cause.host, fault: hotKey ?? burst).with(
-      contributingFault: burst)
+    return Cause(cause.kind, host: cause.host, fault: hotKey ?? burst)
   }
 
   private mutating func staleCause(
@@ -166,10 +165,7 @@ extension Simulation {
         let cause = Cause(.replica, host: host == reader ? nil : host, fault: fault.timeline.number)
         switch fault.obstacle(from: read.writer, to: host) {
         case .unreachable? where isLong || host == reader || host.rawValue == operation.coordinator:
-          // Packet loss on the same link delays the replica's catching up after the partition.
-          let lossy = faults.first { $0.obstacle(from: read.writer, to: host) == .packetLoss }
-          return cause.with(
-            contributingFault: fault.timeline.isActive ? nil : lossy?.timeline.number)
+          return cause
         // A host's downtime matters in two cases: it accepted the write and couldn't pass it on, or
         // it missed the write and is now back to serve reads.
         case .unresponsive? where isLong && (!fault.timeline.isActive || host == read.writer):
@@ -179,6 +175,6 @@ extension Simulation {
         }
       }
     }
-    return outage?.with(contributingFault: lag?.fault) ?? lag ?? Cause(.replica)
+    return outage ?? lag ?? Cause(.replica)
   }
 }

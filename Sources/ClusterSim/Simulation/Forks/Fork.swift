@@ -59,6 +59,12 @@ public struct Fork {
   /// then. Actions must be scheduled in time order.
   public mutating func schedule(_ action: TimedAction) { schedule(Step(planned: action)) }
 
+  /// Schedules the end of the fault that the action `fault` began. Nothing happens if the fork has
+  /// no such fault at that time.
+  public mutating func scheduleHeal(of fault: Action, at time: Instant) {
+    schedule(Step(planned: TimedAction(at: time, action: .heal(fault: nil)), healedFault: fault))
+  }
+
   mutating func schedule(_ step: Step) { steps.append(step) }
 
   /// Changes a setting immediately, and cancels any scheduled actions that would change the same

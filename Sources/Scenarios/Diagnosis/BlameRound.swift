@@ -1,0 +1,110 @@
+import ClusterSim
+
+/// Chooses and judges the experiments with which a `BlameStudy` explains one diagnosis. Each
+/// experiment is a fork that omits some of the suspects in `RecentActions`.
+struct BlameRound {
+  private enum Experiment {
+    /// Does the harm remain without these suspects?
+    case omit(Set<Int>)
+    /// Does a cleared suspect do the same harm in place of a needed one? If either of two dead nodes
+    /// is enough to lose a quorum, both should be named.
+    case substitute(cleared: Int, needed: Int)
+  }
+
+  /// The numbers of failed requests and of stale reads that the diagnosis reports.
+  private struct Harm {
+    var failed: Double
+    var stale: Double
+    var total: Double { failed + stale }
+  }
+
+  let diagnosis: Diagnosis
+  private(set) var blame = Blame()
+  /// The sets of suspects that the finished experiments omitted.
+  private(set) var tried: Set<Set<Int>> = []
+  private let actions: RecentActions
+  private var experiments: [Experiment]
+  /// The suspects that have been cleared, and the outcomes without them.
+  private var omitted: Set<Int> = []
+  private var remaining: Outcomes
+
+  /// A suspect matters if omitting it removes more than this share of the failures or stale reads.
+  private static let minDrop = 0.2
+  /// The blamed faults must reproduce this share of the harm, so that several small drops can't add
+  /// up to most of it.
+  private static let minReproduced = 0.6
+
+  /// Returns nil if the requests' causes leave nothing in doubt.
+  init?(_ diagnosis: Diagnosis, _ actions: RecentActions) {
+    func suspects(_ faults: [FaultTimeline]) -> [Int] {
+      faults.compactMap { actions.suspect(behind: $0.number) }
+    }
+    let (blamed, certain) = (suspects(diagnosis.blamedFaults), suspects(diagnosis.certainFaults))
+    let unblamed = actions.suspects.filter { !blamed.contains($0) }
+    // A lone fault that the causes already blame has no rival to be tested against.
+    let doubtful = actions.suspects.count > 1 ? blamed.filter { !certain.contains($0) } : []
+    // Usually none of the unblamed faults matters, and one fork can show that.
+    let groups = unblamed.count > 1 ? [Set(unblamed)] : []
+    experiments = (groups + (unblamed + doubtful.reversed()).map { [$0] }).map(Experiment.omit)
+    guard !experiments.isEmpty else { return nil }
+    (self.diagnosis, self.actions, remaining) = (diagnosis, actions, diagnosis.outcomes)
+    blame.end = diagnosis.end
+  }
+
+  /// The suspects that the next experiment omits, or nil if the round is over.
+  var nextOmission: Set<Int>? {
+    switch experiments.first {
+    case nil: nil
+    case .omit(let suspects): omitted.union(suspects)
+    case .substitute(let cleared, let needed): omitted.subtracting([cleared]).union([needed])
+    }
+  }
+
+  /// Completes the next experiment, given the outcomes in its fork.
+  mutating func judge(_ outcomes: Outcomes) {
+    tried.insert(nextOmission!)
+    let (actual, before, after) = (harm(diagnosis.outcomes), harm(remaining), harm(outcomes))
+    let fewerFail = Self.isClearDrop(from: min(actual.failed, before.failed), to: after.failed)
+    let fewerStale = Self.isClearDrop(from: min(actual.stale, before.stale), to: after.stale)
+    let reproduces = !fewerFail && !fewerStale && after.total >= Self.minReproduced * actual.total
+    switch experiments.removeFirst() {
+    case .omit(let suspects) where reproduces:
+      blame.cleared.formUnion(suspects.flatMap(actions.faults))
+      omitted.formUnion(suspects)
+      remaining = outcomes
+      experiments.removeAll {
+        if case .omit(let next) = $0 { next.isSubset(of: suspects) } else { false }
+      }
+    case .omit(let suspects) where suspects.count == 1:
+      let suspect = suspects.first!
+      markNeeded(suspect, forFailures: fewerFail)
+      let alike = omitted.sorted().filter { actions.isAlike($0, suspect) }
+      experiments = alike.map { .substitute(cleared: $0, needed: suspect) } + experiments
+    case .substitute(let cleared, let needed) where reproduces:
+      markNeeded(
+        cleared, forFailures: !blame.neededForFailures.isDisjoint(with: actions.faults(needed)))
+    case .omit, .substitute: break
+    }
+  }
+
+  private mutating func markNeeded(_ suspect: Int, forFailures: Bool) {
+    let faults = actions.faults(suspect)
+    blame.cleared.subtract(faults)
+    blame.needed.formUnion(faults)
+    if forFailures { blame.neededForFailures.formUnion(faults) }
+  }
+
+  /// Scales a fork's outcomes to the run's number of requests. Otherwise a burst would be blamed
+  /// just for adding requests while another fault makes them fail.
+  private func harm(_ outcomes: Outcomes) -> Harm {
+    let scale = Double(diagnosis.outcomes.total) / Double(max(1, outcomes.total))
+    return Harm(
+      failed: diagnosis.isFailing ? Double(outcomes.failed) * scale : 0,
+      stale: diagnosis.isStale ? Double(outcomes.stale) * scale : 0)
+  }
+
+  /// Whether a count fell by `minDrop`, and by more than three standard deviations of chance.
+  private static func isClearDrop(from before: Double, to after: Double) -> Bool {
+    before - after > max(minDrop * before, 3 * before.squareRoot())
+  }
+}
