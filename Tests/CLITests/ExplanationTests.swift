@@ -126,6 +126,11 @@ import Testing
     try Self.expect("burst-overload", "+10 H +4 U +2", says: "Traffic is 4x", not: "was hot")
   }
 
+  @Test func repeatedFault_namesItsHostOnce() throws {
+    try Self.expect(
+      "slow-store-backs-up", "+9 S +12", says: "n1, n2 and n3 are slow", not: "n1, n1")
+  }
+
   @Test func transfersThatTheBankLost_areExplained() throws {
     try Self.expect("power-failure", "+15", says: "acknowledged transfers before fsync")
   }

@@ -68,14 +68,14 @@ enum FaultText {
         down.append(host)
       case .fault(_, let host, _) where killed.contains(host): break
       case .outage(let location): down.append(simulation.shorteningLocations(location))
-      case .fault("slow", _, _): slow.append(action)
+      case .fault("slow", let host, _): slow = slow.filter { $0.host != host } + [action]
       case .fault("gray", let host, _)
       where faults.count(where: { $0.isActive && $0.action.verb == "gray" }) > 1:
         gray.append(host)
       default: clauses.append(state(action))
       }
     }
-    down = down.uniqued
+    (down, gray) = (down.uniqued, gray.uniqued)
     func inHostOrder(_ names: [String]) -> String {
       list(
         names.sorted {

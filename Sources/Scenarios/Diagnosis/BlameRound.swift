@@ -9,6 +9,9 @@ struct BlameRound {
     /// Does a cleared suspect do the same harm in place of a needed one? If either of two dead nodes
     /// is enough to lose a quorum, both should be named.
     case substitute(cleared: Int, needed: Int)
+    /// Does the harm remain if that substitute is added back? Harm needn't grow with the number of
+    /// faults, so the set of faults that is finally blamed must itself have been run.
+    case restore(cleared: Int, needed: Int)
   }
 
   /// The numbers of failed requests and of stale reads that the diagnosis reports.
@@ -23,19 +26,21 @@ struct BlameRound {
   /// The sets of suspects that the finished experiments omitted.
   private(set) var tried: Set<Set<Int>> = []
   private let actions: RecentActions
+  private let previous: Blame
   private var experiments: [Experiment]
   /// The suspects that have been cleared, and the outcomes without them.
   private var omitted: Set<Int> = []
   private var remaining: Outcomes
 
-  /// A suspect matters if omitting it removes more than this share of the failures or stale reads.
-  private static let minDrop = 0.2
+  /// Below this share of failures or stale reads, two runs differ too much by chance alone.
+  private static let minShare = 0.05
   /// The blamed faults must reproduce this share of the harm, so that several small drops can't add
   /// up to most of it.
   private static let minReproduced = 0.6
 
-  /// Returns nil if the requests' causes leave nothing in doubt.
-  init?(_ diagnosis: Diagnosis, _ actions: RecentActions) {
+  /// Returns nil if the harm is too small to test, or if the requests' causes leave nothing in doubt.
+  init?(_ diagnosis: Diagnosis, _ actions: RecentActions, after previous: Blame) {
+    guard max(diagnosis.failedShare, diagnosis.staleShare) >= Self.minShare else { return nil }
     func suspects(_ faults: [FaultTimeline]) -> [Int] {
       faults.compactMap { actions.suspect(behind: $0.number) }
     }
@@ -48,6 +53,7 @@ struct BlameRound {
     experiments = (groups + (unblamed + doubtful.reversed()).map { [$0] }).map(Experiment.omit)
     guard !experiments.isEmpty else { return nil }
     (self.diagnosis, self.actions, remaining) = (diagnosis, actions, diagnosis.outcomes)
+    self.previous = previous
     blame.end = diagnosis.end
   }
 
@@ -57,6 +63,7 @@ struct BlameRound {
     case nil: nil
     case .omit(let suspects): omitted.union(suspects)
     case .substitute(let cleared, let needed): omitted.subtracting([cleared]).union([needed])
+    case .restore(let cleared, _): omitted.subtracting([cleared])
     }
   }
 
@@ -64,8 +71,12 @@ struct BlameRound {
   mutating func judge(_ outcomes: Outcomes) {
     tried.insert(nextOmission!)
     let (actual, before, after) = (harm(diagnosis.outcomes), harm(remaining), harm(outcomes))
-    let fewerFail = Self.isClearDrop(from: min(actual.failed, before.failed), to: after.failed)
-    let fewerStale = Self.isClearDrop(from: min(actual.stale, before.stale), to: after.stale)
+    let fewerFail =
+      diagnosis.failedShare >= Self.minShare
+      && isClearDrop(from: min(actual.failed, before.failed), to: after.failed)
+    let fewerStale =
+      diagnosis.staleShare >= Self.minShare
+      && isClearDrop(from: min(actual.stale, before.stale), to: after.stale)
     let reproduces = !fewerFail && !fewerStale && after.total >= Self.minReproduced * actual.total
     switch experiments.removeFirst() {
     case .omit(let suspects) where reproduces:
@@ -81,9 +92,13 @@ struct BlameRound {
       let alike = omitted.sorted().filter { actions.isAlike($0, suspect) }
       experiments = alike.map { .substitute(cleared: $0, needed: suspect) } + experiments
     case .substitute(let cleared, let needed) where reproduces:
+      experiments.insert(.restore(cleared: cleared, needed: needed), at: 0)
+    case .restore(let cleared, let needed) where reproduces:
+      omitted.remove(cleared)
+      remaining = outcomes
       markNeeded(
         cleared, forFailures: !blame.neededForFailures.isDisjoint(with: actions.faults(needed)))
-    case .omit, .substitute: break
+    case .omit, .substitute, .restore: break
     }
   }
 
@@ -104,7 +119,17 @@ struct BlameRound {
   }
 
   /// Whether a count fell by `minDrop`, and by more than three standard deviations of chance.
-  private static func isClearDrop(from before: Double, to after: Double) -> Bool {
+  private func isClearDrop(from before: Double, to after: Double) -> Bool {
     before - after > max(minDrop * before, 3 * before.squareRoot())
+  }
+
+  /// The share of the harm that must depend on the next experiment's suspects for them to matter.
+  /// It leans toward the previous round's result, so that a borderline fault doesn't flicker in and
+  /// out of the headline.
+  private var minDrop: Double {
+    guard case .omit(let suspects)? = experiments.first else { return 0.2 }
+    let faults = suspects.flatMap(actions.faults)
+    if faults.contains(where: previous.needed.contains) { return 0.1 }
+    return faults.allSatisfy(previous.cleared.contains) ? 0.3 : 0.2
   }
 }

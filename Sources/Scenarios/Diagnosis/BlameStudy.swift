@@ -33,9 +33,6 @@ public struct BlameStudy {
   /// The forks, by the suspects that they omit. They continue from one round to the next.
   private var forks: [Set<Int>: Fork] = [:]
 
-  /// Below this share of failures or stale reads, two runs differ too much by chance alone.
-  private static let minShare = 0.05
-
   public init() {}
 
   /// Works for about a millisecond. Returns false if `blame` is up to date.
@@ -70,9 +67,9 @@ public struct BlameStudy {
     guard Diagnosis.window(simulation) != window else { return false }
     let diagnosis = Diagnosis(simulation)
     defer { window = diagnosis.window }
-    guard max(diagnosis.failedShare, diagnosis.staleShare) >= Self.minShare, simulation.canFork,
+    guard diagnosis.affectsClients, simulation.canFork,
       let recent = RecentActions(simulation, until: diagnosis.end),
-      let next = BlameRound(diagnosis, recent)
+      let next = BlameRound(diagnosis, recent, after: blame)
     else {
       // If this discards a result, the screen needs to be redrawn.
       defer { self = BlameStudy() }
