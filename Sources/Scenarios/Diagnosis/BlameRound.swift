@@ -9,12 +9,12 @@ struct BlameRound {
     /// Does a cleared suspect do the same harm in place of a needed one? If either of two dead nodes
     /// is enough to lose a quorum, both should be named.
     case substitute(cleared: Int, needed: Int)
-    /// Does the harm remain if that substitute is added back? Harm needn't grow with the number of
-    /// faults, so the set of faults that is finally blamed must itself have been run.
+    /// Does the harm remain if that substitute is added back? Adding a fault can reduce the harm,
+    /// so the combined set of faults must be tested too.
     case restore(cleared: Int, needed: Int)
   }
 
-  /// The numbers of failed requests and of stale reads that the diagnosis reports.
+  /// Counts of failed requests and stale reads. A count is 0 if the headline doesn't report it.
   private struct Harm {
     var failed: Double
     var stale: Double
@@ -34,8 +34,8 @@ struct BlameRound {
 
   /// Below this share of failures or stale reads, two runs differ too much by chance alone.
   private static let minShare = 0.05
-  /// The blamed faults must reproduce this share of the harm, so that several small drops can't add
-  /// up to most of it.
+  /// The remaining faults must still cause this share of the run's failures and stale reads.
+  /// Otherwise several minor faults could be ruled out one by one, although together they matter.
   private static let minReproduced = 0.6
 
   /// Returns nil if the harm is too small to test, or if the requests' causes leave nothing in doubt.
@@ -46,7 +46,7 @@ struct BlameRound {
     }
     let (blamed, certain) = (suspects(diagnosis.blamedFaults), suspects(diagnosis.certainFaults))
     let unblamed = actions.suspects.filter { !blamed.contains($0) }
-    // A lone fault that the causes already blame has no rival to be tested against.
+    // A lone fault that the causes already blame needs no test.
     let doubtful = actions.suspects.count > 1 ? blamed.filter { !certain.contains($0) } : []
     // Usually none of the unblamed faults matters, and one fork can show that.
     let groups = unblamed.count > 1 ? [Set(unblamed)] : []

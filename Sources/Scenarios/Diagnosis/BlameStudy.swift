@@ -1,12 +1,12 @@
 import ClusterSim
 
-/// What a `BlameStudy` has shown about the faults that it tested. Faults are given by number.
+/// The result of a `BlameStudy`. Each set holds `FaultTimeline.number` values.
 public struct Blame: Equatable, Sendable {
-  /// The faults without which clearly fewer requests fail or are stale.
+  /// The faults that matter: omitting one significantly reduces failures or stale reads.
   var needed: Set<Int> = []
-  /// The members of `needed` without which clearly fewer requests fail.
+  /// The subset of `needed` that affects failures, rather than only stale reads.
   var neededForFailures: Set<Int> = []
-  /// The faults that make little difference.
+  /// The faults that were ruled out: omitting them barely changes the request outcomes.
   var cleared: Set<Int> = []
   /// The end of the period that the experiments explain.
   var end = Instant.zero
@@ -24,13 +24,14 @@ public struct Blame: Equatable, Sendable {
 public struct BlameStudy {
   /// The result of the latest finished round. It is empty if there was nothing to test.
   public private(set) var blame = Blame()
-  /// The time slices that the latest round is about.
+  /// The `Diagnosis.window` that was last examined.
   private var window: Range<Int>?
   private var round: BlameRound?
   private var actions: RecentActions?
-  /// The run itself, on its way to `RecentActions.start`.
+  /// A replay of the real run up to `RecentActions.start`. Every experiment forks from it.
   private var base: Fork?
-  /// The forks, by the suspects that they omit. They continue from one round to the next.
+  /// The experiments' forks, keyed by the suspects that they omit. They are reused across rounds, so
+  /// that each round simulates only the time since the previous one.
   private var forks: [Set<Int>: Fork] = [:]
 
   public init() {}

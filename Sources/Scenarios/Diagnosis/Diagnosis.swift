@@ -63,8 +63,8 @@ public struct Diagnosis: Sendable {
 
   /// Diagnoses the last two seconds.
   ///
-  /// - Parameter blame: Corrects which faults are blamed. Without it, the blame rests on the
-  ///   requests' causes alone.
+  /// - Parameter blame: The result of a `BlameStudy`. Without one, faults are blamed based only on
+  ///   the requests' recorded causes.
   public init(_ simulation: Simulation, blame: Blame = .init()) {
     self.init(simulation, slices: Self.window(simulation), blame: blame)
     // Apply hysteresis: while the share of stale reads is between the "fresh" and "stale"
@@ -177,7 +177,8 @@ public struct Diagnosis: Sendable {
     return main.isEmpty ? [] : (main + Self.mainFaults(stale, faults)).uniqued
   }
 
-  /// Replaces the faults that the findings only infer with those that experiments have confirmed.
+  /// Removes inferred faults that the experiments ruled out. If that leaves the main overload with no
+  /// fault, attributes it to the faults that the experiments confirmed.
   private mutating func apply(_ blame: Blame) {
     self.blame = blame
     func confirmed(_ finding: Finding) -> Finding {

@@ -6,13 +6,13 @@ struct RecentActions {
   let start: Instant
   /// The run's actions, oldest first. Those before `start` are not repeated.
   private let actions: [TimedAction]
-  /// For each suspect, the numbers of the faults or restarts that it began. A suspect is an action
-  /// that a fork may omit, and is identified by its index in `actions`.
+  /// Maps each suspect to the numbers of the faults or restarts that it caused. A suspect is an
+  /// action that a fork may omit, and is identified by its index in `actions`.
   private let faultsBySuspect: [Int: [Int]]
   private let timelines: [FaultTimeline]
 
   /// The actions cover between one and two of these periods. `start` moves only once per period, so
-  /// that forks seldom have to begin again.
+  /// that forks rarely need to be recreated.
   private static let period = SimDuration.seconds(60)
   /// Each suspect can cost one fork, so only the latest ones are considered.
   private static let maxSuspects = 6
@@ -58,8 +58,8 @@ struct RecentActions {
   /// Whether the forks made from `other` would also be made from these actions.
   func isSame(as other: RecentActions) -> Bool { start == other.start && actions == other.actions }
 
-  /// Returns a fork that repeats every action except the omitted suspects. A fault that began
-  /// before `start` is healed at `start` instead.
+  /// Returns a fork that repeats every action except the omitted suspects. If an omitted fault began
+  /// before `start`, the fork heals it at `start`.
   ///
   /// - Parameter base: The run just before `start`.
   func fork(_ base: Simulation, omitting omitted: Set<Int>) -> Fork {
