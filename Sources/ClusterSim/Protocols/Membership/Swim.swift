@@ -21,10 +21,8 @@ struct Swim {
     let target: NodeID
     let sequence: UInt32
     var isAcked = false
-    /// `asked` is the number of members that were asked to ping the target. `nacks` is how many of
-    /// them replied with a nack.
-    var asked = 0
-    var nacks = 0
+    /// The members that were asked to ping the target, and have not replied with a nack.
+    var silent: [NodeID] = []
   }
   private var probe: Probe?
   private var sequence: UInt32 = 0
@@ -76,7 +74,7 @@ struct Swim {
       // If the peers that were asked for indirect pings don't even send nacks, this node itself is
       // probably the unhealthy one.
       if turn.settings.lifeguard {
-        health = min(Self.worstHealth, health + 1 + last.asked - last.nacks)
+        health = min(Self.worstHealth, health + 1 + last.silent.count)
       }
       switch table.belief(last.target) {
       case .alive: suspect(last.target, by: table.me, &table, &turn)
@@ -126,7 +124,7 @@ struct Swim {
           kind: .pingReq, to: peer, origin: table.me, subject: probe.target,
           sequence: probe.sequence), table, &turn)
     }
-    self.probe?.asked = asked.count
+    self.probe?.silent = asked
   }
 
   /// Sends a nack if a ping on behalf of another member has not been acknowledged in time.
@@ -151,7 +149,7 @@ struct Swim {
       }
       ping(packet.subject, origin: packet.origin, sequence: packet.sequence, table, &turn)
     case .nack:
-      if probe?.sequence == packet.sequence { probe?.nacks += 1 }
+      if probe?.sequence == packet.sequence { probe?.silent.removeAll { $0 == from } }
     case .ack:
       if packet.origin != table.me {
         relays.handleAck(packet)
