@@ -12,6 +12,11 @@ public struct Fifo<Element> {
   @inline(__always)
   public var first: Element? { count == 0 ? nil : slots[head] }
 
+  /// Visits the elements in no particular order.
+  public func visit(_ body: (Element) -> Void) {
+    for case let element? in slots { body(element) }
+  }
+
   @inline(__always)
   public mutating func append(_ element: Element) {
     if count == slots.count { grow() }

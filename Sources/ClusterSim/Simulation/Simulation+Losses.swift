@@ -182,6 +182,8 @@ extension Simulation.State {
     }
     world.messages.visit { use($1.entry.set) }
     world.coordinations.visit { use($1.entry.set) }
+    webTier.calls.visit { use($1.entry.set) }
+    for tier in tiers { tier?.visitHeld { use($0.entry.set) } }
     world.operations.visit {
       use($1.acknowledgedSet)
       use($1.context)

@@ -224,6 +224,13 @@ struct CDN: ScalableTier {
     cache(reply, as: reply.key, at: index, &world)
   }
 
+  func visitHeld(_ body: (Message) -> Void) {
+    for edge in edges {
+      for cached in edge.cached.values { body(cached.reply) }
+      edge.open.values.joined().forEach(body)
+    }
+  }
+
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     guard let requests = close(value, at: world.hosts[host.index].tierIndex) else { return }
     flow.leave(.lost, count: requests.count)

@@ -141,6 +141,10 @@ struct DNS: Tier {
 
   // MARK: The name server
 
+  func visitHeld(_ body: (Message) -> Void) {
+    for resolver in resolvers { resolver.waiting.visit(body) }
+  }
+
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     for (index, balancer) in world.balancerHosts.enumerated() {
       // Health checks take the same route as requests. If a data center has reverse proxies, at

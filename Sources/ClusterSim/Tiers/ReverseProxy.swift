@@ -228,6 +228,13 @@ struct ReverseProxy: Tier {
     }
   }
 
+  func visitHeld(_ body: (Message) -> Void) {
+    pending.visit { body($1.request) }
+    for proxy in proxies {
+      for cached in proxy.cached.values { body(cached.reply) }
+    }
+  }
+
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     let index = index(of: host)
     switch timer {

@@ -307,6 +307,10 @@ struct Services: ScalableTier {
     beginNext(at: job.index, &world)
   }
 
+  func visitHeld(_ body: (Message) -> Void) {
+    waits.visit { body($1.request) }
+  }
+
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     switch timer {
     case .worked: worked(value, &world)

@@ -147,6 +147,10 @@ struct Sessions: ScalableTier {
     }
   }
 
+  func visitHeld(_ body: (Message) -> Void) {
+    waiting.visit { body($1) }
+  }
+
   mutating func timerFired(_ timer: Timer, _ value: UInt64, at host: NodeID, _ world: inout World) {
     resume(value, .lost, &world)
   }

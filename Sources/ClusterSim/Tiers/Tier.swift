@@ -54,6 +54,9 @@ protocol Tier: SendableMetatype {
   mutating func locationAdded(_ world: inout World)
   /// How many requests one of the tier's hosts can work on at once.
   func workers(of host: Host) -> Int
+  /// Visits the clients' requests and the responses that the tier holds, so that the sibling sets of
+  /// their values are not freed.
+  func visitHeld(_ body: (Message) -> Void)
   /// Adds the tier's state to the hash that identifies a run. The hash already covers all events,
   /// so add only the state that the events don't reveal.
   func mix(into hash: inout StateHash)
@@ -76,6 +79,8 @@ extension Tier {
   var lostWork: LostWork? { nil }
 
   func workers(of host: Host) -> Int { 1 }
+
+  func visitHeld(_ body: (Message) -> Void) {}
 
   func mix(into hash: inout StateHash) {}
 
