@@ -75,9 +75,9 @@ public struct GuaranteeHistory: Sendable {
         return usesTimestamps || usesLease && guarantee != .durability && amounts[1].number != 0
       }
     case .retriedWrite:
-      // A Raft log applies a write once. A primary's log keeps every write, but may repeat one.
-      return hasRetriedWrite && engine != .raft
-        && (engine != .primaryReplica || guarantee != .durability)
+      // A log keeps every write, even if it repeats one.
+      return hasRetriedWrite
+        && (guarantee != .durability || engine != .raft && engine != .primaryReplica)
     case .truncatedVector: return hasTruncatedVector
     case .cacheOrQueue:
       return settings.contains { settings in

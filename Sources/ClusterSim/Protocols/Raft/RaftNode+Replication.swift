@@ -267,7 +267,7 @@ extension RaftNode {
     case .shard(let step):
       shards.apply(
         step.step, of: step.move, Int(step.shard), known: Int(step.known), parents: parents)
-    case .recall(let time): writes.recall(entry.value, key: entry.key, time: time)
+    case .recall(let time): writes.note(entry.value, key: entry.key, time: time)
     case .rebase(let version):
       if version > applied + writes.indexOffset { writes.indexOffset = version - applied }
     case .noop, .read, .voters, .adopt: break

@@ -20,19 +20,14 @@ struct RaftWrites {
   /// committed entries, and so uses their indexes a second time.
   var indexOffset: UInt64 = 0
 
-  /// Records that write `number` was applied. `time` is the timestamp of the version that the write
-  /// created.
+  /// Records that write `number` was applied, here or by the group that had its key before. `time` is
+  /// the timestamp of the version that the write created. A late write doesn't overwrite the record of
+  /// a newer one, whose retries may still be on their way.
   mutating func note(_ number: UInt64, key: UInt32, time: UInt64) {
     if slots.isEmpty { slots = ContiguousArray(repeating: Slot(), count: Self.window) }
-    slots[Int(number % UInt64(Self.window))] = Slot(
-      number: UInt32(truncatingIfNeeded: number), key: key, time: time)
-  }
-
-  /// Records a write that another replica group applied, so that this group won't apply it again.
-  /// Does nothing if that would overwrite the record of a newer write.
-  mutating func recall(_ number: UInt64, key: UInt32, time: UInt64) {
-    if !slots.isEmpty, UInt64(slots[Int(number % UInt64(Self.window))].number) > number { return }
-    note(number, key: key, time: time)
+    let index = Int(number % UInt64(Self.window))
+    guard UInt64(slots[index].number) <= number else { return }
+    slots[index] = Slot(number: UInt32(truncatingIfNeeded: number), key: key, time: time)
   }
 
   /// Returns the version timestamp of the write with this number, or nil if that write is no longer

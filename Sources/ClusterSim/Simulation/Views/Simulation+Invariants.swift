@@ -65,8 +65,11 @@ extension Simulation {
     return leaks
   }
 
-  /// Whether a client retried a write that may already have been applied.
-  package var hasRepeatedWrites: Bool { !world.retriedWrites.isEmpty }
+  /// Whether a client retried a write that may have been applied twice. Raft detects a duplicate,
+  /// unless it comes too late.
+  package var hasRepeatedWrites: Bool {
+    !world.retriedWrites.isEmpty && (groups.engine as? RaftEngine)?.hasAppliedLateWrite != false
+  }
 
   /// The number of shard splits so far.
   package var shardSplits: Int { groups.servers.moves.splits }

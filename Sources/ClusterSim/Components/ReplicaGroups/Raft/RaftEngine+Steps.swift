@@ -84,7 +84,8 @@ extension RaftEngine {
       case .refused:
         if let request { refuse(request, &servers, &world) }
         return
-      case .applied: break
+      case .applied:
+        if nodes[server].writes.time(of: entry.value) == nil { hasAppliedLateWrite = true }
       // A duplicate gets the same reply as the original write.
       case .duplicate: time = nodes[server].writes.time(of: entry.value) ?? time
       }

@@ -31,6 +31,8 @@ struct RaftEngine: LeaderEngine {
   var groups: Int { hints.count }
   /// Whether any disk has been wiped. Until then, no committed entry can be lost.
   var hasWiped = false
+  /// Whether a write came too late for `RaftWrites` to tell if it was a duplicate.
+  var hasAppliedLateWrite = false
 
   init(_ servers: inout GroupServers, _ world: inout World) {
     stream = RandomStream(seed: world.configuration.seed, purpose: StreamPurpose.raft.rawValue)
