@@ -65,11 +65,23 @@ extension Simulation.State {
     default:
       service = world.settings.host.writeService.sampleInPlace(&world.hosts[host.index].stream)
     }
-    if world.settings.storage.fsync, kind.changesDisk || kind == .logShip || kind == .snapshotChunk
+    if world.settings.storage.fsync,
+      kind.changesDisk || kind == .snapshotChunk
+        || kind == .logShip && !world.messages[handle].isHeartbeat
     {
       service += world.settings.host.syncService.sampleInPlace(&world.hosts[host.index].stream)
     }
-    return service &* Int64(world.hosts[host.index].slowFactor)
+    service &*= Int64(world.hosts[host.index].slowFactor)
+    return kind == .logShip ? keepingLogOrder(service, at: host) : service
+  }
+
+  /// Stretches a shipment's service time so that it ends after those before it. A replica would take
+  /// one that overtook them for a gap in its log, and have everything sent again.
+  private mutating func keepingLogOrder(_ service: Int64, at host: NodeID) -> Int64 {
+    let now = world.now.nanoseconds
+    let service = max(service, world.hosts[host.index].logStoredAt + 1 - now)
+    if service > 0 { world.hosts[host.index].logStoredAt = now + service }
+    return service
   }
 
   @inline(never)

@@ -60,6 +60,7 @@ extension World {
   /// for very short requests. Returns false and does nothing if the host's backlog is already 100ms
   /// or more.
   mutating func spend(_ work: Int64, at host: NodeID) -> Bool {
+    let work = work * Int64(hosts[host.index].slowFactor)
     let start = max(hosts[host.index].busyUntil, now.nanoseconds)
     guard start - now.nanoseconds < SimDuration.milliseconds(100).nanoseconds else { return false }
     hosts[host.index].busyUntil = start + work / Int64(hosts[host.index].workerCount)

@@ -17,6 +17,13 @@ extension Swarm {
     let isIntact = !hasDestroyedData
     var recovers = waitForService()
     if !recovers, callOperator() { recovers = waitForService() }
+    if !recovers, simulation.settings.client.retries > 0 {
+      // Where 10 req/s are near the capacity, retries rightly keep an overload going until it drains.
+      set(["workload.rate": "0"])
+      simulation.run(until: simulation.now + .seconds(1200))
+      set(["workload.rate": "10"])
+      recovers = waitForService()
+    }
     run(until: simulation.now)
     outcome.checkedRecovery = isIntact && (recovers || newClusterServes)
     guard outcome.checkedRecovery else { return }
@@ -110,6 +117,17 @@ extension Swarm {
     }
     // A queue would forever retry the writes that a primary without replicas doesn't acknowledge.
     try? simulation.inject(.set(path: "replication.semi_sync_fallback", value: "true"))
+    // A group or a ring that has shrunk below what a write needs would forever hold up a shard move,
+    // or the flush of a write-back cache.
+    let replication = simulation.settings.replication
+    if simulation.groups.servers.layout.contains(where: { $0.count < replication.minInSync }) {
+      try? simulation.inject(.set(path: "replication.min_in_sync", value: "1"))
+    }
+    if simulation.caches.servers.contains(where: { $0.dirty.count > 0 }),
+      simulation.world.stayingNodes.count < simulation.settings.storage.n
+    {
+      try? simulation.inject(.set(path: "storage.write_level", value: "one"))
+    }
     // A client that writes back merged siblings would keep the replicas from converging.
     set(["workload.rate": "0", "storage.merge": "union", "storage.anti_entropy": "true"])
     let end = simulation.now + timeout + Self.window * Self.maxWindows

@@ -36,14 +36,14 @@ extension GroupEngine {
   /// slot (its index in the group).
   mutating func send(
     _ payload: GroupServers.Payload<Content>, _ kind: MessageKind, from server: Int, to slot: UInt8,
-    _ servers: inout GroupServers, _ world: inout World
+    isHeartbeat: Bool = false, _ servers: inout GroupServers, _ world: inout World
   ) {
     let group = servers[server].group
     world.send(
       Message(
         kind: kind, from: servers[server].host.rawValue,
         to: servers.host(at: slot, of: group).rawValue, tag: payloads.insert(payload)
-      ) { $0.logGroup = group })
+      ) { ($0.logGroup, $0.isHeartbeat) = (group, isHeartbeat) })
   }
 
   // MARK: Host lifecycle

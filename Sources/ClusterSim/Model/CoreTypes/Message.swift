@@ -180,6 +180,11 @@ extension Message {
     get { !flag }
     set { flag = !newValue }
   }
+  /// Whether a `logShip` message has no entries, and so nothing to sync to the disk.
+  var isHeartbeat: Bool {
+    get { flag }
+    set { flag = newValue }
+  }
   /// The group whose servers exchange this message.
   var logGroup: Int {
     get { Int(truncatingIfNeeded: c) }

@@ -88,6 +88,8 @@ struct Host {
   /// When the host's CPU becomes idle again, in nanoseconds. `World.spend` moves this time forward
   /// as it adds work.
   var busyUntil: Int64 = 0
+  /// When the latest log shipment that the host has begun to store will be on its disk.
+  var logStoredAt: Int64 = -1
 
   init(
     name: String, kind: HostKind, location: Int, weight: Int, role: Lifecycle.Role,

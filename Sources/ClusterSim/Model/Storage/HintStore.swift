@@ -28,6 +28,8 @@ struct HintStore {
   /// The maximum number of hints in flight to one target.
   static var window: Int { 64 }
   private static var maxBackoff: Int { 4 }
+  /// The backoff doesn't stretch a timeout beyond this, in nanoseconds.
+  private static var maxWait: Int64 { 30_000_000_000 }
 
   /// `targets` lists, in ascending order, every node that this store has ever held a hint for.
   /// `queues[i]` holds the hints for `targets[i]`. Other nodes get no queue, because in a
@@ -150,7 +152,7 @@ struct HintStore {
       return nil
     }
     queues[queueIndex].outstanding += 1
-    let due = now + timeout << Int64(queues[queueIndex].backoff)
+    let due = now + min(timeout << Int64(queues[queueIndex].backoff), max(timeout, Self.maxWait))
     firstDue = min(firstDue, due)
     return (sent.insert(Sent(target: target.rawValue, hint: hint, due: due)), hint)
   }

@@ -126,6 +126,8 @@ struct MultiPrimaryNode {
     if beats {
       heartbeatDue = now + options.heartbeat
       for slot in snapshotTargets { snapshotBeatsLeft[slot] -= 1 }
+      // Without peers there is no snapshot to wait for, so a wiped primary starts empty.
+      if others.isEmpty { disk.isBlank = false }
       if disk.isBlank || !sources.isEmpty { requestSnapshot(&effects) }
     }
     for slot in others { ship(to: slot, beats: beats, &effects) }

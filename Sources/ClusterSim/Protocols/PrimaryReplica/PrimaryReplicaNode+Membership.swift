@@ -89,7 +89,12 @@ extension PrimaryReplicaNode {
   mutating func correct(voters new: SlotSet, now: Int64) {
     guard role == .primary, new != voters else { return }
     syncSet = syncSet.intersection(new)
-    disk.log.append(LogRecord(timeline: disk.timeline, kind: .membership(new), writtenAt: now))
+    correct(.membership(new), now: now)
+  }
+
+  /// Logs a completed change that this primary's log lacks.
+  mutating func correct(_ change: LogRecord.Kind, now: Int64) {
+    disk.log.append(LogRecord(timeline: disk.timeline, kind: change, writtenAt: now))
   }
 
   /// Extends the snapshot's deadline after the receiver has stored a chunk.

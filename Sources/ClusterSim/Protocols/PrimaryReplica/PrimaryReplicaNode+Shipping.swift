@@ -143,6 +143,9 @@ extension PrimaryReplicaNode {
   /// and makes them visible.
   mutating func advance(_ now: Int64, _ effects: inout [PrimaryReplicaEffect]) {
     commit = max(commit, min(last, acknowledged))
+    // A primary without replicas can't wait for one to acknowledge its promotion, because it must be
+    // ready before it can add any.
+    if !isReady, voters == [Int(me)] { commit = max(commit, promotedAt) }
     if !isReady, commit >= promotedAt, applied + 1 >= promotedAt, startDue == .max,
       !options.fencing || holdsLease(now: now)
     {

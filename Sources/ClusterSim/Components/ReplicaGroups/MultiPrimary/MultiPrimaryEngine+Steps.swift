@@ -20,7 +20,9 @@ extension MultiPrimaryEngine {
     var effects = self.effects
     self.effects = []
     noteDiskChange(server, &servers, &world)
+    let wasBlank = nodes[server].disk.isBlank
     body(&nodes[server], &effects)
+    if wasBlank, !nodes[server].disk.isBlank { world.topologyChanged() }
     for effect in effects { perform(effect, server, &servers, &world) }
     effects.removeAll(keepingCapacity: true)
     self.effects = effects

@@ -28,6 +28,7 @@ extension PrimaryReplicaEngine {
       "\(world.name(host)) is promoted: group \(group + 1), timeline \(timeline.number)"
         + (missing > 0 ? "; its log is missing \(counted(missing, "acknowledged write"))" : ""))
     correctVoters(of: server, &servers, &world)
+    correctShards(of: server, &servers, &world)
     world.topologyChanged()
   }
 

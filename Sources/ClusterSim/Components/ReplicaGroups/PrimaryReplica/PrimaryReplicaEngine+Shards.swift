@@ -72,10 +72,22 @@ extension PrimaryReplicaEngine {
         return
       }
       position = written
+      shardSteps[command.group].append(command.logged)
     }
     holdUntilDurable(
       .answer(ShardMove.Answer(request: command.request)), command.request, at: position, server,
       to: directoryOwner, &servers, &world)
+  }
+
+  /// Gives a primary the steps of shard moves that its log lacks. Without fencing, a server that
+  /// missed a move can be the primary, and it would otherwise serve a shard that has moved away.
+  mutating func correctShards(
+    of server: Int, _ servers: inout GroupServers, _ world: inout World
+  ) {
+    guard nodes[server].role == .primary, !servers[server].isRetired else { return }
+    for step in shardSteps[servers[server].group] where nodes[server].disk.log.wouldApply(step) {
+      act(server, &servers, &world) { node, now, _ in node.correct(.shard(step), now: now) }
+    }
   }
 
   private mutating func propose(

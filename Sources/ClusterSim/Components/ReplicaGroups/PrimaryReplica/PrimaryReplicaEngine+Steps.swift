@@ -240,7 +240,9 @@ extension PrimaryReplicaEngine {
     case .shipped: acknowledgements += 1
     case .behind, .refused, .vote, .voteReply, .promote: break
     }
-    send(payload, kind, from: server, to: message.to, &servers, &world)
+    send(
+      payload, kind, from: server, to: message.to,
+      isHeartbeat: kind == .logShip && message.entries.isEmpty, &servers, &world)
   }
 
   /// Whether a snapshot for this server takes only as long as the keys that it lacks. Those are what
