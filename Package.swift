@@ -57,6 +57,7 @@ let package = Package(
     .systemLibrary(
       name: "CCompression", providers: [.apt(["zlib1g-dev", "liblzma-dev", "libzstd-dev"])]),
     .systemLibrary(name: "CMalloc"),
+    .systemLibrary(name: "CPrefetch"),
     .target(name: "CEmbedded", cSettings: cWarnings),
 
     // Foundations.
@@ -76,7 +77,8 @@ let package = Package(
     .target(
       name: "ClusterSim",
       dependencies: [
-        "CDigest", "Consistency", "Containers", "Database", "Formatting", "Isolation", "Platform",
+        "CDigest", "CPrefetch", "Consistency", "Containers", "Database", "Formatting", "Isolation",
+        "Platform",
       ],
       swiftSettings: hotPath),
 

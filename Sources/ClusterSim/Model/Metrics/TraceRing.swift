@@ -1,3 +1,5 @@
+import CPrefetch
+
 /// The traces of the latest operations, and of earlier operations that failed, were slow or
 /// returned stale data.
 ///
@@ -140,6 +142,9 @@ public struct TraceRing: Sendable {
     let cells = cells(chunk)
     if count > capacity, cells[offset].isNotable(slow: slow) { keep(cells[offset]) }
     cells[offset].begin(operation, number: count)
+    // The next trace was last touched thousands of operations ago. Waiting for it to come back from
+    // memory would take a twentieth of a run's time.
+    for line in 0..<3 { prefetch_for_writing(UnsafeRawPointer(cells + offset + 1) + 64 * line) }
     return count
   }
 
