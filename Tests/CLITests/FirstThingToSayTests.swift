@@ -68,6 +68,61 @@ import Testing
     screen.expect("+1 K +6", says: ["n1 is down"], not: ["has taken over"])
   }
 
+  @Test(arguments: [
+    ("mongodb", "a=2,b=1", ":kill_n1 P Enter", "no replica can get a majority"),
+    ("redis", "a=3", ":kill_n1", "no replica has taken over yet"),
+    ("postgresql", "a=3", ":kill_v1 :kill_v2 :kill_n1", "no replica can get a majority"),
+  ])
+  func failover_isAwaited_onlyIfItCanHappen(
+    product: String, nodes: String, keys: String, reason: String
+  ) throws {
+    var screen = try ScriptedScreen(product: product, nodes: nodes)
+    screen.expect("+1 \(keys) +6", says: [reason])
+  }
+
+  @Test func replicaThatLeftTheInSyncSet_isNotAwaited() throws {
+    var screen = try Self.cluster(
+      "cluster: {nodes: {a: 2}}", "workload: {rate: 100}", "client: {routing: direct}",
+      "storage: {engine: primary-replica, shards: 1, n: 2}",
+      "replication: {mode: sync, decider: controllers, voters: 3, lease: 2s, in_sync_timeout: 2s}")
+    screen.expect(
+      "+1 :kill_n2 +5 :kill_n1 :restart_n2 +8", says: ["no in-sync replica"], not: ["yet"])
+  }
+
+  private static let slowDisks = """
+    cluster: {nodes: {a: 2}}
+    storage: {engine: primary-replica, shards: 1, n: 2, timeout: 15s}
+    replication: {mode: majority, replay_on_workers: true, fencing: false}
+    """
+
+  @Test func replicaWithABacklogOfTheLog_isOverloaded() throws {
+    var screen = try Self.cluster(
+      Self.slowDisks, "workload: {rate: 120, read_share: 50%}",
+      "client: {routing: direct, timeout: 15s, retries: 3}",
+      "host: {coordinators: 5000, sync_service: exponential 100ms}")
+    screen.expect(
+      "+20 :set_workload.rate_10 +50", says: ["Database overloaded"],
+      not: ["no fault or full queue"])
+  }
+
+  /// The primary syncs 17 writes a second at most, and so can its replica.
+  @Test func heartbeats_takeNoneOfAReplicasSyncs() throws {
+    var screen = try Self.cluster(
+      Self.slowDisks, "workload: {rate: 20, read_share: 10%}",
+      "host: {workers: 1, sync_service: 60ms}")
+    _ = screen.text(after: "+20")
+    #expect(try #require(screen.simulation.replicaGroups[0][1].lag) < .seconds(1))
+  }
+
+  @Test func replicaWithSeveralWorkers_storesTheLogInOrder() throws {
+    var screen = try Self.cluster(
+      Self.slowDisks, "workload: {rate: 40, read_share: 10%}",
+      "host: {workers: 4, sync_service: exponential 50ms}")
+    screen.expect("+20", says: ["No requests are failing"])
+    let shipping = try #require(screen.simulation.replicationMetrics)
+    #expect(shipping.entriesShipped <= screen.simulation.metrics.total.begun)
+  }
+
   @Test func missedLatencyObjective_isNotHealthy() throws {
     let lines =
       "cluster: {nodes: {us: 3, eu: 3}}\nworkload: {rate: 100}\nnetwork: {between: 40ms}\nstorage: {n: 6, r: 4, w: 4}"

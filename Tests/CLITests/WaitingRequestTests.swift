@@ -74,6 +74,17 @@ import Testing
     for _ in 0..<2 { screen.expect("+1", says: ["are waiting"], not: ["are slow"]) }
   }
 
+  @Test func availability_leavesRoomForTheFailures_whileOthersWait() throws {
+    var screen = try ScriptedScreen(builtIn: "retry-storm")
+    _ = screen.text(after: "+4 K +6.5 u +2.5 P Enter +3")
+    for _ in 0..<8 {
+      let text = screen.text(after: "+0.5")
+      let failing = try #require(text.firstMatch(of: /(\d+)% of requests are failing/), "\(text)")
+      let available = try #require(text.firstMatch(of: /availability +(\d+)%/), "\(text)")
+      #expect(Int(failing.1)! + Int(available.1)! <= 101, "\(text)")
+    }
+  }
+
   @Test func requestsFromBeforeAFailover_areNotForgotten() throws {
     var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3")
     screen.expect(

@@ -79,12 +79,11 @@ extension CauseText {
       ]
     }
     let leaderships = simulation.leaderships
-    let led = leaderships.filter { $0.host == host.id }.map(\.group)
-    let isReplaced = led.allSatisfy { group in
-      leaderships.last { $0.group == group }?.host != host.id
+    let unreplaced = leaderships.filter { led in
+      led.host == host.id && leaderships.last { $0.group == led.group }?.host == host.id
     }
     let failover =
-      if isReplaced {
+      if unreplaced.isEmpty {
         isWaiting
           ? "these requests began before the new \(role) took over"
           : "requests failed until nodes learned of the new \(role)"
@@ -92,9 +91,16 @@ extension CauseText {
         "there is no replica to take over"
       } else if isRaft {
         "no new leader has been elected yet"
+      } else if settings.replication.failover == .manual || settings.replication.decider == .nobody
+      {
+        "failover is manual"
       } else {
-        settings.replication.failover == .manual || settings.replication.decider == .nobody
-          ? "failover is manual" : "no replica has taken over yet"
+        switch unreplaced.compactMap(simulation.failoverObstacle).first {
+        case .noReplica: "no replica is left to take over"
+        case .noMajority: "no replica can get a majority of the votes"
+        case .noneInSync: "no in-sync replica is left to take over"
+        case nil: "no replica has taken over yet"
+        }
       }
     return ["\(state), and \(failover)", failover, state]
   }

@@ -14,8 +14,13 @@ extension Diagnosis {
     if hasNewFault, !isDisrupted, later.failed > ActionCost.noiseThreshold {
       return record.finished(in: window.upperBound..<record.current + 1, of: location)
     }
-    return isStalling || !isFailing && (outcomes.stalled > 0 || hasLateFailures)
-      ? record.finished(in: latest, of: location) : record.outcomes(in: window, of: location)
+    let diagnosed = record.outcomes(in: window, of: location)
+    guard isStalling || !isFailing && (outcomes.stalled > 0 || hasLateFailures) else {
+      return diagnosed
+    }
+    // Availability must leave room for the failures in the headline.
+    let lately = record.finished(in: latest, of: location)
+    return isFailing && lately.availability ?? 0 > diagnosed.availability ?? 1 ? diagnosed : lately
   }
 
   /// The outcomes so far of the requests that began after the diagnosed ones.

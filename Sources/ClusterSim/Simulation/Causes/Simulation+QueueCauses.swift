@@ -28,7 +28,8 @@ extension Simulation.State {
     guard world.hosts[host.index].kind == .storage else { return isBusy }
     // A storage node's workers never wait for another host, so a long queue means that the node is
     // saturated.
-    let waiting = world.hosts[host.index].workers.waiting.count
+    let workers = world.hosts[host.index].workers
+    let waiting = workers.waiting.count + workers.urgent.count
     return waiting > 0 && (isBusy || waiting * 2 >= world.settings.host.queue)
   }
 

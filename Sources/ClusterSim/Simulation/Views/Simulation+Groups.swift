@@ -228,6 +228,15 @@ extension Simulation {
   /// The periods during which servers led their groups, oldest first. Once the list has 64 periods,
   /// each new period replaces the oldest one that has ended.
   public var leaderships: [Leadership] { groups.servers.leaderships }
+
+  /// What keeps a primary's group from replacing it, or nil if a failover is only a matter of time.
+  public func failoverObstacle(of leadership: Leadership) -> FailoverObstacle? {
+    guard let engine = groups.engine as? PrimaryReplicaEngine,
+      groups.servers.groups.indices.contains(leadership.group - 1),
+      let server = groups.servers.server(of: leadership.group - 1, on: leadership.host)
+    else { return nil }
+    return engine.failoverObstacle(replacing: server, groups.servers, world)
+  }
 }
 
 // Provides the multi-primary metrics to the dashboard and to reports.

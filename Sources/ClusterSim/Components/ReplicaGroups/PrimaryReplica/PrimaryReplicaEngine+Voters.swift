@@ -80,7 +80,7 @@ extension PrimaryReplicaEngine {
     return nil
   }
 
-  private func voters(of group: Int, _ servers: GroupServers, _ world: World) -> [NodeID] {
+  func voters(of group: Int, _ servers: GroupServers, _ world: World) -> [NodeID] {
     switch world.settings.replication.decider {
     case .masters: voterState!.primaries.map { servers[$0].host }
     case .members: servers.hosts(ofGroup: group) + world.voterHosts
