@@ -50,9 +50,18 @@ private struct TruncationSearch {
 
   init(name: String) { self.name = name }
 
-  /// Looks at every panel and dialog, and at the details of each kind of server, before and after a
-  /// kill and a partition.
+  /// Looks at the dashboard after each fault's key. Then looks at every panel and dialog, and at the
+  /// details of each kind of server, before and after a kill and a partition.
   mutating func explore(_ start: HeadlessDashboard) {
+    for key in FaultCatalog.all.compactMap(\.key) {
+      var faulty = start
+      faulty.press("\(key)")
+      faulty.advance(.seconds(4))
+      look(at: faulty, "", after: "\(key)")
+      faulty.press("Esc P Enter")
+      faulty.advance(.seconds(4))
+      look(at: faulty, "", after: "\(key) P Enter")
+    }
     var dashboard = start
     for keys in ["", "K", "P Enter"] {
       dashboard.press(keys)

@@ -25,7 +25,8 @@ struct FaultForecast {
       $0.record.verb == record.verb && $0.cost != nil
     }
     let hasCharts = canvas.height >= Self.rows.upperBound
-    let side = hasCharts && others.count > 1 ? 38 : 0
+    let names = min(max(8, others.map(\.target.count).max() ?? 0), canvas.width / 4)
+    let side = hasCharts && others.count > 1 ? 30 + names : 0
     var x = 0
     for sentence in findings(cost) where x + sentence.columns <= canvas.width - side {
       x = canvas.phrase(x, 1, sentence) + 1
@@ -34,7 +35,7 @@ struct FaultForecast {
     canvas.inside(canvas.bounds.inset(top: 2, right: side)) { drawForecast(cost, &$0) }
     guard side > 0 else { return }
     canvas.inside(canvas.bounds.inset(left: canvas.width - side + 4, top: 1)) {
-      drawTargets(others, &$0)
+      drawTargets(others, nameWidth: names, &$0)
     }
   }
 
@@ -79,7 +80,7 @@ struct FaultForecast {
 
   /// Draws a bar for the fault's impact on each target. If they don't all fit, only the worst
   /// targets are shown.
-  private func drawTargets(_ risks: [Risk], _ canvas: inout Canvas) {
+  private func drawTargets(_ risks: [Risk], nameWidth: Int, _ canvas: inout Canvas) {
     let simulation = scene.simulation
     canvas.text(0, 0, "\(record.name), by target", .soft, width: canvas.width)
     let harms = risks.map { $0.cost!.harm }
@@ -94,11 +95,11 @@ struct FaultForecast {
         ?? simulation.locationNames.firstIndex(of: risk.target)
       if isChosen { canvas.put(0, 1 + row, canvas.glyphs.pointer, .strong) }
       canvas.text(
-        1, 1 + row, scene.short(risk.target, 8),
+        1, 1 + row, scene.short(risk.target, nameWidth),
         location.map { Style(.location($0), .bold) } ?? .text,
-        width: 8)
+        width: nameWidth)
       let role: Role = risk.cost!.loss.stale > risk.cost!.loss.failed ? .staleArea : .failedArea
-      ShareBar.draw(harms[index] / maxHarm, role, &canvas, 10, 1 + row, width: 14)
+      ShareBar.draw(harms[index] / maxHarm, role, &canvas, nameWidth + 2, 1 + row, width: 14)
       canvas.rightAlignedText(
         canvas.width, 1 + row, NumberFormat.fixed(harms[index] * 100, 1) + "%",
         isChosen ? Style(.strong, .bold) : .text)

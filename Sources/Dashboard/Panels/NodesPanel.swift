@@ -306,7 +306,7 @@ enum NodesPanel: Panel {
     switch scene.belief(index) {
     case .alive?:
       if node.state == .up, let hostFault = Situation.hostFault(node) {
-        return .strong("≈ " + (hostFault.fault.verb == "slow" ? "slow" : hostFault.word))
+        return .strong("≈ " + hostFault.fault.verb)
       }
       let word =
         node.ringRole == .joining ? "joining" : node.ringRole == .leaving ? "leaving" : "alive"
