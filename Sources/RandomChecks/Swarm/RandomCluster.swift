@@ -109,7 +109,12 @@ package struct RandomCluster {
   }
 
   private func isAcceptable(_ configuration: ClusterConfiguration) -> Bool {
-    configuration.isValid
+    let (workload, shards) = (
+      configuration.settings.workload, configuration.settings.storage.shards
+    )
+    // Far more than this, retried, would reach the limit on waiting requests.
+    let fanOut = Double(workload.queryAllGroups ? shards : workload.fanOut)
+    return configuration.isValid && workload.rate * workload.queryShare * fanOut <= 1500
       && guarantee.map(GuaranteeHistory(configuration.settings).guarantees.contains) != false
   }
 }

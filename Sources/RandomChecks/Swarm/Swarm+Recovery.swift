@@ -130,7 +130,8 @@ extension Swarm {
     }
     // A client that writes back merged siblings would keep the replicas from converging.
     set(["workload.rate": "0", "storage.merge": "union", "storage.anti_entropy": "true"])
-    let end = simulation.now + timeout + Self.window * Self.maxWindows
+    // A ring keeps the keys that have moved away for two timeouts.
+    let end = simulation.now + timeout * 2 + Self.window * Self.maxWindows
     while simulation.now < end, !unrest.isEmpty { run(until: simulation.now + Self.window) }
     for problem in unrest { expect(false, problem) }
   }

@@ -30,6 +30,19 @@ struct RaftClusterTests {
     #expect(simulation.messagesAddUp)
   }
 
+  /// Duplicating every message of one node can at most double what it receives and sends.
+  @Test func duplicatedRefusals_doNotMultiplyTheRetries() throws {
+    let events = try [0.01, 1].map { share in
+      var simulation = try cluster(1, [("network.transport", "udp")])
+      simulation.run(seconds: 2)
+      for host in ["n1", "n2", "n4"] { try simulation.inject(.kill(host: host)) }
+      try simulation.inject(.duplicate(host: "n3", share: share))
+      simulation.run(seconds: 5)
+      return simulation.eventsProcessed
+    }
+    #expect(events[1] < 3 * events[0])
+  }
+
   /// The minority has no leader and rejects requests, while the majority stays available.
   @Test func cluster_partition_minorityRefuses_nothingIsStaleOrLost() throws {
     var simulation = try cluster()

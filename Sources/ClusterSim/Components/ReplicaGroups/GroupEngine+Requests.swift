@@ -54,6 +54,7 @@ extension GroupEngine {
       world.coordinations[handle].hops &+= 1
     }
     world.coordinations[handle].suspect = target.rawValue
+    world.coordinations[handle].isRefused = false
     world.traces.asked(coordination.trace, only: target)
     if isRetry {
       world.traces.step(coordination.trace, .asked, by: node, to: target, at: world.now.nanoseconds)
@@ -130,7 +131,11 @@ extension GroupEngine {
   mutating func receiveRefusal(
     _ message: Message, _ servers: inout GroupServers, _ world: inout World
   ) {
-    guard world.coordinations.contains(message.coordination) else { return }
+    // If a duplicate of a refusal caused a second retry, the retries would double with each round.
+    guard world.coordinations.contains(message.coordination),
+      !world.coordinations[message.coordination].isRefused
+    else { return }
+    world.coordinations[message.coordination].isRefused = true
     let node = NodeID(message.to)
     if message.from != message.to { world.coordinations[message.coordination].hops &+= 1 }
     let reason = GroupRefusal(rawValue: message.failure)!

@@ -56,6 +56,8 @@ struct Coordination {
   private(set) var remote = SlotSet()
   /// Whether the response has been sent to the requester.
   var replied = false
+  /// Whether the latest attempt at a replica group has been refused.
+  var isRefused = false
   /// The server to blame if the request fails. This is the last server that the request was
   /// forwarded to or that rejected it, or `.max` if there is none.
   var suspect = UInt16.max
