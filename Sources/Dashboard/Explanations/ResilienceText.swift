@@ -103,7 +103,7 @@ struct ResilienceText {
     }
     let prompt = "under 1% of requests take over \(Outcomes.slowAfter)."
     guard let successor = successor(since: fault), scene.leaders.leads[host.id] == nil else {
-      return ["TCP retransmits the lost messages, and \(prompt)"]
+      return ["TCP retransmits the lost messages, and \(prompt)", "TCP retransmits, and \(prompt)"]
     }
     return ["\(successor) took over from \(host.name), and \(prompt)"]
   }
