@@ -67,7 +67,7 @@ extension CacheTier {
     let isFromWeb = world.hosts[Int(message.from)].kind == .web
     let operation = isFromWeb ? message.entry.value : message.operation
     world.metrics.lookedUp(
-      for: world.operations.contains(operation) ? world.operations[operation] : nil,
+      phase: world.operations.contains(operation) ? world.operations[operation].phase : nil,
       location: Int(world.hosts[Int(message.from)].location), hit: hit)
   }
 

@@ -282,10 +282,10 @@ public struct Metrics: Sendable {
     windows[Int(operation.location)].stale += 1
   }
 
-  /// Counts a cache lookup for the clients in a location. `operation` is nil if the client has
-  /// already given up.
-  mutating func lookedUp(for operation: Operation?, location: Int, hit: Bool) {
-    count(location, operation?.phase ?? currentPhase) { metrics in
+  /// Counts a cache lookup for the clients in a location. `phase` is that of the operation, or
+  /// nil if the client has already given up.
+  mutating func lookedUp(phase: UInt32?, location: Int, hit: Bool) {
+    count(location, phase ?? currentPhase) { metrics in
       if hit { metrics.cacheHits += 1 } else { metrics.cacheMisses += 1 }
     }
     windows[location].gets += 1
