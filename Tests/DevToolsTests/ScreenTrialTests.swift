@@ -20,6 +20,13 @@ import Testing
     #expect(trial.violations.isEmpty, "\(trial.story.joined(separator: "\n"))")
   }
 
+  /// At 80 columns, there is no room for both the failures before a heal and the replicas' state.
+  @Test func narrowHeadline_keepsRecentFailures() throws {
+    var trial = try ScreenTrial(seed: 7283, source: .product)
+    trial.play()
+    #expect(trial.violations.isEmpty, "\(trial.story.joined(separator: "\n"))")
+  }
+
   /// In each of these sessions, a fault that the requests' causes miss must be named.
   @Test(
     arguments: [

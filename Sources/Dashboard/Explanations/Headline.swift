@@ -209,7 +209,8 @@ struct Headline {
     if let loss = lostWork ?? (overwritten > 0 ? conflicts : nil) {
       return [state + " " + loss, loss]
     }
-    return UnservedText(scene).aftermath.prefix(1).map { state + " " + $0 } + [state]
+    let aftermath = UnservedText(scene).aftermath
+    return aftermath.first.map { [state + " " + $0] + aftermath } ?? [state]
   }
 
   /// Describes the acknowledged work that was lost anywhere in the cluster. Nil if nothing has been
