@@ -100,8 +100,8 @@ struct TicketDatabase: Tier {
       row = SharedRow(row.value, at: options.isolation.level)
     }
     guard let (transaction, seen) = row.read() else { return flow.leave(.refused) }
-    world.setTimer(
-      server, Timer.pay, UInt64(transaction) << 32 | UInt64(seen), after: options.think.nanoseconds)
+    let duration = options.think.nanoseconds * Int64(world.hosts[server.index].slowFactor)
+    world.setTimer(server, Timer.pay, UInt64(transaction) << 32 | UInt64(seen), after: duration)
   }
 
   private mutating func pay(_ transaction: Int, seen: Int, _ world: inout World) {
