@@ -32,9 +32,12 @@ struct LessonEnd: PageDialog {
   }
 
   /// A key that the learner can press after the lesson, and a description of what to watch for.
-  private var tryNow: (key: String, text: String)? {
-    guard let text = entry?.card?.tryNow, let blank = text.firstIndex(of: " ") else { return nil }
-    return (String(text[..<blank]), String(text[text.index(after: blank)...]))
+  private var tryNow: (key: String, text: String, host: NodeID?)? {
+    guard let card = entry?.card, let text = card.tryNow, let blank = text.firstIndex(of: " ")
+    else { return nil }
+    let host = card.target?.host(in: scene.simulation)
+    guard host != nil || card.target == nil else { return nil }
+    return (String(text[..<blank]), String(text[text.index(after: blank)...]), host)
   }
 
   var keys: [(key: String, does: String)] {
@@ -54,6 +57,9 @@ struct LessonEnd: PageDialog {
       reducer.commands.append(.lesson(.start(id: entry.id)))
     case .character("t"): reducer.state.openLessons(lessons)
     default:
+      if let tryNow, let host = tryNow.host, Key(tryNow.key) == key {
+        reducer.state.select(host, in: scene.simulation)
+      }
       // If the pressed key injects or heals a fault, close the page so that the user can see the
       // effect.
       switch Keymap.record(for: key, focus: reducer.state.focus)?.intent {

@@ -1,3 +1,4 @@
+# least_conn: https://github.com/nginx/nginx (src/http/modules/ngx_http_upstream_least_conn_module.c)
 name: one-slow-counter
 about: One of four web servers is slow. Who has to wait?
 cluster:

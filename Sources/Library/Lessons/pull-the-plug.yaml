@@ -1,3 +1,4 @@
+# synchronous_commit: https://github.com/postgres/postgres (doc/src/sgml/wal.sgml)
 name: pull-the-plug
 about: The power fails during a transfer. Is the money there?
 cluster:

@@ -24,7 +24,7 @@ review:
       keywords: [microservices, cascading failure, bulkhead, fail fast]
       takeaway: Three attempts in each of three layers make 27 calls.
       advice: Retry in one layer only, and stop calling what keeps failing.
-      try: B send a burst. Which service gives up first?
+      try: B send a burst. How many calls does the breaker stop?
   statements:
     - pro: A service scales without the web servers.
       id: service-scales-without

@@ -32,6 +32,7 @@ review:
       takeaway: Three of five can decide. Two can't, however healthy they are.
       advice: Run an odd number of nodes. Six survive no more faults than five.
       try: K restart one of them. Who leads now?
+      select: killed
     one-way:
       term: Asymmetric partition
       keywords: [one-way partition, pre-vote]
@@ -44,12 +45,14 @@ review:
       takeaway: The switch failed for six minutes. The failover it set off cost six hours.
       advice: Turn pre-vote on, and don't let a short blip trigger a costly failover.
       try: K kill n2. Can the other two still commit?
+      select: n2
     the-slow-captain:
       term: Fail-slow
       keywords: [slow leader, limplock]
       takeaway: Consensus protects you from a dead leader, not from a slow one.
       advice: Monitor the leader's latency, not only whether there is one.
       try: K restart the slow node. Does it lead again?
+      select: killed
   statements:
     - pro: With three replicas, a dead node costs almost nothing.
       id: three-replicas-dead

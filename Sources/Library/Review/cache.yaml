@@ -40,6 +40,7 @@ review:
       takeaway: What only the cache has dies with the cache.
       advice: Write to the database first, unless you can afford to lose the data.
       try: K restart the cache. Do the lost writes come back?
+      select: killed
   statements:
     - pro: A cache lowers latency.
       id: cache-lowers-latency

@@ -26,6 +26,7 @@ review:
       takeaway: Many small arcs spread more evenly than a few large ones.
       advice: Give larger nodes more tokens.
       try: K restart n7. How soon are its keys served again?
+      select: killed
   statements:
     - pro: When a node joins, few keys move.
       id: node-joins-few

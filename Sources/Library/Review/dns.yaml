@@ -20,6 +20,7 @@ review:
       takeaway: An address that is cached everywhere can't be changed at once.
       advice: Lower the TTL before you move, at least one old TTL ahead.
       try: K restart lb1. How soon do its clients return?
+      select: killed
   statements:
     - pro: Caching avoids most DNS lookups.
       id: caching-avoids-most
@@ -41,7 +42,7 @@ review:
         TTL 2s: {path.dns.ttl: 2s, do: [{kill: lb1}]}
         TTL 5min: {path.dns.ttl: 300s, do: [{kill: lb1}]}
       larger: TTL 2s
-      try: K kill the other load balancer, too.
+      try: 9 select the other load balancer, and kill it with K.
     - pro: "Geolocation: clients get the nearest address."
       id: geolocation-clients-get
       formerly: ["Geolocation: visitors get the address nearest to them."]

@@ -18,13 +18,15 @@ review:
       keywords: [probe, ejection]
       takeaway: Until its health checks fail, a dead server still gets its share.
       advice: Detection takes about the interval times the threshold. Know both.
-      try: K restart web2. How soon does it get requests again?
+      try: K restart the server. How soon does it get requests again?
+      select: killed
     one-slow-counter:
       term: Least connections
       keywords: [round robin, shortest queue, balancing policy]
       takeaway: Send requests to the shortest queue, not to the next server in turn.
       advice: Balance by open requests, and put the p99 on your dashboard.
       try: K kill the slow server. What happens to the p99?
+      select: slow
   statements:
     - pro: Round robin spreads requests evenly.
       id: round-robin-spreads
@@ -45,7 +47,7 @@ review:
         no health checks: {path.health.checks: false, do: [{kill: web2}]}
         health checks: {do: [{kill: web2}]}
       larger: no health checks
-      try: K restart the dead server. How soon does it get requests?
+      try: 9 select the dead server, and restart it with K.
     - pro: The site stays up when a web server dies.
       id: site-stays-up
       why: One of three dies, and the others take over as soon as the load balancer knows.

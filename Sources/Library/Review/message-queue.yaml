@@ -25,7 +25,8 @@ review:
       keywords: [idempotent, at least once, exactly once, visibility timeout, redelivery, duplicate]
       takeaway: A queue can't tell late from lost, so some messages arrive twice.
       advice: Give each message an ID, and record it in the same transaction as its effect.
-      try: K kill a consumer. Who processes its message?
+      try: K kill the slow consumer. Who processes its message?
+      select: slow
   statements:
     - pro: Producers keep working while all consumers are dead.
       id: producers-keep-working

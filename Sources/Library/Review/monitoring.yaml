@@ -19,6 +19,7 @@ review:
       takeaway: A node can report healthy and serve nothing.
       advice: Alert on what clients get, not on what servers say.
       try: K restart the node. Does it serve requests now?
+      select: killed
   statements:
     - note: The median hides the slow requests.
       id: median-hides-slow

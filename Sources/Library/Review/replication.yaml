@@ -5,6 +5,9 @@
 # Orchestrator: "October 21 post-incident analysis", https://github.blog/2018-10-30-oct21-post-incident-analysis/
 # Write concern: https://github.com/mongodb/docs (source/core/replica-set-write-concern.txt)
 # PostgreSQL: https://github.com/postgres/postgres (doc/src/sgml/high-availability.sgml)
+# Read concern: https://www.mongodb.com/docs/manual/reference/read-concern-majority/
+# Group Replication: https://dev.mysql.com/doc/refman/9.1/en/group-replication-background.html
+# Galera: https://mariadb.com/docs/galera-cluster/galera-architecture/certification-based-replication
 name: replication
 about: The same data on several nodes.
 cluster:
@@ -24,13 +27,15 @@ review:
       keywords: [replica lag, asynchronous replication, read replica, master slave]
       takeaway: An asynchronous replica is always a little behind.
       advice: Read a user's own data from the primary, and alert on each replica's lag.
-      try: S slow down the selected node. Do more reads go stale?
+      try: K kill the primary, n1. Which replica takes over?
+      select: n1
     sold-paid-gone:
       term: Failover
       keywords: [promotion, master failure, lost writes, semi-synchronous]
       takeaway: The new primary knows only what it was sent.
       advice: For what you must not lose, wait for a replica, and promote the most advanced one.
       try: K kill n1 again, now a replica. Who notices?
+      select: n1
     github-2018:
       term: Cross-region failover
       keywords: [GitHub, MySQL, Orchestrator, postmortem]

@@ -20,6 +20,7 @@ review:
       takeaway: If everything stops when one part does, you need a second one.
       advice: For each box in your diagram, ask what happens when it dies.
       try: K restart it. How soon does it get its share again?
+      select: killed
     who-scales-when:
       term: Autoscaling
       keywords: [auto scaling, elasticity, Kubernetes]
@@ -48,7 +49,7 @@ review:
         one server: {do: [{kill: web1}]}
         two servers: {path.web.servers: 2, do: [{kill: web1}]}
       larger: two servers
-      try: K kill the other one, too.
+      try: 9 select the other one, and kill it with K.
     - con: Past some point, more CPUs can make one server slower.
       id: past-some-point
       formerly:

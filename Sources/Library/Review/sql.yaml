@@ -19,6 +19,7 @@ review:
       takeaway: What was acknowledged has to be on the disk.
       advice: Find out whether your database acknowledges before or after fsync.
       try: K cut the power again. What do the accounts hold?
+      select: bank
     last-ticket:
       term: Lost update
       keywords: [isolation level, race condition, serializable, repeatable read, concurrency]

@@ -18,12 +18,13 @@ review:
       takeaway: A server that stores no sessions can be replaced by any other.
       advice: Keep sessions in a store that all web servers share.
       try: K restart it. Does anybody have to log in again?
+      select: killed
     restart-at-noon:
       term: Rolling restart
       keywords: [rolling update, deployment, zero downtime, canary, graceful shutdown]
       takeaway: Restart one node at a time, and drain it or retry, so that nobody notices.
       advice: Drain each node before you restart it.
-      try: K kill the node again. How many clients notice?
+      try: K kill a node once more. How many clients notice?
   statements:
     - pro: "Stateless: a web server dies, and nobody has to log in again."
       id: stateless-web-server

@@ -41,7 +41,10 @@ struct ReviewReader {
         "keywords", .list(.text), "additional search terms for the menu", aliases: ["also"]),
       Field("takeaway", .text, "the lesson's main point", aliases: ["keep"]),
       Field("advice", .text, "how to apply the lesson at work", aliases: ["work"]),
-      Field("try", .text, "an experiment to try after the lesson"),
+      Field("try", .text, "an experiment to try after the lesson, beginning with its key"),
+      Field(
+        "select", .text,
+        "the host that this key acts on: a name, or `killed` or `slow` for the latest such host"),
       Field("next", .text, "a sentence that introduces the next lesson"),
     ])
 
@@ -172,7 +175,9 @@ struct ReviewReader {
       term: try reader.line(try reader.require(fields, "term"), "term", limit: 30),
       teaser: try line(fields, "teaser", limit: 60), keywords: try lines(fields, "keywords"),
       takeaway: try line(fields, "takeaway"), advice: try line(fields, "advice"),
-      tryNow: try line(fields, "try"), next: try line(fields, "next"))
+      tryNow: try line(fields, "try"),
+      target: try line(fields, "select").map(LessonCard.Target.init),
+      next: try line(fields, "next"))
   }
 
   /// Reads a glossary term. Its YAML value is either the definition or a mapping with more details.

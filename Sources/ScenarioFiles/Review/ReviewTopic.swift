@@ -1,3 +1,5 @@
+import ClusterSim
+
 /// A topic of the learning menu, with its lessons, claims about system design (statements),
 /// glossary terms and interview questions.
 public struct ReviewTopic: Equatable, Sendable {
@@ -41,6 +43,30 @@ public struct ReviewTopic: Equatable, Sendable {
 
 /// The text that describes a lesson in the menu and on the lesson's last page.
 public struct LessonCard: Equatable, Sendable {
+  /// The host on which the experiment in `tryNow` must act to do what it says.
+  public enum Target: Equatable, Sendable {
+    /// The host that was most recently killed or slowed down, and still is.
+    case killed, slow
+    case running(name: String)
+
+    init(_ word: String) {
+      self = word == "killed" ? .killed : word == "slow" ? .slow : .running(name: word)
+    }
+
+    /// Nil if there is no such host, because the learner solved the lesson in another way.
+    public func host(in simulation: Simulation) -> NodeID? {
+      let faulty = simulation.activeFaultTimelines.reversed().compactMap(\.action.host)
+      let names = if case .running(let name) = self { [name] } else { faulty }
+      return names.compactMap(simulation.hostID).map(simulation.host).first { host in
+        switch self {
+        case .killed: host.state == .killed
+        case .slow: host.state == .up && host.slowFactor > 1
+        case .running: host.state == .up
+        }
+      }?.id
+    }
+  }
+
   public let id: String
   /// The technical term that the lesson teaches. In an incident exercise, the term is hidden until
   /// the learner solves the incident, because it would give away the answer.
@@ -54,6 +80,7 @@ public struct LessonCard: Equatable, Sendable {
   public let advice: String?
   /// What to try in the cluster afterward. The text begins with the key to press.
   public let tryNow: String?
+  public let target: Target?
   /// A sentence that leads into the next lesson.
   public let next: String?
 }
