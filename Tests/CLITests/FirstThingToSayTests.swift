@@ -276,4 +276,31 @@ import Testing
       "+5 P Enter +5 a +10 U +5", says: ["All replicas agree", "keys lost their latest write"],
       not: ["still recovering", "acknowledged writes overwritten"])
   }
+
+  /// The gray follower starts an election, which says nothing about the leader's slowness.
+  @Test func electionOfAFaultyFollower_detectsNoFaultOfTheLeader() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=3")
+    screen.expect("+7 S +6 Down Y +11", says: ["10 times slower"], not: ["detected in"])
+  }
+
+  @Test func majorityWrites_areNotSaidToBeLostInAFailover() throws {
+    var screen = try ScriptedScreen(product: "mongodb", nodes: "a=3")
+    screen.expect("+1", says: ["reads see the latest write"], not: ["failover can lose"])
+  }
+
+  @Test func sloppyQuorum_withoutASpareNode_hasNoStandIns() throws {
+    var screen = try ScriptedScreen(product: "riak", nodes: "a=3")
+    screen.expect("+2 K +12", says: ["Every key still has a quorum"], not: ["stand in"])
+  }
+
+  @Test func partitionOfTwoNodes_separatesThem() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=2")
+    screen.expect("+2 :partition_majority-minority +4", says: ["100% of requests"])
+  }
+
+  /// The burst has overloaded the service. The dead web server has long been routed around.
+  @Test func earlierFailures_areNotBlamedOnAnotherActiveFault() throws {
+    var screen = try ScriptedScreen(builtIn: "web-shop")
+    screen.expect("+8 K +4 B +11", says: ["failed in the last 3s"], not: ["web1 is down."])
+  }
 }

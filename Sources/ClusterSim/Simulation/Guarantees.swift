@@ -102,11 +102,7 @@ public struct GuaranteeHistory: Sendable {
     case .multiPrimary: return guarantee == .durability && !usesTimestamps
     case .primaryReplica:
       return settings.map(\.replication).allSatisfy { replication in
-        let waits = [.sync, .majority].contains(replication.mode)
-        let promotesSafely =
-          replication.tracksInSyncSet
-          ? replication.mode == .sync && !replication.uncleanElection : replication.fencing
-        return waits && promotesSafely && replication.mode == settings[0].replication.mode
+        replication.survivesFailover && replication.mode == settings[0].replication.mode
           && (guarantee == .durability || replication.fencing && replication.reads == .primary)
       }
     default:

@@ -93,7 +93,7 @@ public enum PartitionShape: Hashable, Sendable {
     let (half, majority) = ((nodes + 1) / 2, nodes / 2 + 1)
     let halves = [half, nodes - half].map { counted($0, "node") }
     switch self {
-    case .halves:
+    case .majorityMinority where nodes == 2, .halves:
       return ("halves", "\(halves[0]) on one side, \(nodes - half) on the other.", halves)
     case .majorityMinority:
       return (
@@ -147,7 +147,8 @@ extension Simulation.State {
     switch shape {
     case .halves: return world.bothWays(sides(first: half))
     case .majorityMinority:
-      return world.bothWays(sides(first: present.prefix(present.count / 2 + 1)))
+      // Two nodes have no minority, so each gets a side of its own.
+      return world.bothWays(sides(first: present.dropLast().prefix(present.count / 2 + 1)))
     case .oneWay: return [sides(first: half)]
     case .isolate(let name):
       let one: NodeSet = [try world.storageNode(name)]

@@ -28,8 +28,8 @@ extension Simulation.State {
       }
       if !world.deferred.losses.isEmpty || !world.deferred.writtenBack.isEmpty { settleLosses() }
       if !world.deferred.userResults.isEmpty { logUserResults() }
-      while let node = world.deferred.declaredFailed.popLast() {
-        injected.noteDeclaredFailed(world.name(node), id: node, at: world.now)
+      while let (node, observer) = world.deferred.declaredFailed.popLast() {
+        injected.noteDeclaredFailed(node, by: observer, &world)
       }
       if world.deferred.topologyChanged { updateReachability() }
       if world.deferred.trafficMoved { noteTrafficMoved() }

@@ -19,8 +19,9 @@ struct Deferred {
   var userResults: [(operation: UInt64, values: Int)] = []
   /// Failed attempts and stale reads whose cause has not been determined yet.
   var symptoms: [(operation: Operation, symptom: Symptom)] = []
-  /// The nodes that failover voters or Raft followers have just given up on.
-  var declaredFailed: [NodeID] = []
+  /// The nodes that were just given up on, each with the Raft follower that did so. The observer is
+  /// nil if failover voters decided together.
+  var declaredFailed: [(node: NodeID, observer: NodeID?)] = []
   /// Whether network links, nodes, settings or the roles of servers changed during the current
   /// event.
   var topologyChanged = false
@@ -121,8 +122,8 @@ struct MessageFate {
 
 extension World {
   /// Records that those who decide on failovers have given up on a node.
-  mutating func declareFailed(_ node: NodeID) {
-    deferred.declaredFailed.append(node)
+  mutating func declareFailed(_ node: NodeID, by observer: NodeID? = nil) {
+    deferred.declaredFailed.append((node, observer))
     deferred.isEmpty = false
   }
 }

@@ -91,8 +91,7 @@ extension CauseText {
         "there is no replica to take over"
       } else if isRaft {
         "no new leader has been elected yet"
-      } else if settings.replication.failover == .manual || settings.replication.decider == .nobody
-      {
+      } else if !settings.replication.failsOverByItself {
         "failover is manual"
       } else {
         switch unreplaced.compactMap(simulation.failoverObstacle).first {

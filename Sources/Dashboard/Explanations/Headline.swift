@@ -41,6 +41,12 @@ struct Headline {
       return [main.title(simulation)]
     }
     let disruptions = scene.disruptions
+    // The active faults must not take the blame for earlier harm that had another cause.
+    if !disruptions.isEmpty, lostWork == nil, let earlier = scene.earlierFinding,
+      !earlier.faults.map(simulation.continuation).contains(where: \.isActive)
+    {
+      return earlier.faults.isEmpty ? [earlier.title(simulation)] : wordings(of: earlier.faults)
+    }
     guard disruptions.isEmpty else {
       // Lost writes often come to light only when a fault ends, for example when a dead host
       // returns or a partition heals. Name those ended faults too, so that the headline doesn't
@@ -159,7 +165,7 @@ struct Headline {
     guard aftermath.isEmpty else {
       return (lostWork.map { lost in aftermath.map { $0 + " " + lost } } ?? []) + aftermath
     }
-    if let lostWork { return [Phrase(availability + " ") + lostWork, lostWork] }
+    if let lostWork { return [Phrase(availability + " ") + lostWork, lostWork, briefLoss] }
     if isSlow {
       let isLate = diagnosis.lateShare >= Diagnosis.failingThreshold
       let slow =
@@ -198,19 +204,25 @@ struct Headline {
 
   private var recovery: [Phrase] {
     let state: Phrase
+    var brief: [Phrase] = []
     switch scene.situation.status {
     case .healing(let keys) where keys > 0:
       let about = simulation.comparesAllKeys ? "" : "about "
       state = .bold("Replicas still differ on \(about)\(counted(keys, "key")).", .stale)
+      brief = [.bold("\(counted(keys, "key differs", "keys differ")).", .stale)]
     default: state = "All replicas agree."
     }
     let overwritten = scene.overwrittenWrites
     let conflicts = Phrase.bold(CostWording.overwritten(keys: overwritten) + ".", .failed)
-    if let loss = lostWork ?? (overwritten > 0 ? conflicts : nil) {
-      return [state + " " + loss, loss]
+    if let lostWork { return [state + " " + lostWork, lostWork, briefLoss] }
+    if overwritten > 0 {
+      return [
+        state + " " + conflicts, conflicts,
+        .bold("\(counted(overwritten, "key")) overwritten.", .failed),
+      ]
     }
     let aftermath = UnservedText(scene).aftermath
-    return aftermath.first.map { [state + " " + $0] + aftermath } ?? [state]
+    return aftermath.first.map { [state + " " + $0] + aftermath } ?? [state] + brief
   }
 
   /// Describes the acknowledged work that was lost anywhere in the cluster. Nil if nothing has been
@@ -224,6 +236,10 @@ struct Headline {
       && simulation.lostWrites.latest.allSatisfy { $0.cause == .conflict }
     let source = areConflicts ? " (conflicts)" : ""
     return all.isEmpty ? nil : .bold(all.joined(separator: ", ") + source + ".", .failed)
+  }
+
+  private var briefLoss: Phrase {
+    .bold("\(counted(simulation.loss.writes, "write")) lost.", .failed)
   }
 
   private func percent(_ share: Double) -> String { NumberFormat.percent(share) }
@@ -244,6 +260,26 @@ extension Scene {
     (simulation.activeFaultTimelines + simulation.restarts.filter(\.isActive)).sorted {
       $0.at < $1.at
     }
+  }
+
+  /// The main cause of harm that clients feel now, but that began before the diagnosed seconds.
+  var earlierFinding: Diagnosis.Finding? {
+    let slices: Range<Int>
+    if diagnosis.hasBacklog || diagnosis.hasLateFailures {
+      let start = diagnosis.window.lowerBound - Diagnosis.slice(at: .zero + settings.client.timeout)
+      slices = start..<diagnosis.window.upperBound
+    } else if let shortfall = diagnosis.shortfall, shortfall.isMostlyFailures, !isMeasuring,
+      !situation.isRepaired
+    {
+      // The requests that failed in those slices may have begun a little earlier.
+      let wait = Diagnosis.slice(at: .zero + Outcomes.stallAfter)
+      slices = (shortfall.slices.lowerBound - wait)..<shortfall.slices.upperBound
+    } else {
+      return nil
+    }
+    let findings = Diagnosis(simulation, slices: slices).failures
+    return diagnosis.hasBacklog
+      ? findings.max { $0.count(with: .stalled) < $1.count(with: .stalled) } : findings.first
   }
 
   /// Whether any acknowledged work has been lost since the current incident began. If there is no

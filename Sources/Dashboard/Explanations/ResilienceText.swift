@@ -147,7 +147,7 @@ struct ResilienceText {
       let failover = successor(since: fault).map { "\($0) took over. " } ?? ""
       return [failover + "Every key has a reachable primary."]
     default:
-      if storage.quorum == .sloppy {
+      if storage.quorum == .sloppy, scene.nodes.count(where: { $0.state != .left }) > replicas {
         return ["Sloppy quorum: the next nodes on the ring stand in for missing replicas."]
       }
       let levels = [(storage.readLevel, storage.r), (storage.writeLevel, storage.w)]

@@ -77,7 +77,7 @@ struct UnservedText {
       return [
         recovered + .strong("\(count) earlier requests are waiting") + " (up to \(longest)).",
         recovered + .strong("\(count) are still waiting."),
-        .strong("\(count) requests are waiting."),
+        .strong("\(count) requests are waiting."), .strong("\(count) waiting."),
       ]
     }
     if diagnosis.hasLateFailures {

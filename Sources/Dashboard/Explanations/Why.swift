@@ -52,23 +52,10 @@ struct Why {
 
   /// Explains harm that the headline reports although its cause lies before the diagnosed seconds.
   private var earlierCause: [Phrase]? {
+    guard diagnosis.hasBacklog || diagnosis.hasLateFailures || lostWrites == nil,
+      let main = scene.earlierFinding
+    else { return nil }
     let client = scene.settings.client
-    let slices: Range<Int>
-    if diagnosis.hasBacklog || diagnosis.hasLateFailures {
-      let start = diagnosis.window.lowerBound - Diagnosis.slice(at: .zero + client.timeout)
-      slices = start..<diagnosis.window.upperBound
-    } else if let shortfall = diagnosis.shortfall, shortfall.isMostlyFailures, !scene.isMeasuring,
-      !scene.situation.isRepaired, lostWrites == nil
-    {
-      // The requests that failed in those slices may have begun a little earlier.
-      let wait = Diagnosis.slice(at: .zero + Outcomes.stallAfter)
-      slices = (shortfall.slices.lowerBound - wait)..<shortfall.slices.upperBound
-    } else {
-      return nil
-    }
-    let findings = Diagnosis(simulation, slices: slices).failures
-    let stalled = findings.max { $0.count(with: .stalled) < $1.count(with: .stalled) }
-    guard let main = diagnosis.hasBacklog ? stalled : findings.first else { return nil }
     let title = Phrase.strong(main.title(simulation)) + .soft(" (earlier)")
     guard diagnosis.hasBacklog else { return [title + ": \(main.summary).", title + "."] }
     let end = (client.retries > 0 ? "a retry or " : "") + "the \(client.timeout) timeout"

@@ -166,17 +166,22 @@ enum QuorumPanel: Panel {
       return Words.overlap(scene.settings).holds ? isFresh : mayBeStale
     }
     let n = scene.replicationFactor
+    // A cluster with fewer than N nodes has fewer than N replicas of each key.
+    let replicas = n == storage.n ? "N" : "\(n)"
     if max(reads, writes) > n {
-      let name = reads > n ? "R" : "W"
-      return line(.failed, "\(name) > N: no quorum is possible", "\(name) > N: impossible")
+      let excess = "\(reads > n ? "R" : "W") > \(replicas)"
+      return line(.failed, "\(excess): no quorum is possible", "\(excess): impossible")
     }
     guard reads + writes > n else {
-      let sum = reads + writes == n ? "R+W = N" : "R+W < N"
+
+      let sum = "R+W \(reads + writes == n ? "=" : "<") \(replicas)"
       return line(.stale, "\(sum): reads can miss the latest write", "\(sum): may be stale")
     }
     return storage.quorum == .sloppy
       ? line(.stale, "sloppy quorum: reads can still be stale", "sloppy: may be stale")
-      : line(.soft, "R+W > N: read and write quorums overlap", "R+W > N: they overlap")
+      : line(
+        .soft, "R+W > \(replicas): read and write quorums overlap",
+        "R+W > \(replicas): they overlap")
   }
 
   /// Shows the smallest possible overlap between a write quorum and a read quorum. In this worst

@@ -99,7 +99,7 @@ struct ReplicaTree {
       1, y, isPartitioned ? "✂" : canvas.glyphs.horizontal,
       isPartitioned ? Style(.failed, .bold) : .soft)
     let isLagging = replica.age.map { $0 > .seconds(1) } ?? (replica.entries ?? 0 > 100)
-    let lag = Phrase(Self.lagText(replica), isLagging ? Style(.stale, .bold) : .text)
+    let lag = Phrase(lagText(replica), isLagging ? Style(.stale, .bold) : .text)
     guard canvas.height > 1 else { return drawName(replica, note: lag, &canvas, x: 2, y: y) }
     drawName(replica, &canvas, x: 2, y: y)
     // The bar is logarithmic: every quarter of it stands for ten times as many entries.
@@ -109,8 +109,9 @@ struct ReplicaTree {
     canvas.phraseRight(canvas.width, y + 1, lag)
   }
 
-  private static func lagText(_ member: Member) -> String {
-    guard let entries = member.entries else { return "lag -" }
+  private func lagText(_ member: Member) -> String {
+    let isRunning = scene.simulation.host(member.host).state == .up
+    guard let entries = member.entries, entries > 0 || isRunning else { return "lag -" }
     guard entries > 0 else { return "caught up" }
     return member.age.map { "lag " + NumberFormat.duration(seconds: $0.seconds) }
       ?? "\(NumberFormat.compact(entries)) behind"

@@ -183,10 +183,11 @@ mongodb:
     - https://www.mongodb.com/docs/manual/core/replica-set-elections/
     - https://mongodb.com/docs/manual/reference/mongodb-defaults/
     - https://github.com/mongodb/mongo/blob/master/src/mongo/db/repl/oplog_fetcher.cpp (fetch timeouts)
+    - https://github.com/mongodb/docs (footnote-two-primaries-edge-cases.rst)
   tested: MongoDB 8.3
   differs:
-    One replica set with equal priorities and journaled writes. Read concerns are not modeled.
-    If the old primary is silent, its successor sometimes waits 10s more for it.
+    One replica set with equal priorities and journaled writes. No read concerns. A real deposed
+    primary may briefly serve stale reads, and if it is silent, its successor may wait 10s more.
   settings:
     storage.engine: primary-replica, a replica set
     replication.decider: members, a majority of members and arbiters elects the primary

@@ -119,14 +119,14 @@ import Testing
     }
   }
 
-  /// A promoted replica may lack writes, unless every replica had them; a second primary, or a replica
+  /// A promoted replica may lack writes, unless a majority had them; a second primary, or a replica
   /// that is read, may lack them at any time.
   @Test func primaryReplica_reportsWhenReadsCanBeStale() throws {
     for (change, answer) in [
-      ("mode=async", nil), ("mode=semi-sync", nil), ("mode=sync", false), ("fencing=false", true),
-      ("reads=any", true),
+      ("mode=async", nil), ("mode=semi-sync", nil), ("mode=sync", false), ("mode=majority", false),
+      ("fencing=false", true), ("fencing=false failover=manual", nil), ("reads=any", true),
     ] as [(String, Bool?)] {
-      let settings = try Self.settings(["replication.\(change)"])
+      let settings = try Self.settings(change.split(separator: " ").map { "replication.\($0)" })
       #expect(PrimaryReplicaEngine.record.allowsStaleReads(settings) == answer, "\(change)")
     }
   }

@@ -58,16 +58,30 @@ extension InjectedFaults {
     }
   }
 
-  /// Marks the faults that affect a node as detected by those who decide on failovers.
-  mutating func noteDeclaredFailed(_ name: String, id: NodeID, at now: Instant) {
-    // If the node is down, that is what was detected, and not that it was also slow.
-    let isDown = activeFaults.contains { $0.down?.contains(id) == true }
-    for (index, fault) in activeFaults.enumerated() where fault.timeline.declaredFailed == nil {
-      let isAffected =
-        fault.down?.contains(id) ?? fault.timeline.action.host.map { $0 == name && !isDown }
-        ?? fault.isDetectable
-      if isAffected { activeFaults[index].timeline.declaredFailed = now }
+  /// Marks a fault as detected, because `observer` or the failover voters gave up on a node. Only
+  /// the most decisive explanation counts: a slow node that is also down or unreachable was not
+  /// detected as slow, and neither was one whose observer has a fault of its own.
+  mutating func noteDeclaredFailed(_ node: NodeID, by observer: NodeID?, _ world: inout World) {
+    let name = world.name(node)
+    let isObserverFaulty = observer.map { $0 != node && hasFault(on: world.name($0)) } ?? false
+    let others =
+      observer == nil || observer == node ? world.storageNodes + world.voterHosts : [observer!]
+    let stopped = activeFaults.firstIndex { $0.down?.contains(node) == true }
+    let hidden = activeFaults.firstIndex { fault in
+      fault.down == nil
+        && others.contains { fault.hides(node, from: $0) || fault.hides($0, from: node) }
     }
+    var detected = (stopped ?? hidden).map { [$0] } ?? []
+    if detected.isEmpty, !isObserverFaulty {
+      detected = activeFaults.indices.filter { activeFaults[$0].timeline.action.host == name }
+    }
+    for index in detected where activeFaults[index].timeline.declaredFailed == nil {
+      activeFaults[index].timeline.declaredFailed = world.now
+    }
+  }
+
+  private func hasFault(on host: String) -> Bool {
+    activeFaults.contains { $0.timeline.action.host == host }
   }
 
   private mutating func sawReturn(of subject: NodeID, by observer: NodeID, _ world: inout World) {

@@ -454,6 +454,15 @@ extension Settings {
       decider == .controllers || decider.hasVoters && mode == .sync
     }
 
+    /// Whether a replica can take over without an operator.
+    public var failsOverByItself: Bool { failover != .manual && decider != .nobody }
+
+    /// Whether whichever replica takes over has every acknowledged write.
+    var survivesFailover: Bool {
+      tracksInSyncSet
+        ? mode == .sync && !uncleanElection : (mode == .sync || mode == .majority) && fencing
+    }
+
     /// Whether a write is acknowledged at once, but can be read only when the in-sync replicas have
     /// it, as with Kafka's `acks=1`.
     var hidesUnreplicatedWrites: Bool { highWatermark && mode == .async && tracksInSyncSet }

@@ -25,13 +25,20 @@ extension Simulation {
   }
 
   /// Whether anything is meant to detect this fault, if it began now. Nothing watches a failover
-  /// voter, and Raft watches only its leaders.
+  /// voter, Raft watches only its leaders, and a failure of all nodes leaves nobody to watch.
   public func watches(_ action: Action) -> Bool {
     guard [.nodes, .network].contains(action.record?.group) else { return false }
+    let watchers = (storageNodes.filter(world.isMember) + world.voterHosts).map {
+      world.hosts[$0.index]
+    }
+    if case .outage(let name) = action, let location = locationNames.firstIndex(of: name) {
+      return watchers.contains { Int($0.location) != location }
+    }
     guard let host = action.host.flatMap(hostID) else { return true }
     return switch world.hosts[host.index].kind {
     case .voter: false
-    case .storage: world.settings.storage.engine != .raft || leaders.contains(host)
+    case .storage:
+      watchers.count > 1 && (world.settings.storage.engine != .raft || leaders.contains(host))
     default: true
     }
   }

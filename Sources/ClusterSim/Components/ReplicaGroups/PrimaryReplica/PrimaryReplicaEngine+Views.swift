@@ -14,11 +14,11 @@ extension PrimaryReplicaEngine {
     who: "1 primary", does: "accepts a key's writes", then: "and sends them to its replicas",
     allowsStaleReads: {
       if $0.storage.n == 1 { return false }
-      if $0.replication.reads == .any || !$0.replication.fencing { return true }
-      if $0.replication.hidesUnreplicatedWrites { return true }
-      // Unless replication is synchronous, a promoted replica may lack acknowledged writes. Nil
-      // means that reads can be stale only after a failover.
-      return $0.replication.mode == .sync ? false : nil
+      let replication = $0.replication
+      if replication.reads == .any || replication.hidesUnreplicatedWrites { return true }
+      // Without fencing, a primary that was replaced by mistake keeps answering.
+      if !replication.fencing, replication.failsOverByItself { return true }
+      return replication.survivesFailover && replication.fencing ? false : nil
     },
     bothSidesWrite: { !$0.replication.fencing },
     version: { time in

@@ -36,7 +36,7 @@ extension RaftEngine {
       if message.kind == .preVote || message.kind == .vote,
         let leader = servers.leaderships.last(where: { $0.group == group + 1 })
       {
-        world.declareFailed(leader.host)
+        world.declareFailed(leader.host, by: host)
       }
       var payload = GroupServers.Payload(content: message)
       if message.kind == .snapshot {
