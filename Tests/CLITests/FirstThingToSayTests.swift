@@ -303,4 +303,46 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "web-shop")
     screen.expect("+8 K +4 B +11", says: ["failed in the last 3s"], not: ["web1 is down."])
   }
+
+  @Test func partitionFromADeadNode_isNotDetectedWithItsDeath() throws {
+    var screen = try ScriptedScreen(builtIn: "multi-primary-conflict")
+    screen.expect("+7 Down K +10", says: ["detected in 3.2s"], not: ["detected in 215ms"])
+    let partition = try #require(screen.simulation.faults.first { $0.action.isPartition })
+    #expect(screen.simulation.detectionTime(of: partition) == nil)
+  }
+
+  /// n1 left the in-sync set when the controllers fenced it, so no write waits for it.
+  @Test func replicaOutsideTheInSyncSet_isNotBlamed() throws {
+    var screen = try ScriptedScreen(product: "kafka", nodes: "a=3,b=3")
+    screen.expect("+7 K +12 Down L +8", says: ["Packet loss"], not: ["writes wait for n1"])
+  }
+
+  @Test func primaryThatStays_isNotSaidToBeReplaced() throws {
+    var screen = try ScriptedScreen(product: "mongodb", nodes: "a=3,b=2")
+    screen.expect(
+      ":set_replication.reads_any +2 P Enter +6", says: ["side of the partition can write"],
+      not: ["took over"])
+  }
+
+  /// MongoDB's primary steps down without a majority, and then serves reads as a secondary.
+  @Test func primaryThatStepsDown_stillServesReplicaReads() throws {
+    var screen = try ScriptedScreen(product: "mongodb", nodes: "a=3")
+    screen.expect(
+      ":set_replication.reads_any +2 :kill_n2 :kill_n3 +20", says: ["all of them writes"])
+  }
+
+  @Test func frozenPrimary_withoutAFailureDetector_isNotSaidToBeDetected() throws {
+    var screen = try ScriptedScreen(product: "mysql", nodes: "a=3")
+    screen.expect("+2 :freeze_n1 +6", says: ["failover is manual."], not: ["detected the failure"])
+  }
+
+  @Test func wipedReplica_doesNotCatchUpThroughHintsThatAreGone() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=3")
+    screen.expect("+2 :wipe_n3 +1 U +70", says: ["through new writes only"])
+  }
+
+  @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
+    var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
+    screen.expect("+2 Down Y +2 P Enter +6", says: ["a write needs 4 of 6 replicas"])
+  }
 }

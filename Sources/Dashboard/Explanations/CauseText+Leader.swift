@@ -23,13 +23,26 @@ extension CauseText {
     ]
   }
 
+  /// The host's leaderships of the groups that have had no other leader since.
+  func unreplacedLeaderships(of host: HostView) -> [Leadership] {
+    let leaderships = simulation.leaderships
+    return leaderships.filter { led in
+      led.host == host.id && leaderships.last { $0.group == led.group }?.host == host.id
+    }
+  }
+
   var noLeader: [String] {
     let isRaft = settings.storage.engine == .raft
+    let role = isRaft ? "leader" : "primary"
     if let fault, let end = fault.endedAt {
-      let unsettled = "nodes have yet to agree on the \(isRaft ? "leader" : "primary")"
+      let unsettled = "nodes have yet to agree on the \(role)"
+      if end < scene.diagnosis.end, scene.diagnosis.hasRecovered {
+        let settled = "requests failed until nodes had found the \(role)"
+        return ["\(state), but \(settled)", settled]
+      }
       return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
     }
-    guard let host, fault != nil else {
+    guard let host, let fault else {
       let change = "requests arrived during " + (isRaft ? "elections" : "a change of primary")
       let planned = simulation.pastActions.last {
         $0.action.handsOverLeadership && scene.now - $0.at < .seconds(10)
@@ -45,14 +58,14 @@ extension CauseText {
       return ["\(state), and \(rule)", rule, state]
     }
     let isPartition = isPartition && faults.allSatisfy(\.action.isPartition)
-    let role = isRaft ? "leader" : "primary"
     if isPartition, !isRaft, scene.leaders.isSplit {
       return [
         "requests went to a primary across the partition until nodes discovered a reachable one",
         "requests went to the primary across the partition", "it was across the partition",
       ]
     }
-    if isPartition, scene.usable.allSatisfy({ $0 == 1 }) {
+    let isReplaced = simulation.leaderships.contains { $0.from > fault.at && $0.host != host.id }
+    if isPartition, isReplaced, scene.usable.allSatisfy({ $0 == 1 }) {
       return [
         "requests went to \(hosts), across the partition, until a new \(role) took over",
         "these requests began before the new \(role) took over",
@@ -78,10 +91,7 @@ extension CauseText {
         "\(host.name) is \(role) but unresponsive",
       ]
     }
-    let leaderships = simulation.leaderships
-    let unreplaced = leaderships.filter { led in
-      led.host == host.id && leaderships.last { $0.group == led.group }?.host == host.id
-    }
+    let unreplaced = unreplacedLeaderships(of: host)
     let failover =
       if unreplaced.isEmpty {
         isWaiting

@@ -58,7 +58,12 @@ extension CauseText {
     case .raft:
       needed = replicas / 2 + 1
       rule = "a leader needs \(needed!) of \(counted(replicas, "replica"))"
-    default: rule = "a primary needs a majority of votes"
+    default:
+      let isWrites = scene.diagnosis.onlyAffected?.isWrites == true
+      rule =
+        settings.replication.mode == .majority && isWrites
+        ? "a write needs \(replicas / 2 + 1) of \(counted(replicas, "replica"))"
+        : "a primary needs a majority of votes"
     }
     let general =
       ["\(rule), but \(state)"]
@@ -97,7 +102,7 @@ extension CauseText {
       storage.readLevel.isLocal || storage.writeLevel.isLocal ? "local replica" : "replica"
     return isPartition
       ? [
-        "some keys have no working replica on the client's side of the partition",
+        "some requests find no working replica on their side of the partition",
         "some keys have no reachable replica",
       ]
       : ["\(state), which leaves some keys without a working \(replica)", state]

@@ -23,6 +23,12 @@ extension CauseText {
     if case .resize? = fault?.action {
       return ["\(state), and no other server\(place) can take the requests", state]
     }
+    if host?.kind != .web, !settings.client.remoteFailover, !place.isEmpty {
+      return [
+        "clients\(place) use only the nodes of their own data center, and reach none that works",
+        "clients\(place) can't reach any local node",
+      ]
+    }
     return host?.kind == .web
       ? ["no web server\(place) passes its health checks", "web servers fail health checks"]
       : [
@@ -58,6 +64,8 @@ extension CauseText {
     switch host.kind {
     case .balancer, .tier:
       return ["requests depend on \(hosts), and \(state)", "requests depend on \(hosts)"]
+    case .storage where views.count == 1 && !unreplacedLeaderships(of: host).isEmpty:
+      return noLeader
     // Clients and coordinators each detect the failure by themselves, at different times.
     case .storage where faults.allSatisfy { $0.trafficMoved != nil }:
       return [

@@ -71,6 +71,12 @@ extension CauseText {
       (rule, short) = (
         "replicas serve reads before they have applied a write", "replicas serve reads"
       )
+    case .primaryReplica
+    where settings.replication.hidesUnreplicatedWrites && !(isPartition && scene.leaders.isSplit):
+      (rule, short) = (
+        "a write is acknowledged at once, but readable only when the in-sync replicas have it",
+        "only replicated writes are readable"
+      )
     case .primaryReplica where isPartition && !settings.replication.fencing:
       (rule, short) = ("the unfenced old primary still serves requests", "two primaries are active")
     case .multiPrimary:

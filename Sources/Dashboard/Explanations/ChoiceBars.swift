@@ -88,7 +88,7 @@ struct ChoiceBars {
   }
 
   /// Returns a short name for the action. The baseline's bar is labeled "Without <name>".
-  private static func name(of action: Action, _ simulation: Simulation) -> String {
+  static func name(of action: Action, _ simulation: Simulation) -> String {
     switch action {
     case .partition:
       simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1

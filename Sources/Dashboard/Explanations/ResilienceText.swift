@@ -19,7 +19,8 @@ struct ResilienceText {
         return ["Replicas are replaying the writes that they missed."]
       }
       let means = [
-        storage.hints ? "hinted handoff" : nil, storage.antiEntropy ? "anti-entropy" : nil,
+        simulation.hintsWaiting > 0 ? "hinted handoff" : nil,
+        storage.antiEntropy ? "anti-entropy" : nil,
         storage.readRepair ? "read repair" : nil,
       ].compactMap { $0 }
       let catchUp = means.isEmpty ? "new writes only" : FaultText.list(means, of: "mechanism")

@@ -59,7 +59,9 @@ struct Why {
     let title = Phrase.strong(main.title(simulation)) + .soft(" (earlier)")
     guard diagnosis.hasBacklog else { return [title + ": \(main.summary).", title + "."] }
     let end = (client.retries > 0 ? "a retry or " : "") + "the \(client.timeout) timeout"
-    let faults = main.faults.map { $0.action.label(simulation) }
+    let faults = main.faults.map(\.action).map {
+      $0.isPartition ? $0.label(simulation) : ChoiceBars.name(of: $0, simulation)
+    }
     let named =
       faults.isEmpty
       ? []
@@ -71,12 +73,13 @@ struct Why {
   }
 
   /// Whether the headline names two faults of which either is enough. It describes a dead host only
-  /// as down, whatever other fault the host has, and several partitions as one.
+  /// as down, whatever other fault the host has, and several partitions or a repeated fault as one.
   private var namesTwoSufficientFaults: Bool {
     let faults = diagnosis.blamedFaults
     guard diagnosis.isOverdetermined, !faults.allSatisfy(\.action.isPartition) else { return false }
     let host = faults[0].host.flatMap { simulation.hostID(named: $0) }.map { simulation.host($0) }
-    return faults[0].host != faults[1].host || host?.state != .killed
+    return faults[0].host != faults[1].host
+      || host?.state != .killed && faults[0].action.verb != faults[1].action.verb
   }
 
   /// What a finding's share is a share of.

@@ -57,6 +57,12 @@ extension Diagnosis {
   /// Whether about as many stalled requests succeed as requests stall, and fast enough to serve all
   /// that are waiting before they time out. The cluster is then slow, but its clients are served.
   public var keepsUp: Bool {
+    // Requests that lack a leader or a quorum are not merely slow, although others that stalled
+    // earlier may be finishing just as fast.
+    let blocked: [Cause.Kind] = [.noLeader, .noQuorum, .noReplica]
+    if outcomes.stalled > outcomes.late, failures.first.map({ blocked.contains($0.kind) }) == true {
+      return false
+    }
     let stalls = Double(outcomes.stalled + outcomes.late)
     let late = Double(record.finished(in: latest).late)
     let rate = late / (Double(max(1, latest.count)) * OutcomeRecord.slice.seconds)

@@ -71,7 +71,9 @@ extension InjectedFaults {
       fault.down == nil
         && others.contains { fault.hides(node, from: $0) || fault.hides($0, from: node) }
     }
-    var detected = (stopped ?? hidden).map { [$0] } ?? []
+    // An observer that had already lost contact with the node can't notice that it stops.
+    let wasHidden = observer != nil && hidden ?? .max < stopped ?? .max
+    var detected = (wasHidden ? hidden : stopped ?? hidden).map { [$0] } ?? []
     if detected.isEmpty, !isObserverFaulty {
       detected = activeFaults.indices.filter { activeFaults[$0].timeline.action.host == name }
     }
@@ -131,7 +133,7 @@ extension InjectedFaults {
     }
     for index in activeFaults.indices
     where activeFaults[index].timeline.agreement == nil
-      && activeFaults[index].hides(subject, from: observer)
+      && conceals(activeFaults[index], subject, from: observer, &world)
       && mayAgree(index, on: subject, by: observer, &world) && agreed(index, &world)
     {
       activeFaults[index].timeline.agreement = world.now
@@ -141,6 +143,15 @@ extension InjectedFaults {
         .membership, "all live nodes agree on \(fault.action.text) after \(time.inSeconds)",
         milestone: .detected(fault.action, after: time))
     }
+  }
+
+  /// Whether the fault is why `observer` gets no heartbeats from `subject`. A partition is not, if
+  /// the subject is down anyway.
+  private func conceals(
+    _ fault: ActiveFault, _ subject: NodeID, from observer: NodeID, _ world: inout World
+  ) -> Bool {
+    fault.hides(subject, from: observer)
+      && (fault.down != nil || world.hosts[subject.index].state == .up)
   }
 
   /// Returns false if some node doesn't yet consider `subject` dead, in which case the fault is not
@@ -174,7 +185,7 @@ extension InjectedFaults {
           let subject = subjects[pair % count]
           if subject != observer, world.isMember(subject),
             world.members[observer.index]!.table.belief(subject) != .dead,
-            hiding.hides(subject, from: observer)
+            conceals(hiding, subject, from: observer, &world)
           {
             activeFaults[fault].undecided = pair
             return false

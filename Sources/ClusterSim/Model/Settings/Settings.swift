@@ -457,6 +457,10 @@ extension Settings {
     /// Whether a replica can take over without an operator.
     public var failsOverByItself: Bool { failover != .manual && decider != .nobody }
 
+    /// Whether a fenced server also refuses the reads that any replica may serve, as in Redis
+    /// Cluster. Elsewhere a primary that steps down keeps serving them, like the other replicas.
+    var fencesReplicaReads: Bool { decider == .masters || fullCoverage }
+
     /// Whether whichever replica takes over has every acknowledged write.
     var survivesFailover: Bool {
       tracksInSyncSet
@@ -465,7 +469,7 @@ extension Settings {
 
     /// Whether a write is acknowledged at once, but can be read only when the in-sync replicas have
     /// it, as with Kafka's `acks=1`.
-    var hidesUnreplicatedWrites: Bool { highWatermark && mode == .async && tracksInSyncSet }
+    public var hidesUnreplicatedWrites: Bool { highWatermark && mode == .async && tracksInSyncSet }
   }
 
   /// Who decides that a primary has failed and promotes a replica.

@@ -155,7 +155,8 @@ extension Simulation.State {
         return servers.contains(coordinator)
           ? nil : inquiry.pick(unnoticed) ?? (reason == .timeout ? inquiry.pick(missing) : nil)
       }
-      return falseSuspicion(of: servers, by: coordinator)
+      let working = servers.filter { server in !missing.contains { $0.host == server } }
+      return falseSuspicion(of: working, by: coordinator)
         ?? Cause(
           .noReplica, host: target,
           fault: target.flatMap { recentObstacle(from: coordinator, to: $0) }?.fault)
@@ -235,15 +236,19 @@ extension Simulation.State {
     default: return nil
     }
     let group = world.shardGroup(of: inquiry.key)
-    let awaited = (groups.engine as? PrimaryReplicaEngine)?
-      .awaitedPrimary(of: group, groups.servers, world)
+    let engine = groups.engine as? PrimaryReplicaEngine
+    let awaited = engine?.awaitedPrimary(of: group, groups.servers, world)
     if let awaited, let cause = troubles.first(where: { $0.host == awaited }) {
       return cause.with(.syncReplica)
     }
-    guard troubles.count > spare else { return nil }
-    return missing.count > spare
-      ? inquiry.pick(missing)?.with(.syncReplica)
-      : likeliest(of: troubles.filter { !$0.isBlocking }, inquiry)
+    let ignored =
+      replication.mode == .sync ? engine?.outOfSync(in: group, groups.servers) ?? [] : []
+    let relevant = troubles.filter { $0.host.map(ignored.contains) != true }
+    let blocking = relevant.filter(\.isBlocking)
+    guard relevant.count > spare else { return nil }
+    return blocking.count > spare
+      ? inquiry.pick(blocking)?.with(.syncReplica)
+      : likeliest(of: relevant.filter { !$0.isBlocking }, inquiry)
   }
 
   // MARK: Shared

@@ -25,7 +25,9 @@ extension PrimaryReplicaEngine {
       servers[$0].counts && side.contains(servers[$0].host)
     }
     if kind == .read, settings.reads == .any, settings.failover != .cold {
-      return here.contains { !nodes[$0].disk.isBlank && !nodes[$0].isFenced }
+      return here.contains {
+        !nodes[$0].disk.isBlank && !(nodes[$0].isFenced && settings.fencesReplicaReads)
+      }
     }
     let slots = here.reduce(SlotSet()) { $0.adding(servers[$1].slot) }
     return here.contains { server in
@@ -135,7 +137,9 @@ extension PrimaryReplicaEngine {
     let canRead: Bool =
       switch world.settings.replication.reads {
       case .primary: node.serves(now: world.clock(of: host))
-      case .any: !node.disk.isBlank && !node.isFenced && (node.role == .replica || node.isReady)
+      case .any:
+        !node.disk.isBlank && !(node.isFenced && world.settings.replication.fencesReplicaReads)
+          && (node.role == .replica || node.isReady)
       }
     guard canRead else {
       servers.reply(request, failure: .notEnoughReplicas, &world)

@@ -80,6 +80,16 @@ extension PrimaryReplicaEngine {
     return nil
   }
 
+  /// The hosts for which a synchronous write doesn't wait, because they are not in the in-sync set.
+  /// It is empty while the set is too small, since writes then need one of them to return.
+  func outOfSync(in group: Int, _ servers: GroupServers) -> [NodeID] {
+    let node = nodes[leading(group, servers)]
+    guard node.hasEnoughInSync else { return [] }
+    return servers.present(group).filter { !node.syncSet.contains(slot(of: $0)) }.map {
+      servers[$0].host
+    }
+  }
+
   func voters(of group: Int, _ servers: GroupServers, _ world: World) -> [NodeID] {
     switch world.settings.replication.decider {
     case .masters: voterState!.primaries.map { servers[$0].host }
