@@ -341,6 +341,13 @@ import Testing
     screen.expect("+2 :wipe_n3 +1 U +70", says: ["through new writes only"])
   }
 
+  @Test func backlog_isNamedBesideFailures_andWithItsFault() throws {
+    var couch = try ScriptedScreen(product: "couchdb", nodes: "a=3,b=3")
+    couch.expect("+2 P Enter +10", says: ["of requests are failing", "are still waiting"])
+    var primaries = try ScriptedScreen(product: "multi-primary", nodes: "a=3,b=3")
+    primaries.expect(":set_workload.rate_600 +5 K +6", says: ["n1 is down.", "stale (replicas)"])
+  }
+
   @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
     screen.expect("+2 Down Y +2 P Enter +6", says: ["a write needs 4 of 6 replicas"])

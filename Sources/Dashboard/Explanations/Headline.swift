@@ -26,7 +26,15 @@ struct Headline {
 
   // MARK: What happened
 
-  private var blamed: [FaultTimeline] { diagnosis.blamedFaults.map(simulation.continuation) }
+  /// The faults that hit the diagnosed requests, or else the active ones for which earlier requests
+  /// still wait.
+  private var blamed: [FaultTimeline] {
+    let faults = diagnosis.blamedFaults.map(simulation.continuation)
+    guard faults.isEmpty, diagnosis.isStale, !diagnosis.isDisrupted, diagnosis.hasBacklog else {
+      return faults
+    }
+    return scene.earlierFinding?.faults.map(simulation.continuation).filter(\.isActive) ?? []
+  }
 
   /// Alternative phrases that name the cause of the problem, from longest to shortest. Empty if
   /// there is no cause to name.
@@ -126,11 +134,11 @@ struct Headline {
     let unserved = UnservedText(scene)
     switch (diagnosis.isDisrupted, diagnosis.isStale) {
     case (true, true):
-      return [unserved.qualifiedSentence, unserved.sentence].compactMap {
+      let sentences = [unserved.qualifiedSentence, unserved.sentence].compactMap {
         $0.map { $0 + " " + staleReads }
       }
-        + [unserved.brief + ", " + staleBriefly]
-    case (true, false): return unserved.wordings
+      return unserved.withBacklog(sentences) + [unserved.brief + ", " + staleBriefly]
+    case (true, false): return unserved.withBacklog(unserved.wordings)
     case (false, true):
       guard diagnosis.hasBacklog else { return [staleReads + " " + availability, staleReads] }
       return unserved.aftermath.map { staleReads + " " + $0 } + [

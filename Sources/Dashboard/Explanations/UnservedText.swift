@@ -100,6 +100,15 @@ struct UnservedText {
       ]
   }
 
+  /// Adds longer wordings that count the earlier requests which still wait, unless the given ones
+  /// are about waiting already.
+  func withBacklog(_ wordings: [Phrase]) -> [Phrase] {
+    guard diagnosis.hasBacklog, !showsStalls else { return wordings }
+    let count = NumberFormat.count(diagnosis.stalledCount)
+    let backlog = Phrase.strong("\(count) are still waiting.")
+    return wordings.prefix(2).map { $0 + " " + backlog } + wordings
+  }
+
   /// Alternative sentences about the requests since a fault, while it is too early for a share.
   /// Empty if hardly any have failed or stalled.
   var firstSigns: [Phrase] {
