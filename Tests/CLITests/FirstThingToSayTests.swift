@@ -348,6 +348,17 @@ import Testing
     primaries.expect(":set_workload.rate_600 +5 K +6", says: ["n1 is down.", "stale (replicas)"])
   }
 
+  @Test func nodes_areNotCalledUnreachable_whenTheVotersHaveNoMajority() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "a=2,b=2")
+    screen.expect("+2 P Enter +35", says: ["✗ no majority"], not: ["✗ unreachable"])
+  }
+
+  /// The second crash leaves one of three nodes, long after the first failover took a second or two.
+  @Test func timeWithoutALeader_countsTheGapThatIsStillOpen() throws {
+    var screen = try ScriptedScreen(product: "etcd", nodes: "a=3")
+    screen.expect("+2 :kill_leader +5 :kill_leader +12", says: ["no leader for 12s"])
+  }
+
   @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
     screen.expect("+2 Down Y +2 P Enter +6", says: ["a write needs 4 of 6 replicas"])

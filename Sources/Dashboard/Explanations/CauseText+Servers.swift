@@ -26,7 +26,7 @@ extension CauseText {
     if host?.kind != .web, !settings.client.remoteFailover, !place.isEmpty {
       return [
         "clients\(place) use only the nodes of their own data center, and reach none that works",
-        "clients\(place) can't reach any local node",
+        "clients\(place) can't reach any local node", "no local node responds",
       ]
     }
     return host?.kind == .web

@@ -53,3 +53,14 @@ enum FailureDetection {
     }
   }
 }
+
+extension Scene {
+  /// Whether no node at all reaches a majority of the failover voters. A running node's silence then
+  /// says nothing about that node.
+  var votersLackMajority: Bool {
+    guard case .heartbeats = detection, settings.storage.engine == .primaryReplica else {
+      return false
+    }
+    return contacts.allSatisfy { $0?.isSilent != false }
+  }
+}

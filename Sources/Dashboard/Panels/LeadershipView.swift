@@ -52,7 +52,7 @@ enum LeadershipView {
           left + width + 1, y, .bold(scene.name(last.host), .location(location(last.host, scene))))
       }
     }
-    if let gap = longestGap(leaderships, scene) {
+    if let gap = currentGap(scene) ?? longestGap(leaderships, scene) {
       canvas.text(
         2, canvas.height - 1, "no leader for \(NumberFormat.duration(seconds: gap.seconds))", .soft)
     }
@@ -62,18 +62,25 @@ enum LeadershipView {
     scene.simulation.host(node).location
   }
 
-  /// Returns the longest failover time, measured from a fault until a new leader took over. Groups
-  /// that had no leader before the fault are ignored.
+  /// How long a group that lost its leader during the active faults has been without one.
+  private static func currentGap(_ scene: Scene) -> SimDuration? {
+    guard scene.diagnosis.isDisrupted, let fault = scene.disruptions.first else { return nil }
+    let groups = Dictionary(grouping: scene.simulation.leaderships, by: \.group).values
+    let ends = groups.filter { $0.allSatisfy { $0.until != nil } }
+      .compactMap { $0.compactMap(\.until).max() }
+    return ends.filter { $0 >= fault.at }.min().map { scene.now - $0 }
+  }
+
+  /// Returns the longest time that passed between two leaders of a group after a fault.
   private static func longestGap(_ leaderships: [Leadership], _ scene: Scene) -> SimDuration? {
     var longest = SimDuration.zero
     for leadership in leaderships {
       guard let fault = scene.simulation.faults.last(where: { $0.at <= leadership.from }),
-        leaderships.contains(where: { $0.group == leadership.group && $0.from < fault.at }),
-        !leaderships.contains(where: {
-          $0.group == leadership.group && $0.from > fault.at && $0.from < leadership.from
-        })
+        let previous = leaderships.last(where: {
+          $0.group == leadership.group && $0.from < leadership.from
+        }), previous.from < fault.at, let end = previous.until
       else { continue }
-      longest = max(longest, leadership.from - fault.at)
+      longest = max(longest, leadership.from - end)
     }
     return longest > .zero ? longest : nil
   }

@@ -318,6 +318,8 @@ enum NodesPanel: Panel {
       // Show how much of the timeout has passed.
       return .strong(
         "? \(Int(contact.silence.seconds))s of \(Int(contact.timeout.seconds.rounded(.up)))s")
+    case .dead? where node.state == .up && scene.votersLackMajority:
+      return .bold("✗ no majority", .failed)
     case .dead?:
       let isPartitioned = !scene.settings.actsOnGossip || isUnreachable(scene, index)
       return .bold(node.state == .up && isPartitioned ? "✗ unreachable" : "✗ dead", .failed)

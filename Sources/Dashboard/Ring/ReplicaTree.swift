@@ -34,10 +34,12 @@ struct ReplicaTree {
     members =
       raft
       ?? (scene.simulation.replicaGroups.dropFirst(group).first ?? []).map {
-        Member(
-          host: $0.host, mark: Words.server($0, glyphs),
-          leads: $0.isRunning && $0.role == .primary && $0.isServing, entries: $0.lagEntries,
-          age: $0.lag)
+        let isPrimary = $0.isRunning && $0.role == .primary
+        // A fenced primary holds writes that it can't commit, which is not lag.
+        let isFenced = isPrimary && $0.isReady && !$0.isServing
+        return Member(
+          host: $0.host, mark: Words.server($0, glyphs), leads: isPrimary && $0.isServing,
+          entries: isFenced ? nil : $0.lagEntries, age: $0.lag)
       }
     isSplit = marks.hasLeaders && members.count(where: \.leads) > 1
     let owner = marks.hasLeaders && !isSplit ? marks.model.arcs[0].owner : nil

@@ -120,6 +120,17 @@ import Testing
     }
   }
 
+  /// A purchase overlaps another if that begins within its duration, so slower ones overlap more.
+  @Test func slowTicketDatabase_losesMoreUpdates() throws {
+    func soldTwice(slowness: Int) throws -> Int {
+      var sim = try cluster([("path.tickets.rate", "10"), ("path.tickets.think", "5ms")])
+      if slowness > 1 { try sim.inject(.slow(host: "tickets", factor: slowness)) }
+      sim.run(seconds: 30)
+      return (tier(sim) as TicketDatabase).soldTwice
+    }
+    #expect(try soldTwice(slowness: 20) > 4 * soldTwice(slowness: 1))
+  }
+
   /// A document holds everything that a page shows, and a column holds only what an aggregate
   /// needs.
   @Test func posts_queryIsFastest_inTheMatchingDataModel() throws {
