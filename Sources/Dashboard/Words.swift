@@ -118,6 +118,9 @@ enum Words {
     guard sum > storage.n else {
       return ("R+W=\(sum) <= N=\(storage.n): a read may miss the last completed write", false)
     }
+    if storage.partialQuorum {
+      return ("R+W=\(sum) > N=\(storage.n), but a request may settle for fewer replicas", false)
+    }
     if storage.quorum == .sloppy {
       return ("R+W=\(sum) > N=\(storage.n), but a sloppy quorum can still miss a write", false)
     }

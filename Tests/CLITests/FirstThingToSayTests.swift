@@ -359,6 +359,14 @@ import Testing
     screen.expect("+2 :kill_leader +5 :kill_leader +12", says: ["no leader for 12s"])
   }
 
+  /// CouchDB answers without a quorum, so R + W > N promises nothing.
+  @Test func optionalQuorums_areNotSaidToOverlap() throws {
+    var screen = try ScriptedScreen(product: "couchdb", nodes: "a=2,b=1")
+    screen.expect(
+      "+2 P Enter +8", says: ["quorums are optional: reads", "1/3 ✓ partial"],
+      not: ["quorums overlap"])
+  }
+
   @Test func grayMember_thatStillVotes_blocksOnlyMajorityWrites() throws {
     var screen = try ScriptedScreen(product: "mongodb", nodes: "a=6")
     screen.expect("+2 Down Y +2 P Enter +6", says: ["a write needs 4 of 6 replicas"])

@@ -5,18 +5,18 @@ import Studies
 extension CauseText {
   var cache: [String] {
     let ttl = "until the \(settings.cache.ttl) TTL expires"
-    if isPartition {
-      let blocked = "invalidations can't cross the partition"
-      return ["\(blocked), so stale values remain \(ttl)", blocked]
-    }
-    if fault != nil, !isLoad, settings.cache.mode != .writeBack {
-      return ["invalidations were delayed\(because)", "invalidations were delayed"]
-    }
     if settings.cache.mode == .writeBack {
       return [
         "a write-back cache buffers writes until it flushes them",
         "writes wait for the next flush",
       ]
+    }
+    if isPartition {
+      let blocked = "invalidations can't cross the partition"
+      return ["\(blocked), so stale values remain \(ttl)", blocked]
+    }
+    if fault != nil, !isLoad {
+      return ["invalidations were delayed\(because)", "invalidations were delayed"]
     }
     switch settings.cache.invalidate {
     case .none:

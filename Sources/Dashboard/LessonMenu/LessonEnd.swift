@@ -121,9 +121,11 @@ struct LessonEnd: PageDialog {
   }
 
   /// Charts the whole lesson and marks the learner's actions. The chart shows request outcomes, or
-  /// the lesson's own metric if it defines one.
+  /// the lesson's own metric if it defines one and there is something to see.
   private func drawChart(_ part: inout Canvas) {
-    if let trace = scene.lesson?.trace, trace.subject != nil {
+    if let trace = scene.lesson?.trace, let main = trace.subject?.main,
+      trace.samples.indices.contains(where: { trace.value(main, at: $0) ?? 0 > 0 })
+    {
       return SubjectPanel.drawChart(scene, trace, &part)
     }
     guard let course = scene.lesson?.timeline, let interval = course.span, part.height > 1 else {

@@ -177,6 +177,9 @@ enum QuorumPanel: Panel {
       let sum = "R+W \(reads + writes == n ? "=" : "<") \(replicas)"
       return line(.stale, "\(sum): reads can miss the latest write", "\(sum): may be stale")
     }
+    if storage.partialQuorum {
+      return line(.stale, "quorums are optional: reads can be stale", "partial: may be stale")
+    }
     return storage.quorum == .sloppy
       ? line(.stale, "sloppy quorum: reads can still be stale", "sloppy: may be stale")
       : line(
@@ -201,6 +204,7 @@ enum QuorumPanel: Panel {
   private static func tolerance(_ scene: Scene) -> [Phrase] {
     let storage = scene.settings.storage
     guard let (reads, writes) = quorumSizes(storage), storage.quorum == .strict,
+      !storage.partialQuorum,
       max(reads, writes) <= scene.replicationFactor
     else { return [] }
     return [("reads", reads), ("writes", writes)].map { name, size in
@@ -236,8 +240,10 @@ enum QuorumPanel: Panel {
       let reached = scene.replicas.count { side.contains($0) }
       let can =
         scene.simulation.availability(key: key, location: location) ?? (reads: true, writes: true)
-      let isSloppy =
-        storage.quorum == .sloppy && quorumSizes(storage).map { reached < max($0, $1) } == true
+      let isShort = quorumSizes(storage).map { reached < max($0, $1) } == true
+      let means =
+        isShort && storage.quorum == .sloppy
+        ? "sloppy" : isShort && storage.partialQuorum ? "partial" : isQuorum ? "quorum" : "served"
       // If enough replicas are reachable but requests still can't be served, the reason must be
       // that there is no leader.
       let lacksLeader =
@@ -246,7 +252,7 @@ enum QuorumPanel: Panel {
         switch (can.reads, can.writes) {
         case (true, true):
           obstacle(in: location, scene).map { Phrase.bold("✗ " + $0, .failed) }
-            ?? Phrase(isSloppy ? "✓ sloppy" : isQuorum ? "✓ quorum" : "✓ served")
+            ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)
         case (false, true): .bold("✗ no reads", .failed)
         case (false, false):

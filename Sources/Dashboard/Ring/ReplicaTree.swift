@@ -39,7 +39,7 @@ struct ReplicaTree {
         let isFenced = isPrimary && $0.isReady && !$0.isServing
         return Member(
           host: $0.host, mark: Words.server($0, glyphs), leads: isPrimary && $0.isServing,
-          entries: isFenced ? nil : $0.lagEntries, age: $0.lag)
+          entries: isFenced ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
       }
     isSplit = marks.hasLeaders && members.count(where: \.leads) > 1
     let owner = marks.hasLeaders && !isSplit ? marks.model.arcs[0].owner : nil

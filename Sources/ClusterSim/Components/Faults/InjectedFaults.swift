@@ -62,6 +62,8 @@ extension InjectedFaults {
   /// the most decisive explanation counts: a slow node that is also down or unreachable was not
   /// detected as slow, and neither was one whose observer has a fault of its own.
   mutating func noteDeclaredFailed(_ node: NodeID, by observer: NodeID?, _ world: inout World) {
+    // A gray follower ignores every leader, so its elections say nothing about this one.
+    if let observer, world.hosts[observer.index].gray { return }
     let name = world.name(node)
     let isObserverFaulty = observer.map { $0 != node && hasFault(on: world.name($0)) } ?? false
     let others =
