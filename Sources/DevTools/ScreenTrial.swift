@@ -120,7 +120,9 @@ struct ScreenTrial {
         // The prompt stays open after an invalid command, and would swallow the next keys.
         if dashboard.showsPrompt { press(["Esc"]) }
       }
-      press(random.pick(Self.presses).split(separator: " ").map(String.init))
+      let names = random.pick(Self.presses).split(separator: " ").map(String.init)
+      // A single node refuses `P`, and `Enter` would then open details that cover the headline.
+      for name in names where name != "Enter" || dashboard.showsDialog { press([name]) }
       wait(1 + random.below(3))
       if violations.isEmpty { wait(1 + random.below(longestWait)) }
     }

@@ -82,7 +82,7 @@ package struct HeadlessDashboard {
 
   package var showsPrompt: Bool { session.state.line != nil }
   package var showsImprovements: Bool { session.state.showsImprovements }
-  var showsDialog: Bool { !session.state.overlays.isEmpty }
+  package var showsDialog: Bool { !session.state.overlays.isEmpty }
 
   /// Presses a key, and then waits for an open dialog to finish measuring, as a user would.
   mutating func pressAndWait(_ key: Key) {
