@@ -53,6 +53,9 @@ import Testing
     )
     .action
     if words[0] == "K" { #expect(action.verb == (words[1] == "restart" ? "restart" : "kill")) }
+    if words.starts(with: ["K", "kill", "the", "slow"]) {
+      #expect(before.host(try #require(action.host.flatMap(before.hostID))).slowFactor > 1)
+    }
     if let named = words.first(where: { before.hostID(named: $0) != nil }) {
       #expect(action.text.split(separator: " ").contains(Substring(named)))
     }

@@ -173,7 +173,6 @@ enum QuorumPanel: Panel {
       return line(.failed, "\(excess): no quorum is possible", "\(excess): impossible")
     }
     guard reads + writes > n else {
-
       let sum = "R+W \(reads + writes == n ? "=" : "<") \(replicas)"
       return line(.stale, "\(sum): reads can miss the latest write", "\(sum): may be stale")
     }
