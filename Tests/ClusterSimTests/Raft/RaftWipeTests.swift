@@ -60,6 +60,19 @@ import Testing
     try expectRecovery(&sim)
   }
 
+  /// Without writes, the new leader's log stays shorter than what n3 has applied.
+  @Test func aTermThatIsUsedTwice_isNoticedWithoutTraffic() throws {
+    var sim = try cluster()
+    try sim.play(
+      [
+        1: .set(path: "workload.rate", value: "0"), 2: .kill(host: "n3"), 2.1: .wipe(host: "n1"),
+        2.2: .wipe(host: "n2"), 3: .restart(host: "n1"), 3.01: .restart(host: "n2"),
+        5: .restart(host: "n3"),
+      ], until: 12)
+    #expect(sim.raftGroups[0].servers.allSatisfy { $0.term == 1 })
+    #expect(sim.lostWrites.count > 0 && sim.divergentKeys() == 0)
+  }
+
   @Test func wipedFollower_getsEveryKeyBack_andCountsAgain() throws {
     var sim = try cluster(rate: 20)
     try sim.play([2: .wipe(host: "n3"), 3: .restart(host: "n3")], until: 4)

@@ -51,6 +51,9 @@ struct GroupServers {
   private(set) var groups: [[Int]] = []
   /// The shards that each replica group owned when it was created.
   private(set) var initialShards: [GroupShards] = []
+  /// For each group, the steps of shard moves that it has taken, oldest first. A real
+  /// cluster has them in its shard directory.
+  var shardSteps: [[ShardStep]] = []
   var pending = Slab<Pending>()
   /// The number of requests that a coordinator forwarded to another node.
   var forwarded = 0
@@ -118,6 +121,7 @@ struct GroupServers {
     let group = groups.count
     groups.append([])
     initialShards.append(shards)
+    shardSteps.append([])
     for (slot, host) in hosts.enumerated() { add(to: group, slot: slot, on: host) }
   }
 
@@ -126,6 +130,7 @@ struct GroupServers {
   mutating func removeLastGroup() {
     groups.removeLast()
     initialShards.removeLast()
+    shardSteps.removeLast()
     let count = groups.count
     marks = Array(marks.prefix(count))
     arrivals.removeAll { $0.group == count }

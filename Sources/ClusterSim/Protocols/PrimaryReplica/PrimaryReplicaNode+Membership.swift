@@ -88,11 +88,13 @@ extension PrimaryReplicaNode {
   mutating func correct(voters new: SlotSet, now: Int64) {
     guard role == .primary, new != voters else { return }
     syncSet = syncSet.intersection(new)
-    correct(.membership(new), now: now)
+    correct(LogRecord(timeline: .zero, kind: .membership(new)), now: now)
   }
 
   /// Logs a completed change that this primary's log lacks.
-  mutating func correct(_ change: LogRecord.Kind, now: Int64) {
-    disk.log.append(LogRecord(timeline: disk.timeline, kind: change, writtenAt: now))
+  mutating func correct(_ change: LogRecord, now: Int64) {
+    var record = change
+    (record.timeline, record.writtenAt) = (disk.timeline, now)
+    disk.log.append(record)
   }
 }

@@ -15,7 +15,7 @@ struct RaftMessage {
   var index: UInt64 = 0
   /// The term of the entry at `index`.
   var indexTerm: UInt32 = 0
-  /// In an `append` message, the leader's commit index.
+  /// In an `append` message and its reply, the sender's commit index.
   var commit: UInt64 = 0
   /// In an `appendReply`, the `index` of the `append` that it answers.
   var probedIndex: UInt64 = 0
@@ -28,7 +28,7 @@ struct RaftMessage {
   var isGranted = false
   /// In a vote request, whether the election is a leadership transfer.
   var isTransfer = false
-  /// In an `appendReply`, whether the sender's disk was erased.
+  /// In an `appendReply`, whether the sender's disk was erased. In an `append`, that it must be.
   var needsSnapshot = false
   var entries: [RaftEntry] = []
   /// In a `snapshot` message, this field and the next three hold the snapshot's state: the voters,

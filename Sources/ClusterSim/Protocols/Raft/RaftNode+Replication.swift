@@ -54,7 +54,7 @@ extension RaftNode {
       kind: .appendReply, from: me, to: message.from, term: term, probedIndex: message.index,
       round: message.round, sentAt: message.sentAt, needsSnapshot: disk.needsSnapshot)
     noteLeaderContact(message.from, now, &stream, &effects)
-    if contradictsAppliedEntries(message) {
+    if contradictsAppliedEntries(message) || message.needsSnapshot && !disk.needsSnapshot {
       effects.append(.diverged)
       return
     }
@@ -76,6 +76,7 @@ extension RaftNode {
       reply.isGranted = true
       commitUp(to: min(message.commit, reply.index), &effects)
     }
+    reply.commit = max(commit, disk.applied)
     // Two leaders of the same term write different entries that only the digest tells apart.
     let isDiverged = applied == message.commit && digest.value != message.digest.value
     effects.append(isDiverged ? .diverged : .send(reply))
@@ -178,6 +179,14 @@ extension RaftNode {
     _ effects: inout [RaftEffect]
   ) {
     guard role == .leader, message.term == term else { return }
+    // A server that has applied more than this log holds followed another leader of this term. Its
+    // digest can't be compared until this log is as long, which takes writes.
+    guard message.commit <= disk.log.lastIndex else {
+      effects.append(
+        .send(
+          RaftMessage(kind: .append, from: me, to: message.from, term: term, needsSnapshot: true)))
+      return
+    }
     let slot = Int(message.from)
     progress[slot].round = max(progress[slot].round, message.round)
     progress[slot].ackedAt = max(progress[slot].ackedAt, message.sentAt)

@@ -72,7 +72,7 @@ extension PrimaryReplicaEngine {
         return
       }
       position = written
-      shardSteps[command.group].append(command.logged)
+      servers.shardSteps[command.group].append(command.logged)
     }
     holdUntilDurable(
       .answer(ShardMove.Answer(request: command.request, sentAt: command.sentAt)), command.request,
@@ -86,8 +86,28 @@ extension PrimaryReplicaEngine {
     of server: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
     guard nodes[server].role == .primary, !servers[server].isRetired else { return }
-    for step in shardSteps[servers[server].group] where nodes[server].disk.log.wouldApply(step) {
-      act(server, &servers, &world) { node, now, _ in node.correct(.shard(step), now: now) }
+    for step in servers.shardSteps[servers[server].group]
+    where nodes[server].disk.log.wouldApply(step) {
+      let keys = step.step == .own ? leftovers(of: step, on: server, servers, world) : []
+      act(server, &servers, &world) { node, now, _ in
+        for record in keys + [LogRecord(timeline: .zero, kind: .shard(step))] {
+          node.correct(record, now: now)
+        }
+      }
+    }
+  }
+
+  /// What the server's host still has of a shard from the group that it came from. The primary will
+  /// serve these keys, so its replicas need them too.
+  private func leftovers(
+    of step: ShardStep, on server: Int, _ servers: GroupServers, _ world: World
+  ) -> [LogRecord] {
+    let (log, store) = (nodes[server].disk.log, world.hosts[servers[server].host.index].store)
+    return (0..<UInt32(world.keys.count)).compactMap { key in
+      let held = log.holding(of: Int(world.sharded!.shardOfKey[Int(key)]))
+      guard held.ownership == .receiving, held.move == step.move, store.get(key).version != .none
+      else { return nil }
+      return .adopted(key, store.get(key))
     }
   }
 

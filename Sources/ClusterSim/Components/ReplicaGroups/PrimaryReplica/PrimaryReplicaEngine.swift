@@ -32,9 +32,6 @@ struct PrimaryReplicaEngine: LeaderEngine {
   /// These keys are added to the host's store only once the whole shard has arrived. Until then, a
   /// server of the shard's old group may still be writing the same keys on the same host.
   var staged: [Int: ReplicaStore] = [:]
-  /// For each group, the steps of shard moves that its primaries have logged, oldest first. A real
-  /// cluster has them in its shard directory.
-  var shardSteps: [[ShardStep]] = []
   /// The primary that each host routes to, indexed by group and then by host.
   var addresses: [ContiguousArray<Address>] = []
   var payloads = SharedSlab<GroupServers.Payload<PrimaryReplicaMessage>>()
@@ -70,7 +67,6 @@ struct PrimaryReplicaEngine: LeaderEngine {
     let members = servers.groups[group]
     audits.append([])
     electionBegan.append(nil)
-    shardSteps.append([])
     addresses.append([])
     for server in members {
       nodes.append(
@@ -93,7 +89,6 @@ struct PrimaryReplicaEngine: LeaderEngine {
     world.lostWrites.setStranded([], ofGroup: group)
     audits.removeLast()
     electionBegan.removeLast()
-    shardSteps.removeLast()
     addresses.removeLast()
     failovers.removeAll { $0.group == group }
     voterState?.primaries.removeLast()

@@ -131,7 +131,14 @@ extension RaftEngine {
   ) {
     let (shard, step) = (Int(entry.shard), entry.step)
     let host = servers[server].host
+    let group = servers[server].group
     nodes[server].disk.log.needsSync = true
+    if step != .mark, !servers.shardSteps[group].contains(entry) {
+      servers.shardSteps[group].append(entry)
+    }
+    if step == .own, diskLoss != nil, ledTerm(of: server) != nil {
+      countLostWrites(server, &servers, &world)
+    }
     switch step {
     case .release, .cancel: dropShard(shard, at: host, &servers, &world)
     case .mark, .receive, .freeze, .own: break
@@ -206,11 +213,7 @@ extension RaftEngine {
     let (keys, next) = world.nextKeysToCopy(order, from: host) { key, entry in
       UInt64(entry.version.time) > floor || key >= order.firstNew || !order.settles
     }
-    var entries = keys.map { key, entry in
-      RaftEntry(
-        term: 0, kind: .adopt(time: UInt64(entry.version.time)), host: entry.version.node, key: key,
-        value: entry.value)
-    }
+    var entries = keys.map { RaftEntry.adopted($0.key, $0.entry) }
     let count = entries.count
     if order.settles, next == nil { entries += remembered(order.shard, node, &world) }
     servers.moves.send(
@@ -261,5 +264,14 @@ extension RaftEngine {
     propose(
       batch.entries + [RaftEntry(term: 0, kind: .shard(barrier))], server,
       owing: batch.answer, to: batch.directoryOwner, &servers, &world)
+  }
+}
+
+extension RaftEntry {
+  /// An entry that stores a key of a shard that has come from another group.
+  static func adopted(_ key: UInt32, _ entry: Versioned) -> RaftEntry {
+    RaftEntry(
+      term: 0, kind: .adopt(time: UInt64(entry.version.time)), host: entry.version.node, key: key,
+      value: entry.value)
   }
 }

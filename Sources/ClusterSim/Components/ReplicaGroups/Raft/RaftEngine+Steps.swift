@@ -70,7 +70,9 @@ extension RaftEngine {
       world.note(
         .storage,
         "\(world.name(host)) leads group \(group + 1), term \(nodes[server].term)")
-      if diskLoss != nil { rebaseVersions(server, &servers, &world) }
+      guard diskLoss != nil else { return }
+      rebaseVersions(server, &servers, &world)
+      correctShards(of: server, &servers, &world)
     case .steppedDown:
       servers.endLeaderships(of: [server], at: world.now)
       world.note(.storage, "\(world.name(host)) steps down in group \(group + 1)")

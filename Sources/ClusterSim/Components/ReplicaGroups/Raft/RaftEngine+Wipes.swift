@@ -90,8 +90,33 @@ extension RaftEngine {
     }
   }
 
+  /// Gives a new leader the steps of shard moves that its group has lost. The group would otherwise
+  /// refuse a shard that the directory gives it, for good.
+  mutating func correctShards(of leader: Int, _ servers: inout GroupServers, _ world: inout World) {
+    let (group, node) = (servers[leader].group, nodes[leader])
+    let logged = stride(from: node.applied + 1, through: node.disk.log.lastIndex, by: 1)
+      .map { node.disk.log[$0].kind }
+    var entries = servers.shardSteps[group].filter {
+      !node.shards.hasApplied($0.step, of: $0.move, Int($0.shard)) && !logged.contains(.shard($0))
+    }.map { RaftEntry(term: 0, kind: .shard($0)) }
+    guard !entries.isEmpty else { return }
+    // The leader will serve what its host still has of such a shard, so the followers need it too.
+    let store = world.hosts[servers[leader].host.index].store
+    let leftovers = keys(of: group, &world).filter {
+      !mayRead($0, leader, &world) && store.get($0).version != .none
+    }
+    let gain = entries.lastIndex {
+      if case .shard(let step) = $0.kind { step.step == .own } else { false }
+    }
+    entries.insert(
+      contentsOf: leftovers.map { .adopted($0, store.get($0)) }, at: gain ?? entries.count)
+    act(leader, &servers, &world) { node, now, _, effects in
+      _ = node.propose(all: entries, now: now, &effects)
+    }
+  }
+
   /// Counts the acknowledged writes that a leader lacks as lost. Call this when it applies the
-  /// first entry of its term, because its disk then has every earlier entry.
+  /// first entry of its term, or gains a shard, because its disk then has every earlier entry.
   func countLostWrites(_ leader: Int, _ servers: inout GroupServers, _ world: inout World) {
     let (host, group) = (servers[leader].host, servers[leader].group)
     // A server with a later term will depose this leader, and may have the writes.
