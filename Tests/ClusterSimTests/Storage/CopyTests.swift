@@ -20,6 +20,10 @@ import Testing
         nodes: (1...3).map { .init(name: "n\($0)", location: "here") }, settings: settings))
   }
 
+  private static let large: KeyValuePairs = [
+    "workload.keys": "20000", "ring.move_rate": "1000", "storage.clone_rate": "1000",
+  ]
+
   /// Adds n4, applies the actions once it has some keys, and returns the seconds that its copy takes.
   private func timeToCopy(
     _ sim: inout Simulation, _ script: KeyValuePairs<Double, Action> = [:]
@@ -38,11 +42,11 @@ import Testing
 
   @Test(arguments: Settings.Engine.allCases)
   func copy_takesKeysOverRate_plusThePause(_ engine: Settings.Engine) throws {
-    var (steady, paused) = (try cluster(engine), try cluster(engine))
+    var (steady, paused) = (try cluster(engine, Self.large), try cluster(engine, Self.large))
     let time = try timeToCopy(&steady)
     let keys = steady.world.keysMoved
-    #expect(engine == .leaderless ? (1200...1800).contains(keys) : keys == 2000)
-    #expect(abs(time - Double(keys) / 200) < 0.7)
+    #expect(engine == .leaderless ? (12_000...18_000).contains(keys) : keys == 20_000)
+    #expect(abs(time - Double(keys) / 1000) < 0.7)
     let longer = try timeToCopy(&paused, [2: .freeze(host: "n4"), 7: .thaw(host: "n4")])
     #expect((4...5.7).contains(longer - time))
     #expect(paused.world.keysMoved == keys)
@@ -57,9 +61,9 @@ import Testing
 
   @Test(arguments: Settings.Engine.allCases)
   func copy_overASlowLink_ends(_ engine: Settings.Engine) throws {
-    var sim = try cluster(engine)
-    #expect(try timeToCopy(&sim, [0: .delay(host: "n4", by: .seconds(1))]) < 40)
-    #expect(sim.world.keysMoved <= 2000)
+    var sim = try cluster(engine, Self.large)
+    #expect(try timeToCopy(&sim, [0: .delay(host: "n4", by: .seconds(1))]) < 80)
+    #expect(sim.world.keysMoved <= 20_000)
   }
 
   @Test(arguments: [Settings.Engine.primaryReplica, .raft])
@@ -95,12 +99,12 @@ import Testing
     #expect(sim.copiedKeys == 2000 && sim.groups.servers.snapshots.isEmpty)
   }
 
-  @Test func raisingN_givesEveryKeyItsReplicas() throws {
+  @Test func raisingN_givesEveryKeyItsReplicas_inKeysOverRate() throws {
     var sim = try cluster(
       .leaderless,
       [
         "storage.n": "1", "storage.r": "1", "storage.w": "1", "workload.rate": "0",
-        "ring.move_rate": "1000",
+        "ring.move_rate": "500",
       ])
     try sim.play([1: .set(path: "storage.n", value: "3")], until: 3)
     #expect(sim.movement?.total == 4000 && abs(sim.world.keysMoved - 2000) < 100)

@@ -104,7 +104,10 @@ extension RingMoves {
 
   /// A key that can't be sent yet goes to the end of the line, and uses up its turn.
   private mutating func sendKeys(of move: inout Movement, _ world: inout World) {
-    let (now, rate) = (world.now.nanoseconds, world.settings.ring.moveRate)
+    // After N is raised, each key goes to all of its new replicas at once.
+    let keys = max(1, world.keys.count)
+    let copies = move.change == .replicate ? max(1, (move.transfers.count + keys / 2) / keys) : 1
+    let (now, rate) = (world.now.nanoseconds, world.settings.ring.moveRate * copies)
     // Transfers wait in the receiver's queue like requests, and must leave room for those.
     let window = max(1, min(rate, world.settings.host.queue / 2))
     var turns = min(move.pace.allowance(rate: rate, now: now), move.waiting.count)
