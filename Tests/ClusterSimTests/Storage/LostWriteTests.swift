@@ -222,5 +222,9 @@ import Testing
     #expect(sim.lostAcknowledgedWrites() == 0)
     try sim.inject(.kill(host: "c-east"))
     #expect(sim.lostWrites.latest.map(\.key) == ["dirty"] && sim.lostWrites.count(.cache) == 1)
+    sim.run(seconds: 8)
+    try sim.inject(.read(key: "dirty", via: "east"))
+    sim.run(seconds: 2)
+    #expect(sim.metrics.outcomes.totalCauses.map(\.cause.kind) == [.lostWrite])
   }
 }
