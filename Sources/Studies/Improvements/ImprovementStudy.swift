@@ -196,7 +196,7 @@ public struct ImprovementStudy {
     }
     let machines = AmountSearch.all(for: system, bottleneck: limit, busiest: busiest)
     pending =
-      free(against: limit) + machines.filter { $0.relieves(limit) }
+      withoutGrowing(against: limit) + machines.filter { $0.relieves(limit) }
       + machines.filter { !$0.relieves(limit) }
     if system.lacksStaticFiles, let fork = try? Fork(system, applying: [.add(.edge)]) {
       let price = fork.simulation.monthlyPrice - system.monthlyPrice
@@ -204,8 +204,9 @@ public struct ImprovementStudy {
     }
   }
 
-  /// A lesson with a budget allows no restart, so there a dead machine is replaced.
-  private func free(against limit: Bottleneck?) -> [AmountSearch] {
+  /// The repairs and the free settings. A lesson with a budget allows neither a restart nor a
+  /// setting, so there a dead machine is replaced.
+  private func withoutGrowing(against limit: Bottleneck?) -> [AmountSearch] {
     guard budget == nil else { return Change.replacements(in: system).map(AmountSearch.only) }
     return (Change.repairs(of: system) + Change.settings(against: limit, in: system))
       .map(AmountSearch.only)
@@ -247,7 +248,7 @@ public struct ImprovementStudy {
       let machines = AmountSearch.all(for: system, bottleneck: limit, busiest: [])
       let seconds =
         first.limit == .queueBacklog && !consumers.isEmpty
-        ? consumers : free(against: limit) + machines.filter { $0.mayHelp(limit) }
+        ? consumers : withoutGrowing(against: limit) + machines.filter { $0.mayHelp(limit) }
       return seconds.compactMap { $0.following(first) }
     }
   }
