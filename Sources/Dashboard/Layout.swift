@@ -187,8 +187,20 @@ struct Layout: Equatable {
       let (cluster, cost) = below.splitBottom(below.height >= 24 ? 6 : 0)
       return [(.clients, chart), (.cluster, cluster), (.cost, cost)]
     }
+    if taught == .quorum, area.height >= 30 {
+      let (upper, cost) = area.splitBottom(6)
+      let (chart, quorum) = upper.splitBottom(15)
+      return [(.clients, chart), (.quorum, quorum), (.cost, cost)]
+    }
     guard content.instrument != nil else { return dashboard(area, content) }
     return [(.clients, clients), (taught, rest)]
+  }
+}
+
+extension Scene {
+  /// Whether a panel is zoomed, or is the one that a lesson teaches with.
+  func isInSpotlight(_ panel: PanelID) -> Bool {
+    state.isZoomed && state.focus == panel || lesson?.instrument.map(PanelID.init) == panel
   }
 }
 

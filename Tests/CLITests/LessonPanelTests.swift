@@ -17,4 +17,13 @@ import Testing
       #expect(shown == [title], "\(live.text)")
     }
   }
+
+  @Test func aLessonOnASetting_endsOnItsDial() throws {
+    var live = try LiveDashboard(width: 80, height: 24)
+    live.command("lesson pacelc")
+    live.play("n Enter n Enter")
+    #expect(live.text.contains("compare the values of storage.w"), "\(live.text)")
+    live.play("z")
+    #expect(live.state.top == nil && live.state.isZoomed && live.text.contains("R and W"))
+  }
 }

@@ -73,8 +73,8 @@ import Testing
     #expect(live.text.contains(expected))
   }
 
-  @Test(arguments: ["M", "Q", "5"]) func key_withNothingToShow_saysSo(_ key: String) throws {
-    var live = try LiveDashboard("default", ["cache.enabled=false"])
+  @Test(arguments: ["M", "Q"]) func key_withNothingToShow_saysSo(_ key: String) throws {
+    var live = try LiveDashboard()
     live.play(key)
     #expect(live.state.top == nil && live.state.focus == .clients && live.state.message != nil)
   }

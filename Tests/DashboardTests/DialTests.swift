@@ -115,6 +115,60 @@ import Testing
     }
   }
 
+  @Test func lease_dependsOnClocks_alsoWhileNobodyLeads() throws {
+    var cluster = try Self.cluster(.raft)
+    for server in cluster.raftGroups[0].servers.prefix(2) {
+      try cluster.inject(.kill(host: cluster.host(server.host).name))
+    }
+    let (dial, _) = try Self.dial("raft.reads", cluster)
+    let lease = try #require(dial.values.firstIndex { $0.label == "lease" })
+    #expect(Self.measure(dial, cluster)[lease].last?.text == "can be stale")
+  }
+
+  @Test func manualFailover_afterThePrimaryDied_isMeasured() throws {
+    let cluster = try Self.cluster(.primaryReplica, actions: [(2, .kill(host: "n1"))]) {
+      $0.replication.decider = .nobody
+    }
+    let (dial, _) = try Self.dial("replication.mode", cluster)
+    #expect(Self.measure(dial, cluster).allSatisfy { $0.last?.value != nil })
+  }
+
+  @Test func key5_withoutACache_leadsToTheDialThatAddsOne() throws {
+    var bench = ReducerBench(try Self.cluster { $0.cache.enabled = false })
+    bench.press("5")
+    let screen = Fixture.draw(bench.simulation, bench.state, width: 80, height: 24).grid.text
+    #expect(screen.contains("This cluster has no cache") && screen.contains("tries one"))
+    bench.press("z", .right, .enter)
+    let starting = Fixture.draw(bench.simulation, bench.state, width: 80, height: 24).grid.text
+    #expect(starting.contains("A cache is starting") && !starting.contains("no cache"))
+    bench.run(until: bench.simulation.now.seconds + 6)
+    #expect(bench.simulation.settings.cache.enabled)
+  }
+
+  /// Six replicas, long names and long titles leave the least room.
+  @Test(arguments: [Action.kill(host: "n1"), .partition(.halves)])
+  func quorumZoom_ofAProduct_cutsNoText(_ fault: Action) throws {
+    var settings = Settings()
+    for (path, value) in [
+      ("storage.n", "{frankfurt: 3, london: 3}"), ("storage.read_level", "local_one"),
+      ("storage.write_level", "local_one"), ("storage.fsync", "false"), ("workload.rate", "50"),
+    ] { try settings.set(path, to: value) }
+    var cluster = try Simulation(
+      ClusterConfiguration(
+        name: "test", seed: 1, locations: [.init(name: "frankfurt"), .init(name: "london")],
+        nodes: (1...6).map { .init(name: "n\($0)", location: $0 <= 3 ? "frankfurt" : "london") },
+        settings: settings))
+    try cluster.inject(fault)
+    var state = AppState()
+    (state.focus, state.isZoomed) = (.quorum, true)
+    let cache = DrawCache()
+    while cache.advanceDial(cluster, state) {}
+    var canvas = Canvas(width: 80, height: 24)
+    Screen.draw(Scene(cluster, state, cache: cache), &canvas)
+    let text = canvas.grid.text
+    #expect(text.contains("frankfurt reaches") && !text.contains("…") && !text.contains("- stale"))
+  }
+
   @Test func keys_previewThenChoose_andOneUndoTakesItBack() throws {
     var bench = ReducerBench(try Self.cluster())
     #expect(bench.press("5", "z", .right).isEmpty)

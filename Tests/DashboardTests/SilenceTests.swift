@@ -116,6 +116,39 @@ import Testing
     #expect(figures.first?[1].text == "failover" && figures.last?[1].text == "nothing")
   }
 
+  /// The groups that have a server on n1 can't lose another, and one of them has the newest leader.
+  @Test(arguments: [
+    ["storage.engine=raft"], ["storage.engine=primary-replica", "replication.decider=members"],
+  ])
+  func failoverDial_afterACrash_hitsAGroupThatIsStillWhole(_ settings: [String]) throws {
+    var cluster = try Self.cluster(settings + ["storage.shards=8"], seconds: 2)
+    try cluster.inject(.kill(host: "n1"))
+    let figures = Self.figures(try #require(FailoverDial.make(cluster)), cluster)
+    #expect(figures.allSatisfy { $0[0].value != nil }, "\(figures.map { $0[0].text })")
+  }
+
+  @Test func failoverDial_saysWhyNobodyTakesOver() throws {
+    var cluster = try Self.cluster(
+      ["storage.engine=primary-replica", "replication.decider=members", "storage.shards=1"],
+      seconds: 2)
+    let replica = try #require(cluster.replicaGroups[0].last).host
+    try cluster.inject(.kill(host: cluster.host(replica).name))
+    let figures = Self.figures(try #require(FailoverDial.make(cluster)), cluster)
+    #expect(figures[0][0].remark == "If n1 crashes, no replica can get a majority of the votes.")
+  }
+
+  @Test func election_namesAFollowerThatMissedAHeartbeat_inAnyGroup() throws {
+    var cluster = try Self.cluster(
+      [
+        "storage.engine=raft", "raft.start_with_leader=true", "raft.heartbeat=1s",
+        "raft.election_max=6s", "raft.election_min=4s",
+      ], seconds: 2)
+    #expect(Self.zoom(cluster).contains("No follower has timed out."))
+    try cluster.inject(.kill(host: "n1"))
+    cluster.run(until: cluster.now + .seconds(2.5))
+    #expect(Self.zoom(cluster).contains("has not heard its leader for 2."))
+  }
+
   private static func zoom(_ cluster: Simulation) -> String {
     var state = AppState()
     (state.focus, state.isZoomed) = (.nodes, true)
@@ -126,6 +159,7 @@ import Testing
     let cluster = try Self.cluster(
       ["storage.engine=primary-replica", "replication.decider=nobody"], seconds: 1)
     #expect(Self.zoom(cluster).contains("there is no timer") && NodesPanel.dials(cluster).isEmpty)
+    #expect(Self.zoom(cluster).contains("What clients get"))
   }
 
   @Test func manyNodes_listTheSuspectedOnesFirst() throws {

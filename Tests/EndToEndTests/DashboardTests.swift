@@ -64,6 +64,8 @@ struct DashboardTests {
     screen.type("K]]")
     screen.wait("00:12.0")
     screen.wait("7 of 8 nodes up")
+    // The part of the chart before the start of the run is computed in the background.
+    screen.wait("0%  ▀")
     let there = Self.body(screen.lines)
     screen.type("[[[[")
     screen.wait("00:08.0")

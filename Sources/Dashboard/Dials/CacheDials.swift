@@ -15,7 +15,9 @@ struct CacheDials {
     let dials = CacheDials(
       simulation: simulation, now: simulation.settings.cache,
       configured: simulation.configuration.settings.cache)
-    guard simulation.settings.cache.enabled else { return [dials.firstCache] }
+    guard simulation.settings.cache.enabled else {
+      return simulation.isStartingCache ? [] : [dials.firstCache]
+    }
     return [dials.ttl, dials.size, dials.invalidation, dials.mode, dials.policy, dials.coalescing]
   }
 
@@ -194,4 +196,9 @@ struct CacheDials {
   private static var staleness: Dial.Row {
     Dial.Row("mean staleness") { .duration(seconds: $0.clients.staleness.mean.map { $0 / 1e9 }) }
   }
+}
+
+extension Simulation {
+  /// Whether a cache server is booting. Every fork would soon have it too.
+  var isStartingCache: Bool { machines.contains { $0.tier == .cache && $0.phase == .starting } }
 }

@@ -61,7 +61,8 @@ extension Dial.Row {
       case nil: text = promise.holds == true ? "always fresh" : "fresh in this model"
       case .failover?, .uncleanElection?, .splitBrain?, .forcedPromotion?:
         text = "fresh until failover"
-      case .crash?, .powerFailure?: text = "fresh until data loss"
+      case .crash?: text = "fresh until a crash"
+      case .powerFailure?: text = "fresh until outage"
       case .retriedWrite?: text = "fresh until a retry"
       default: return Figure("can be stale", role: .stale, caption: "can be stale")
       }

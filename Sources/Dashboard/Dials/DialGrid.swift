@@ -41,7 +41,8 @@ struct DialGrid {
     for (x, column) in shownColumns.enumerated() {
       let title = Phrase(grid.columns[column], column == cursor.remainder ? .strong : .text)
       let value = cursor.quotient * grid.columns.count + column
-      let number = Phrase.soft(figures(at: .columnTitle, of: value).first?.text ?? "")
+      let measured = figures(at: .columnTitle, of: value).first { $0.caption != nil }
+      let number = Phrase.soft(measured?.text ?? "")
       let wordings = [title + "  " + caption(.columnTitle, of: value), title + " " + number, title]
       canvas.phrase(
         left + x * width + 1, 0, .longest(wordings, within: width - 1))

@@ -30,9 +30,11 @@ struct DialTrial {
       settling = try? Fork(cluster, applying: value.actions(from: cluster.settings))
     }
     guard let start = settling?.start else { return }
-    // A recent fault has not settled either until the cluster has reacted to it.
-    let reacted = start.lastingFaults.last.map { $0.at + settings.reactionTime } ?? .zero
-    settledAt = max(start.now + dial.settleTime(settings), reacted)
+    // A recent fault has not settled either until the cluster has reacted to it. An election timer
+    // that is running keeps its old length.
+    let oldTimer = settings.storage.engine == .raft ? cluster.settings.reactionTime : .zero
+    let reacted = start.lastingFaults.last.map { $0.at + max(settings.reactionTime, oldTimer) }
+    settledAt = max(start.now + dial.settleTime(settings), reacted ?? .zero)
   }
 
   /// Works for about a millisecond.

@@ -43,22 +43,25 @@ enum FailoverDial {
       + longer.prefix(4 - shorter.count).map(SimDuration.seconds)
   }
 
-  /// The newest leader that is running.
-  private static func leadership(_ simulation: Simulation) -> Leadership? {
-    simulation.leaderships.last { $0.until == nil && simulation.host($0.host).state == .up }
-  }
-
   /// When another node took over from the leader that the experiment began with.
   private static func takeover(_ run: Experiment.Run) -> Instant? {
-    guard let old = leadership(run.start) else { return nil }
+    guard let old = run.start.victim else { return nil }
     return run.end.leaderships.first {
       $0.group == old.group && $0.from > run.start.now && $0.host != old.host
     }?.from
   }
 
-  private static var noFailover: Figure {
+  private static func noFailover(after victim: Leadership, _ run: Experiment.Run) -> Figure {
     var figure = Figure("none", role: .failed)
-    figure.remark = "As the cluster is now, no replica could take over."
+    let reason = run.end.failoverObstacle(of: victim)?.text ?? "nobody takes over"
+    figure.remark = "If \(run.start.host(victim.host).name) crashes, \(reason)."
+    return figure
+  }
+
+  private static func noLeader(_ cluster: Simulation) -> Figure {
+    var figure = Figure.unknown
+    let word = cluster.settings.storage.engine == .raft ? "leader" : "primary"
+    figure.remark = "While the fault lasts, there is no \(word) to replace."
     return figure
   }
 
@@ -66,14 +69,14 @@ enum FailoverDial {
     Experiment(
       for: { $0.reactionTime + $0.raft.electionMax * 4 + .seconds(5) },
       faults: { cluster in
-        leadership(cluster).map { [(.zero, .kill(host: cluster.host($0.host).name))] } ?? []
+        cluster.victim.map { [(.zero, .kill(host: cluster.host($0.host).name))] } ?? []
       },
-      until: { leadership($0.start) == nil || takeover($0) != nil },
+      until: { $0.start.victim == nil || takeover($0) != nil },
       rows: [
         Dial.Row("failover after a crash") { run in
-          guard leadership(run.start) != nil else { return .unknown }
+          guard let victim = run.start.victim else { return noLeader(run.start) }
           return takeover(run).map { .duration(seconds: ($0 - run.start.now).seconds) }
-            ?? noFailover
+            ?? noFailover(after: victim, run)
         }
       ])
   }
@@ -82,13 +85,13 @@ enum FailoverDial {
     Experiment(
       for: { _ in length + .seconds(2) },
       faults: { cluster in
-        guard let name = leadership(cluster).map({ cluster.host($0.host).name }) else { return [] }
+        guard let name = cluster.victim.map({ cluster.host($0.host).name }) else { return [] }
         return [(.zero, .freeze(host: name)), (length, .thaw(host: name))]
       },
       until: { takeover($0) != nil },
       rows: [
         Dial.Row("a \(length) pause causes") { run in
-          guard leadership(run.start) != nil else { return .unknown }
+          guard run.start.victim != nil else { return .unknown }
           return takeover(run) == nil ? Figure("nothing") : Figure("failover", role: .failed)
         }
       ])

@@ -43,10 +43,10 @@ struct Figure: Equatable {
     .count(Int((Double(count) / seconds).rounded()))
   }
 
-  /// The same figure with a caption that is made from its text.
+  /// The same figure with a caption that is made from its text, unless nothing was measured.
   func captioned(_ caption: (String) -> String?) -> Figure {
     var figure = self
-    figure.caption = caption(text)
+    figure.caption = text == Self.unknown.text ? nil : caption(text)
     return figure
   }
 }

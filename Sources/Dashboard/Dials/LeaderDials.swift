@@ -59,14 +59,15 @@ enum LeaderDials {
     }
   }
 
-  /// Kills a primary. If nothing replaces it by itself, an operator promotes its best replica.
+  /// Kills a primary. If nothing replaces it by itself, an operator promotes its best replica. If
+  /// every primary is down already, the operator replaces the last one.
   private static var failover: Experiment {
     func successors(_ run: Experiment.Run) -> [Leadership] {
       run.end.leaderships.filter { $0.from > run.start.now }
     }
     let loss = Dial.Row("a failover loses") { run in
       guard !successors(run).isEmpty else {
-        return Figure("- (no failover)", caption: "no replica can take over")
+        return Figure("- (no failover)", caption: "no replica takes over")
       }
       let figure = Figure.lost(run.lostWrites).captioned { "a failover loses " + $0 }
       let hazards = run.start.promises.database.durability.hazards
@@ -79,22 +80,19 @@ enum LeaderDials {
     return Experiment(
       for: { $0.reactionTime + .seconds(5) },
       faults: { cluster in
-        guard let primary = newestLeader(cluster) else { return [] }
-        let kill: Experiment.Fault = (.zero, .kill(host: cluster.host(primary.host).name))
-        let replicas = cluster.replicaGroups[primary.group - 1].filter {
+        guard let primary = cluster.victim ?? cluster.leaderships.last else { return [] }
+        let host = cluster.host(primary.host)
+        let kill: [Experiment.Fault] = host.state == .up ? [(.zero, .kill(host: host.name))] : []
+        let replicas = (cluster.replicaGroups.dropFirst(primary.group - 1).first ?? []).filter {
           $0.isRunning && $0.host != primary.host
         }
         guard !cluster.settings.replication.failsOverByItself,
           let best = replicas.max(by: { $0.last < $1.last })
-        else { return [kill] }
-        return [kill, (.seconds(1), .promote(node: cluster.host(best.host).name, group: nil))]
+        else { return kill }
+        return kill + [(.seconds(1), .promote(node: cluster.host(best.host).name, group: nil))]
       },
       until: { run in successors(run).last.map { run.end.now - $0.from >= .seconds(2) } ?? false },
       rows: [loss])
-  }
-
-  private static func newestLeader(_ cluster: Simulation) -> Leadership? {
-    cluster.leaderships.last { $0.until == nil && cluster.host($0.host).state == .up }
   }
 
   /// How a leader makes sure that it still leads before it answers a read.
@@ -113,7 +111,10 @@ enum LeaderDials {
       .rate($0.end.messageCounts.sent - $0.start.messageCounts.sent, seconds: $0.seconds)
     }
     func onLeader(_ action: @escaping (String) -> Action) -> (Simulation) -> [Experiment.Fault] {
-      { cluster in newestLeader(cluster).map { [(.zero, action(cluster.host($0.host).name))] } ?? []
+      { cluster in
+        // Without a leader, any node may be the next one.
+        let host = cluster.victim?.host ?? cluster.storageViews.first { $0.state == .up }?.id
+        return host.map { [(.zero, action(cluster.host($0).name))] } ?? []
       }
     }
     let partition = Experiment(

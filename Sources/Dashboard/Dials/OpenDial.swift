@@ -1,4 +1,5 @@
 import ClusterSim
+import Lessons
 
 /// Which dial of a zoomed panel is open, and which of its values is previewed.
 public struct DialSelection: Equatable, Sendable {
@@ -77,4 +78,17 @@ extension Scene {
 
   /// Whether the dial's figures would give away the answer to a lesson's question.
   var hidesFigures: Bool { lesson?.stage == .asking }
+}
+
+extension LessonRunner {
+  /// Of the settings that the lesson has the learner change, the last one that has a dial.
+  func dialedSetting(in simulation: Simulation) -> String? {
+    let paths = lesson.steps.flatMap { step in
+      step.act.compactMap { if case .set(let path, _) = $0.action { path } else { nil } }
+        + [step.control?.path].compactMap { $0 }
+    }
+    let dialed = paths.isEmpty ? [] : DialSelection.settings(in: simulation).map(\.path)
+    return paths.compactMap { SettingCatalog.find($0) }.last { dialed.contains($0.path) }?
+      .standardPath
+  }
 }

@@ -30,7 +30,11 @@ struct CacheText {
 
   var sentences: [Phrase] {
     guard scene.settings.cache.enabled else {
-      return [.strong("This cluster has no cache, so the database serves every read.")]
+      if scene.simulation.isStartingCache {
+        return [.strong("A cache is starting."), "Until it is up, the database serves every read."]
+      }
+      let way: [Phrase] = scene.dial == nil ? [.key("z") + " tries one."] : []
+      return [.strong("This cluster has no cache, so the database serves every read.")] + way
     }
     let spared = recent.hits + recent.coalesced
     guard spared + recent.databaseReads > 0 else {
@@ -56,8 +60,9 @@ struct CacheText {
     guard let worst = names.indices.min(by: { scene.usable[$0] < scene.usable[$1] }),
       scene.usable[worst] < 0.99, !scene.hidesCause
     else { return nil }
-    return .bold(names[worst].capitalizedFirst, .location(worst))
-      + " can load only \(NumberFormat.percent(scene.usable[worst])) of keys."
+    let cache: Phrase =
+      names.count == 1 ? "The cache" : .bold(names[worst].capitalizedFirst, .location(worst))
+    return cache + " can load only \(NumberFormat.percent(scene.usable[worst])) of keys."
   }
 
   private var staleness: Phrase? {

@@ -145,20 +145,20 @@ struct DetectorText {
         "It takes a majority to win.",
       ]
     }
-    guard let subject, let silence = scene.silence(subject) else {
+    let silences = scene.nodes.indices.compactMap { index in
+      scene.silence(index).map { (node: index, seconds: $0.duration?.seconds ?? .infinity) }
+    }
+    guard let longest = silences.max(by: { $0.seconds < $1.seconds }) else {
       return [.strong("No follower is running, so no election timer is.")]
     }
-    guard let duration = silence.duration else {
-      return [.strong("\(name(subject)) has not heard from a leader yet.")]
+    guard longest.seconds.isFinite else {
+      return [.strong("\(name(longest.node)) has not heard from a leader yet.")]
     }
-    guard duration.seconds > 2 * scene.settings.raft.heartbeat.seconds else {
-      return [
-        .strong("Every running follower hears its leader."),
-        "Each heartbeat resets its election timer.",
-      ]
+    guard longest.seconds > 1.5 * scene.settings.raft.heartbeat.seconds else {
+      return [.strong("No follower has timed out."), "Each heartbeat resets its election timer."]
     }
     return [
-      .bold("\(name(subject)) has heard no leader for \(age(subject)).", .stale),
+      .bold("\(name(longest.node)) has not heard its leader for \(age(longest.node)).", .stale),
       "The first to time out asks for votes.",
     ]
   }

@@ -16,7 +16,8 @@ enum GossipPicture {
     guard order.count + rule.count <= room else { return drawMany(order, rule, scene, &canvas) }
     // Rows are spread out only if the history still fits below them.
     let spare = room - rule.count - 1
-    let rowHeight = [3, 2].first { $0 * order.count + order.count + 1 <= spare } ?? 1
+    let heights = scene.detection.exists ? [3, 2] : [2]
+    let rowHeight = heights.first { $0 * order.count + order.count + 1 <= spare } ?? 1
     let table = SilenceTable(scene, order, rows: room, rowHeight: rowHeight, width: canvas.width)
     table.draw(&canvas)
     var y = table.height + (table.height + rule.count < canvas.height ? 1 : 0)
@@ -57,12 +58,24 @@ enum GossipPicture {
     return top + lines.count
   }
 
-  /// Draws the last 30s of each node's heartbeats, and the events beside them.
+  /// Draws the last 30s of each node's heartbeats, and the events beside them. Without a detector,
+  /// the clients are the first to notice a failure, so their chart takes the place of the heartbeats.
   private static func drawPast(_ order: [Int], _ scene: Scene, _ canvas: inout Canvas) {
     let name = order.reduce(2) { max($0, min(8, scene.nodes[$1].name.columns)) }
     let hasHistory = scene.detection.exists && canvas.height > order.count && canvas.width >= 76
-    let (history, events) = canvas.bounds.splitLeft(hasHistory ? name + 35 : 0)
+    let hasChart = !scene.detection.exists && scene.state.isZoomed && canvas.height >= 6
+    let (history, events) = canvas.bounds.splitLeft(
+      hasChart ? canvas.width * 3 / 5 : hasHistory ? name + 35 : 0)
     canvas.hline(0, 0, canvas.width)
+    if hasChart {
+      canvas.inside(history) { part in
+        part.title(
+          nil, "What clients get", .longest([ClientsPanel.legend], within: part.width - 22))
+        part.inside(part.bounds.inset(left: 2, top: 1, right: 1)) {
+          ClientsPanel.drawChart(scene, &$0)
+        }
+      }
+    }
     if hasHistory {
       canvas.inside(history) { part in
         part.title(nil, "Last 30s", .soft("▪ heard  · silent"))

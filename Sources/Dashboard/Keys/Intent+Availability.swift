@@ -12,9 +12,6 @@ extension Intent {
     case .fault("partition") where simulation.storageViews.count(where: { $0.state != .left }) < 2:
       "A partition needs at least two nodes. Press A to add one."
     case .panel(let digit)
-    where PanelCatalog.numbered[digit - 1] == .cache && !CachePanel.hasContent(simulation):
-      "This cluster has no cache. You can add one in the system diagram (9)."
-    case .panel(let digit)
     where PanelCatalog.numbered[digit - 1] == .reachability
       && simulation.storageNodes.count > ReachabilityPanel.maxNodes:
       "This cluster has too many nodes for a matrix. Panel 3 shows them all."
@@ -38,6 +35,8 @@ extension Intent {
     switch self {
     case .fault(let verb): FaultCatalog.find(verb)?.isApplicable(simulation.settings) ?? true
     case .toggleQuorum: !simulation.settings.oppositeCAPSettings.isEmpty
+    case .panel(let digit) where PanelCatalog.numbered[digit - 1] == .cache:
+      CachePanel.hasContent(simulation)
     default: emptyNote(simulation) == nil
     }
   }

@@ -40,6 +40,10 @@ struct LessonEnd: PageDialog {
     return (String(text[..<blank]), String(text[text.index(after: blank)...]), host)
   }
 
+  private var dialedSetting: String? {
+    scene.lesson.flatMap { $0.lesson.isGrowth ? nil : $0.dialedSetting(in: scene.simulation) }
+  }
+
   var keys: [(key: String, does: String)] {
     [("Enter", next == nil ? "all lessons" : "continue")]
       + (tryNow.map { [($0.key, "try it")] } ?? [])
@@ -66,6 +70,10 @@ struct LessonEnd: PageDialog {
       case .fault, .toggleQuorum, .healAll, .recover, .undo, .show(.faults), .show(.queries()):
         reducer.state.overlays = []
         reducer.handle(key)
+      case .zoom:
+        guard let dialedSetting else { return false }
+        reducer.state.overlays = []
+        _ = reducer.openDial(changing: dialedSetting)
       default: return false
       }
     }
@@ -98,7 +106,8 @@ struct LessonEnd: PageDialog {
     let asked = shown.reduce(1) { max($0, TextWrap.lines($1.1.question, width: width).count) }
     let predictionRows = predictions.isEmpty ? 0 : min(2, asked) + 4 + (isLarge ? 1 : 0)
     let sources = sourceLines(width: page.width - x - Self.sourceIndent - 1).prefix(4)
-    let rows = page.height - y - predictionRows - sources.count - (isLarge ? 14 : 4)
+    let nextRows = isLarge ? 14 : dialedSetting == nil ? 4 : 5
+    let rows = page.height - y - predictionRows - sources.count - nextRows
     if rows >= 3 {
       page.inside(Rect(x: x, y: y, width: page.width - 2 * x, height: min(rows, 12))) {
         drawChart(&$0)
@@ -254,6 +263,10 @@ struct LessonEnd: PageDialog {
     Page.rule("What's next", "", &page, y: top)
     var rows: [(String, Phrase)] = []
     if let tryNow { rows.append((tryNow.key, .soft("try now: ") + .strong(tryNow.text))) }
+    if let dialedSetting {
+      rows.append(
+        ("z", .soft("turn the dial: ") + .strong("compare the values of \(dialedSetting)")))
+    }
     switch next {
     case .lesson(let entry, let why)?:
       rows += [("Enter", .soft("next: ") + .strong(entry.title)), ("", Phrase(why))]

@@ -82,7 +82,7 @@ extension LessonLines {
   private mutating func addReport(_ report: StageReport, conclusion: String, rows: Int) {
     let table = report.machines + report.service + [report.priceRow]
     if report.machines.isEmpty {
-      first = verdict + [blank] + lines("Your system needed no changes.", .text)
+      first = verdict + [blank] + lines("You have as many machines as before.", .text)
       first += lines("It costs \(report.priceRow.after).", .soft)
     } else {
       let labelWidth = table.map(\.label.columns).max() ?? 0

@@ -147,6 +147,16 @@ enum ClientsPanel: Panel {
       ? legend + "  " + Phrase("\(hatch.scalar)", hatch.style) + .soft(" waiting") : legend
   }
 
+  /// Draws the chart with a heading, as a part of another panel's zoom.
+  static func drawInZoom(_ scene: Scene, _ canvas: inout Canvas) {
+    // Beside a lesson, the clients' own panel has this chart.
+    guard canvas.height >= 3, scene.state.isZoomed else { return }
+    let heading = Phrase.soft("What clients get")
+    canvas.phrase(
+      0, 0, .longest([heading + "   " + legend, heading], within: canvas.width))
+    canvas.inside(canvas.bounds.inset(top: 1)) { drawChart(scene, &$0) }
+  }
+
   /// Draws the stacked chart of request outcomes, and marks the user's actions on a time axis below
   /// it. If there is no room for the axis, the marks are drawn over the chart's last row.
   static func drawChart(_ scene: Scene, _ canvas: inout Canvas, seconds: Double = OutcomeChart.span)

@@ -30,10 +30,11 @@ enum LeadershipView {
       ($0.until ?? scene.now).nanoseconds > max(0, start)
     }
     // Each row shows one node, or one replica group if there are several groups. If the rows don't
-    // all fit, keep the nodes that became leader most recently, or the groups that changed leader
+    // all fit, keep the nodes that became leader most recently, or the groups that got or lost one
     // most recently. Group rows are sorted by group number.
     var rows: [Int] = []
-    for leadership in leaderships {
+    let byChange = leaderships.sorted { $0.until ?? $0.from < $1.until ?? $1.from }
+    for leadership in isSingleGroup ? leaderships : byChange {
       let row = isSingleGroup ? Int(leadership.host.rawValue) : leadership.group
       rows = rows.filter { $0 != row } + [row]
     }

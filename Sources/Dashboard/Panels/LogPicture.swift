@@ -124,7 +124,7 @@ struct LogPicture: ReplicationPicture {
     canvas.phrase(0, 0, .longest([.strong(shard)], within: left - 1))
     canvas.put(marker, 0, "▼", .strong)
     canvas.text(isLeft ? marker - word.columns - 1 : marker + 2, 0, word, .soft)
-    if isLeft {
+    if marker > left + unit.columns + 1 {
       canvas.phrase(left, 0, unit)
     } else if marker + word.columns + unit.columns + 4 < canvas.width {
       canvas.phraseRight(canvas.width, 0, unit)

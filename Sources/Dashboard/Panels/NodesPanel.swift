@@ -76,9 +76,7 @@ enum NodesPanel: Panel {
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    let isAlone =
-      scene.state.isZoomed && scene.state.focus == id || scene.lesson?.instrument == .gossip
-    if isAlone, canvas.width >= 60, canvas.height >= 12 {
+    if scene.isInSpotlight(id), canvas.width >= 60, canvas.height >= 12 {
       drawTitle(scene.detection.title, note: note(scene, "as", canvas.width), scene, &canvas)
       return ZoomFrame.draw(scene, sentences: DetectorText(scene).sentences, &canvas) {
         GossipPicture.draw(scene, &$0)

@@ -15,8 +15,17 @@ struct OverlapPicture: ReplicationPicture {
 
   let rows = 5
 
+  private static let replicaWidth = 9
+  private static let wordsWidth = 36
+
   /// The most columns that the picture uses: its labels, its replicas and the words after them.
-  static func columns(_ scene: Scene) -> Int { 16 + 9 * scene.replicas.count + 36 }
+  static func columns(_ scene: Scene) -> Int {
+    labelWidth(scene) + replicaWidth * scene.replicas.count + wordsWidth
+  }
+
+  private static func labelWidth(_ scene: Scene) -> Int {
+    max(16, 9 + min(12, scene.simulation.shortLocationNames.map(\.columns).max() ?? 0))
+  }
 
   init(_ scene: Scene) {
     let settings = scene.dial?.dial.grid == nil ? scene.settings : scene.previewedSettings
@@ -70,9 +79,12 @@ struct OverlapPicture: ReplicationPicture {
   }
 
   func draw(_ canvas: inout Canvas, step: Int) -> Int {
-    let left = min(16, canvas.width / 3)
+    let left = min(Self.labelWidth(scene), canvas.width / 3)
     let width = max(
-      2, min(canvas.width >= 100 ? 9 : 7, (canvas.width - left) / max(1, replicas.count)))
+      2,
+      min(
+        canvas.width >= 100 ? Self.replicaWidth : 7, (canvas.width - left) / max(1, replicas.count))
+    )
     let wordsStart = left + width * replicas.count + 1
     var y = 0
     func line(_ label: Phrase, _ words: [Phrase], _ cell: (Int) -> Phrase) {
@@ -106,9 +118,9 @@ struct OverlapPicture: ReplicationPicture {
     }
     y += step - 1
     for (location, name) in locations(all: step > 1) {
-      line(
-        .bold(scene.short(name, left - 9), .location(location)) + " reaches", [verdict(location)]
-      ) {
+      let who = Phrase.bold(scene.short(name, left - 9), .location(location))
+      let labels = name == "here" ? ["clients reach"] : [who + " reaches", who]
+      line(labels.first { $0.columns < left } ?? who, verdict(location)) {
         scene.answers(replicas[$0], to: location) || scene.hidesCause
           ? .soft("✓") : .bold("✗", .failed)
       }
@@ -133,16 +145,18 @@ struct OverlapPicture: ReplicationPicture {
     return all || !isWhole && !scene.hidesCause ? locations : []
   }
 
-  /// What the location's clients can do with the key. It is known only for the present settings.
-  private func verdict(_ location: Int) -> Phrase {
+  /// What the location's clients can do with the key, in wordings from long to short. It is known
+  /// only for the present settings.
+  private func verdict(_ location: Int) -> [Phrase] {
     guard storage == scene.settings.storage,
       let can = scene.simulation.availability(key: scene.state.followedKey, location: location)
-    else { return "" }
+    else { return [] }
     switch can {
-    case (true, true): return .soft("can read and write")
-    case (true, false): return .bold("no quorum for writes", .failed)
-    case (false, true): return .bold("no quorum for reads", .failed)
-    case (false, false): return .bold("no quorum", .failed)
+    case (true, true): return [.soft("can read and write"), .soft("served")]
+    case (true, false):
+      return [.bold("no quorum for writes", .failed), .bold("no writes", .failed)]
+    case (false, true): return [.bold("no quorum for reads", .failed), .bold("no reads", .failed)]
+    case (false, false): return [.bold("no quorum", .failed)]
     }
   }
 

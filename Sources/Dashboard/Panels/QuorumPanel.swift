@@ -37,8 +37,9 @@ enum QuorumPanel: Panel {
   static func dials(_ simulation: Simulation) -> [Dial] { QuorumDials.all(simulation) }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    let isTaught = scene.lesson?.instrument == .quorum && canvas.width >= 60
-    if scene.state.isZoomed || isTaught { return QuorumZoom.draw(scene, &canvas) }
+    if scene.isInSpotlight(id), scene.state.isZoomed || canvas.width >= 60 {
+      return QuorumZoom.draw(scene, &canvas)
+    }
     drawTitle("Quorum", note: note(scene, width: canvas.width - 15), scene, &canvas)
     canvas.inside(body(canvas.bounds.size)) { drawBody(scene, &$0) }
   }

@@ -25,11 +25,11 @@ enum QuorumZoom {
       if scene.settings.storage.engine != .leaderless {
         part.inside(area.inset(top: used + 1)) { drawSurroundings(scene, &$0) }
       } else if area.height - used >= 6 {
-        part.inside(area.inset(top: used + 1, bottom: 1)) { drawOutcomes(scene, &$0) }
+        part.inside(area.inset(top: used + 1, bottom: 1)) { ClientsPanel.drawInZoom(scene, &$0) }
       } else if case let side = area.inset(left: OverlapPicture.columns(scene), bottom: 1),
         hasMargin, side.width >= 30
       {
-        part.inside(side) { drawOutcomes(scene, &$0) }
+        part.inside(side) { ClientsPanel.drawInZoom(scene, &$0) }
       }
     }
   }
@@ -58,16 +58,7 @@ enum QuorumZoom {
       canvas.inside(leaders.inset(left: -1)) { LeadershipView.drawWithHeading(scene, &$0) }
       rest = below
     }
-    if rest.height >= 4 { canvas.inside(rest) { drawOutcomes(scene, &$0) } }
-  }
-
-  private static func drawOutcomes(_ scene: Scene, _ canvas: inout Canvas) {
-    // Beside a lesson, the clients' own panel has this chart.
-    guard canvas.height >= 3, scene.state.isZoomed else { return }
-    let heading = Phrase.soft("What clients get")
-    canvas.phrase(
-      0, 0, .longest([heading + "   " + ClientsPanel.legend, heading], within: canvas.width))
-    canvas.inside(canvas.bounds.inset(top: 1)) { ClientsPanel.drawChart(scene, &$0) }
+    if rest.height >= 4 { canvas.inside(rest) { ClientsPanel.drawInZoom(scene, &$0) } }
   }
 }
 

@@ -134,7 +134,6 @@ struct RingCaption {
 
   private static func sides(_ scene: Scene) -> RingCaption {
     let storage = scene.settings.storage
-    let isQuorum = storage.engine == .leaderless || storage.engine == .raft
     let shares = scene.simulation.locationNames.indices.map { percent(scene.usable[$0]) }
     // With three locations or more, those with the most common share are named together.
     let common = shares.max { a, b in shares.count { $0 == a } < shares.count { $0 == b } }
@@ -149,10 +148,18 @@ struct RingCaption {
     let list = sides.dropFirst().reduce(sides[0]) { $0 + ", " + $1 }
     // A key counts only if it has both quorums, so name the larger one if they differ.
     let isUneven = storage.usesNumericQuorum && storage.r != storage.w
-    let quorum = (isUneven ? (storage.w > storage.r ? "write " : "read ") : "") + "quorum:"
+    let need =
+      switch storage.engine {
+      case .leaderless where storage.quorum == .sloppy: "sloppy quorum"
+      case .leaderless where storage.partialQuorum: "replica"
+      case .leaderless where isUneven: storage.w > storage.r ? "write quorum" : "read quorum"
+      case .leaderless, .raft: "quorum"
+      default: "primary"
+      }
+    let adjective = need.hasSuffix("quorum") ? "" : "reachable "
     var caption = RingCaption(
-      [.soft("keys with a"), .soft(isQuorum ? quorum : "primary:")] + sides,
-      [.strong("Keys with a " + (isQuorum ? quorum : "reachable primary:")), list + "."])
+      [.soft("keys with a"), .soft(need + ":")] + sides,
+      [.strong("Keys with a \(adjective)\(need):"), list + "."])
     caption.headingLines = 2
     return caption
   }
