@@ -54,7 +54,7 @@ struct RaftInvariants {
       fail("Leader Append-Only: server \(me) in term \(node.term)")
     }
     if node.role == .leader, before.role != .leader || before.term != node.term { elected(node) }
-    for case .apply(let index, _) in effects { checkApplied(index, by: node) }
+    for case .apply(let index, _, _) in effects { checkApplied(index, by: node) }
     for case .diverged in effects { fail("State Machine Safety: server \(me) has diverged") }
     if node.commit > committedIndex { advance(node, others) }
   }
@@ -75,7 +75,7 @@ struct RaftInvariants {
     }
     var compacted: [UInt64: RaftEntry] = [:]
     if from <= log.base {
-      for case .apply(let index, let entry) in effects { compacted[index] = entry }
+      for case .apply(let index, let entry, _) in effects { compacted[index] = entry }
     }
     if chains[me].count > Int(log.lastIndex) {
       chains[me].removeLast(chains[me].count - Int(log.lastIndex))

@@ -247,7 +247,7 @@ public struct RaftTrial {
       switch effect {
       case .send(let message):
         if inFlight.count < Self.mostInFlight { inFlight.append(message) }
-      case .apply(let index, let entry):
+      case .apply(let index, let entry, _):
         if entry.kind == .read { answered(entry.tag, at: index) }
         if entry.voters != nil, nodes[server].role == .leader { changes += 1 }
       case .readReady(let tag): answered(tag, at: nodes[server].applied)

@@ -75,7 +75,7 @@ struct RaftNetwork {
         lines.append("\(slot) leads term \(nodes[slot].term)")
       case .diverged: lines.append("\(slot) diverges")
       case .steppedDown: lines.append("\(slot) steps down")
-      case .apply(let index, let entry):
+      case .apply(let index, let entry, _):
         if entry.kind == .put { lines.append("\(slot) applies \(entry.value) at \(index)") }
       case .restore(let index): lines.append("\(slot) restores \(index)")
       case .readReady(let tag): lines.append("\(slot) answers read \(tag)")

@@ -45,8 +45,9 @@ struct RaftMessage {
 enum RaftEffect {
   case send(RaftMessage)
   /// Apply this entry to the state machine. The entry is committed and is the next one in log
-  /// order.
-  case apply(index: UInt64, entry: RaftEntry)
+  /// order. `indexOffset` is the one of `RaftWrites` at this entry, which a later entry of the same
+  /// step may have changed.
+  case apply(index: UInt64, entry: RaftEntry, indexOffset: UInt64)
   /// Replace the state machine with the one in the received snapshot.
   case restore(index: UInt64)
   /// The read may now be served from the state machine.

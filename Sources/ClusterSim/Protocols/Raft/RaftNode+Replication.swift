@@ -271,7 +271,7 @@ extension RaftNode {
       var entry = disk.log[applied]
       entry.mix(into: &digest)
       apply(&entry)
-      effects.append(.apply(index: applied, entry: entry))
+      effects.append(.apply(index: applied, entry: entry, indexOffset: writes.indexOffset))
     }
     if applied - disk.log.base >= UInt64(options.snapshotAfter) { compact() }
   }

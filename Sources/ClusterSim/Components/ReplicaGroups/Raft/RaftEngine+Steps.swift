@@ -54,7 +54,8 @@ extension RaftEngine {
         payload, message.entries.isEmpty ? .log : .logAppend, from: server, to: message.to,
         &servers,
         &world)
-    case .apply(let index, let entry): apply(entry, at: index, server, &servers, &world)
+    case .apply(let index, let entry, let offset):
+      apply(entry, at: index + offset, server, &servers, &world)
     case .restore:
       // Once a disk has lost entries, the server's own versions may be later than the snapshot's and
       // still be wrong.
@@ -89,7 +90,7 @@ extension RaftEngine {
     switch entry.kind {
     case .put:
       let request = servers.removePending(entry.tag, at: server)
-      var time = entry.versionTime(at: index + nodes[server].writes.indexOffset)
+      var time = entry.versionTime(at: index)
       switch entry.outcome {
       case .refused:
         if let request { refuse(request, &servers, &world) }
