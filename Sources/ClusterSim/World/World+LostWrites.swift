@@ -1,10 +1,7 @@
 extension Settings.Storage {
-  /// Whether the replicas that any two writes wait for have one in common.
+  /// Whether a write waits for its full quorum, and no other node may stand in for a replica.
   @inline(__always)
-  var writesOverlap: Bool {
-    quorum == .strict && !partialQuorum
-      && (writeLevel == .eachQuorum || 2 * (requiredResponses(.write) ?? 0) > n)
-  }
+  var writesAreStrict: Bool { (quorum == .strict || writeLevel.isLocationAware) && !partialQuorum }
 
   /// Whether timestamps decide between two writes to a key. In a replicated log, its order does.
   @inline(__always)

@@ -62,7 +62,7 @@ extension QuorumStore {
     if isWrite {
       world.beginWrite(
         coordination.entry, key: request.key, coordination: handle,
-        waitsForMajority: world.settings.storage.writesOverlap)
+        waitsForMajority: world.settings.storage.writesAreStrict && 2 * needed > replicaCount)
     }
     if !skipped.isEmpty { keepHints(world.coordinations[handle], skipped, at: node, &world) }
     sendToTargets(handle, &world)
@@ -136,8 +136,7 @@ extension QuorumStore {
     for replica in pending where !coordination.asks(replica) {
       coordination.add(target: replica, intendedReplica: replica, counts: false)
     }
-    let storage = world.settings.storage
-    if storage.quorum == .strict || storage.writeLevel.isLocationAware, !storage.partialQuorum {
+    if world.settings.storage.writesAreStrict {
       coordination.noteMove(from: world.ringReplicas(of: coordination.key), to: pending)
     }
   }
