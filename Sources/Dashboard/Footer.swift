@@ -172,7 +172,10 @@ enum Footer {
         Item(.enter, lesson.hasFailed ? "change the design" : "continue"), Item("R", "retry"),
         Item("w", "why"),
       ] + around
-    case .done: return [Item(.enter, "next lesson"), Item("t", "lessons")] + around
+    case .done where scene.dial?.previewed != nil: return DialKeys.footer(scene) + around
+    case .done:
+      return [Item(.enter, "next lesson")] + DialKeys.footer(scene).prefix(1)
+        + [Item("t", "lessons")] + around
     }
   }
 

@@ -25,5 +25,7 @@ import Testing
     #expect(live.text.contains("compare the values of storage.w"), "\(live.text)")
     live.play("z")
     #expect(live.state.top == nil && live.state.isZoomed && live.text.contains("R and W"))
+    live.play("Up")
+    #expect(live.text.contains("Enter choose") && !live.text.contains("next lesson"))
   }
 }

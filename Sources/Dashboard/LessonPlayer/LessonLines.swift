@@ -369,6 +369,7 @@ struct LessonLines {
     first = lines("Done.", Self.emphasis)
     if !grades.isEmpty { first += lines("Your predictions: \(grades.summary).", .text) }
     second = lines("You can now experiment freely with this cluster.", .text)
+    guard scene.dial?.previewed == nil else { return }
     second += keys(("Enter", "next lesson"), ("t", "all lessons"))
   }
 }
