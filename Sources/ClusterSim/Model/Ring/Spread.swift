@@ -34,7 +34,8 @@ extension Spread {
   /// - Parameters:
   ///   - nodes: distinct, in the scheme's order.
   ///   - domains: the failure domains, indexed by node number.
-  ///   - replicasPerLocation: how many replicas each location holds; empty if not configured.
+  ///   - replicasPerLocation: how many replicas each location holds; empty if not configured. A
+  ///     location that was added later, and so lies beyond the list's end, holds none.
   func order(
     _ nodes: [UInt16], _ domains: ContiguousArray<FailureDomain>, replicasPerLocation: [Int] = [],
     count: Int
@@ -48,6 +49,8 @@ extension Spread {
       last = (max(last.location, Int(domain.location)), max(last.zone, domain.zoneKey))
     }
     var locations = [Int](repeating: 0, count: last.location + 1)
+    let unnamed = max(0, locations.count - replicasPerLocation.count)
+    let wanted = replicasPerLocation + repeatElement(0, count: unnamed)
     var zones = [Int](repeating: 0, count: last.zone + 1)
     while chosen.count < count, !remaining.isEmpty {
       var best = (index: 0, use: Int.max)
@@ -57,7 +60,7 @@ extension Spread {
         let here = locations[Int(domain.location)]
         let use =
           if !replicasPerLocation.isEmpty {
-            (here < replicasPerLocation[Int(domain.location)] ? 0 : 1 << 32) + inZone
+            (here < wanted[Int(domain.location)] ? 0 : 1 << 32) + inZone
           } else {
             self == .zone ? inZone : here << 32 + inZone
           }
