@@ -57,8 +57,7 @@ extension Swarm {
       run(until: simulation.now + Self.window)
     }
     guard var fresh = newCluster,
-      !fresh.configuration.warnings.contains(where: { $0.paths.first == "membership.suspect_after" }
-      )
+      !fresh.configuration.warnings.contains(where: { $0.paths.contains("membership.detector") })
     else { return }
     let isAvoidable = (1...Self.maxWindows).allSatisfy { _ in
       fresh.run(until: fresh.now + Self.window)

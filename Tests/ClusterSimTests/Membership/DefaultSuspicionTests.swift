@@ -73,6 +73,17 @@ import Testing
     #expect(try cluster(100, seed: 1, [], isDefault: true).configuration.warnings.isEmpty)
   }
 
+  @Test func phiThatSuspectsHealthyNodes_isWarnedOf() throws {
+    for (phi, isTooLow) in [("0.2", true), ("5", false)] {
+      var sim = try cluster(
+        6, seed: 1, [("membership.detector", "phi"), ("membership.phi_suspect", phi)])
+      sim.run(seconds: 10)
+      #expect((sim.falseSuspicions > 0) == isTooLow)
+      #expect(
+        sim.configuration.warnings.map(\.paths[0]) == (isTooLow ? ["membership.phi_suspect"] : []))
+    }
+  }
+
   private func cluster(
     _ nodes: Int, seed: UInt64, _ changes: [(String, String)], isDefault: Bool = false
   ) throws -> Simulation {

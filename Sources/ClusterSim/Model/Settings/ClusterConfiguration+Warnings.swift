@@ -58,6 +58,21 @@ extension ClusterConfiguration {
             + "\(neededSuspectAfter)"
         ))
     }
+    // At a phi of 1, the exponential model waits for 2.3 mean gaps between heartbeats.
+    let phis = [
+      ("membership.phi_suspect", membership.phiSuspect),
+      ("membership.phi_threshold", membership.phiThreshold),
+    ]
+    if membership.detector == .phi, membership.phiModel == .exponential, nodes.count > 1,
+      let (path, _) = phis.first(where: { $0.1 < 1 })
+    {
+      warnings.append(
+        (
+          [path, "membership.detector", "membership.phi_model"],
+          "\(path) is below 1, which allows a silence of at most about two heartbeats: "
+            + "healthy nodes may be suspected"
+        ))
+    }
     return warnings
   }
 }

@@ -105,6 +105,12 @@ extension Settings {
         "raft.election_max", "raft.heartbeat", "network.between",
         text: "raft.election_max is \(raft.electionMax), but hearing from a majority can take "
           + "\(renewal) (a heartbeat interval and a round trip), so no leader may last")
+    } else if replicas > 1, raft.heartbeat >= raft.electionMin {
+      add(
+        "raft.heartbeat", "raft.election_min",
+        text: "raft.heartbeat is \(raft.heartbeat), but a follower may wait only "
+          + "\(raft.electionMin) for it (raft.election_min), so healthy leaders keep being replaced"
+      )
     }
     return found
   }
