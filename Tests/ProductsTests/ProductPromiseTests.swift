@@ -104,6 +104,9 @@ import Testing
       hazard: .splitBrain, broken: .durability, options: "redis --nodes a=1,b=2",
       steps: [("partition data-center a", 40), ("heal", 5)]),
     Case(
+      hazard: .lateFencing, broken: .freshReads, options: "postgresql --nodes a=1,b=2 --write sync",
+      overrides: ["replication.lease=2s", "replication.voters=0"], steps: split),
+    Case(
       hazard: .forcedPromotion, broken: .durability, options: "mongodb --nodes 3",
       steps: [("partition isolate n3", 15), ("kill n1,heal", 1), ("promote n3", 30)]),
     Case(

@@ -68,6 +68,26 @@ import Testing
     #expect(after.metrics.outcomes.total.stale == 0)
   }
 
+  @Test func longerTimeouts_doNotBringBackAReplacedPrimary() throws {
+    let longer = "set replication.lease 300s,set replication.step_down 200s"
+    let after = try ProductFailure.simulation(
+      "--kind postgresql --nodes a=1,b=2 --write sync", overrides: ["replication.voters=0"]
+    )
+    .fork(applying: ProductFailure.actions("partition data-center a"), for: .seconds(35))
+    .fork(applying: ProductFailure.actions(longer), for: .seconds(30))
+    #expect(after.leaderships.count == 2)
+    #expect(after.metrics.total.stale == 0)
+  }
+
+  @Test func primaryThatStepsDownLate_isNotMistakenForLostWrites() throws {
+    let after = try ProductFailure.simulation(
+      "--kind postgresql --nodes a=1,b=2 --write sync",
+      overrides: ["replication.voters=0", "replication.lease=2s"]
+    ).fork(applying: ProductFailure.actions("partition data-center a"), for: .seconds(12))
+    #expect(after.metrics.total.stale > 0 && after.lostWrites.count == 0)
+    #expect(after.metrics.outcomes.totalCauses.allSatisfy { $0.cause.kind != .lostWrite })
+  }
+
   /// At 8 writes a second, the old leader acknowledges about 64 in the 8s before it is replaced.
   @Test func leaderCutOffFromItsPeers_losesWhatItAcknowledgesAlone() throws {
     func lost(acks: String, _ fault: String) throws -> Int {

@@ -95,6 +95,8 @@ extension CauseText {
       )
     case .splitBrain where isPartition:
       return ("the unfenced old primary still serves requests", "two primaries are active")
+    case .lateFencing where isPartition:
+      return ("the old primary was replaced before it stepped down", "two primaries served")
     case .localReads:
       return ("a deposed leader answers reads from its own state", "a deposed leader answers")
     default: return nil

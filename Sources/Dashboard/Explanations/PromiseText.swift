@@ -102,6 +102,7 @@ enum PromiseText {
     case .uncleanElection: ["an unclean election can lose writes", "failover may lose data"]
     case .forcedPromotion: ["a forced promotion can lose writes", "failover may lose data"]
     case .splitBrain: ["no fencing: a deposed primary serves on", "risk of split brain"]
+    case .lateFencing: ["a deposed primary steps down too late", "risk of split brain"]
     case .localReads: ["a deposed leader can serve stale reads", "reads can be stale"]
     case .driftingClock: ["clock drift can make reads stale", "drift: may be stale"]
     case .crash: ["a crash can lose unsynced writes", "a crash may lose data"]

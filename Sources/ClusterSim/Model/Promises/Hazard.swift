@@ -4,7 +4,8 @@ public enum Hazard: CaseIterable, Sendable {
   case disjointQuorums, partialQuorum, sloppyQuorum, conflicts
   case multiPrimary, replicaReads, highWatermark
   case skewedClock, wipedDisk
-  case failover, uncleanElection, splitBrain, localReads, forcedPromotion, driftingClock
+  case failover, uncleanElection, splitBrain, lateFencing, localReads, forcedPromotion,
+    driftingClock
   case crash, powerFailure, droppedHints
   case retriedWrite, truncatedVector, changedSetting
   case siblings, noWriteBack
@@ -30,6 +31,7 @@ public enum Hazard: CaseIterable, Sendable {
     case .failover: "A replica can take over without the latest acknowledged writes."
     case .uncleanElection: "Unclean election lets a replica take over that is not in sync."
     case .splitBrain: "Without fencing, a deposed primary keeps serving."
+    case .lateFencing: "A primary can be replaced before it has stepped down."
     case .localReads: "A deposed leader answers reads until it learns of its successor."
     case .forcedPromotion: "An operator can promote a replica that writes didn't wait for."
     case .driftingClock: "With a drifting clock, a deposed leader can outlive its lease."

@@ -99,6 +99,10 @@ struct PromiseRecord: Sendable {
     case .splitBrain:
       // The voters keep the in-sync set, so a deposed primary can't shrink it to acknowledge writes.
       return everWithReplicas { !$0.fencing && (isAboutReads || !$0.tracksInSyncSet) }
+    case .lateFencing:
+      return everWithReplicas {
+        $0.fencing && !$0.fencesInTime && (isAboutReads || !$0.tracksInSyncSet)
+      }
     case .localReads:
       return isAboutReads && ever(on: .raft) { $0.raftReads == .local && $0.isReplicated }
     case .forcedPromotion:

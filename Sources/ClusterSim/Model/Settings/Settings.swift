@@ -474,6 +474,11 @@ extension Settings {
     /// Whether a replica can take over without an operator.
     public var failsOverByItself: Bool { failover != .manual && decider != .nobody }
 
+    /// Whether a primary stops serving before a failover replaces it.
+    var fencesInTime: Bool {
+      fencing && (!decider.hasVoters || !failsOverByItself || stepDown <= lease + canvass)
+    }
+
     /// Whether a fenced server also refuses the reads that any replica may serve, as in Redis
     /// Cluster. Elsewhere a primary that steps down keeps serving them, like the other replicas.
     var fencesReplicaReads: Bool { decider == .masters || fullCoverage }

@@ -41,7 +41,7 @@ extension Simulation.State {
       // A replicated log doesn't order writes by timestamp, so clock skew can't explain this stale
       // read. The read must have missed a write that a deposed primary accepted.
       let fault = faults.oldest(where: \.isDetectable)?.timeline
-      let isSplit = fault?.isActive == true && !world.settings.replication.fencing
+      let isSplit = fault?.isActive == true && !world.settings.replication.fencesInTime
       return Cause(isSplit ? .replica : .lostWrite, fault: fault?.number)
     }
     if read.isOvertaken {
@@ -150,7 +150,7 @@ extension Simulation.State {
     let replication = world.settings.replication
     if world.settings.storage.engine == .primaryReplica, replication.reads != .any,
       let fault = faults.first(where: { $0.down?.contains(read.writer) == true })
-        ?? (replication.fencing ? faults.oldest(where: \.isDetectable) : nil)
+        ?? (replication.fencesInTime ? faults.oldest(where: \.isDetectable) : nil)
     {
       return Cause(.lostWrite, host: read.writer, fault: fault.timeline.number)
     }

@@ -308,9 +308,13 @@ extension PrimaryReplicaEngine {
     for server in servers.indices where world.hosts[servers[server].host.index].state == .up {
       guard !servers[server].isRetired else { continue }
       let isPrimary = nodes[server].role == .primary
+      // Neither a longer timeout nor an answer of the voters brings back a primary that was replaced.
+      let staysDown =
+        nodes[server].isFenced && voterState!.primaries[servers[server].group] != server
       let isFenced =
         lacksCoverage
-        || isPrimary && settings.fencing && silence(of: server, at: now) >= settings.stepDown
+        || isPrimary && settings.fencing
+          && (staysDown || silence(of: server, at: now) >= settings.stepDown)
       guard isFenced != nodes[server].isFenced else { continue }
       nodes[server].isFenced = isFenced
       guard isPrimary else { continue }
