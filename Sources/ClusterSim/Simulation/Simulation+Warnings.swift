@@ -16,7 +16,10 @@ extension Simulation.State {
     let locations = world.locationNames.indices.filter(occupied.contains).map {
       world.locationNames[$0]
     }
-    return world.settings.obstacles(replicas: fewest...most, in: locations).map(\.text)
+    return world.settings.obstacles(
+      replicas: fewest...most, in: locations,
+      hasDistantClients: locations.count < world.locationNames.count
+    ).map(\.text)
   }
 
   /// Runs an action. Unless it has given its own warning, warns of each obstacle that it created.

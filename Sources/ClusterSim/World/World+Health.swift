@@ -75,15 +75,21 @@ extension World {
   /// these are only the location's own nodes, if it has any.
   func nodesKnown(toClientsIn location: Int) -> [NodeID] {
     guard !settings.client.remoteFailover else { return storageNodes }
-    let own = storageNodes.filter { Int(hosts[$0.index].location) == location && isMember($0) }
+    let own = storageNodes.filter {
+      Int(hosts[$0.index].location) == location && hasJoined($0)
+    }
     return own.isEmpty ? storageNodes : own
   }
 
   /// Whether the node accepts requests. A node starts accepting them when it has joined the ring,
   /// and stops when it has handed over its keys. It also pauses during a planned restart.
   func serves(_ node: NodeID) -> Bool {
-    let lifecycle = hosts[node.index].lifecycle
-    return (lifecycle.role == .member || lifecycle.role == .leaving)
-      && lifecycle.phase != .restarting
+    hasJoined(node) && hosts[node.index].lifecycle.phase != .restarting
+  }
+
+  /// Whether the node has received its keys, and not handed them over yet.
+  private func hasJoined(_ node: NodeID) -> Bool {
+    let role = hosts[node.index].lifecycle.role
+    return role == .member || role == .leaving
   }
 }

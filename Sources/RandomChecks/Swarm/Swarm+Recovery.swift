@@ -107,6 +107,10 @@ extension Swarm {
     }
     if !configuration.isValid { configuration.shards = [] }
     guard var fresh = try? Simulation(configuration) else { return nil }
+    for host in simulation.world.hosts where host.kind != .tier {
+      guard let same = fresh.hostID(named: host.name) else { continue }
+      fresh.state.world.hosts[same.index].workerCount = host.workerCount
+    }
     // Settings say how many machines a tier has, but not where they are.
     for kind in MachineKind.allCases where ![.replica, .shard, .dataCenter].contains(kind) {
       let surplus = names.indices.flatMap { location in

@@ -14,9 +14,10 @@ extension ClusterConfiguration {
         ))
     }
     let replicas = min(storage.n, nodes.count)
+    let occupied = locations.map(\.name).filter { name in nodes.contains { $0.location == name } }
     warnings += settings.obstacles(
-      replicas: replicas...replicas,
-      in: locations.map(\.name).filter { name in nodes.contains { $0.location == name } })
+      replicas: replicas...replicas, in: occupied,
+      hasDistantClients: occupied.count < locations.count)
     let minInSync = settings.replication.minInSync
     if storage.engine == .primaryReplica, settings.replication.decider == .controllers,
       minInSync > storage.n

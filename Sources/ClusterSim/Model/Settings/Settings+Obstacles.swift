@@ -6,33 +6,70 @@ extension Settings {
   /// - Parameters:
   ///   - replicas: from the fewest replicas that a key is meant to have, to the most that one has.
   ///   - locations: the data centers that have nodes.
-  func obstacles(replicas: ClosedRange<Int>, in locations: [String]) -> [Obstacle] {
+  ///   - hasDistantClients: whether another data center has none.
+  func obstacles(replicas: ClosedRange<Int>, in locations: [String], hasDistantClients: Bool)
+    -> [Obstacle]
+  {
     let latencies = baseLatencies(between: locations).enumerated()
       .filter { !$0.offset.isMultiple(of: locations.count + 1) }.map(\.element)
     let oneWay = locations.count > 1 ? latencies.max() ?? network.between.nanoseconds : 0
     let roundTrip = SimDuration(nanoseconds: 2 * oneWay)
-    return switch storage.engine {
-    case .leaderless: quorumObstacles(replicas: replicas.lowerBound)
-    case .primaryReplica:
-      primaryObstacles(replicas: replicas.lowerBound, roundTrip: roundTrip)
-        + timeoutObstacles(replicas: replicas.upperBound, roundTrip: roundTrip)
-    case .raft:
-      raftObstacles(replicas: replicas.upperBound, roundTrip: roundTrip)
-        + timeoutObstacles(replicas: replicas.upperBound, roundTrip: roundTrip)
-    default: []
+    let timeouts = timeoutObstacles(
+      replicas: replicas.upperBound, roundTrip: roundTrip, hasDistantClients: hasDistantClients)
+    let ofEngine: [Obstacle] =
+      switch storage.engine {
+      case .leaderless: quorumObstacles(replicas: replicas.lowerBound)
+      case .primaryReplica:
+        primaryObstacles(replicas: replicas.lowerBound, roundTrip: roundTrip) + timeouts
+      case .raft: raftObstacles(replicas: replicas.upperBound, roundTrip: roundTrip) + timeouts
+      default: timeouts
+      }
+    return ofEngine + detectorObstacles
+  }
+
+  /// The phi detector keeps the gaps that it measured earlier if it has to ignore all new ones.
+  private var detectorObstacles: [Obstacle] {
+    guard membership.detector == .phi, membership.gossipInterval > membership.phiFirst else {
+      return []
     }
+    return [
+      (
+        ["membership.gossip_interval", "membership.phi_first"],
+        "membership.gossip_interval is \(membership.gossipInterval), but the detector ignores gaps "
+          + "over \(membership.phiFirst) (membership.phi_first), so it may declare healthy nodes dead"
+      )
+    ]
   }
 
   /// A request to a distant leader crosses the distance, and then waits for a replica that may be as
   /// far away. Raft confirms reads in rounds, so a read may first wait for the round before its own.
-  private func timeoutObstacles(replicas: Int, roundTrip: SimDuration) -> [Obstacle] {
-    let waitsForReplica = replicas > 1 && (storage.engine == .raft || replication.mode != .async)
-    let trips = storage.engine == .raft && raft.reads == .index ? 3 : 2
-    guard waitsForReplica, roundTrip * trips >= storage.timeout else { return [] }
+  /// Whoever calls the database may also have to cross the distance to its coordinator.
+  private func timeoutObstacles(replicas: Int, roundTrip: SimDuration, hasDistantClients: Bool)
+    -> [Obstacle]
+  {
+    let isPrimarySync = storage.engine == .primaryReplica && replication.mode != .async
+    guard replicas > 1, storage.engine == .raft || isPrimarySync else {
+      guard roundTrip >= storage.timeout else { return [] }
+      return [
+        (
+          ["storage.timeout", "network.between"],
+          "storage.timeout is \(storage.timeout), but a round trip can take \(roundTrip), so a "
+            + "request that a node forwards to another data center may time out"
+        )
+      ]
+    }
+    let inside = storage.engine == .raft && raft.reads == .index ? 3 : 2
+    let outside = hasDistantClients && client.routing != .direct ? inside + 1 : inside
+    let limits =
+      [("storage.timeout", storage.timeout, inside), ("client.timeout", client.timeout, outside)]
+      + (path.servers > 0 ? [("path.web.timeout", path.timeout, outside)] : [])
+    guard let (name, timeout, trips) = limits.first(where: { roundTrip * $0.2 >= $0.1 }) else {
+      return []
+    }
     return [
       (
-        ["storage.timeout", "network.between"],
-        "storage.timeout is \(storage.timeout), but a request can take \(roundTrip * trips) (\(trips) "
+        [name, "network.between"],
+        "\(name) is \(timeout), but a request can take \(roundTrip * trips) (\(trips) "
           + "round trips, to its leader and from there to a replica), so some may time out"
       )
     ]
@@ -99,12 +136,14 @@ extension Settings {
         text: "raft.election_min is not less than raft.election_max: "
           + "all servers start elections at the same time and rarely elect a leader")
     }
-    let renewal = raft.heartbeat + roundTrip
+    let sync = storage.fsync ? SimDuration.nanoseconds(Int64(host.syncService.mean)) : .zero
+    let renewal = raft.heartbeat + roundTrip + sync
     if replicas > 1, renewal >= raft.electionMax {
       add(
         "raft.election_max", "raft.heartbeat", "network.between",
         text: "raft.election_max is \(raft.electionMax), but hearing from a majority can take "
-          + "\(renewal) (a heartbeat interval and a round trip), so no leader may last")
+          + "\(renewal) (a heartbeat interval\(sync > .zero ? ", a disk sync" : "") and a round "
+          + "trip), so no leader may last")
     } else if replicas > 1, raft.heartbeat >= raft.electionMin {
       add(
         "raft.heartbeat", "raft.election_min",

@@ -21,7 +21,9 @@ extension PrimaryReplicaEngine {
   mutating func addHosts(forHosts count: Int, _ servers: GroupServers) {
     for group in addresses.indices {
       let leading = leading(group, servers)
-      let (host, timeline) = (servers[leading].host.rawValue, nodes[leading].disk.timeline)
+      // Without a primary the address is a guess, which any announcement must be able to replace.
+      let timeline = nodes[leading].role == .primary ? nodes[leading].disk.timeline : .zero
+      let host = servers[leading].host.rawValue
       addresses[group] += repeatElement(
         Address(host: host, timeline: timeline, pendingTimeline: timeline),
         count: count - addresses[group].count)

@@ -35,6 +35,7 @@ extension PrimaryReplicaEngine {
     guard voterState != nil else { return }
     renewContacts(servers, &world)
     for group in servers.groups.indices {
+      followSuccessor(in: group, servers, world)
       let primary = voterState!.primaries[group]
       if isInContact(primary, servers, world), nodes[primary].role == .primary {
         voterState!.reportedPositions[primary] = nodes[primary].last
@@ -53,6 +54,19 @@ extension PrimaryReplicaEngine {
     voterState!.primaries[group] = server
     voterState!.inSync[group] = nodes[server].syncSet.adding(slot(of: server))
     if known.contains(server) { voterState!.lastContact[server] = now }
+  }
+
+  /// A replica that an operator promoted while it was cut off may later yield to a primary with a
+  /// newer timeline. The voters learn of that from it, and watch that primary instead.
+  private mutating func followSuccessor(in group: Int, _ servers: GroupServers, _ world: World) {
+    let recorded = voterState!.primaries[group]
+    guard nodes[recorded].role == .replica, isInContact(recorded, servers, world),
+      let source = nodes[recorded].source
+    else { return }
+    let successor = servers.groups[group][Int(source)]
+    let newest = servers.present(group).map { nodes[$0].disk.timeline }.max()
+    guard nodes[successor].disk.wasPrimary, nodes[successor].disk.timeline == newest else { return }
+    tellVoters(ofPromoted: successor, in: group, at: world.now)
   }
 
   private func slot(of server: Int) -> Int { Int(nodes[server].me) }
@@ -308,9 +322,10 @@ extension PrimaryReplicaEngine {
     for server in servers.indices where world.hosts[servers[server].host.index].state == .up {
       guard !servers[server].isRetired else { continue }
       let isPrimary = nodes[server].role == .primary
-      // Neither a longer timeout nor an answer of the voters brings back a primary that was replaced.
+      // Neither a longer timeout nor an answer of the voters brings back a primary that they replaced.
       let staysDown =
-        nodes[server].isFenced && voterState!.primaries[servers[server].group] != server
+        nodes[server].isFenced && settings.failsOverByItself
+        && voterState!.primaries[servers[server].group] != server
       let isFenced =
         lacksCoverage
         || isPrimary && settings.fencing
