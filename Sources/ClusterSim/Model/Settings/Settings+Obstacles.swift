@@ -136,7 +136,9 @@ extension Settings {
         text: "raft.election_min is not less than raft.election_max: "
           + "all servers start elections at the same time and rarely elect a leader")
     }
-    let sync = storage.fsync ? SimDuration.nanoseconds(Int64(host.syncService.mean)) : .zero
+    // The mean of a very heavy tail, which may be infinite, says nothing about a usual sync.
+    let mean = storage.fsync ? host.syncService.mean / 1e9 : 0
+    let sync = mean <= Distribution.spans.upperBound.seconds ? SimDuration.seconds(mean) : .zero
     let renewal = raft.heartbeat + roundTrip + sync
     if replicas > 1, renewal >= raft.electionMax {
       add(
