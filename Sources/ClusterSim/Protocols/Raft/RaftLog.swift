@@ -166,6 +166,8 @@ struct RaftDisk {
   var baseShards = GroupShards(group: 0)
   /// The last log index that had been applied to the keys on this disk when the server last stopped.
   var applied: UInt64 = 0
+  /// The group's shards as of `applied`.
+  var appliedShards = GroupShards()
   /// Whether the keys on this disk were erased or never copied. The log can't restore them, because the cluster's
   /// initial data is in no log.
   var needsSnapshot = false

@@ -105,6 +105,20 @@ struct RaftNode {
   /// The time at which the next timer is due. The caller must call `fire` then.
   var due: Int64 { role == .leader ? heartbeatDue : electionDue }
 
+  /// The disk as the server would leave it if it stopped now.
+  var stoppedDisk: RaftDisk {
+    var disk = disk
+    if applied > disk.applied { (disk.applied, disk.appliedShards) = (applied, shards) }
+    return disk
+  }
+
+  /// Whether the server needs a shard's keys. After a restart, the keys on its disk are ahead of
+  /// `shards` until it has replayed its log.
+  func needs(_ shard: Int) -> Bool {
+    shards.keeps(shard, parents: parents)
+      || applied < disk.applied && disk.appliedShards.keeps(shard, parents: parents)
+  }
+
   func has(_ wanted: RaftBug) -> Bool { bug == wanted }
 
   /// Draws a new election timeout.

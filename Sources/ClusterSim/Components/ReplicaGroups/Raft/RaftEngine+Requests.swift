@@ -42,7 +42,8 @@ extension RaftEngine {
       target = servers.host(at: leader, of: group)
     } else {
       let hint = hints[group][node.index]
-      if hint != .max { target = NodeID(hint) }
+      // A node that was down while the leader left the cluster never comes to believe it dead.
+      if hint != .max, world.hosts[Int(hint)].state != .left { target = NodeID(hint) }
     }
     if let target, table.isNotDead(target) { return target }
     // No live leader is known, so try the group's servers in turn. Skip this node's own server on

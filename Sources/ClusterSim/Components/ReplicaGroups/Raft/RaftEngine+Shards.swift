@@ -7,12 +7,12 @@ extension RaftEngine {
     for server in nodes.indices { nodes[server].parents = parents }
   }
 
-  /// Whether any server on the host still needs the key. A server needs it if, according to that
-  /// server's log, its replica group owns the key's shard.
+  /// Whether any server on the host still needs the key.
   func keeps(
     _ key: UInt32, on host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) -> Bool {
-    servers.on(host).contains { keepsShard(of: key, $0, &world) }
+    let shard = Int(world.sharded!.shardOfKey[Int(key)])
+    return servers.on(host).contains { nodes[$0].needs(shard) }
   }
 
   /// Whether the server's group owns the key's shard, according to the log entries that the server
@@ -160,10 +160,7 @@ extension RaftEngine {
   private mutating func dropShard(
     _ shard: Int, at host: NodeID, _ servers: inout GroupServers, _ world: inout World
   ) {
-    let isKept = servers.on(host).contains {
-      nodes[$0].shards.keeps(shard, parents: nodes[$0].parents)
-    }
-    guard !isKept else { return }
+    guard !servers.on(host).contains(where: { nodes[$0].needs(shard) }) else { return }
     for key in 0..<UInt32(world.keys.count) where Int(world.sharded!.shardOfKey[Int(key)]) == shard
     {
       world.hosts[host.index].store.remove(key)

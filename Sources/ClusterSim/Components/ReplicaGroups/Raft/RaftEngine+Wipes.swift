@@ -9,9 +9,7 @@ extension RaftEngine {
     let host = servers[server].host
     if world.hosts[host.index].unsynced.isNearlyFull { servers.syncDisk(of: host, &world) }
     guard servers.beginsInterval(server, &world) else { return }
-    var disk = nodes[server].disk
-    disk.applied = max(disk.applied, nodes[server].applied)
-    syncedDisks[server] = disk
+    syncedDisks[server] = nodes[server].stoppedDisk
   }
 
   /// Rolls the log back to its last sync. The term and the vote are always synced.

@@ -83,10 +83,10 @@ struct RaftEngine: LeaderEngine {
   }
 
   mutating func boot(_ server: Int, now: Int64, _ world: inout World) {
-    var previous = nodes[server]
-    previous.disk.applied = max(previous.disk.applied, previous.applied)
+    let previous = nodes[server]
     nodes[server] = RaftNode(
-      me: previous.me, disk: previous.disk, options: previous.options, now: now, stream: &stream)
+      me: previous.me, disk: previous.stoppedDisk, options: previous.options, now: now,
+      stream: &stream)
     nodes[server].parents = previous.parents
   }
 
