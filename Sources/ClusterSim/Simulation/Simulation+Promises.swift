@@ -15,9 +15,7 @@ extension Simulation {
     if hasRepeatedWrites { record.incidents.insert(.repeatedWrite) }
     if siblingMetrics.truncations > 0 { record.incidents.insert(.truncatedVector) }
     if hintsDropped > 0 { record.incidents.insert(.droppedHint) }
-    if (groups.engine as? PrimaryReplicaEngine)?.hasForcedPromotion == true {
-      record.incidents.insert(.forcedPromotion)
-    }
+    record.incidents.formUnion((groups.engine as? PrimaryReplicaEngine)?.forcedPromotions ?? [])
     return record.promises
   }
 }

@@ -13,6 +13,8 @@ struct PromiseRecord: Sendable {
     case unsyncedCrash, powerFailure
     /// An operator promoted a replica, and the primary didn't hand over.
     case forcedPromotion
+    /// An operator promoted a replica that had no data.
+    case emptyPromotion
     case droppedHint, repeatedWrite, truncatedVector
   }
 
@@ -106,6 +108,7 @@ struct PromiseRecord: Sendable {
     case .localReads:
       return isAboutReads && ever(on: .raft) { $0.raftReads == .local && $0.isReplicated }
     case .forcedPromotion:
+      if incidents.contains(.emptyPromotion) { return true }
       return incidents.contains(.forcedPromotion)
         && everWithReplicas { $0.mode != .sync || $0.decider != .replicas }
     case .driftingClock:

@@ -23,7 +23,7 @@ struct PrimaryReplicaMessage {
   /// A log index whose meaning depends on the kind of message. In `ship`, it is the index just
   /// before the entries being sent. In `shipped`, it is the last index received. In `behind` and
   /// `voteReply`, it is the end of the sender's log. In `snapshot`, it is the index at which the
-  /// snapshot was taken.
+  /// snapshot was taken. In a handover's `promote`, it is the last entry that the receiver must have.
   var position: UInt64 = 0
   /// The timeline of the log entry at index `position`. Each promotion of a primary starts a new
   /// timeline.
@@ -40,7 +40,8 @@ struct PrimaryReplicaMessage {
   var isManual = false
   /// In a `voteReply` message, whether the vote is granted.
   var isGranted = false
-  /// For `behind` and `voteReply`, whether the sender's disk has no data.
+  /// For `behind` and `voteReply`, whether the sender's disk has no data. For `promote`, whether the
+  /// receiver was chosen although it has none.
   var isBlank = false
   /// In a `promote` message, this lists the new primary's initial synchronous replicas. In a
   /// `voteReply`, it lists the voters that the sender knows of.

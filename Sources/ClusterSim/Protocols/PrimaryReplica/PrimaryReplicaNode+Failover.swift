@@ -14,6 +14,10 @@ extension PrimaryReplicaNode {
     case .voteReply: handleVoteReply(message, now: now, dead: dead, &effects)
     case .promote:
       guard role == .replica, message.timeline >= disk.timeline else { return }
+      // The disk may have lost data since the sender chose this server.
+      guard !disk.isBlank || message.isBlank,
+        disk.log.contains(message.positionTimeline, message.position)
+      else { return }
       becomePrimary(message.timeline, with: message.slots, now, &effects)
     }
   }
@@ -165,7 +169,7 @@ extension PrimaryReplicaNode {
         .send(
           PrimaryReplicaMessage(
             kind: .promote, from: me, to: election.best.slot, timeline: election.timeline,
-            slots: election.granted)))
+            isBlank: election.best.isBlank, slots: election.granted)))
     }
   }
 
@@ -186,7 +190,12 @@ extension PrimaryReplicaNode {
     disk.timeline = timeline
     disk.primary = me
     disk.wasPrimary = true
-    disk.isBlank = false
+    if disk.isBlank {
+      // Index 0 stands for the initial keys, which this disk lacks. Starting after it makes even a
+      // replica with an empty log take a snapshot.
+      disk.log.reset(to: 1, [.init(id: timeline, from: 1)], disk.log.memberships, disk.log.shards)
+      (applied, disk.isBlank) = (1, false)
+    }
     syncSet = slots.intersection(voters)
     learners = []
     waitsForReplicas = true
@@ -219,12 +228,15 @@ extension PrimaryReplicaNode {
   }
 
   mutating func completeHandOver(_ now: Int64, _ effects: inout [PrimaryReplicaEffect]) {
-    guard let successor, progress[Int(successor)].match == last, commit == last else { return }
+    guard let successor, progress[Int(successor)].match == last, commit == last,
+      !progress[Int(successor)].isSendingSnapshot
+    else { return }
     let timeline = disk.timeline.next(by: me)
     effects.append(
       .send(
         PrimaryReplicaMessage(
-          kind: .promote, from: me, to: successor, timeline: timeline, slots: syncSet)))
+          kind: .promote, from: me, to: successor, timeline: timeline, position: last,
+          positionTimeline: disk.log.lastTimeline, slots: syncSet)))
     demote(to: successor, now, &effects)
     // Record the timeline number that the successor will use, so that this server doesn't reuse it
     // in a later election.

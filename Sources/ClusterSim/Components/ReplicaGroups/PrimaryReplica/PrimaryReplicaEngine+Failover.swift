@@ -196,7 +196,7 @@ extension PrimaryReplicaEngine {
           node.handOver(to: slot, now, &effects)
         }
       } else {
-        hasForcedPromotion = true
+        forcedPromotions.insert(nodes[server].disk.isBlank ? .emptyPromotion : .forcedPromotion)
         act(server, &servers, &world) { node, now, effects in
           node.startElection(now, isManual: true, &effects)
         }

@@ -290,13 +290,17 @@ extension PrimaryReplicaEngine {
   ) -> Bool {
     let (settings, node) = (world.settings.replication, nodes[candidate])
     guard settings.mode == .majority, settings.fencing else { return true }
-    let seen = present.filter {
-      node.electors.contains(slot(of: $0)) && isInContact($0, servers, world)
-    }
-    return seen.count + node.majorityWriteSize > node.electors.count
-      && !seen.contains {
-        node.wouldDiscardWrites(promoting: node.logStatus, over: nodes[$0].logStatus)
+    // The candidate may have missed a change of members, and with it a majority that excludes it.
+    let primary = nodes[voterState!.primaries[servers[candidate].group]]
+    return [node, primary].allSatisfy { view in
+      let seen = present.filter {
+        view.electors.contains(slot(of: $0)) && isInContact($0, servers, world)
       }
+      return seen.count + view.majorityWriteSize > view.electors.count
+        && !seen.contains {
+          node.wouldDiscardWrites(promoting: node.logStatus, over: nodes[$0].logStatus)
+        }
+    }
   }
 
   private mutating func promoteByVote(

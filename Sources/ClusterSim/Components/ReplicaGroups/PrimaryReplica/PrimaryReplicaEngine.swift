@@ -45,8 +45,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
   var voterState: VoterState?
 
   var promotions = 0
-  /// Whether an operator has promoted a replica while no primary could hand over to it.
-  var hasForcedPromotion = false
+  /// The kinds of promotion that operators have ordered while no primary could hand over.
+  var forcedPromotions: Set<PromiseRecord.Incident> = []
   /// Incremented whenever a server starts or stops serving as a primary.
   var primaryChanges = 0
   var canceledElections = 0
@@ -148,7 +148,8 @@ struct PrimaryReplicaEngine: LeaderEngine {
       tellVoters(ofTruncated: server, in: servers[server].group)
     }
     nodes[server].disk.log.truncate(after: servers[server].syncedLast)
-    nodes[server].applied = min(nodes[server].applied, nodes[server].trimFloor)
+    nodes[server].applied = max(
+      nodes[server].disk.log.base, min(nodes[server].applied, nodes[server].trimFloor))
     // Forget the current disk sync interval, so that the first write after the restart always saves
     // a new rollback point. Otherwise log trimming could remove entries that are needed to roll
     // back after the next crash.
