@@ -11,15 +11,22 @@ extension Simulation.State {
         .union(groups.servers.layout.dropFirst(group).first ?? [])
     }
     let most = (members.map(\.count) + groups.servers.layout.map(\.count)).reduce(fewest, max)
-    let occupied = Set(
-      (world.stayingNodes + members.joined()).map { Int(world.hosts[$0.index].location) })
-    let locations = world.locationNames.indices.filter(occupied.contains).map {
-      world.locationNames[$0]
+    let nodes = Set(world.stayingNodes + members.joined()).map {
+      world.locationNames[Int(world.hosts[$0.index].location)]
     }
     return world.settings.obstacles(
-      replicas: fewest...most, in: locations,
-      hasDistantClients: locations.count < world.locationNames.count
-    ).map(\.text)
+      replicas: fewest...most, nodes: nodes, dataCenters: world.locationNames
+    ).map(\.text) + splitObstacles
+  }
+
+  /// A write to a split key goes to all its subkeys at once.
+  private var splitObstacles: [String] {
+    let queue = world.settings.tiers.queue
+    guard queue.writes, queue.consumers > 0 else { return [] }
+    return clients.splits.filter { $0.subkeys.count > queue.limit }.map {
+      "a write to \(world.keyName($0.key)) queues \($0.subkeys.count) jobs, one for each subkey, "
+        + "but path.queue.limit is \(queue.limit), so some are rejected"
+    }
   }
 
   /// Runs an action. Unless it has given its own warning, warns of each obstacle that it created.

@@ -56,7 +56,7 @@ extension Swarm {
 
   /// Whether the user is told why the healed cluster doesn't serve. Only lost data may leave a group
   /// without a primary.
-  private var isOutageExplained: Bool {
+  var isOutageExplained: Bool {
     !simulation.state.obstacles.isEmpty || mayHaveLostDisks && hasFailoverObstacle
   }
 

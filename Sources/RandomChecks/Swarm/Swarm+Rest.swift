@@ -8,7 +8,7 @@ extension Swarm {
       try? simulation.inject(.set(path: setting.path, value: "0"))
     }
     // Writes that can't succeed hold up a shard move, a queue or a write-back cache.
-    guard simulation.state.obstacles.isEmpty else { return }
+    guard !isOutageExplained else { return }
     waitForRest { $0.unfinishedWork }
     expect(!lacksReplicas, "a key has fewer than N replicas")
     if outcome.violations.isEmpty { repairReplicas() }

@@ -185,6 +185,23 @@ struct GroupEngineBehaviorTests {
       ]) == ["workload.users_share", "workload.orders_share"])
   }
 
+  /// A node has 8 workers, and Raft's shortest timeout is 150ms.
+  @Test(arguments: [
+    ("workload.query_share=1 host.queue=1", "workload.fan_out"),
+    ("workload.query_share=1 host.queue=2", nil),
+    ("storage.write_level=local_one", "storage.write_level"),
+    ("storage.write_level=local_one storage.n=5", nil),
+    ("storage.write_level=local_one ring.spread=location", nil),
+    ("storage.engine=raft raft.ticks=true raft.heartbeat=76ms", "raft.heartbeat"),
+    ("storage.engine=raft raft.ticks=true raft.heartbeat=75ms", nil),
+  ])
+  func warning_beginsWhereTheSettingsFail(_ settings: String, _ path: String?) throws {
+    let changes = settings.split(separator: " ").map { $0.split(separator: "=") }
+      .map { (String($0[0]), String($0[1])) }
+    let warnings = try Clusters.two(east: 4, west: 4, changes).configuration.warnings
+    #expect(warnings.first?.paths.first == path)
+  }
+
   private func groupsAreRecovered(_ simulation: inout Simulation) -> Bool {
     simulation.state.groupsHaveRecovered()
   }

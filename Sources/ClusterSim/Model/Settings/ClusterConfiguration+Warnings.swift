@@ -14,10 +14,9 @@ extension ClusterConfiguration {
         ))
     }
     let replicas = min(storage.n, nodes.count)
-    let occupied = locations.map(\.name).filter { name in nodes.contains { $0.location == name } }
     warnings += settings.obstacles(
-      replicas: replicas...replicas, in: occupied,
-      hasDistantClients: occupied.count < locations.count)
+      replicas: replicas...replicas, nodes: nodes.map(\.location),
+      dataCenters: locations.map(\.name))
     let minInSync = settings.replication.minInSync
     if storage.engine == .primaryReplica, settings.replication.decider == .controllers,
       minInSync > storage.n

@@ -5,11 +5,11 @@ extension Settings {
 
   /// - Parameters:
   ///   - replicas: from the fewest replicas that a key is meant to have, to the most that one has.
-  ///   - locations: the data centers that have nodes.
-  ///   - hasDistantClients: whether another data center has none.
-  func obstacles(replicas: ClosedRange<Int>, in locations: [String], hasDistantClients: Bool)
-    -> [Obstacle]
-  {
+  ///   - nodes: each node's data center.
+  ///   - dataCenters: all of them, also those that have only clients.
+  func obstacles(replicas: ClosedRange<Int>, nodes: [String], dataCenters: [String]) -> [Obstacle] {
+    let locations = dataCenters.filter(nodes.contains)
+    let hasDistantClients = locations.count < dataCenters.count
     let latencies = baseLatencies(between: locations).enumerated()
       .filter { !$0.offset.isMultiple(of: locations.count + 1) }.map(\.element)
     let oneWay = locations.count > 1 ? latencies.max() ?? network.between.nanoseconds : 0
@@ -18,13 +18,30 @@ extension Settings {
       replicas: replicas.upperBound, roundTrip: roundTrip, hasDistantClients: hasDistantClients)
     let ofEngine: [Obstacle] =
       switch storage.engine {
-      case .leaderless: quorumObstacles(replicas: replicas.lowerBound)
+      case .leaderless:
+        quorumObstacles(replicas: replicas.lowerBound)
+          + localityObstacles(nodes: nodes, in: locations)
       case .primaryReplica:
         primaryObstacles(replicas: replicas.lowerBound, roundTrip: roundTrip) + timeouts
       case .raft: raftObstacles(replicas: replicas.upperBound, roundTrip: roundTrip) + timeouts
       default: timeouts
       }
-    return ofEngine + detectorObstacles
+    return ofEngine + detectorObstacles + queryObstacles
+  }
+
+  /// A query sends all its reads at once. With shards, a range or a scan sends one to each group.
+  private var queryObstacles: [Obstacle] {
+    let room = host.workers + host.queue
+    guard workload.queryShare > 0, workload.fanOut > room,
+      storage.engine == .leaderless || !workload.queryRange && !workload.queryAllGroups
+    else { return [] }
+    return [
+      (
+        ["workload.fan_out", "host.queue", "host.workers", "workload.query_share"],
+        "a query reads \(workload.fanOut) keys at once, but a node has room for \(room) "
+          + "(host.workers and host.queue), so some reads may be rejected"
+      )
+    ]
   }
 
   /// The phi detector keeps the gaps that it measured earlier if it has to ignore all new ones.
@@ -89,6 +106,30 @@ extension Settings {
     }
   }
 
+  /// A local consistency level fails where the ring gives a key no replica.
+  private func localityObstacles(nodes: [String], in locations: [String]) -> [Obstacle] {
+    let levels = [
+      ("storage.read_level", storage.readLevel), ("storage.write_level", storage.writeLevel),
+    ]
+    func mayBeSkipped(_ location: String) -> Bool {
+      guard nodes.count(where: { $0 != location }) >= storage.n else { return false }
+      guard storage.replicasPerLocation.isEmpty else {
+        return !storage.replicasPerLocation.contains { $0.location == location && $0.value > 0 }
+      }
+      return ring.spread != .location || storage.n < locations.count
+    }
+    guard let (path, level) = levels.first(where: \.1.isLocal),
+      let location = locations.first(where: mayBeSkipped)
+    else { return [] }
+    return [
+      (
+        [path, "storage.n", "ring.spread"],
+        "\(path) is \(level.rawValue), but a key may have no replica in \(location), and then fails "
+          + "there; give storage.n a count for each data center"
+      )
+    ]
+  }
+
   private func primaryObstacles(replicas: Int, roundTrip: SimDuration) -> [Obstacle] {
     var found: [Obstacle] = []
     func add(_ paths: String..., text: String) { found.append((paths, text)) }
@@ -124,6 +165,12 @@ extension Settings {
         text: "replication.lease is \(replication.lease), but renewing it can take \(renewal) (a "
           + "heartbeat interval and a round trip), so the primary may keep losing it")
     }
+    if replication.decider.hasVoters, roundTrip >= replication.lease {
+      add(
+        "replication.lease", "network.between",
+        text: "replication.lease is \(replication.lease), but a round trip to a voter can take "
+          + "\(roundTrip), so a healthy primary may count as failed")
+    }
     return found
   }
 
@@ -151,6 +198,12 @@ extension Settings {
         "raft.heartbeat", "raft.election_min",
         text: "raft.heartbeat is \(raft.heartbeat), but a follower may wait only "
           + "\(raft.electionMin) for it (raft.election_min), so healthy leaders keep being replaced"
+      )
+    } else if replicas > 1, raft.ticks, raft.options.shortestTicks == 1 {
+      add(
+        "raft.heartbeat", "raft.election_min", "raft.ticks",
+        text: "raft.election_min is \(raft.electionMin), which counts as one tick of "
+          + "\(raft.heartbeat) (raft.heartbeat), so a follower may time out before the next heartbeat"
       )
     }
     return found
