@@ -58,7 +58,8 @@ extension RaftNode {
       effects.append(.diverged)
       return
     }
-    if message.index > disk.log.lastIndex {
+    // With a log but without the keys, this server could win an election and then serve nothing.
+    if message.index > disk.log.lastIndex || disk.needsSnapshot {
       reply.index = disk.log.lastIndex
     } else if message.index >= disk.log.base,
       disk.log.term(at: message.index) != message.indexTerm
@@ -147,6 +148,7 @@ extension RaftNode {
       kind: .appendReply, from: me, to: message.from, term: term, round: message.round,
       sentAt: message.sentAt)
     noteLeaderContact(message.from, now, &stream, &effects)
+    let wasErased = disk.needsSnapshot
     disk.needsSnapshot = false
     if message.index > commit, message.index <= disk.log.lastIndex,
       disk.log.term(at: message.index) == message.indexTerm
@@ -154,7 +156,7 @@ extension RaftNode {
       // This server's log already contains everything in the snapshot. Keep the log's later
       // entries, because they may have been acknowledged (Ongaro's dissertation, section 5).
       commitUp(to: message.index, &effects)
-    } else if message.index > commit {
+    } else if message.index > commit || wasErased {
       disk.log.reset(to: message.index, term: message.indexTerm)
       disk.applied = 0
       disk.baseVoters = message.voters
@@ -191,7 +193,7 @@ extension RaftNode {
     progress[slot].round = max(progress[slot].round, message.round)
     progress[slot].ackedAt = max(progress[slot].ackedAt, message.sentAt)
     progress[slot].heardAt = now
-    if message.isGranted, !message.needsSnapshot || applied == 0 {
+    if message.isGranted {
       noteMatch(message.index, of: slot, now, &effects)
     } else if message.sentAt >= progress[slot].restoredAt, !progress[slot].isSendingSnapshot {
       noteMismatch(message, of: slot, now, &effects)
@@ -231,7 +233,7 @@ extension RaftNode {
     {
       progress[slot].match = 0
     }
-    if reply.needsSnapshot, applied > 0 {
+    if reply.needsSnapshot {
       sendSnapshot(to: slot, now, &effects)
       return
     }

@@ -58,7 +58,9 @@ extension RaftEngine {
     _ world: inout World
   ) -> Bool {
     let progress = nodes[leader].progress[servers[server].slot]
-    return !progress.probing
+    // Over a slow link, one message out of order has the leader probe for a whole round trip.
+    let isAdvancing = !promptly && progress.match > 0 && !progress.isSendingSnapshot
+    return (!progress.probing || isAdvancing)
       && (promptly ? progress.ackedAt : progress.heardAt) > world.clock(of: servers[leader].host)
         - 1_000_000_000
   }
