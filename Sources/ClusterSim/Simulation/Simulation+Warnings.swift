@@ -22,10 +22,12 @@ extension Simulation.State {
   /// A write to a split key goes to all its subkeys at once.
   private var splitObstacles: [String] {
     let queue = world.settings.tiers.queue
-    guard queue.writes, queue.consumers > 0 else { return [] }
-    return clients.splits.filter { $0.subkeys.count > queue.limit }.map {
-      "a write to \(world.keyName($0.key)) queues \($0.subkeys.count) jobs, one for each subkey, "
-        + "but path.queue.limit is \(queue.limit), so some are rejected"
+    let isQueued = queue.writes && queue.consumers > 0
+    let (room, paths) = isQueued ? (queue.limit, ["path.queue.limit"]) : world.settings.nodeRoom
+    return clients.splits.filter { $0.subkeys.count > room }.map {
+      "a write to \(world.keyName($0.key)) goes to \($0.subkeys.count) subkeys at once, but "
+        + "\(isQueued ? "the queue" : "a node") has room for \(room) "
+        + "(\(paths.joined(separator: " and "))), so some may be rejected"
     }
   }
 

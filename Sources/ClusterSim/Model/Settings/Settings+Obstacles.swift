@@ -29,17 +29,23 @@ extension Settings {
     return ofEngine + detectorObstacles + queryObstacles
   }
 
+  /// How many requests a node accepts at once, and the settings that decide it.
+  var nodeRoom: (count: Int, paths: [String]) {
+    let limit = host.coordinators < host.workers ? "host.coordinators" : "host.workers"
+    return (min(host.coordinators, host.workers) + host.queue, [limit, "host.queue"])
+  }
+
   /// A query sends all its reads at once. With shards, a range or a scan sends one to each group.
   private var queryObstacles: [Obstacle] {
-    let room = host.workers + host.queue
+    let (room, paths) = nodeRoom
     guard workload.queryShare > 0, workload.fanOut > room,
       storage.engine == .leaderless || !workload.queryRange && !workload.queryAllGroups
     else { return [] }
     return [
       (
-        ["workload.fan_out", "host.queue", "host.workers", "workload.query_share"],
+        ["workload.fan_out", "workload.query_share"] + paths,
         "a query reads \(workload.fanOut) keys at once, but a node has room for \(room) "
-          + "(host.workers and host.queue), so some reads may be rejected"
+          + "(\(paths.joined(separator: " and "))), so some reads may be rejected"
       )
     ]
   }
