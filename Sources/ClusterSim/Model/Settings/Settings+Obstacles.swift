@@ -130,8 +130,8 @@ extension Settings {
     return [
       (
         [path, "storage.n", "ring.spread"],
-        "\(path) is \(level.rawValue), but a key may have no replica in \(location), and then fails "
-          + "there; give storage.n a count for each data center"
+        "\(path) is \(level.rawValue), but a key may have no replica in \(location), so requests "
+          + "for it may fail there; set storage.n per data center"
       )
     ]
   }
