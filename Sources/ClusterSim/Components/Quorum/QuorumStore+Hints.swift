@@ -45,7 +45,7 @@ extension QuorumStore {
             kind: .hintReplay, from: holder.rawValue, to: target.rawValue, handle: sent.handle,
             key: sent.hint.key, entry: sent.hint.entry))
         if world.has(.hintForgottenWhenSent) {
-          _ = world.hosts[holder.index].hints.acknowledged(sent.handle)
+          _ = world.hosts[holder.index].hints.acknowledged(sent.handle, now: world.now.nanoseconds)
         }
       }
     }
@@ -75,7 +75,8 @@ extension QuorumStore {
   }
 
   mutating func receiveHintAck(_ message: Message, _ world: inout World) {
-    guard world.hosts[Int(message.to)].hints.acknowledged(message.hint) else { return }
+    let now = world.now.nanoseconds
+    guard world.hosts[Int(message.to)].hints.acknowledged(message.hint, now: now) else { return }
     world.hintsDelivered += 1
     if world.hosts[Int(message.to)].hints.isEmpty {
       world.note(.storage, NodeID(UInt16(message.to)), .finishedHandoff)

@@ -16,6 +16,8 @@ struct HintStore {
     var target: UInt16
     var hint: Hint
     var due: Int64
+    /// When it would be due with half the timeout.
+    var halfway: Int64
   }
   private struct TargetQueue {
     var waiting = Fifo<Hint>()
@@ -154,16 +156,19 @@ struct HintStore {
     queues[queueIndex].outstanding += 1
     let due = now + min(timeout << Int64(queues[queueIndex].backoff), max(timeout, Self.maxWait))
     firstDue = min(firstDue, due)
-    return (sent.insert(Sent(target: target.rawValue, hint: hint, due: due)), hint)
+    let entry = Sent(target: target.rawValue, hint: hint, due: due, halfway: now + (due - now) / 2)
+    return (sent.insert(entry), hint)
   }
 
   /// Deletes a hint once its target has acknowledged it. Returns false for a late or duplicate
   /// acknowledgment.
-  mutating func acknowledged(_ handle: UInt64) -> Bool {
+  mutating func acknowledged(_ handle: UInt64, now: Int64) -> Bool {
     guard sent.contains(handle) else { return false }
-    let queueIndex = queueIndex(sent.remove(handle).target)!
+    let entry = sent.remove(handle)
+    let queueIndex = queueIndex(entry.target)!
     queues[queueIndex].outstanding -= 1
-    queues[queueIndex].backoff = max(0, queues[queueIndex].backoff - 1)
+    // A timeout below the target's real delay would fill its queue with repeated hints.
+    if now <= entry.halfway { queues[queueIndex].backoff = max(0, queues[queueIndex].backoff - 1) }
     isBlocked = false
     forgetOne()
     return true
