@@ -82,6 +82,19 @@ import Testing
     #expect(sim.outcomes(over: 2).failed == 0)
   }
 
+  /// All logs are still empty, so only the initial keys tell the servers apart.
+  @Test(arguments: UInt64(1)...8)
+  func serverWipedBeforeTheFirstElection_doesNotWinIt(_ seed: UInt64) throws {
+    var sim = try Clusters.local(
+      nodes: 3, seed: seed,
+      [
+        "storage.engine": "raft", "storage.shards": "1", "workload.rate": "0",
+        "workload.keys": "50",
+      ])
+    try sim.play([0: .wipe(host: "n1"), 0.01: .restart(host: "n1")], until: 4)
+    #expect(sim.storageNodes.allSatisfy { sim.world.hosts[$0.index].store.count == 50 })
+  }
+
   @Test func lastVoter_servesTheReadsThatWaitedForItsPeer() throws {
     var sim = try cluster(nodes: 2, rate: 600)
     try sim.play(

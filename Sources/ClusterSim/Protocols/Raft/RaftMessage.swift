@@ -28,7 +28,7 @@ struct RaftMessage {
   var isGranted = false
   /// In a vote request, whether the election is a leadership transfer.
   var isTransfer = false
-  /// In an `appendReply`, whether the sender's disk was erased. In an `append`, that it must be.
+  /// Whether the sender's disk was erased. In an `append`, that it must be.
   var needsSnapshot = false
   var entries: [RaftEntry] = []
   /// In a `snapshot` message, this field and the next three hold the snapshot's state: the voters,

@@ -35,15 +35,16 @@ extension RaftNode {
         .send(
           RaftMessage(
             kind: kind, from: me, to: UInt8(slot), term: term, index: disk.log.lastIndex,
-            indexTerm: disk.log.lastTerm, isTransfer: transfer)))
+            indexTerm: disk.log.lastTerm, isTransfer: transfer, needsSnapshot: disk.needsSnapshot)))
     }
   }
 
   /// Whether the sender's log is at least as up to date as this server's (Ongaro's dissertation,
   /// section 3.6.1). That is true if its last term is later, or if the last terms are equal and its
-  /// log is at least as long.
+  /// log is at least as long. The initial keys count as the start of every log.
   func isUpToDate(_ message: RaftMessage) -> Bool {
-    message.indexTerm != disk.log.lastTerm
+    if message.needsSnapshot, !disk.needsSnapshot { return false }
+    return message.indexTerm != disk.log.lastTerm
       ? message.indexTerm > disk.log.lastTerm : message.index >= disk.log.lastIndex
   }
 
@@ -86,7 +87,11 @@ extension RaftNode {
     role = .leader
     leader = me
     electedAt = now
-    disk.needsSnapshot = false
+    if disk.needsSnapshot {
+      // This history starts without the initial keys, so it differs even where its entries don't.
+      digest.mix(UInt64.max)
+      (disk.baseDigest, disk.needsSnapshot) = (digest, false)
+    }
     leaseVoid = false
     round = 0
     successor = nil

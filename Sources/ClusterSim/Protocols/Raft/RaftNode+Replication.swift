@@ -79,7 +79,8 @@ extension RaftNode {
     }
     reply.commit = max(commit, disk.applied)
     // Two leaders of the same term write different entries that only the digest tells apart.
-    let isDiverged = applied == message.commit && digest.value != message.digest.value
+    let isDiverged =
+      !disk.needsSnapshot && applied == message.commit && digest.value != message.digest.value
     effects.append(isDiverged ? .diverged : .send(reply))
   }
 
