@@ -14,16 +14,25 @@ extension Simulation.State {
     let nodes = Set(world.stayingNodes + members.joined()).map {
       world.locationNames[Int(world.hosts[$0.index].location)]
     }
-    return world.settings.obstacles(
-      replicas: fewest...most, nodes: nodes, dataCenters: world.locationNames
-    ).map(\.text) + splitObstacles
+    return settingsOfSmallestNode.obstacles(
+      replicas: fewest...most, nodes: nodes, dataCenters: world.locationNames,
+      isNameMoved: tiers.contains { ($0 as? DNS)?.isMoved == true }
+    ).map(\.text) + splitObstacles + tiers.compactMap { ($0 as? Services)?.obstacle(world) }
+  }
+
+  /// A resize changes a node's workers, but not the setting.
+  private var settingsOfSmallestNode: Settings {
+    var settings = world.settings
+    settings.host.workers = world.stayingNodes.map(plannedWorkers).min() ?? settings.host.workers
+    return settings
   }
 
   /// A write to a split key goes to all its subkeys at once.
   private var splitObstacles: [String] {
     let queue = world.settings.tiers.queue
     let isQueued = queue.writes && queue.consumers > 0
-    let (room, paths) = isQueued ? (queue.limit, ["path.queue.limit"]) : world.settings.nodeRoom
+    let (room, paths) =
+      isQueued ? (queue.limit, ["path.queue.limit"]) : settingsOfSmallestNode.nodeRoom
     return clients.splits.filter { $0.subkeys.count > room }.map {
       "a write to \(world.keyName($0.key)) goes to \($0.subkeys.count) subkeys at once, but "
         + "\(isQueued ? "the queue" : "a node") has room for \(room) "

@@ -7,13 +7,18 @@ extension Settings {
   ///   - replicas: from the fewest replicas that a key is meant to have, to the most that one has.
   ///   - nodes: each node's data center.
   ///   - dataCenters: all of them, also those that have only clients.
-  func obstacles(replicas: ClosedRange<Int>, nodes: [String], dataCenters: [String]) -> [Obstacle] {
+  ///   - isNameMoved: whether an action made DNS send clients to another data center.
+  func obstacles(
+    replicas: ClosedRange<Int>, nodes: [String], dataCenters: [String], isNameMoved: Bool = false
+  ) -> [Obstacle] {
     let locations = dataCenters.filter(nodes.contains)
-    let hasDistantClients = locations.count < dataCenters.count
+    let hasDistantClients =
+      locations.count < dataCenters.count || isNameMoved
+      || tiers.dns.ttl > .zero && tiers.dns.policy == .weighted
     let latencies = baseLatencies(between: locations).enumerated()
       .filter { !$0.offset.isMultiple(of: locations.count + 1) }.map(\.element)
-    let oneWay = locations.count > 1 ? latencies.max() ?? network.between.nanoseconds : 0
-    let roundTrip = SimDuration(nanoseconds: 2 * oneWay)
+    let oneWay = latencies.max() ?? network.between.nanoseconds
+    let roundTrip = locations.count > 1 ? slowRoundTrip(oneWay: oneWay) : .zero
     let timeouts = timeoutObstacles(
       replicas: replicas.upperBound, roundTrip: roundTrip, hasDistantClients: hasDistantClients)
     let ofEngine: [Obstacle] =
@@ -21,12 +26,19 @@ extension Settings {
       case .leaderless:
         quorumObstacles(replicas: replicas.lowerBound)
           + localityObstacles(nodes: nodes, in: locations)
+          + (hasDistantClients && needsDistantReplica(locations: locations.count) ? timeouts : [])
       case .primaryReplica:
         primaryObstacles(replicas: replicas.lowerBound, roundTrip: roundTrip) + timeouts
       case .raft: raftObstacles(replicas: replicas.upperBound, roundTrip: roundTrip) + timeouts
       default: timeouts
       }
     return ofEngine + detectorObstacles + queryObstacles
+  }
+
+  /// A round trip between data centers that is slow, but not rare. Exponential jitter exceeds three
+  /// times its mean in one message out of 20.
+  func slowRoundTrip(oneWay: Int64) -> SimDuration {
+    (SimDuration(nanoseconds: oneWay) + network.betweenJitter.usualSpan * 3) * 2
   }
 
   /// How many requests a node accepts at once, and the settings that decide it.
@@ -71,20 +83,12 @@ extension Settings {
     -> [Obstacle]
   {
     let isPrimarySync = storage.engine == .primaryReplica && replication.mode != .async
-    guard replicas > 1, storage.engine == .raft || isPrimarySync else {
-      guard roundTrip >= storage.timeout else { return [] }
-      return [
-        (
-          ["storage.timeout", "network.between"],
-          "storage.timeout is \(storage.timeout), but a round trip can take \(roundTrip), so a "
-            + "request that a node forwards to another data center may time out"
-        )
-      ]
-    }
-    let inside = storage.engine == .raft && raft.reads == .index ? 3 : 2
+    let waitsForReplica = replicas > 1 && (storage.engine == .raft || isPrimarySync)
+    let inside = !waitsForReplica ? 1 : storage.engine == .raft && raft.reads == .index ? 3 : 2
     let outside = hasDistantClients && client.routing != .direct ? inside + 1 : inside
     let limits =
       [("storage.timeout", storage.timeout, inside), ("client.timeout", client.timeout, outside)]
+      + (client.retries > 0 ? [("client.attempt_timeout", client.attemptTimeout, outside)] : [])
       + (path.servers > 0 ? [("path.web.timeout", path.timeout, outside)] : [])
     guard let (name, timeout, trips) = limits.first(where: { roundTrip * $0.2 >= $0.1 }) else {
       return []
@@ -92,10 +96,21 @@ extension Settings {
     return [
       (
         [name, "network.between"],
-        "\(name) is \(timeout), but a request can take \(roundTrip * trips) (\(trips) "
-          + "round trips, to its leader and from there to a replica), so some may time out"
+        "\(name) is \(timeout), but a request can take \(roundTrip * trips) "
+          + "(\(trips == 1 ? "a round trip" : "\(trips) round trips") between data centers), "
+          + "so some may time out"
       )
     ]
+  }
+
+  /// Whether a coordinator on a ring may have to wait for another data center.
+  private func needsDistantReplica(locations: Int) -> Bool {
+    [Coordination.Kind.read, .write].contains { kind in
+      guard let needed = storage.requiredResponses(kind) else {
+        return !storage.level(kind).isLocal
+      }
+      return ring.spread != .location || needed * locations > storage.n
+    }
   }
 
   private func quorumObstacles(replicas: Int) -> [Obstacle] {
@@ -189,9 +204,7 @@ extension Settings {
         text: "raft.election_min is not less than raft.election_max: "
           + "all servers start elections at the same time and rarely elect a leader")
     }
-    // The mean of a very heavy tail, which may be infinite, says nothing about a usual sync.
-    let mean = storage.fsync ? host.syncService.mean / 1e9 : 0
-    let sync = mean <= Distribution.spans.upperBound.seconds ? SimDuration.seconds(mean) : .zero
+    let sync = storage.fsync ? host.syncService.usualSpan : .zero
     let renewal = raft.heartbeat + roundTrip + sync
     if replicas > 1, renewal >= raft.electionMax {
       add(
@@ -213,5 +226,13 @@ extension Settings {
       )
     }
     return found
+  }
+}
+
+extension Distribution {
+  /// The mean, or zero for a very heavy tail, whose mean may be infinite and says nothing about a
+  /// usual value.
+  fileprivate var usualSpan: SimDuration {
+    mean / 1e9 <= Self.spans.upperBound.seconds ? .microseconds(Int64(mean / 1e3)) : .zero
   }
 }
