@@ -2,13 +2,18 @@
 
 // Bounds the data that a run copies, and holds in memory meanwhile, by what its actions can need.
 extension Swarm {
+  /// The checks add a few actions of their own.
+  private var actions: Int { played.actions.count + 3 }
+
+  /// An action moves each replica of a key at most once, but a lossy link needs several attempts.
+  var maxCopiedKeys: Int {
+    8 * actions * simulation.world.keys.count * simulation.storageNodes.count
+  }
+
   mutating func checkCosts() {
     let (servers, settings) = (simulation.groups.servers, simulation.settings)
     let (keys, nodes) = (simulation.world.keys.count, simulation.storageNodes.count)
-    // The checks add a few actions of their own.
-    let actions = played.actions.count + 3
-    // An action moves each replica of a key at most once, but a lossy link needs several attempts.
-    expect(simulation.ring.keysSent <= 8 * actions * keys * nodes, "too many keys are copied")
+    expect(simulation.ring.keysSent <= maxCopiedKeys, "too many keys are copied")
     guard let engine = simulation.groups.engine else { return }
     // Each server has one source of snapshots, or one for each other primary.
     let sources = settings.storage.engine == .multiPrimary ? nodes : 1

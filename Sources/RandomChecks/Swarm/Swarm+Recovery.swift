@@ -32,14 +32,20 @@ extension Swarm {
     checkRest()
   }
 
-  /// Runs until `isGood`, which runs one window, has held several times in a row. A copy of data
-  /// extends the wait while it makes progress, or tells the user that it waits for a timeout.
+  /// Runs until `isGood`, which runs one window, has held several times in a row. The wait allows for
+  /// the failover timers that the run drew. A copy of data extends it while it makes progress, or
+  /// tells the user that it waits for a timeout.
   mutating func waitFor(_ isGood: (inout Simulation) -> Bool) -> Bool {
     var (good, waited) = (0, 0)
-    while good < Self.goodWindows, waited < Self.maxWindows, outcome.violations.isEmpty {
+    let timer = max(simulation.settings.replication.lease, simulation.settings.raft.electionMax)
+    let patience = Self.maxWindows + Int(2 * timer.seconds / Self.window.seconds)
+    // Followers that keep missing a short log get snapshots forever, which is no progress.
+    let needed = simulation.copyProgress + maxCopiedKeys
+    while good < Self.goodWindows, waited < patience, outcome.violations.isEmpty {
       let copied = simulation.copyProgress
       good = isGood(&simulation) ? good + 1 : 0
-      if simulation.copyProgress <= copied, simulation.ring.move?.isHeldUp != true { waited += 1 }
+      let isCopying = copied < min(needed, simulation.copyProgress)
+      if !isCopying, simulation.ring.move?.isHeldUp != true { waited += 1 }
       checkCosts()
     }
     return good == Self.goodWindows || !outcome.violations.isEmpty
