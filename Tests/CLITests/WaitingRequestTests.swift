@@ -79,7 +79,7 @@ import Testing
     _ = screen.text(after: "+4 K +6.5 u +2.5 P Enter +3")
     for _ in 0..<8 {
       let text = screen.text(after: "+0.5")
-      let failing = try #require(text.firstMatch(of: /(\d+)% of requests are failing/), "\(text)")
+      let failing = try #require(text.firstMatch(of: /(\d+)% (?:of requests are )?fail/), "\(text)")
       let available = try #require(text.firstMatch(of: /availability +(\d+)%/), "\(text)")
       #expect(Int(failing.1)! + Int(available.1)! <= 101, "\(text)")
     }
