@@ -14,10 +14,20 @@ extension Simulation.State {
     let nodes = Set(world.stayingNodes + members.joined()).map {
       world.locationNames[Int(world.hosts[$0.index].location)]
     }
-    return settingsOfSmallestNode.obstacles(
-      replicas: fewest...most, nodes: nodes, dataCenters: world.locationNames,
-      isNameMoved: tiers.contains { ($0 as? DNS)?.isMoved == true }
-    ).map(\.text) + splitObstacles + tiers.compactMap { ($0 as? Services)?.obstacle(world) }
+    func ofSettings(replicas: ClosedRange<Int>) -> [String] {
+      settingsOfSmallestNode.obstacles(
+        replicas: replicas, nodes: nodes, dataCenters: world.locationNames,
+        isNameMoved: tiers.contains { ($0 as? DNS)?.isMoved == true }
+      ).map(\.text)
+    }
+    var found = ofSettings(replicas: fewest...most)
+    // A group that is being removed gets no new replicas, but must commit to hand over its shards.
+    for (group, hosts) in members.enumerated().dropFirst(groups.servers.layout.count)
+    where !hosts.isEmpty && hosts.count < fewest {
+      let own = ofSettings(replicas: hosts.count...most).filter { !found.contains($0) }
+      found += own.map { "in group \(group + 1), which is being removed, \($0)" }
+    }
+    return found + splitObstacles + tiers.compactMap { ($0 as? Services)?.obstacle(world) }
   }
 
   /// A resize changes a node's workers, but not the setting.
