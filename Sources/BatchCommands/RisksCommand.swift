@@ -176,6 +176,7 @@ private struct RisksCommand {
       ("write_availability", number(cost.clients[.write].availability)),
       ("unanswered", .integer(cost.loss.failed)), ("old", .integer(cost.staleBeyondGrace)),
       ("stale_reads", .integer(cost.loss.stale)), ("lost_writes", .integer(cost.loss.writes)),
+      ("lost_writes_exact", .bool(cost.areLostWritesExact)),
       ("depends_on", .array(results.conditions(of: risk).map(string))),
       ("basis", string(evidence?.basis.rawValue)), ("difference", string(evidence?.difference)),
       ("noticed_s", number(scenario.modelsDetection ? cost.detectionTime?.seconds : nil)),

@@ -80,7 +80,10 @@ struct RisksText {
     }
     return [lines[0]]
       + zip(rows, lines.dropFirst()).flatMap { row, line in
-        let notes = [row.worst.cost!.earlierLoss, row.evidence?.difference].compactMap { $0 }
+        let cost = row.worst.cost!
+        let bound =
+          cost.areLostWritesExact ? nil : "at least: a record of writes was full (explain causes)"
+        let notes = [cost.earlierLoss, bound, row.evidence?.difference].compactMap { $0 }
         return [line] + (notes + results.conditions(of: row)).map { "  \($0)" }
       }
   }

@@ -63,6 +63,22 @@ import Testing
     #expect(simulation.lostWrites.count == acknowledged && simulation.lostWrites.isExact)
   }
 
+  /// n2 has every write, but no vote with which to stop the empty n1.
+  @Test func wipeOfTheOnlyVoter_voidsDurability() throws {
+    let simulation = try run(
+      """
+      for: 10s
+      cluster: {nodes: 2, members: {n2: {votes: false}}}
+      storage: {engine: primary-replica, shards: 1, n: 2}
+      replication: {mode: sync}
+      workload: {rate: 0}
+      actions: [{at: 1s, write: x}, {at: 2s, wipe: n1}, {at: 3s, restart: n1}]
+      """
+    ).simulation
+    #expect(simulation.lostWrites.count(.wiped) == 1)
+    #expect(simulation.promisesOfRun.database.durability.hazards == [.wipedDisk])
+  }
+
   @Test(arguments: ["remove n1", "resize n1 small"])
   func handover_skipsABarredMember(_ action: String) throws {
     let simulation = try run(
@@ -196,6 +212,25 @@ import Testing
   }
 
   // MARK: Outages without a fault
+
+  /// A vote takes 320ms, and a candidate waits for 300ms at most.
+  @Test(arguments: [("300ms", true), ("3s", false)])
+  func electionsThatOutlastTheirTimer_areBlamedOnDistance(_ timer: String, _ isDown: Bool) throws {
+    let run = try run(
+      """
+      for: 10s
+      cluster: {nodes: {a: 1, b: 1, c: 1}}
+      storage: {engine: raft, shards: 1, timeout: 2s}
+      raft: {election_min: \(isDown ? "150ms" : "1500ms"), election_max: \(timer)}
+      client: {timeout: 3s}
+      network: {between: 160ms}
+      workload: {rate: 30}
+      """)
+    let total = run.simulation.metrics.total
+    #expect(isDown ? total.ok == 0 : total.ok > 200)
+    #expect(total.count(of: .distance) == (isDown ? total.operations : 0))
+    #expect(RunReport.text(run, build: "").contains("raft.election_min") == isDown)
+  }
 
   @Test(arguments: [
     ("cluster: {nodes: {a: 1, b: 1, c: 1}}\nnetwork: {between: 250ms}\n", Cause.Kind.distance),

@@ -148,6 +148,8 @@ extension Simulation.State {
     let ignored = SettingCatalog.find(path)!.ignored(in: changed)
     world.note(source, action.text + (ignored.map { ": no effect, \($0)" } ?? ""))
     if previous.storage.n != changed.storage.n { world.deepenPlacement() }
+    // A replica that is no longer needed may be the only one that has a write.
+    if previous.storage.n > changed.storage.n { ring.scheduleCleanup(&world) }
     fillNewReplicas(since: previous)
     world.baseLatencies = changed.baseLatencies(between: world.locationNames)
     if previous.ring.scheme != changed.ring.scheme || previous.ring.spread != changed.ring.spread

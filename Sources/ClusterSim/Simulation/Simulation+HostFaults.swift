@@ -234,7 +234,9 @@ extension Simulation.State {
     }
     // Schedule a cleanup of the node's keys, because some may have moved to other replicas while
     // the node was down.
-    if world.keysMoved > 0, world.hosts[id.index].kind == .storage { ring.scheduleCleanup(&world) }
+    if world.keysMoved > 0 || ring.hasHadCleanup, world.hosts[id.index].kind == .storage {
+      ring.scheduleCleanup(&world)
+    }
   }
 
   /// Restarts a host from its disk. A storage node also gets a higher incarnation number, so that

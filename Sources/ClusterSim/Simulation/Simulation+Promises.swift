@@ -125,11 +125,17 @@ extension Simulation.State {
     return isCovered
   }
 
-  /// Whether each of a node's servers has peers in its group, all of which satisfy `condition`.
+  /// Whether all peers of each of a node's servers satisfy `condition`. One of them must have a vote,
+  /// or else the empty server would elect itself.
   private func everyPeer(of node: NodeID, _ condition: (_ own: Int, _ other: Int) -> Bool) -> Bool {
     groups.servers.on(node).allSatisfy { own in
-      let others = groups.servers.present(groups.servers[own].group).filter { $0 != own }
-      return !others.isEmpty && others.allSatisfy { condition(own, $0) }
+      let group = groups.servers[own].group
+      let others = groups.servers.present(group).filter { $0 != own }
+      let hasVoter = others.map { groups.servers[$0] }.contains {
+        let properties = world.configuration.properties(of: $0.host, inGroup: group)
+        return $0.counts && ReplicationTerms.Member($0.host, properties, world.settings).votes
+      }
+      return hasVoter && others.allSatisfy { condition(own, $0) }
     }
   }
 }

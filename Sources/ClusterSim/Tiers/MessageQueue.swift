@@ -374,7 +374,7 @@ struct MessageQueue: ScalableTier {
       jobs[job].write?.encode(in: &delivery)
       if jobs[job].deliveries == 2 {
         redelivered += 1
-        if let write = jobs[job].write { world.retriedWrites.insert(write.value) }
+        if let write = jobs[job].write { world.noteRedelivery(key: write.key, value: write.value) }
       }
       world.send(delivery)
       world.setTimer(

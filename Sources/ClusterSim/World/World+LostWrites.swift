@@ -86,7 +86,8 @@ extension World {
       retriedWrites.contains(entry.value) && overwrites.replacedValues.contains(entry.value)
     guard
       let replaced = overwrites.byKey[key]?.complete(
-        entry.version, waited: waited, isLateRetry: isLateRetry, at: now.nanoseconds)
+        entry.version, waited: waited, isLateRetry: isLateRetry,
+        acknowledgedAt: acknowledgedRetries.time(of: entry.value), at: now.nanoseconds)
     else { return }
     if retriedWrites.contains(replaced.value)
       || !replaced.isAcknowledged && settings.client.retries > 0

@@ -34,6 +34,13 @@ extension World {
     if let write = queuedWrites.store(key: key, value: value, storage) { finishIfComplete(write) }
   }
 
+  /// Called when the queue delivers a write again, which the database may have stored already.
+  mutating func noteRedelivery(key: UInt32, value: UInt64) {
+    retriedWrites.insert(value)
+    guard !queuedWrites.isPending(key: key, value: value) else { return }
+    acknowledgedRetries.insert(value, at: now.nanoseconds)
+  }
+
   /// Called when a write is no longer held by the message queue or by any consumer. The write is
   /// lost unless the database has stored it.
   mutating func dropQueuedWrite(key: UInt32, value: UInt64) {

@@ -84,6 +84,8 @@ struct World {
   /// The values of writes that clients retried. Each attempt may create a new version, so replicas
   /// may hold one of these values under different versions.
   var retriedWrites = RecentValues()
+  /// Those of them that have been acknowledged, and when. Another attempt may still be on its way.
+  var acknowledgedRetries = RecentValues()
   var namedClients = NamedClients()
   var scripts = ScriptedRequests()
 

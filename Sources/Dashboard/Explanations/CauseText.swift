@@ -62,6 +62,11 @@ struct CauseText {
     case .packetLoss, .slow:
       isActive ? delayed : fault == nil ? nil : inFlight
     case .overloaded: overloaded
+    case .distance where finding.isMostly(.election):
+      [
+        "votes from another data center take longer than the election timeout",
+        "votes outlast the election timeout",
+      ]
     case .distance where finding.hosts.isEmpty:
       ["round trips to another data center outlast the timeout", "the round trips take too long"]
     case .distance:

@@ -55,7 +55,7 @@ extension FailureVerdict {
     let isGeneric = (fatal.isEmpty ? nodes : [worst]).contains { $0.evidence?.basis == .generic }
     // A crash may find no write in flight by luck, so only a promise allows more than that.
     let isLucky =
-      !cost.isLasting && cost.loss.writes <= 0
+      !cost.isLasting && cost.losesNoWrite
       && Promises(results.scenario.configuration).clients.mayDestroyWrites
     let consequence = cost.consequence + (isLucky ? " in this run" : "")
     support =

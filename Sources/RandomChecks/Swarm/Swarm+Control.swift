@@ -38,8 +38,8 @@ extension Swarm {
   }
 
   /// What the control serves. If distance is why it mostly fails, its recorded causes must say so.
-  mutating func measureControl() -> Service {
-    var control = control.simulation
+  mutating func measure(_ control: Simulation) -> Service {
+    var control = control
     let before = control.metrics.total
     let service = control.service(for: Self.period * 3)
     let period = control.metrics.total.since(before)

@@ -44,7 +44,10 @@ extension Swarm {
     for round in 0..<3 where !recovers {
       if round > 0 { drainRetryStorm() }
       promoteWhereNeeded()
-      expected = measureControl()
+      let control = control.simulation
+      expected = measure(control)
+      replaceMembers(upTo: control.world.stayingNodes.count)
+      repairElectionTimers()
       recovers = waitForService(expected, &served)
     }
     run(until: simulation.now)
@@ -94,9 +97,33 @@ extension Swarm {
     if simulation.settings.storage.engine == .raft, raft.electionMin >= raft.electionMax {
       set(["raft.election_max": "\(raft.electionMin * 2)"])
     }
+    let options = simulation.settings.primaryReplicaOptions
+    if simulation.settings.storage.engine == .primaryReplica, options.heartbeat >= options.leaseHeld
+    {
+      set(["replication.heartbeat": "\(SimDuration.microseconds(options.leaseHeld / 4000))"])
+    }
     if membership.detector == .phi, membership.gossipInterval > membership.phiFirst {
       let interval = SimDuration.microseconds(membership.phiFirst.nanoseconds / 2000)
       set(["membership.gossip_interval": "\(interval)"])
+    }
+  }
+
+  /// Lengthens Raft's timers if the run's own diagnosis is that its votes travel too far.
+  mutating func repairElectionTimers() {
+    let keys = 0..<UInt32(simulation.world.keys.count)
+    guard keys.contains(where: { simulation.state.isTooFarToElect(for: $0) }) else { return }
+    let raft = simulation.settings.raft
+    set(["raft.election_max": "\(raft.electionMax * 4)"])
+    set(["raft.election_min": "\(raft.electionMin * 4)"])
+  }
+
+  /// Refills a ring that has fewer nodes than N, because it let go of one that was down or joining.
+  private mutating func replaceMembers(upTo count: Int) {
+    guard !simulation.world.hasGroups else { return }
+    let missing = min(count, simulation.settings.storage.n) - simulation.world.stayingNodes.count
+    for _ in 0..<max(0, missing) {
+      let name = "spare\(simulation.storageNodes.count)"
+      try? simulation.inject(.join(node: name, location: nil, weight: 1))
     }
   }
 

@@ -37,12 +37,15 @@ extension Swarm {
     let timeout = max(simulation.settings.client.timeout, simulation.settings.storage.timeout)
     let patience = timeout * 2 + Self.window * Self.maxWindows
     var (end, backlog) = (simulation.now + patience, simulation.backlog)
+    // A move that keeps starting over makes no progress.
+    var copied = simulation.copyProgress
     while simulation.now < end, outcome.violations.isEmpty, !problems(simulation).isEmpty {
-      let copied = simulation.copyProgress
       run(until: simulation.now + Self.window)
       promoteWhereNeeded()
+      repairElectionTimers()
       if simulation.copyProgress > copied || simulation.backlog < backlog {
         (end, backlog) = (simulation.now + patience, min(backlog, simulation.backlog))
+        copied = max(copied, simulation.copyProgress)
       }
     }
     guard outcome.violations.isEmpty else { return }
@@ -77,13 +80,15 @@ extension Swarm {
 
   /// A timeout may be so short that even the nodes of the control suspect each other.
   private mutating func checkMemberships() {
+    // Whole seconds would always meet the same moment of a round of gossip.
+    let step = Self.window + .milliseconds(137)
     for _ in 0..<Self.maxWindows {
       if simulation.membershipsAgree { return }
-      run(until: simulation.now + Self.window)
+      run(until: simulation.now + step)
     }
     var control = control.simulation
     let isAvoidable = (1...Self.maxWindows).allSatisfy { _ in
-      control.run(until: control.now + Self.window)
+      control.run(until: control.now + step)
       return control.membershipsAgree
     }
     expect(!isAvoidable, "running nodes believe each other dead")
@@ -91,8 +96,15 @@ extension Swarm {
 }
 
 extension Simulation {
-  /// The number of writes that wait in hints or in write-back caches.
-  fileprivate var backlog: Int { caches.servers.reduce(hintsWaiting) { $0 + $1.dirty.count } }
+  /// The number of writes that wait in hints, in the queue or in write-back caches.
+  fileprivate var backlog: Int {
+    caches.servers.reduce(hintsWaiting + queuedWrites) { $0 + $1.dirty.count }
+  }
+
+  private var queuedWrites: Int {
+    let (keys, queued) = (0..<UInt32(world.keys.count), world.queuedWrites)
+    return queued.isEmpty ? 0 : keys.reduce(0) { $0 + queued.pendingValues(of: $1).count }
+  }
 
   /// What keeps a cluster without traffic from being at rest.
   fileprivate var unfinishedWork: [String] {
@@ -113,6 +125,7 @@ extension Simulation {
         "the directory's epoch misses a change"
       ),
       (hintsWaiting == 0, "hints are never delivered"),
+      (queuedWrites == 0, "the queue never drains"),
       (caches.servers.allSatisfy { $0.dirty.count == 0 }, "a cache never flushes"),
       (leakedRequests.allSatisfy { $0 == "exchanges" }, "requests are left over"),
       (hasOwnTraffic || requestsBalance, "a tier's requests don't add up"),

@@ -35,7 +35,7 @@ extension Cause.Kind {
     case .slow: "requests waited too long for a slow server or link"
     case .overloaded: "more requests arrived than the server could handle"
     case .distance:
-      "round trips to another data center outlasted the timeout, or tied up all workers"
+      "round trips to another data center outlasted a timeout, or tied up all workers"
     case .rateLimited: "the client sent more requests than the proxy allows"
     case .serviceError: "a service that the web server called failed or timed out"
     case .timeout: "the timeout expired, and no fault or full queue was found on the request's path"
@@ -54,6 +54,9 @@ extension Diagnosis.Finding {
   /// Explains the cause in general terms, with what most of its requests have in common.
   public var summary: String {
     if isMostly(.replaying) { return "the new primary was still replaying its log" }
+    if isMostly(.election) {
+      return "votes from another data center outlasted raft.election_min, so no leader lasted"
+    }
     if isHotKey { return "requests for one key overloaded the servers that hold it" }
     return kind == .timeout && isMostly(.stalled)
       ? "no fault or full queue was found on the request's path" : kind.summary

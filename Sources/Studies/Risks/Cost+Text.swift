@@ -18,9 +18,15 @@ extension Risk.Cost {
 
   /// The lost writes for a column: a count, or `all` if older data is gone too.
   public var lostWritesText: String {
-    losesAllData
-      ? "all" : NumberFormat.count(max(0, loss.writes)) + (laggingSuccessor == nil ? "" : "+")
+    let isLowerBound = laggingSuccessor != nil || !areLostWritesExact
+    return losesAllData
+      ? "all" : NumberFormat.count(max(0, loss.writes)) + (isLowerBound ? "+" : "")
   }
+
+  /// Whether a complete count has found no lost write.
+  public var losesNoWrite: Bool { loss.writes <= 0 && areLostWritesExact }
+
+  private var bound: String { areLostWritesExact ? "" : "at least " }
 
   /// Says what else is lost from the time before the run began.
   public var earlierLoss: String? {
@@ -33,12 +39,12 @@ extension Risk.Cost {
   /// Describes the recovery and any lost writes, such as `back after 25s, 5 acknowledged writes
   /// lost`.
   public func summary(isShort: Bool = false) -> String {
-    guard loss.writes > 0 else { return recovery }
+    guard loss.writes > 0 else { return recovery + (losesNoWrite ? "" : ", lost writes unknown") }
     let areOverwritten = lostWrites.keys.allSatisfy(\.isOverwrite)
     let lost =
       isShort
-      ? "\(counted(loss.writes, "write")) lost"
-      : "\(counted(loss.writes, "acknowledged write")) lost\(recoveryTime == .zero || areOverwritten ? " in \(span)" : "")"
+      ? "\(bound)\(counted(loss.writes, "write")) lost"
+      : "\(bound)\(counted(loss.writes, "acknowledged write")) lost\(recoveryTime == .zero || areOverwritten ? " in \(span)" : "")"
         + (areOverwritten ? " (overwritten)" : "") + (earlierLoss.map { ", \($0)" } ?? "")
     // In the short form, put the lost writes first if the recovery text is long. Otherwise the
     // lost writes could be pushed off the screen.
@@ -51,8 +57,8 @@ extension Risk.Cost {
       losesAllData
       ? "all data is lost"
       : loss.writes > 0
-        ? counted(loss.writes, "acknowledged write is", "acknowledged writes are") + " lost"
-        : "no write is lost"
+        ? bound + counted(loss.writes, "acknowledged write is", "acknowledged writes are") + " lost"
+        : losesNoWrite ? "no write is lost" : "lost writes could not all be counted"
     guard let recoveryTime, !hidesNewWrites else {
       return lastingConsequence + (loss.writes > 0 ? ", and \(lost)" : "")
     }

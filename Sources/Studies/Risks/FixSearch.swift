@@ -17,7 +17,7 @@ public struct Fix: Equatable, Sendable {
   public var effect: String {
     let cost = risk.cost!
     var outcome = cost.summary(isShort: true)
-    if before.loss.writes > 0, cost.loss.writes <= 0 { outcome += ", no writes lost" }
+    if before.loss.writes > 0, cost.losesNoWrite { outcome += ", no writes lost" }
     if before.initialHarm?.kind == .stale {
       outcome += ", " + (cost.initialHarm.map(\.text) ?? "reads stay fresh")
     }

@@ -38,6 +38,8 @@ public struct Risk: Equatable, Sendable {
     public fileprivate(set) var loss: Loss
     /// The causes of `loss.writes`, each with the number of writes that it lost.
     public fileprivate(set) var lostWrites: [LostWrite.Cause: Int] = [:]
+    /// False if `loss.writes` is only a lower bound, because a bounded record was full.
+    public fileprivate(set) var areLostWritesExact = true
     /// The number of stale reads (`loss.stale`) whose value had been overwritten more than 100ms
     /// before the read.
     public let staleBeyondGrace: Int
@@ -269,6 +271,7 @@ public struct RiskStudy {
       let lost = lostWrites(in: trial, beyond: lostAnyway.lost)
       trial.cost!.lostWrites = lost
       trial.cost!.loss.writes = lost.values.reduce(0, +)
+      trial.cost!.areLostWritesExact = trial.fork.simulation.lostWrites.isExact
       let written = trial.fork.start.metrics.total.writeLatency.count
       trial.cost!.losesAllData = written >= 20 && 10 * lost[.wiped, default: 0] >= 9 * written
       trial.cost!.loss.conflicts = lost[.conflict] ?? 0

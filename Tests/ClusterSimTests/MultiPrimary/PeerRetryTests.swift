@@ -81,14 +81,22 @@ import Testing
     private var attempts: [Version: Attempt] = [:]
     private var held: [NodeID: Versioned] = [:]
 
-    mutating func observe(_ sim: Simulation) {
+    /// The values in the order of their acknowledgments.
+    private(set) var acknowledged: [UInt64] = []
+
+    mutating func observe(_ sim: inout Simulation) {
+      for record in sim.drainHistory() where record.kind == .ok {
+        if case .integer(let value)? = record.value { acknowledged.append(UInt64(value)) }
+      }
       for node in sim.storageNodes {
         let now = sim.world.hosts[node.index].store.get(0)
         let before = held.updateValue(now, forKey: node) ?? now
         guard now != before, now.version.node == node.rawValue, attempts[now.version] == nil else {
           continue
         }
-        let isStale = attempts.values.contains { $0.entry.value == now.value && $0.isReplaced }
+        let isStale =
+          attempts.values.contains { $0.entry.value == now.value && $0.isReplaced }
+          || acknowledged.prefix { $0 != before.value }.contains(now.value)
         attempts[now.version] = Attempt(entry: now)
         if before.value != now.value, !isStale {
           attempts[before.version]?.successors.append(now.version)
@@ -99,7 +107,7 @@ import Testing
     /// The acknowledged values for which no attempt is still stored or was replaced by a write that
     /// saw it. A write that arrived after a newer one was never stored, and is ordered before it.
     /// With `byHeardWrites`, a write is not replaced by a line that no client ever heard of.
-    func lost(_ acknowledged: [UInt64], byHeardWrites: Bool, _ sim: Simulation) -> Set<UInt64> {
+    func lost(byHeardWrites: Bool, _ sim: Simulation) -> Set<UInt64> {
       let last = sim.world.hosts[sim.storageNodes[0].index].store.get(0).value
       func isContinued(_ attempt: Attempt) -> Bool {
         guard byHeardWrites else { return attempt.isReplaced }
@@ -129,7 +137,7 @@ import Testing
         let end = sim.now + .seconds(seconds)
         while sim.now < end {
           sim.stepEvent()
-          watch.observe(sim)
+          watch.observe(&sim)
         }
       }
       run(0.5, &sim)
@@ -153,17 +161,13 @@ import Testing
       for fault in sim.activeFaultTimelines { try? sim.inject(.heal(fault: fault.number)) }
       run(8, &sim)
       #expect(sim.replicasConverged, "seed \(seed)")
-      let acknowledged = sim.drainHistory().compactMap { record -> UInt64? in
-        guard record.kind == .ok, case .integer(let value)? = record.value else { return nil }
-        return UInt64(value)
-      }
       let reported = Set(sim.lostWrites.latest.map(\.value))
       // A loss to a skewed clock shows in the order of the acknowledgments, and not on the disks.
       let clocks = sim.lostWrites.latest.filter { $0.cause == .clocks }.map(\.value)
-      let missed = watch.lost(acknowledged, byHeardWrites: false, sim).subtracting(reported)
+      let missed = watch.lost(byHeardWrites: false, sim).subtracting(reported)
       // The write before an unacknowledged one counts only if the ledger is sure that it is gone.
       let extra = reported.subtracting(
-        watch.lost(acknowledged, byHeardWrites: true, sim).union(clocks))
+        watch.lost(byHeardWrites: true, sim).union(clocks))
       #expect(missed.isEmpty && extra.isEmpty, "seed \(seed): missed \(missed), extra \(extra)")
       #expect(sim.lostWrites.count == reported.count, "seed \(seed)")
       lost += reported.count

@@ -349,6 +349,9 @@ extension Clients {
         of: version, key: operation.key,
         replicas: groups.servers.replicaNodes(of: operation.key, world))
     }
+    if world.retriedWrites.contains(write.value) {
+      world.acknowledgedRetries.insert(write.value, at: world.now.nanoseconds)
+    }
     if world.overwrites.isOn { world.noteAcknowledgment(of: write, operation) }
     let outcome = world.acknowledged.acknowledge(
       write, key: operation.key, invoked: operation.invoked, at: world.now.nanoseconds)

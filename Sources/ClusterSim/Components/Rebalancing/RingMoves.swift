@@ -7,6 +7,8 @@ struct RingMoves {
   /// The number of scheduled cleanups. In a cleanup, each node drops the keys that it no longer
   /// owns.
   var cleanupsArmed = 0
+  /// Whether a cleanup was ever scheduled, which a node that was down may have missed.
+  private(set) var hasHadCleanup = false
   /// The changes of the placement rules or key ranges that wait for the current move.
   var waitingMoves: [Movement.Change] = []
   /// Whether the next change of the placement rules takes effect without copying any key.
@@ -246,7 +248,7 @@ extension RingMoves {
 
 extension RingMoves {
   mutating func scheduleCleanup(_ world: inout World) {
-    cleanupsArmed += 1
+    (cleanupsArmed, hasHadCleanup) = (cleanupsArmed + 1, true)
     world.queue.push(
       time: world.now.nanoseconds + world.settings.storage.timeout.nanoseconds * 2, kind: .cleanup)
   }

@@ -32,7 +32,7 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     case slow
     /// Work arrived at the host faster than its workers could process it.
     case overloaded
-    /// Round trips to another data center outlasted the timeout or, if the cause has a host, kept its
+    /// Round trips to another data center outlasted a timeout or, if the cause has a host, kept its
     /// workers waiting until its queue was full.
     case distance
     case rateLimited = "rate-limited"
@@ -86,6 +86,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     public static let hotKey = Traits(rawValue: 8)
     /// The cause's host has been promoted to primary, but is still replaying its log.
     public static let replaying = Traits(rawValue: 16)
+    /// The timeout that the round trips outlast is that of Raft's elections.
+    public static let election = Traits(rawValue: 32)
   }
 
   public private(set) var kind: Kind

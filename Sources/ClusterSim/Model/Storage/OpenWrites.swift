@@ -97,11 +97,15 @@ struct OpenWrites {
 
   /// Records that a write has reached its quorum with the replicas `waited`.
   ///
-  /// - Parameter isLateRetry: Whether another write has replaced an earlier attempt of this one.
+  /// - Parameters:
+  ///   - isLateRetry: Whether another write has replaced an earlier attempt of this one.
+  ///   - acknowledgedAt: When another attempt of this one was acknowledged, if any was. This one then
+  ///     comes too late to replace a write that was acknowledged after that.
   /// - Returns: The write that this one replaced, and whether that is known to be acknowledged.
-  mutating func complete(_ version: Version, waited: [NodeID], isLateRetry: Bool, at now: Int64)
-    -> (value: UInt64, isAcknowledged: Bool)?
-  {
+  mutating func complete(
+    _ version: Version, waited: [NodeID], isLateRetry: Bool, acknowledgedAt: Int64? = nil,
+    at now: Int64
+  ) -> (value: UInt64, isAcknowledged: Bool)? {
     guard let own = index(of: version), writes[own].completedAt == nil else { return nil }
     writes[own].progress = .completed(at: now)
     let write = writes[own]
@@ -129,7 +133,8 @@ struct OpenWrites {
     guard !isLate, held.version > .initial else { return nil }
     let isTwin = held.value == write.entry.value
     let parent = index(of: held.version)
-    guard isTwin || !isLateRetry else {
+    let isOvertaken = parent.map { acknowledgedAt ?? .max < writes[$0].acknowledgment?.at ?? .max }
+    guard isTwin || !isLateRetry && isOvertaken != true else {
       if let parent { writes[parent].retry = write.entry }
       return nil
     }

@@ -48,7 +48,12 @@ extension Simulation.State {
       case .missedQueuedWrite(let since): cause = queueLagCause(since: since)
       case .failed(let reason, let site, let retry):
         cause = failureCause(of: operation, reason, at: site)
-        if cause.kind == .timeout, isTooFar(operation, reason, at: site) {
+        if cause.kind == .timeout || cause.kind == .noLeader,
+          isTooFarToElect(for: operation.key)
+        {
+          cause = Cause(.distance, fault: cause.fault)
+          cause.traits.insert(.election)
+        } else if cause.kind == .timeout, isTooFar(operation, reason, at: site) {
           cause = Cause(.distance)
         }
         noteFailure(of: operation, &cause)

@@ -196,8 +196,9 @@ extension Simulation.State {
     // Also look for a fault on the link from the leader to each follower. Such a fault can make
     // requests fail in two ways. In Raft, a follower that misses heartbeats can depose the leader.
     // And with any engine, the affected follower may be a former leader to which some nodes still
-    // send requests.
-    for follower in followers where (isRaft || !isSteady) && fault == nil {
+    // send requests. A leader that has lasted has done without the followers that are down.
+    for follower in followers
+    where (!isSteady || isRaft && world.hosts[follower.index].isRunning) && fault == nil {
       fault = recentObstacle(from: leader, to: follower)?.fault
     }
     let isPlanned = injected.pastActions.reversed().prefix { world.now - $0.at < .seconds(5) }

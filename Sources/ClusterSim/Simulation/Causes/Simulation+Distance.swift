@@ -1,4 +1,5 @@
-// Tells whether a request that timed out without meeting a fault or a queue had too far to travel.
+// Tells whether a request that failed without meeting a queue, or the votes that it waited for, had too
+// far to travel.
 extension Simulation.State {
   /// Whether the request's round trips between data centers take at least half of the time that it had.
   mutating func isTooFar(_ operation: Operation, _ reason: FailureReason, at site: FailureSite?)
@@ -24,11 +25,33 @@ extension Simulation.State {
     return travel > 0 && 2 * travel >= patience.nanoseconds
   }
 
+  /// Whether the key's Raft group keeps no leader, and each of its candidates may time out before a
+  /// majority can answer.
+  mutating func isTooFarToElect(for key: UInt32) -> Bool {
+    guard world.clients.count > 1, let raft = groups.engine as? RaftEngine else { return false }
+    let (group, servers) = (world.shardGroup(of: key), groups.servers)
+    let running = servers.present(group).filter { world.hosts[servers[$0].host.index].isRunning }
+    let trips = running.filter { raft.nodes[$0].isVoter }.compactMap { candidate in
+      let voters = raft.nodes[candidate].voters
+      return running.filter { voters.contains(servers[$0].slot) }
+        .map { roundTrip(servers[candidate].host, servers[$0].host) }.sorted()
+        .dropFirst(voters.count / 2).first
+    }
+    guard trips.min() ?? 0 >= world.settings.raft.electionMin.nanoseconds else { return false }
+    // An election that takes a few attempts is still an ordinary failover.
+    let (now, patience) = (world.now, world.settings.raft.electionMax * 5)
+    return !servers.leaderships.contains {
+      let end = $0.until ?? now
+      return $0.group == group + 1 && end - $0.from > patience && now - end < patience
+    }
+  }
+
   /// The nanoseconds that a request spends between data centers once it has reached its coordinator.
   private mutating func databaseTravel(_ inquiry: Inquiry, at coordinator: NodeID) -> Int64 {
     let replicas = groups.servers.replicaNodes(of: inquiry.key, world)
+    let running = replicas.filter { world.hosts[$0.index].isRunning }
     func trip(from host: NodeID, toNearest count: Int) -> Int64 {
-      replicas.map { roundTrip(host, $0) }.sorted().prefix(count).last ?? 0
+      running.map { roundTrip(host, $0) }.sorted().prefix(count).last ?? 0
     }
     guard world.hasGroups else {
       let level = world.settings.storage.level(inquiry.kind == .read ? .read : .write)

@@ -140,8 +140,8 @@ extension PrimaryReplicaEngine {
       "group \(group + 1): \(counted(entries.count, "acknowledged write")) lost (not in any log)")
   }
 
-  /// Called before a primary applies a retried write. If an earlier attempt is in the log, the retry
-  /// overwrites the acknowledged write that had replaced that attempt.
+  /// Called before a primary applies a retried write. If an earlier attempt is in the log, or was
+  /// acknowledged, the retry overwrites the acknowledged write that came after that attempt.
   mutating func auditRetry(
     _ retry: Versioned, key: UInt32, at server: Int, _ servers: GroupServers, _ world: inout World
   ) {
@@ -153,7 +153,8 @@ extension PrimaryReplicaEngine {
     let held = world.hosts[servers[server].host.index].store.get(key)
     guard let latest = world.acknowledged.latest(key), !latest.isLost, latest.write == held,
       held.value != retry.value, held.version < retry.version,
-      nodes[server].disk.log.contains(value: retry.value, before: held.value)
+      world.acknowledgedRetries.time(of: retry.value) ?? .max < latest.at
+        || nodes[server].disk.log.contains(value: retry.value, before: held.value)
     else { return }
     let lost = world.lostWrite(held, key: key, acknowledged: latest.at, .repeated, to: retry)
     world.lostWrites.append(lost)

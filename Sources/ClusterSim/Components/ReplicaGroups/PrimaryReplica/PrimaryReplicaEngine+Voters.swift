@@ -113,13 +113,13 @@ extension PrimaryReplicaEngine {
 
   func voters(of group: Int, _ servers: GroupServers, _ world: World) -> [NodeID] {
     switch world.settings.replication.decider {
-    case .masters: voterState!.primaries.map { servers[$0].host }
+    case .masters: return voterState!.primaries.map { servers[$0].host }
     case .members:
-      servers.hosts(ofGroup: group).filter {
-        world.configuration.properties(of: $0, inGroup: group).votes
-      } + world.voterHosts
+      let members = servers.hosts(ofGroup: group)
+      let voting = members.filter { world.configuration.properties(of: $0, inGroup: group).votes }
+      return (voting.isEmpty ? members : voting) + world.voterHosts
     case .replicas, .nobody, .leaseStore, .sentinels, .controllers:
-      world.voterHosts.isEmpty
+      return world.voterHosts.isEmpty
         ? world.storageNodes.filter { world.isMember($0) && world.configuration.votes($0) }
         : world.voterHosts
     }

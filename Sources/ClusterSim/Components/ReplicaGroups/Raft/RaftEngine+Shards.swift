@@ -136,9 +136,6 @@ extension RaftEngine {
     if step != .mark, !servers.shardSteps[group].contains(entry) {
       servers.shardSteps[group].append(entry)
     }
-    if step == .own, diskLoss != nil, ledTerm(of: server) != nil {
-      countLostWrites(server, &servers, &world)
-    }
     switch step {
     case .release, .cancel: dropShard(shard, at: host, &servers, &world)
     case .mark, .receive, .freeze, .own: break

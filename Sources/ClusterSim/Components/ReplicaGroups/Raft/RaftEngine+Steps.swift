@@ -111,7 +111,12 @@ extension RaftEngine {
       world.storeVersion(
         Versioned(version: Version(time: Int64(time), node: entry.host), value: entry.value),
         key: entry.key, at: host)
-    case .shard(let step): applyShardStep(step, replyTag: entry.tag, server, &servers, &world)
+    case .shard(let step):
+      // A leader that replays an entry of an earlier term has yet to apply the writes after it.
+      if step.step == .own, diskLoss != nil, ledTerm(of: server) == entry.term {
+        countLostWrites(server, &servers, &world)
+      }
+      applyShardStep(step, replyTag: entry.tag, server, &servers, &world)
     case .noop where diskLoss != nil && ledTerm(of: server) == entry.term:
       countLostWrites(server, &servers, &world)
     case .noop, .voters, .recall, .rebase: break
