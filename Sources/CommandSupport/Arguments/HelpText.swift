@@ -41,12 +41,12 @@ public enum HelpText {
   public static func table(_ rows: [([String], String)]) -> String {
     let left = rows.map { $0.0.filter { !$0.isEmpty }.joined(separator: " ") }
     let limit = 28
-    let width = left.filter { $0.utf8.count <= limit }.map(\.utf8.count).max() ?? 0
+    let width = left.filter { $0.columns <= limit }.map(\.columns).max() ?? 0
     var text = ""
     for (head, row) in zip(left, rows) {
-      let fits = head.utf8.count <= width
+      let fits = head.columns <= width
       text += "  " + head
-      text += fits ? String(repeating: " ", count: width - head.utf8.count) : "\n  "
+      text += fits ? String(repeating: " ", count: width - head.columns) : "\n  "
       if !fits { text += String(repeating: " ", count: width) }
       text += "  \(row.1)\n"
     }
