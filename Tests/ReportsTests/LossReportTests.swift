@@ -229,7 +229,7 @@ import Testing
     let total = run.simulation.metrics.total
     #expect(isDown ? total.ok == 0 : total.ok > 200)
     #expect(total.count(of: .distance) == (isDown ? total.operations : 0))
-    #expect(RunReport.text(run, build: "").contains("raft.election_min") == isDown)
+    #expect(RunReport.text(run, build: "").contains("majority was too far away") == isDown)
   }
 
   @Test(arguments: [

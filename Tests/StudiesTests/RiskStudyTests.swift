@@ -50,10 +50,32 @@ import Testing
     let partition = Action.partition(.dataCenter(location: "west"))
     let cost = try Self.costs([partition], simulation)[0]
     simulation = try simulation.fork(applying: [partition], for: .seconds(8))
-    let healed = try simulation.fork(
-      applying: [.heal(fault: nil), .set(path: "workload.rate", value: "0")], for: .seconds(20))
-    let overwritten = healed.lostWrites.count - simulation.lostWrites.count
+    var healed = try Fork(simulation, applying: [.heal(fault: nil)])
+    healed.ignoreLaterWrites()
+    while !healed.run(until: simulation.now + .seconds(20)) {}
+    let overwritten = healed.simulation.lostWrites.count - simulation.lostWrites.count
     #expect(overwritten > 10 && cost.loss.writes == overwritten)
+  }
+
+  /// Clients write only to n1 during the partition. Just after the heal, n2 takes writes that know
+  /// nothing of those.
+  @Test func partition_costsWhatARequestOverwritesAfterTheHeal() throws {
+    let file = """
+      cluster: {nodes: 2}
+      storage: {n: 2, quorum: sloppy, partial_quorum: true}
+      cache: {enabled: false}
+      client: {routing: direct}
+      workload: {rate: 600, read_share: 50%}
+      """
+    var simulation = try Simulation(Scenario.read(Array(file.utf8), file: "two.yaml").configuration)
+    simulation.run(until: .second(1))
+    let cost = try Self.costs([.partition(.halves)], simulation)[0]
+    simulation = try simulation.fork(applying: [.partition(.halves)], for: .seconds(8))
+    let healed = try simulation.fork(applying: [.heal(fault: nil)], for: .seconds(20))
+    let overwritten = healed.lostWrites.latest.count {
+      $0.acknowledged <= simulation.now && $0.at > simulation.now
+    }
+    #expect(overwritten > 0 && cost.loss.writes == overwritten)
   }
 
   /// The failover takes longer than the span, and only then are the lost writes known.

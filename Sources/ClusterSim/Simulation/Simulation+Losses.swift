@@ -68,6 +68,38 @@ extension Simulation.State {
     noteLosses(of: keys, .message)
   }
 
+  /// Decides on the writes that the queue has lost. One that the database has after all is an ordinary
+  /// acknowledged write, and one that is still on its way there is judged at the next sample.
+  mutating func settleDroppedWrites() {
+    let dropped = world.queuedWrites.dropped
+    (world.queuedWrites.dropped, world.deferred.hasDroppedWrites) = ([], false)
+    let (keys, values) = (Set(dropped.map(\.key)).sorted(), Set(dropped.map(\.value)))
+    var (versions, underWay) = ([UInt64: Version](), Set<UInt64>())
+    visitCopies(in: .stored, of: keys) { _, copy in
+      guard values.contains(copy.value) else { return }
+      versions[copy.value] = max(versions[copy.value] ?? .none, copy.version)
+    }
+    visitCopies(in: .transit, of: keys) { underWay.insert($1.value) }
+    world.messages.visit { if $1.kind.isWriteRequest { underWay.insert($1.entry.value) } }
+    for var write in dropped {
+      let acknowledged = write.acknowledgment!.at
+      if let version = versions[write.value], version > .none {
+        write.storage = .init(
+          version: version, consumer: NodeID(version.node), began: acknowledged,
+          at: world.now.nanoseconds)
+        world.finishIfComplete(write)
+      } else if versions[write.value] != nil || underWay.contains(write.value) {
+        world.queuedWrites.dropped.append(write)
+      } else {
+        world.lostWrites.append(
+          LostWrite(
+            cause: .queue, value: write.value, key: world.keyName(write.key),
+            coordinator: world.writeQueue!.host, acknowledged: Instant(nanoseconds: acknowledged),
+            at: world.now, winner: nil, winnerCoordinator: nil))
+      }
+    }
+  }
+
   /// Returns the latest version of each of `keys` in these places. The array is indexed by key, and its
   /// entries for other keys are meaningless.
   private func latestVersions(in places: CopyPlaces, of keys: [UInt32]) -> ContiguousArray<Version>

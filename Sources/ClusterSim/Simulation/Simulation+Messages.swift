@@ -23,6 +23,7 @@ extension Simulation.State {
         let next = world.deferred.jobs.removeFirst()
         beginJob(next.message, at: next.host)
       }
+      if world.deferred.hasDroppedWrites { settleDroppedWrites() }
       while let (operation, version) = world.deferred.storedWrites.popLast() {
         clients.finishWrite(operation, version, &groups, &world)
       }

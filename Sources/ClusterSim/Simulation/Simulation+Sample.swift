@@ -44,6 +44,7 @@ extension Simulation.State {
     sweepSiblings()
     groups.engine?.sampled(&groups.servers, &world)
     if !atRiskKeys.isEmpty { recheckAtRiskKeys() }
+    if !world.queuedWrites.dropped.isEmpty { settleDroppedWrites() }
     settleOverwrites()
     settleItems()
     world.queue.push(

@@ -12,6 +12,7 @@ struct Deferred {
   var losses: [(keys: ContiguousArray<UInt32>, cause: LostWrite.Cause)] = []
   /// Writes that the message queue acknowledged and that the database has now stored.
   var storedWrites: [(operation: Operation, version: Version)] = []
+  var hasDroppedWrites = false
   /// The reads and writes that the user issued and that have finished. Each entry has the
   /// operation's trace number and, for a read, the number of values found.
   var userResults: [(operation: UInt64, values: Int)] = []

@@ -22,7 +22,9 @@ extension World {
     if let write = queuedWrites.acknowledge(operation, at: now.nanoseconds) {
       finishIfComplete(write)
     } else {
-      reportLoss(key: operation.key, value: operation.value, acknowledged: now.nanoseconds)
+      let client = QueuedWrites.Acknowledgment(
+        at: now.nanoseconds, location: operation.location, phase: operation.phase)
+      noteDropped(.init(key: operation.key, value: operation.value, acknowledgment: client))
     }
   }
 
@@ -41,18 +43,22 @@ extension World {
     acknowledgedRetries.insert(value, at: now.nanoseconds)
   }
 
-  /// Called when a write is no longer held by the message queue or by any consumer. The write is
-  /// lost unless the database has stored it.
+  /// Called when a write is no longer held by the message queue or by any consumer.
   mutating func dropQueuedWrite(key: UInt32, value: UInt64) {
-    guard let acknowledgment = queuedWrites.drop(key: key, value: value)?.acknowledgment else {
+    guard let write = queuedWrites.drop(key: key, value: value), write.acknowledgment != nil else {
       return
     }
-    reportLoss(key: key, value: value, acknowledged: acknowledgment.at)
+    noteDropped(write)
+  }
+
+  private mutating func noteDropped(_ write: QueuedWrites.Write) {
+    queuedWrites.dropped.append(write)
+    (deferred.hasDroppedWrites, deferred.isEmpty) = (true, false)
   }
 
   /// Starts tracking a queued write as an ordinary acknowledged write. Does nothing until the write
   /// has been both acknowledged to its client and stored in the database.
-  private mutating func finishIfComplete(_ write: QueuedWrites.Write) {
+  mutating func finishIfComplete(_ write: QueuedWrites.Write) {
     guard let client = write.acknowledgment, let storage = write.storage else { return }
     let operation = Operation(
       kind: .write, location: client.location, phase: client.phase, process: 0, key: write.key,
@@ -60,13 +66,5 @@ extension World {
       server: storage.consumer.rawValue)
     deferred.storedWrites.append((operation, storage.version))
     deferred.isEmpty = false
-  }
-
-  private mutating func reportLoss(key: UInt32, value: UInt64, acknowledged: Int64) {
-    lostWrites.append(
-      LostWrite(
-        cause: .queue, value: value, key: keyName(key), coordinator: writeQueue!.host,
-        acknowledged: Instant(nanoseconds: acknowledged), at: now, winner: nil,
-        winnerCoordinator: nil))
   }
 }

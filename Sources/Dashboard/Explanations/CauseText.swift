@@ -62,10 +62,10 @@ struct CauseText {
     case .packetLoss, .slow:
       isActive ? delayed : fault == nil ? nil : inFlight
     case .overloaded: overloaded
-    case .distance where finding.isMostly(.election):
+    case .distance where finding.isMostly(.leadership):
       [
-        "votes from another data center take longer than the election timeout",
-        "votes outlast the election timeout",
+        "a majority is too far away to answer within the \(settings.storage.engine == .raft ? "election timeout" : "primary's lease")",
+        "a majority is too far away",
       ]
     case .distance where finding.hosts.isEmpty:
       ["round trips to another data center outlast the timeout", "the round trips take too long"]

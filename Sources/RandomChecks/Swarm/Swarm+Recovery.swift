@@ -47,7 +47,7 @@ extension Swarm {
       let control = control.simulation
       expected = measure(control)
       replaceMembers(upTo: control.world.stayingNodes.count)
-      repairElectionTimers()
+      repairLeaderTimers()
       recovers = waitForService(expected, &served)
     }
     run(until: simulation.now)
@@ -108,11 +108,14 @@ extension Swarm {
     }
   }
 
-  /// Lengthens Raft's timers if the run's own diagnosis is that its votes travel too far.
-  mutating func repairElectionTimers() {
+  /// Lengthens the leaders' timers if the run's own diagnosis is that a majority is too far away.
+  mutating func repairLeaderTimers() {
     let keys = 0..<UInt32(simulation.world.keys.count)
-    guard keys.contains(where: { simulation.state.isTooFarToElect(for: $0) }) else { return }
+    guard keys.contains(where: { simulation.state.isTooFarToLead(for: $0) }) else { return }
     let raft = simulation.settings.raft
+    guard simulation.settings.storage.engine == .raft else {
+      return set(["replication.lease": "\(simulation.settings.replication.lease * 4)"])
+    }
     set(["raft.election_max": "\(raft.electionMax * 4)"])
     set(["raft.election_min": "\(raft.electionMin * 4)"])
   }

@@ -42,7 +42,7 @@ extension Swarm {
     while simulation.now < end, outcome.violations.isEmpty, !problems(simulation).isEmpty {
       run(until: simulation.now + Self.window)
       promoteWhereNeeded()
-      repairElectionTimers()
+      repairLeaderTimers()
       if simulation.copyProgress > copied || simulation.backlog < backlog {
         (end, backlog) = (simulation.now + patience, min(backlog, simulation.backlog))
         copied = max(copied, simulation.copyProgress)
@@ -124,8 +124,9 @@ extension Simulation {
         !isHistoryWhole || directoryEpoch ?? 1 >= 1 + shardSplits + moved,
         "the directory's epoch misses a change"
       ),
+      (ring.cleanupsArmed == 0, "a cleanup never ends"),
       (hintsWaiting == 0, "hints are never delivered"),
-      (queuedWrites == 0, "the queue never drains"),
+      (queuedWrites + world.queuedWrites.dropped.count == 0, "the queue never drains"),
       (caches.servers.allSatisfy { $0.dirty.count == 0 }, "a cache never flushes"),
       (leakedRequests.allSatisfy { $0 == "exchanges" }, "requests are left over"),
       (hasOwnTraffic || requestsBalance, "a tier's requests don't add up"),

@@ -54,8 +54,8 @@ extension Diagnosis.Finding {
   /// Explains the cause in general terms, with what most of its requests have in common.
   public var summary: String {
     if isMostly(.replaying) { return "the new primary was still replaying its log" }
-    if isMostly(.election) {
-      return "votes from another data center outlasted raft.election_min, so no leader lasted"
+    if isMostly(.leadership) {
+      return "a majority was too far away to answer within the election timeout or the lease"
     }
     if isHotKey { return "requests for one key overloaded the servers that hold it" }
     return kind == .timeout && isMostly(.stalled)

@@ -35,9 +35,12 @@ extension LostWrites {
 }
 
 extension Simulation {
-  /// Says why a count of losses is still going to rise.
+  /// Says why a count of losses may still rise.
   public var unsettledLossText: String {
-    "The count hasn't settled: more will be overwritten when "
+    guard areLostWritesSettled || hasUnsettledConflicts else {
+      return "The count hasn't settled: writes that the queue lost may yet reach the database."
+    }
+    return "The count hasn't settled: more will be overwritten when "
       + (hintsWaiting > 0
         ? "\(counted(hintsWaiting, "hint has", "hints have")) been delivered."
         : "the replicas converge.")

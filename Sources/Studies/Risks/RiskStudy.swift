@@ -123,6 +123,8 @@ public struct RiskStudy {
   public static let span = SimDuration.seconds(20)
   /// How long to wait for the replicas to converge after a heal.
   private static let healLimit = SimDuration.seconds(60)
+  /// How long requests go on after the heal. A side that has yet to catch up can overwrite writes then.
+  private static let trafficAfterHeal = SimDuration.seconds(2)
   /// The maximum cluster size at which reports try each fault on every node. In larger clusters,
   /// each fault is tried on only a few nodes.
   public static let maxNodesTried = 20
@@ -250,17 +252,17 @@ public struct RiskStudy {
         trial.fork.ignoreLaterWrites()
       }
     } else if var healed = trial.healed.take() {
-      let isDone =
-        healed.run(until: healed.simulation.now.nextSecond, events: events)
-        && healed.simulation.now >= end + .seconds(1)
-        && (!healed.simulation.hasUnsettledConflicts
-          || healed.simulation.now >= end + Self.healLimit)
-      if isDone {
+      let hasRun = healed.run(until: healed.simulation.now.nextSecond, events: events)
+      let (now, hasTraffic) = (healed.simulation.now, healed.simulation.settings.workload.rate > 0)
+      if !hasRun || now < end + Self.trafficAfterHeal {
+        trial.healed = healed
+      } else if !healed.simulation.hasUnsettledConflicts || now >= end + Self.healLimit {
         trial.conflicts = (
-          healed.start.lostWrites.count(.conflict), healed.simulation.lostWrites.count(.conflict)
+          trial.fork.simulation.lostWrites.count(.conflict),
+          healed.simulation.lostWrites.count(.conflict)
         )
       } else {
-        trial.healed = healed
+        trial.healed = hasTraffic ? Self.withoutTraffic(healed) : healed
       }
     } else if !trial.isSettled {
       trial.isSettled = trial.fork.settle(
@@ -295,17 +297,24 @@ public struct RiskStudy {
     return true
   }
 
-  /// Returns a copy of the fork with its own network faults healed and without further requests, or
-  /// nil if no conflict waits for that.
+  /// Returns a copy of the fork with its own network faults healed, or nil if that can't overwrite a
+  /// write. Only the writes that are acknowledged by now count in it.
   private static func healing(_ fork: Fork) -> Fork? {
     let earlier = fork.start.activeFaultTimelines.map(\.number)
     let faults = fork.simulation.activeFaultTimelines.filter {
       $0.action.record?.group == .network && !earlier.contains($0.number)
     }
-    guard !faults.isEmpty, fork.simulation.hasUnsettledConflicts else { return nil }
-    return try? Fork(
-      fork.simulation,
-      applying: faults.map { .heal(fault: $0.number) } + [.set(path: "workload.rate", value: "0")])
+    guard !faults.isEmpty,
+      fork.simulation.hasUnsettledConflicts
+        || fork.simulation.promises.database.durability.hazards.contains(.conflicts)
+    else { return nil }
+    var healed = try? Fork(fork.simulation, applying: faults.map { .heal(fault: $0.number) })
+    healed?.ignoreLaterWrites()
+    return healed
+  }
+
+  private static func withoutTraffic(_ fork: Fork) -> Fork {
+    (try? Fork(fork.simulation, applying: [.set(path: "workload.rate", value: "0")])) ?? fork
   }
 
   /// The writes that a trial lost and the baseline didn't, by cause.

@@ -86,8 +86,8 @@ public struct Cause: Hashable, Sendable, BitwiseCopyable {
     public static let hotKey = Traits(rawValue: 8)
     /// The cause's host has been promoted to primary, but is still replaying its log.
     public static let replaying = Traits(rawValue: 16)
-    /// The timeout that the round trips outlast is that of Raft's elections.
-    public static let election = Traits(rawValue: 32)
+    /// The timeout that the round trips outlast is that of an election or of a lease.
+    public static let leadership = Traits(rawValue: 32)
   }
 
   public private(set) var kind: Kind

@@ -36,6 +36,10 @@ struct QueuedWrites {
   /// reached it.
   private var stored = Fifo<(key: UInt32, at: Int64)>()
 
+  /// The acknowledged writes that the queue has lost, and of which it is not known yet whether an
+  /// attempt that seemed to fail has reached the database.
+  var dropped: [Write] = []
+
   var isEmpty: Bool { byKey.isEmpty }
 
   /// Whether a write to the key is still waiting for the database.

@@ -41,7 +41,7 @@ extension PrimaryReplicaNode {
     guard exceptions.lag(of: slot) > 0 else { return false }
     return switch options.mode {
     case .async, .semiSync: true
-    case .sync: exceptions.neverAcknowledging.contains(slot)
+    case .sync: !syncSet.intersection(acknowledgers).contains(slot)
     case .majority: false
     }
   }

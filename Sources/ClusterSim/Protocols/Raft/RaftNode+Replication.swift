@@ -279,6 +279,23 @@ extension RaftNode {
     if applied - disk.log.base >= UInt64(options.snapshotAfter) { compact() }
   }
 
+  /// Calls `body` with each unapplied entry that will store a value, and the timestamp of its version.
+  /// That depends on the entries before it, such as the steps of a shard move.
+  func visitUnapplied(_ body: (RaftEntry, _ time: UInt64) -> Void) {
+    var later = self
+    for index in stride(from: max(applied, disk.log.base) + 1, through: disk.log.lastIndex, by: 1) {
+      var entry = disk.log[index]
+      later.applied = index
+      later.apply(&entry)
+      switch entry.kind {
+      case .put where entry.outcome == .applied:
+        body(entry, entry.versionTime(at: index + later.writes.indexOffset))
+      case .adopt(let time): body(entry, time)
+      default: break
+      }
+    }
+  }
+
   /// Applies a log entry to the Raft node's own replicated state, which tracks recent writes and
   /// shards.
   @inline(__always)

@@ -49,10 +49,10 @@ extension Simulation.State {
       case .failed(let reason, let site, let retry):
         cause = failureCause(of: operation, reason, at: site)
         if cause.kind == .timeout || cause.kind == .noLeader,
-          isTooFarToElect(for: operation.key)
+          isTooFarToLead(for: operation.key)
         {
           cause = Cause(.distance, fault: cause.fault)
-          cause.traits.insert(.election)
+          cause.traits.insert(.leadership)
         } else if cause.kind == .timeout, isTooFar(operation, reason, at: site) {
           cause = Cause(.distance)
         }

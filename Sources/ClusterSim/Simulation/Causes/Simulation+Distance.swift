@@ -25,17 +25,37 @@ extension Simulation.State {
     return travel > 0 && 2 * travel >= patience.nanoseconds
   }
 
-  /// Whether the key's Raft group keeps no leader, and each of its candidates may time out before a
-  /// majority can answer.
-  mutating func isTooFarToElect(for key: UInt32) -> Bool {
-    guard world.clients.count > 1, let raft = groups.engine as? RaftEngine else { return false }
-    let (group, servers) = (world.shardGroup(of: key), groups.servers)
-    let running = servers.present(group).filter { world.hosts[servers[$0].host.index].isRunning }
-    let trips = running.filter { raft.nodes[$0].isVoter }.compactMap { candidate in
-      let voters = raft.nodes[candidate].voters
-      return running.filter { voters.contains(servers[$0].slot) }
-        .map { roundTrip(servers[candidate].host, servers[$0].host) }.sorted()
-        .dropFirst(voters.count / 2).first
+  /// Whether the key's group can't keep a leader, because a majority is too far away to answer in time.
+  mutating func isTooFarToLead(for key: UInt32) -> Bool {
+    guard world.clients.count > 1, world.hasGroups else { return false }
+    let group = world.shardGroup(of: key)
+    if let raft = groups.engine as? RaftEngine { return outlastsElections(raft, group) }
+    guard let engine = groups.engine as? PrimaryReplicaEngine else { return false }
+    let primary = engine.leading(group, groups.servers)
+    let node = engine.nodes[primary]
+    guard node.role == .primary, node.options.fencing,
+      let trip = roundTrip(from: primary, toMajorityOf: node.electors), trip > 0
+    else { return false }
+    return trip + node.options.heartbeat >= node.options.leaseHeld
+  }
+
+  /// The round trip to the nearest majority that runs. Nil if there is none, or the server doesn't run.
+  private mutating func roundTrip(from server: Int, toMajorityOf voters: SlotSet) -> Int64? {
+    let servers = groups.servers
+    let running = servers.present(servers[server].group).filter {
+      world.hosts[servers[$0].host.index].isRunning
+    }
+    guard running.contains(server) else { return nil }
+    return running.filter { voters.contains(servers[$0].slot) }
+      .map { roundTrip(servers[server].host, servers[$0].host) }.sorted()
+      .dropFirst(voters.count / 2).first
+  }
+
+  /// Whether no leader lasts, and each candidate may time out before a majority can answer.
+  private mutating func outlastsElections(_ raft: RaftEngine, _ group: Int) -> Bool {
+    let servers = groups.servers
+    let trips = servers.present(group).filter { raft.nodes[$0].isVoter }.compactMap {
+      roundTrip(from: $0, toMajorityOf: raft.nodes[$0].voters)
     }
     guard trips.min() ?? 0 >= world.settings.raft.electionMin.nanoseconds else { return false }
     // An election that takes a few attempts is still an ordinary failover.

@@ -13,8 +13,11 @@ extension Simulation {
   public var hasUnsettledConflicts: Bool { state.hasUnsettledConflicts }
 
   /// Whether the counts of lost writes and of lost items are final. One is not while hints or a fault
-  /// delay a conflict whose loser is already certain. Finding that out for the items is slow.
-  public var areLostWritesSettled: Bool { !state.hasDelayedConflicts }
+  /// delay a conflict whose loser is already certain, or while a write that the queue has lost may yet
+  /// reach the database. Finding that out for the items is slow.
+  public var areLostWritesSettled: Bool {
+    !state.hasDelayedConflicts && world.queuedWrites.dropped.isEmpty
+  }
   public var areLostItemsSettled: Bool { !state.hasDoomedItems }
 
   /// A warning for each record that has forgotten something which could have been lost.

@@ -46,20 +46,6 @@ extension RaftEngine {
       of: Int(world.sharded!.shardOfKey[Int(key)]), parents: nodes[server].parents)
   }
 
-  /// Returns the timestamp of the version that an unapplied log entry will create, or nil if the
-  /// entry creates no version.
-  func unappliedVersion(
-    _ entry: RaftEntry, at index: UInt64, _ node: RaftNode
-  ) -> UInt64? {
-    switch entry.kind {
-    case .put:
-      let held = node.shards.entry(of: Int(entry.shard), parents: node.parents)
-      return UInt64(held.generation) << RaftEntry.indexBits | (index + node.writes.indexOffset)
-    case .adopt(let time): return time
-    case .noop, .read, .voters, .shard, .recall, .rebase: return nil
-    }
-  }
-
   // MARK: Steps
 
   /// Proposes a step of a shard move to the Raft log, or replies immediately if the step has

@@ -173,10 +173,7 @@ extension RaftEngine {
   ) {
     guard places.contains(.logs) else { return }
     for (server, node) in nodes.enumerated() where !servers[server].isRetired {
-      let log = node.disk.log
-      for index in stride(from: max(node.applied, log.base) + 1, through: log.lastIndex, by: 1) {
-        let entry = log[index]
-        guard let time = unappliedVersion(entry, at: index, node) else { continue }
+      node.visitUnapplied { entry, time in
         let version = Version(time: Int64(time), node: entry.host)
         body(entry.key, Versioned(version: version, value: entry.value))
       }
