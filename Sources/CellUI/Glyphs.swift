@@ -30,8 +30,6 @@ public enum Glyphs: String, CaseIterable, Sendable {
   public var pointer: Unicode.Scalar { pick("▶", ">") }
   public var ellipsis: Unicode.Scalar { pick("…", ".") }
   public var arrowRight: Unicode.Scalar { pick("→", ">") }
-  public var sortDown: Unicode.Scalar { pick("▼", "v") }
-  public var sortUp: Unicode.Scalar { pick("▲", "^") }
   public var dot: Unicode.Scalar { pick("·", ".") }
   public var hint: Unicode.Scalar { pick("⚑", "h") }
   public var leader: Unicode.Scalar { pick("★", "L") }

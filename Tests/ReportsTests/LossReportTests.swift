@@ -243,6 +243,14 @@ import Testing
 
       """, .tooFewInSync
     ),
+    (
+      """
+      cluster: {nodes: 1}
+      storage: {engine: primary-replica, shards: 1, n: 1}
+      replication: {mode: semi-sync, semi_sync_fallback: false}
+
+      """, .tooFewInSync
+    ),
   ])
   func timeouts_haveTheirCause(_ cluster: String, _ cause: Cause.Kind) throws {
     let total = try run(cluster + "for: 4s\nworkload: {rate: 30, read_share: 0%}").simulation

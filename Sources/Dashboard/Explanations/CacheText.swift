@@ -12,7 +12,7 @@ struct CacheText {
   let recent: CacheRecord.Counts
   let seconds: Double
 
-  private static let span = 5.0
+  private static let span = CacheView.recentSpan.seconds
   /// The slices of one second count as one spike.
   private static let spikeSlices = Int(1 / OutcomeRecord.slice.seconds)
 

@@ -28,11 +28,16 @@ extension Condition.Clause {
       (isExact, isSettled) = (simulation.items.isExact, simulation.areLostItemsSettled)
     case "lost_writes", "lost_writes.conflict":
       (isExact, isSettled) = (simulation.lostWrites.isExact, simulation.areLostWritesSettled)
+    case "lost_writes.destroyed":
+      (isExact, isSettled) = (simulation.lostWrites.isExact, !simulation.hasWritesInDoubt)
     case _ where name.hasPrefix("lost_writes."):
       (isExact, isSettled) = (simulation.lostWrites.isExact, true)
     default: return nil
     }
     if !isExact { return "the count is only a lower bound, because a record is full" }
-    return isSettled ? nil : "the count will rise when the replicas converge"
+    if isSettled { return nil }
+    return simulation.hasWritesInDoubt
+      ? "writes that the queue lost may yet reach the database"
+      : "the count will rise when the replicas converge"
   }
 }

@@ -37,7 +37,7 @@ extension LostWrites {
 extension Simulation {
   /// Says why a count of losses may still rise.
   public var unsettledLossText: String {
-    guard areLostWritesSettled || hasUnsettledConflicts else {
+    guard !hasWritesInDoubt else {
       return "The count hasn't settled: writes that the queue lost may yet reach the database."
     }
     return "The count hasn't settled: more will be overwritten when "

@@ -113,7 +113,12 @@ struct DatabaseScalingTests {
     try sim.inject(.set(path: "workload.rate", value: "0"))
     sim.run(seconds: 2)
     #expect(sim.lostAcknowledgedWrites() == 0)
-    #expect(sim.misreportedLosses(latestMayBeLost: false) == [])
+    let world = sim.world
+    for key in 0..<UInt32(world.keys.count) {
+      let held = world.hosts[sim.groups.servers.replicaNodes(of: key, world)[0].index].store.get(
+        key)
+      #expect(held.version >= world.acknowledged.frontier(key))
+    }
   }
 
   @Test func addShard_underRaft_endsWhenACommitTakesLongerThanARetry() throws {

@@ -17,9 +17,10 @@ struct CacheServer {
   var flushes = 0
   /// Whether a flush timer is in the event queue.
   var flushArmed = false
-  /// Hit ratio between the last two samples; NaN if there were no requests.
+  /// The hit ratio over the last `CacheView.recentSpan`; NaN if there were no requests.
   private(set) var recentRatio = Double.nan
-  private var sampled = (hits: 0, misses: 0)
+  /// The counters at each sample of that span, oldest first.
+  private var sampled = [(hits: 0, gets: 0)]
 
   init(host: NodeID) { self.host = host }
 
@@ -41,11 +42,12 @@ struct CacheServer {
   }
 
   mutating func sample() {
-    let (hits, gets) = (
-      store.hits - sampled.hits, store.hits + store.misses - sampled.hits - sampled.misses
-    )
-    recentRatio = gets == 0 ? .nan : Double(hits) / Double(gets)
-    sampled = (store.hits, store.misses)
+    let gets = store.hits + store.misses
+    let first = sampled[0]
+    recentRatio =
+      gets == first.gets ? .nan : Double(store.hits - first.hits) / Double(gets - first.gets)
+    sampled.append((store.hits, gets))
+    if Metrics.samplePeriod * sampled.count > CacheView.recentSpan { sampled.removeFirst() }
   }
 }
 

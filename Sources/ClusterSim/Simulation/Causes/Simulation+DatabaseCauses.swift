@@ -245,7 +245,9 @@ extension Simulation.State {
     case .majority, .semiSync:
       guard let needs else { return nil }
       spare = usable.count - needs.count
-      if spare < 0, !needs.excluded.isEmpty { return Cause(.tooFewInSync, host: needs.excluded[0]) }
+      if spare < 0, !needs.excluded.isEmpty || missing.isEmpty {
+        return Cause(.tooFewInSync, host: needs.excluded.first)
+      }
     case .sync where !isRefused || missing.contains(where: { usable.contains($0.host!) }): spare = 0
     case .sync, .async:
       guard isRefused, !replication.hidesUnreplicatedWrites else { return nil }

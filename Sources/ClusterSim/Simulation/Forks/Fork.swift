@@ -67,15 +67,6 @@ public struct Fork {
 
   mutating func schedule(_ step: Step) { steps.append(step) }
 
-  /// Changes a setting immediately, and cancels any scheduled actions that would change the same
-  /// setting later.
-  public mutating func pin(_ path: String, to value: String) throws(ActionError) {
-    steps[appliedSteps...].removeAll {
-      if case .set(path, _) = $0.planned.action { true } else { false }
-    }
-    try apply(.set(path: path, value: value))
-  }
-
   /// Begins a phase, so that the metrics of the requests from now on can be read by themselves, and
   /// starts `Metrics.probe`.
   public mutating func beginPhase() {

@@ -77,27 +77,6 @@ extension Simulation {
   /// The number of shard splits so far.
   package var shardSplits: Int { groups.servers.moves.splits }
 
-  /// Checks the list of lost writes against the stored data, and returns a message for each error.
-  /// If a key's latest write is gone, it must be on the list, and no write on the list may still
-  /// exist. If `mayBeLost` is false, any loss of a key's latest write is an error.
-  package func misreportedLosses(latestMayBeLost mayBeLost: Bool) -> [String] {
-    var wrong: [String] = []
-    let reported = world.lostWrites.latest
-    for key in 0..<UInt32(world.keys.count) {
-      guard let replica = groups.servers.replicaNodes(of: key, world).first else { continue }
-      let held = world.hosts[replica.index].store.get(key)
-      let name = world.keys.names[Int(key)]
-      for write in world.acknowledged.newer(than: held.version, key: key)
-      where !(mayBeLost && reported.contains { $0.value == write.write.value }) {
-        wrong.append("\(name): write \(write.write.value) is missing but not reported as lost")
-      }
-      if reported.contains(where: { $0.key == name && $0.value == held.value }) {
-        wrong.append("\(name): write \(held.value) is reported as lost but still exists")
-      }
-    }
-    return wrong
-  }
-
   /// The shards that more than one replica group currently claims to serve. Shards are numbered
   /// from 1.
   package var shardsServedTwice: [Int] { shards(where: { $0 > 1 }) }

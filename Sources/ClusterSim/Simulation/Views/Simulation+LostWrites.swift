@@ -13,12 +13,15 @@ extension Simulation {
   public var hasUnsettledConflicts: Bool { state.hasUnsettledConflicts }
 
   /// Whether the counts of lost writes and of lost items are final. One is not while hints or a fault
-  /// delay a conflict whose loser is already certain, or while a write that the queue has lost may yet
-  /// reach the database. Finding that out for the items is slow.
+  /// delay a conflict whose loser is already certain, or while writes are in doubt. Finding that out for
+  /// the items is slow.
   public var areLostWritesSettled: Bool {
-    !state.hasDelayedConflicts && world.queuedWrites.dropped.isEmpty
+    !state.hasDelayedConflicts && !hasWritesInDoubt
   }
   public var areLostItemsSettled: Bool { !state.hasDoomedItems }
+
+  /// Whether a write that the queue has lost may yet reach the database.
+  public var hasWritesInDoubt: Bool { !world.queuedWrites.dropped.isEmpty }
 
   /// A warning for each record that has forgotten something which could have been lost.
   public var overflowWarnings: [String] {

@@ -150,6 +150,7 @@ struct PrimaryReplicaEngine: LeaderEngine {
   ) {
     for server in nodes.indices {
       nodes[server].options = settings.primaryReplicaOptions
+      if !nodes[server].options.fallsBack { nodes[server].waitsForReplicas = true }
       correctShards(of: server, &servers, &world)
       arm(server, &servers, &world)
     }
