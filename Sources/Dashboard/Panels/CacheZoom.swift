@@ -88,7 +88,10 @@ struct CacheZoom {
     var database: [(Phrase, String)] = [
       (.strong("database"), ""), (.soft("reads/s"), count(text.load)),
     ]
-    if let peak, peak > chart.usualLoad { database.append((.soft("at the peak"), count(peak))) }
+    if let peak, peak > chart.usualLoad {
+      let room = canvas.width - count(peak).columns - 1
+      database.append((.longest([.soft("at the peak"), .soft("peak")], within: room), count(peak)))
+    }
     database.append((.soft("busiest node"), NumberFormat.percent(busiest, decimals: 0)))
     let caches = cacheLines(rows: canvas.height - database.count - 1)
     let lines =
