@@ -82,7 +82,7 @@ struct RisksText {
       + zip(rows, lines.dropFirst()).flatMap { row, line in
         let cost = row.worst.cost!
         let bound =
-          cost.areLostWritesExact ? nil : "at least: a record of writes was full (explain causes)"
+          cost.areLostWritesExact ? nil : "more may be lost: there were too many writes to track"
         let notes = [cost.earlierLoss, bound, row.evidence?.difference].compactMap { $0 }
         return [line] + (notes + results.conditions(of: row)).map { "  \($0)" }
       }

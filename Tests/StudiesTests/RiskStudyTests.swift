@@ -78,6 +78,26 @@ import Testing
     #expect(overwritten > 0 && cost.loss.writes == overwritten)
   }
 
+  /// n3 lacks every write, so the audit holds them all: 8,000 after 2s, and too many after 17s.
+  @Test(arguments: [(2.0, true), (17.0, false)])
+  func lostWrites_areALowerBound_onceTheAuditIsFull(_ seconds: Double, _ isExact: Bool) throws {
+    let file = """
+      cluster: {nodes: 3, members: {n3: {lag: 1h}}}
+      storage: {engine: primary-replica, shards: 1}
+      cache: {enabled: false}
+      observe: {verdict: false}
+      host: {workers: 64, write_service: 50us}
+      workload: {rate: 4000, read_share: 0%}
+      """
+    var simulation = try Simulation(Scenario.read(Array(file.utf8), file: "lag.yaml").configuration)
+    simulation.run(until: .zero + .seconds(seconds))
+    try simulation.inject(.set(path: "workload.rate", value: "200"))
+    let cost = try Self.costs([.kill(host: "n1")], simulation, for: .seconds(1))[0]
+    #expect(cost.loss.writes > 0 && cost.areLostWritesExact == isExact)
+    #expect(cost.summary().contains("at least") == !isExact)
+    #expect(cost.lostWritesText.hasSuffix("+") == !isExact)
+  }
+
   /// The failover takes longer than the span, and only then are the lost writes known.
   @Test func recoveryTimeAndLostWrites_doNotDependOnTheSpan() throws {
     let simulation = try Self.cluster([

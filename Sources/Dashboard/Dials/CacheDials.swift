@@ -85,7 +85,8 @@ struct CacheDials {
       subject: "Invalidating a written key", gains: [.init(.staleReads, "makes stale reads rarer")],
       costs: [Self.hitRatio, Self.databaseReads].map { .init($0, "causes misses") },
       noun: { "Invalidating \($0)" },
-      whyFree: { $0 == 0 ? "it makes no more reads stale" : "hardly a hit is lost to it" })
+      whyFree: { $0 == 0 ? "stale reads are no more common with it" : "hardly a hit is lost to it" }
+    )
     var dial = dial("Invalidation", trade, values, row: Self.staleness)
     if !hasWrites {
       dial.noEffect = "This workload has no writes, so nothing is invalidated."

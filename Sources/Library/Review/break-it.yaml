@@ -26,7 +26,7 @@ review:
       takeaway: With last write wins, a wrong clock silently discards acknowledged writes.
       advice: Alert on clock offsets, and keep siblings where a lost update matters.
       try: r read again. Does any replica have your write?
-      next: With right clocks, no read is stale. Can a value still go back?
+      next: With correct clocks, no read is stale. Can a value still go back?
     vanishing-value:
       term: Partial write
       takeaway: A failed write may still take effect, for some readers and not for others.

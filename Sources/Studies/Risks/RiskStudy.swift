@@ -257,6 +257,7 @@ public struct RiskStudy {
       if !hasRun || now < end + Self.trafficAfterHeal {
         trial.healed = healed
       } else if !healed.simulation.hasUnsettledConflicts || now >= end + Self.healLimit {
+        trial.cost!.areLostWritesExact = healed.simulation.lostWrites.isExact
         trial.conflicts = (
           trial.fork.simulation.lostWrites.count(.conflict),
           healed.simulation.lostWrites.count(.conflict)
@@ -273,7 +274,7 @@ public struct RiskStudy {
       let lost = lostWrites(in: trial, beyond: lostAnyway.lost)
       trial.cost!.lostWrites = lost
       trial.cost!.loss.writes = lost.values.reduce(0, +)
-      trial.cost!.areLostWritesExact = trial.fork.simulation.lostWrites.isExact
+      if !trial.fork.simulation.lostWrites.isExact { trial.cost!.areLostWritesExact = false }
       let written = trial.fork.start.metrics.total.writeLatency.count
       trial.cost!.losesAllData = written >= 20 && 10 * lost[.wiped, default: 0] >= 9 * written
       trial.cost!.loss.conflicts = lost[.conflict] ?? 0
