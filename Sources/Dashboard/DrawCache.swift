@@ -53,6 +53,10 @@ public final class DrawCache {
     return progress != .idle
   }
 
+  /// Discards the panels' drawings, which show what the forks measure. While the run is paused,
+  /// nothing else would.
+  public func forksAdvanced() { pictures.metricsChanged() }
+
   /// Returns the values that formulas predict for the cluster. They are cached until the metrics
   /// are sampled again or the faults or settings change.
   func predictions(_ simulation: Simulation) -> [Prediction] {

@@ -75,6 +75,20 @@ import Testing
     }
   }
 
+  /// No key follows the background work, so nothing else makes the panels draw again.
+  @Test(arguments: ["Space", "+3 K +2 Space", "+3 P Enter +3 Space", "+3 K +2 U +1 Space"])
+  func pausedScreen_showsWhatTheForksMeasured(keys: String) throws {
+    var live = try LiveDashboard("default", ["workload.rate=100"], width: 120, height: 40)
+    live.play(keys)
+    let early = live.text
+    live.settle()
+    let settled = live.text
+    #expect(settled != early && !settled.contains("measuring in a fork"), "\(settled)")
+    live.session.workspace.drawCache = DrawCache()
+    live.session.draw()
+    #expect(live.text == settled)
+  }
+
   @Test func picture_choosesAmongMeasuredFaults() throws {
     var dashboard = try HeadlessDashboard(
       "default", ["workload.rate=30", "workload.keys=100"], size: Size(width: 80, height: 24))

@@ -64,9 +64,8 @@ struct DashboardTests {
     screen.type("K]]")
     screen.wait("00:12.0")
     screen.wait("7 of 8 nodes up")
-    // The part of the chart before the start of the run is computed in the background.
-    screen.wait("0%  ▀")
-    let there = Self.body(screen.lines)
+    let there = Self.body(screen.settledLines())
+    #expect(there.contains { $0.contains("kill n1") && $0.contains("failed") }, "\(there)")
     screen.type("[[[[")
     screen.wait("00:08.0")
     screen.wait("8 of 8 nodes up")
@@ -140,7 +139,7 @@ struct DashboardTests {
     let screen = TmuxScreen(120, 40)
     screen.start("--seed 1 --paused")
     screen.wait("▮▮ paused")
-    let full = screen.lines
+    let full = screen.settledLines()
     screen.key("C-z")
     screen.wait("the shell is back") { _ in screen.query("#{alternate_on}") == "0" }
     screen.type("fg\n")
@@ -150,13 +149,12 @@ struct DashboardTests {
   @Test func copyScreen_writesWhatIsShown() {
     // The text file uses textures where the screen uses colors. With NO_COLOR, both use textures.
     let screen = TmuxScreen(120, 40, variables: "NO_COLOR=1")
-    screen.start("--seed 1")
-    screen.wait("00:03")
-    screen.type("P\n")
-    screen.wait("of requests are failing")
-    screen.type(" ")
+    screen.start("--seed 1 --paused")
     screen.wait("▮▮ paused")
-    let shown = screen.lines
+    screen.type("]]]P\n]]]")
+    screen.wait("00:06.0")
+    screen.wait("of requests are failing")
+    let shown = screen.settledLines()
     screen.type("y")
     screen.wait("screenshot saved as")
     let saved = Program.shell("cat '\(screen.folder.path)'/.local/state/clustertop/*.txt").output

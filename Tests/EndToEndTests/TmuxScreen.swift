@@ -113,6 +113,20 @@ final class TmuxScreen {
     }
   }
 
+  /// Waits until the paused program has finished its background work, and returns the screen. The
+  /// program then sleeps until a key comes.
+  func settledLines(location: SourceLocation = #_sourceLocation) -> [String] {
+    let id = processID(location: location)
+    var last: (status: String, lines: [String]) = ("", [])
+    wait("the program at rest", location: location) { lines in
+      _ = system("grep -E '^State|ctxt_switches' /proc/\(id)/status > '\(folder.path)/status'")
+      let now = (status: folder.read("status"), lines: lines)
+      defer { last = now }
+      return now == last && now.status.contains("sleeping")
+    }
+    return last.lines
+  }
+
   /// Waits for the program to start and returns its process ID.
   func processID(location: SourceLocation = #_sourceLocation) -> Int32 {
     let shell = query("#{pane_pid}")

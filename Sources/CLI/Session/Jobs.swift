@@ -38,9 +38,12 @@ struct RunAnalysisJob: BackgroundJob {
     _ timeline: inout Timeline, _ cache: DrawCache, _ state: AppState
   ) -> Bool {
     // An open dial comes first, because its zoom hides the panels that show the rest.
-    cache.advanceDial(timeline.simulation, state) || timeline.advanceCounterfactuals()
-      || timeline.advanceBlameStudy()
+    if cache.advanceDial(timeline.simulation, state) { return true }
+    let hasWorked =
+      timeline.advanceCounterfactuals() || timeline.advanceBlameStudy()
       || cache.gossipSpread.advance(timeline.simulation) { timeline.fork(before: $0) }
+    if hasWorked { cache.forksAdvanced() }
+    return hasWorked
   }
 }
 
