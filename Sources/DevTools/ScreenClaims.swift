@@ -31,7 +31,7 @@ struct ScreenClaims {
     // A short panel has its headline in the title row, and its numbers right below.
     let isShort = [" availab", " reads "].contains(where: lines[clients + 1].hasPrefix)
     headline = lines[isShort ? clients : clients + 1]
-    numbers = lines[(clients + 1)...].prefix(4).map { String($0.prefix(22)) }
+    numbers = lines[(clients + 1)...].prefix { !$0.hasPrefix("─") }.map { String($0.prefix(22)) }
     let title = lines.lastIndex { $0.contains("─ 6 ") } ?? lines.count - 1
     explanation = Array(lines[title...].dropLast())
   }

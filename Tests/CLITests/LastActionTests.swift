@@ -44,6 +44,32 @@ import Testing
       says: ["No new errors now. As before (partition), ", "As before: No quorum"])
   }
 
+  @Test func fault_isNotBlamedForItemsThatAreLostAnyway() throws {
+    var screen = try ScriptedScreen(
+      builtIn: "default", "storage.engine=multi-primary", "cache.enabled=false",
+      "workload.rate=100",
+      "workload.read_share=50%", "workload.read_modify_write=true", "workload.keys=30")
+    screen.expect("+5", says: ["acknowledged items are lost"])
+    screen.expect(":delay_n1_1ms +6", says: ["As before"], not: ["items are lost", "items lost"])
+  }
+
+  /// West's web servers can't reach the new session store in time, with or without the outage.
+  @Test func endedOutage_isNotBlamedForLaterTimeouts() throws {
+    var screen = try ScriptedScreen(
+      builtIn: "default", "path.web.servers=2", "network.between=110ms", "workload.rate=30",
+      "workload.keys=10")
+    screen.expect(
+      "+1 :outage_west +2 :add_session-store +2 U +20", says: ["Distance"], not: ["sent earlier"])
+  }
+
+  @Test func appendsWhoseReadsFail_areNotCalledFine() throws {
+    var screen = try ScriptedScreen(
+      builtIn: "default", "storage.n=1", "storage.r=1", "storage.w=1", "cache.enabled=false",
+      "workload.read_modify_write=true", "workload.read_share=50%", "workload.rate=200")
+    screen.expect(
+      "+1 :kill_n1 +6", says: ["of reads are failing. Each write needs a read"], not: ["are fine"])
+  }
+
   @Test func faultThatAddsFailures_saysHowManyWouldFailAnyway() throws {
     var screen = try ScriptedScreen(builtIn: "default", "cache.enabled=false", "workload.rate=200")
     let text = screen.text(after: "+1 P Enter +6 :kill_n2 :kill_n7 +6")

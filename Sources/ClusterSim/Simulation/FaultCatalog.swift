@@ -275,7 +275,7 @@ public enum FaultCatalog {
       target: .host, extraSyntax: "SIZE"),
     FaultDefinition(
       verb: "ramp", name: "ramp the traffic",
-      summary: "traffic rises or falls steadily to RATE requests per second",
+      summary: "traffic rises or falls steadily to this many requests per second",
       extraSyntax: "RATE [SPAN]"),
     FaultDefinition(
       verb: "set", name: "set", summary: "change a setting while the cluster runs",

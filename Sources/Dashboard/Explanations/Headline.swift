@@ -163,7 +163,7 @@ struct Headline {
       switch (diagnosis.isDisrupted, diagnosis.isStale) {
       case (true, true): [unserved.sentence + " " + stale[0], unserved.brief + ", " + stale[1]]
       case (true, false): [unserved.sentence, unserved.brief + "."]
-      case (false, _): stale
+      case (false, _): stale + (fault == nil ? [staleWordings(namesSource: false)[1]] : [])
       }
     let prefixes = (cause.map { ["As before (\($0)), "] } ?? []) + ["As before, "]
     return prefixes.flatMap { prefix in harm.map { Phrase(prefix) + $0 } }

@@ -15,6 +15,8 @@ struct Losses {
   private let conflictsContinue: Bool
   /// Whether the latest action is a fault, to which only its own losses may be attributed.
   private let followsFault: Bool
+  /// Whether the run without the latest fault loses items too, and not measurably fewer.
+  private var losesItemsAnyway = false
   /// The writes that were lost since the latest fault, but through an earlier one.
   private var inherited = 0
   private let simulation: Simulation
@@ -30,13 +32,16 @@ struct Losses {
     (conflictsContinue, followsFault) = (recent.count > 0, fault != nil)
     (writes, items) = (max(0, lost.writes), lost.items)
     var conflicts = lost.conflicts
-    if let fault, !Self.isProvenToLoseWrites(fault) {
+    if let fault, !Self.isProven(fault.cost?.lostWrites) {
       (writes, conflicts) = (max(0, lost.writes - lost.conflicts), 0)
       let baseline = fault.cost?.baselineLoss ?? Loss()
       let actual = fault.cost?.actualLoss ?? Loss()
       if 2 * (baseline.writes - baseline.conflicts) > actual.writes - actual.conflicts {
         (inherited, writes) = (writes, 0)
       }
+    }
+    if let cost = fault?.cost, cost.baselineLoss.items > 0, !Self.isProven(cost.lostItems) {
+      (losesItemsAnyway, items) = (true, 0)
     }
     let followsPartition =
       isRepaired
@@ -46,8 +51,8 @@ struct Losses {
       || writes > 0 && (followsPartition || 100 * recent.count >= max(200, recent.writes))
   }
 
-  private static func isProvenToLoseWrites(_ action: LastAction) -> Bool {
-    if case .cost(1...)? = action.cost?.lostWrites { true } else { false }
+  private static func isProven(_ loss: ActionCost.Finding?) -> Bool {
+    if case .cost(1...)? = loss { true } else { false }
   }
 
   /// The conflicts and the acknowledged writes since the last change, which may have ended them.
@@ -98,6 +103,12 @@ struct Losses {
       let lost = Phrase.bold("\(counted(inherited, "write")) lost.", .failed)
       let named = cause.map { "Earlier fault (\(ChoiceBars.name(of: $0.action, simulation))): " }
       return [named, "Earlier fault: "].compactMap { $0 }.map { Phrase($0) + lost }
+    }
+    if losesItemsAnyway {
+      let count = NumberFormat.count(simulation.loss.items)
+      return ["appends lose items (\(count) in this run).", "appends lose items."].map {
+        Phrase("As before, " + $0)
+      }
     }
     guard conflictsContinue else { return [] }
     let count = NumberFormat.count(simulation.lostWrites.count(.conflict))

@@ -68,6 +68,10 @@ struct UnservedText {
   private var otherKind: Phrase {
     guard let other = kind?.other else { return "" }
     guard diagnosis.onlyAffected == nil else {
+      // An append whose read is not served sends no write, so the writes only look fine.
+      if other == .write, scene.settings.workload.readModifyWrite {
+        return " Each write needs a read first."
+      }
       return other == .read && diagnosis.isStale
         ? "" : Phrase(" \(other.plural.capitalizedFirst) are fine.")
     }

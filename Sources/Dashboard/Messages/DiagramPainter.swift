@@ -48,6 +48,7 @@ struct DiagramPainter {
     }
     var taken = chips.map { extent(of: $0.state, at: $0.x) }
     var label = line.first.counting(line.first.label)
+    var shortLabel: String?
     var anchor: Int?
     var isPlaced = false
     switch line.first.event {
@@ -56,7 +57,7 @@ struct DiagramPainter {
       let labels = [label, line.first.shortLabel.map(line.first.counting) ?? label].map {
         qualified($0, line)
       }
-      label = labels[0]
+      (label, shortLabel) = (labels[0], labels[1])
       isPlaced = drawArrows(line, from: source, labels, &taken, y, &canvas)
       anchor = source.x
     case .local(let host):
@@ -79,7 +80,7 @@ struct DiagramPainter {
     let tone = line.first.tone
     let style = Style(
       tone.role(plain: line.first.sender == nil ? .soft : .text), tone == .plain ? [] : .bold)
-    drawBeside(label, style, near: anchor, taken, y, &canvas)
+    drawBeside(label, or: shortLabel, style, near: anchor, taken, y, &canvas)
   }
 
   /// Adds the names of the hosts that have no column of their own, and the number of messages that
@@ -157,13 +158,14 @@ struct DiagramPainter {
 
   /// Writes a label in the free space of a line: beside `anchor`, or else in the middle.
   private func drawBeside(
-    _ label: String, _ style: Style, near anchor: Int?, _ taken: [Range<Int>], _ y: Int,
-    _ canvas: inout Canvas
+    _ label: String, or shortLabel: String?, _ style: Style, near anchor: Int?,
+    _ taken: [Range<Int>], _ y: Int, _ canvas: inout Canvas
   ) {
-    let text = " \(label) "
     let area = DiagramColumns.margin..<max(DiagramColumns.margin, canvas.width)
     let middle = ((columns.columns.first?.x ?? 0) + (columns.columns.last?.x ?? 0)) / 2
     let gaps = Self.gaps(in: area, between: taken)
+    let fits = gaps.contains { $0.count >= label.columns + 2 }
+    let text = " \(fits ? label : shortLabel ?? label) "
     let fitting = gaps.filter { $0.count >= text.columns }.reversed()
     let nearest = fitting.min {
       Self.distance($0, anchor ?? middle) < Self.distance($1, anchor ?? middle)

@@ -212,7 +212,18 @@ extension Simulation.State {
     let isCoalescing =
       route.contains { world.hosts[$0.index].kind == .cache }
       || world.hosts[last.index].kind == .tier
-    return isCoalescing ? recentCauses.byKey[operation.key] : nil
+    return isCoalescing ? sharedCause(inquiry) : nil
+  }
+
+  /// Returns the cause of the key's last failure, for a request that may have waited for that one.
+  /// Each such request passes the cause on, so it would otherwise outlive its fault forever.
+  private mutating func sharedCause(_ inquiry: Inquiry) -> Cause? {
+    guard let cause = recentCauses.byKey[inquiry.key] else { return nil }
+    guard let number = cause.fault else { return cause }
+    if cause.kind == .overloaded, cause.host.map({ hasQueue($0) }) == true { return cause }
+    let reach = cause.isBlocking ? world.settings.client.timeout : Self.aftermath
+    let recent = faults(since: inquiry.since - reach.nanoseconds)
+    return recent.contains { $0.timeline.number == number } ? cause : nil
   }
 
   /// Finds why a request was delayed at a tier. It looks for a faulty or saturated host of that

@@ -77,8 +77,11 @@ extension KeyTopic {
         let took = row.sentAt.map { ", \((simulation.now - $0).rounded) after it was sent" } ?? ""
         row.explanation += " \(receiver) has stored it\(message.attempt > 0 ? "" : took)."
       } else if after.value != message.entry.value, after.version > message.entry.version {
-        row.label += row.sender == nil ? "" : ", ignored"
-        if row.sender == nil { (row.label, row.purpose) = ("ignores \(value)", .step) }
+        if row.sender == nil {
+          (row.label, row.purpose) = ("ignores \(value)", .step)
+        } else {
+          (row.label, row.shortLabel) = (row.label + ", ignored", "\(value), ignored")
+        }
         row.explanation +=
           " \(receiver) keeps \(self.text(after.value, simulation)), which has a later timestamp."
       } else {

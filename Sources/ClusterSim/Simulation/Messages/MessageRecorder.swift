@@ -341,6 +341,10 @@ public final class MessageRecorder {
     if case .set(let path, _) = action, let setting = SettingCatalog.find(path) {
       return "\(path): \(setting.meaning)."
     }
+    if case .heal(let number) = action {
+      let fault = simulation.faults.first { $0.number == number }
+      return fault.map { "This ends \($0.action.text)." } ?? "All link faults and outages end."
+    }
     return action.record.map { "\(action.text): \($0.summary)." } ?? "\(action.text)."
   }
 }

@@ -50,7 +50,7 @@ public struct MessageRow: Sendable {
     didSet { shortLabel = nil }
   }
   /// A request's label without the key's name, for a short arrow.
-  public private(set) var shortLabel: String?
+  public internal(set) var shortLabel: String?
   public internal(set) var tone = Tone.plain
   /// A sentence or two about why this happened, from what the host knew at the time.
   public internal(set) var explanation = ""
