@@ -21,7 +21,7 @@ public enum PlainText {
         + "\(scene.up) of \(scene.present) nodes up.",
       recent.operations.latest.isNaN
         ? "Nothing measured yet."
-        : service(scene),
+        : service(scene).capitalizedFirst,
     ]
     for (index, name) in simulation.locationNames.enumerated() {
       let outcomes = scene.diagnosis.byLocation[index]
@@ -84,6 +84,7 @@ public enum PlainText {
   private static func service(_ scene: Scene) -> String {
     let recent = scene.simulation.metrics.recentTotal
     let stalled = scene.diagnosis.stalledCount
+    guard stalled > 0 || recent.availability.latest.isFinite else { return "no responses lately." }
     let share = NumberFormat.wholePercent(scene.diagnosis.stalledShare)
     let waiting = "\(counted(stalled, "request")) waiting (\(share) percent of recent ones), "
     let available = scene.diagnosis.kindsShown.map { kind in
@@ -147,11 +148,7 @@ public enum PlainText {
           ]
       }
       lines += lesson.goals.map { "\($0.holds ? "Reached" : "Still to do"): \($0.text)." }
-      switch lesson.wait {
-      case .forResult?: lines.append("Waiting for the result.")
-      case .inVain(let measured)?: lines.append("This run turned out differently: \(measured).")
-      case nil: break
-      }
+      if lesson.wait == .forResult { lines.append("Waiting for the result.") }
       if let puzzle = step.puzzle { lines.append(puzzle.rules) }
       if lesson.instrument == .messages {
         let key = lesson.keyByHand(in: lesson.start)
@@ -169,6 +166,16 @@ public enum PlainText {
       }
     }
     return lines
+  }
+
+  /// Says why the step can't end, and how to go on. Empty if nothing is in its way.
+  public static func obstacle(_ lesson: LessonRunner, in simulation: Simulation) -> [String] {
+    guard lesson.stage == .acting else { return [] }
+    var reason = lesson.detour?.text(in: simulation)
+    if case .inVain(let measured)? = lesson.wait {
+      reason = "This run turned out differently: \(measured)."
+    }
+    return reason.map { [$0 + " Type 'retry' to restart the step."] } ?? []
   }
 
   /// What a finished step has put on the whiteboard, or beside a published result.

@@ -53,6 +53,20 @@ struct PlainTests {
     #expect(output.contains("2: CP: who is still served?, 1 of 2 steps done."))
   }
 
+  @Test func plain_saysWhyAStepCannotEnd() {
+    let outcome = Program.shell(
+      """
+      "$CT" lessons --new mine >/dev/null
+      printf 'answer 100\\nset storage.r 3\\n' | "$CT" lesson ./mine.yaml --plain | tail -n 1
+      sed -i 's/^\\( *expect:\\).*/\\1 lost_writes > 0/' mine.yaml
+      printf 'answer 100\\nkill n1\\nrun 30s\\n' | "$CT" lesson ./mine.yaml --plain | tail -n 1
+      """)
+    let lines = outcome.output.split(separator: "\n")
+    #expect(lines.first?.contains("is not part of this step. Type 'retry'") == true, "\(outcome)")
+    #expect(
+      lines.last?.contains("expected lost_writes > 0, measured 0. Type") == true, "\(outcome)")
+  }
+
   @Test func plain_isRecordedAndReplayed() {
     let outcome = Program.shell(
       """

@@ -89,6 +89,21 @@ import Testing
     #expect(promoted.first == "n3" && !promoted.contains("n2"))
   }
 
+  @Test(arguments: ["{promotable: false}", "{lag: 20s}"])
+  func newGroup_isNotLedByABarredMember(_ properties: String) throws {
+    let simulation = try run(
+      """
+      cluster: {nodes: 3, members: {n2: \(properties)}}
+      storage: {engine: primary-replica, shards: 3, n: 3}
+      for: 30s
+      workload: {rate: 10, keys: 60}
+      actions: [{at: 1s, do: add shard x3}]
+      """
+    ).simulation
+    #expect(Set(simulation.leaderships.map(\.group)).count == 6)
+    #expect(!simulation.leaderships.contains { simulation.host($0.host).name == "n2" })
+  }
+
   @Test func removalOfThePrimary_isRefused_ifNobodyMayTakeOver() throws {
     let run = try run(
       group("{n2: {promotable: false}, n3: {lag: 1h}}", "mode: async")

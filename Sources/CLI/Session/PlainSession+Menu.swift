@@ -127,7 +127,7 @@ extension PlainSession {
     }
     try printLines(
       (lesson.stepIndex == 0 ? [PlainText.sentence(lesson.lesson.title)] : [])
-        + PlainText.lesson(lesson))
+        + PlainText.lesson(lesson) + PlainText.obstacle(lesson, in: timeline.simulation))
   }
 
   /// Handles the answer that the user typed to the lesson's "predict what happens" question.

@@ -236,6 +236,10 @@ extension PlainSession {
     let hasMovedOn = lessonPosition != position
     try concludeStep()
     try printLines([PlainText.brief(scene())])
-    if hasMovedOn { try printLesson() }
+    if hasMovedOn {
+      try printLesson()
+    } else if let lesson = activeLesson?.runner {
+      try printLines(PlainText.obstacle(lesson, in: timeline.simulation))
+    }
   }
 }

@@ -200,14 +200,7 @@ struct LessonLines {
   /// Returns the text that is shown after the learner takes an action that the lesson didn't ask
   /// for. The text names the action and says how to undo it.
   private func detourLines(for detour: LessonRunner.Detour) -> [Line] {
-    let text =
-      switch detour {
-      case .did(let action):
-        "'\(ActionRows.label(action, scene.simulation).text)' is not part of this step."
-      case .ended(let action):
-        "'\(ActionRows.label(action, scene.simulation).text)' must stay active in this step."
-      }
-    return lines(text, Style(.stale), mark: "○")
+    lines(detour.text(in: scene.simulation), Style(.stale), mark: "○")
       + keys(("u", "undo"), ("R", "restart the step"))
       .dropFirst()
   }
@@ -377,5 +370,14 @@ struct LessonLines {
     second = lines("You can now experiment freely with this cluster.", .text)
     guard scene.dial?.previewed == nil else { return }
     second += keys(("Enter", "next lesson"), ("t", "all lessons"))
+  }
+}
+
+extension LessonRunner.Detour {
+  func text(in simulation: Simulation) -> String {
+    switch self {
+    case .did(let action): "'\(action.label(simulation))' is not part of this step."
+    case .ended(let action): "'\(action.label(simulation))' must stay active in this step."
+    }
   }
 }

@@ -124,6 +124,7 @@ extension GroupEngine {
   private mutating func createGroups(_ servers: inout GroupServers, _ world: inout World) {
     for hosts in servers.layout.dropFirst(servers.groups.count) {
       guard hosts.allSatisfy({ world.hasStarted($0) }) else { return }
+      let hosts = world.configuration.leaderFirst(hosts, inGroup: servers.groups.count)
       servers.addGroup(on: hosts, owning: GroupShards())
       world.sharded!.addGroup()
       addGroup(&servers, &world)

@@ -248,8 +248,19 @@ extension ClusterConfiguration {
     }
     // A Raft learner neither votes nor acknowledges, so no outcome depends on its replica.
     let voting = all.filter(votes)
-    return settings.placeShards(
+    let layout = settings.placeShards(
       among: settings.storage.engine == .raft && !voting.isEmpty ? voting : all,
       ContiguousArray(ringMembers.map(\.domain)), locations.map(\.name))
+    // The first node of an unsharded cluster is its primary by the user's choice.
+    return layout.count == 1 ? layout : layout.enumerated().map { leaderFirst($1, inGroup: $0) }
+  }
+
+  /// Moves the first host that may be promoted and doesn't lag to the front of a new group's hosts.
+  func leaderFirst(_ hosts: [NodeID], inGroup group: Int) -> [NodeID] {
+    let leader = hosts.first {
+      let member = ReplicationTerms.Member($0, properties(of: $0, inGroup: group), settings)
+      return member.isPromotable && !member.lags
+    }
+    return leader.map { leader in [leader] + hosts.filter { $0 != leader } } ?? hosts
   }
 }
