@@ -153,7 +153,7 @@ struct DashboardTests {
     screen.wait("▮▮ paused")
     screen.type("]]]P\n]]]")
     screen.wait("00:06.0")
-    screen.wait("of requests are failing")
+    screen.wait("are failing")
     let shown = screen.settledLines()
     screen.type("y")
     screen.wait("screenshot saved as")

@@ -104,6 +104,21 @@ import Testing
     #expect(!simulation.leaderships.contains { simulation.host($0.host).name == "n2" })
   }
 
+  @Test(arguments: ["replicas", "lease-store", "members"])
+  func shardMove_doesNotWaitForADelayedMember_thatNoMajorityNeeds(_ decider: String) throws {
+    let simulation = try run(
+      """
+      cluster: {nodes: 3, members: {n3: {promotable: false, lag: 20s}}}
+      storage: {engine: primary-replica, shards: 2, n: 3}
+      replication: {mode: majority, decider: \(decider)}
+      for: 4s
+      workload: {rate: 30, keys: 100}
+      actions: [{at: 1s, do: move-shard 1}]
+      """
+    ).simulation
+    #expect(simulation.shardMoves.map(\.state) == [.moved])
+  }
+
   @Test func removalOfThePrimary_isRefused_ifNobodyMayTakeOver() throws {
     let run = try run(
       group("{n2: {promotable: false}, n3: {lag: 1h}}", "mode: async")

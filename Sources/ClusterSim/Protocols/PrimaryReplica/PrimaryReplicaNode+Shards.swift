@@ -42,7 +42,9 @@ extension PrimaryReplicaNode {
     return switch options.mode {
     case .async, .semiSync: true
     case .sync: !syncSet.intersection(acknowledgers).contains(slot)
-    case .majority: false
+    case .majority:
+      acknowledgers.intersection(electors).count { exceptions.lag(of: $0) == 0 }
+        >= majorityWriteSize - 1
     }
   }
 }
