@@ -254,7 +254,7 @@ struct ScreenClaims {
     let metrics: [(noun: String, count: (Loss) -> Int)] = [
       ("failed", \.failed), ("stale", \.stale), ("write lost", \.writes), ("writes lost", \.writes),
       ("slower than 100ms", \.slow), ("waiting", \.stalled), ("left waiting", \.stalled),
-      ("waited over 1s", \.late),
+      ("waited over 1s", \.late), ("item lost", \.items), ("items lost", \.items),
     ]
     let truths = costs.flatMap { cost in
       metrics.flatMap { noun, count in
