@@ -26,6 +26,9 @@ extension Simulation.State {
       }
     }
     groups.engine?.visitCopies(in: places, groups.servers, body)
+    if places.contains(.jobs), !world.settings.tiers.queue.idempotent {
+      messageQueue?.visitWrites { body($0.key, Versioned(version: .none, value: $0.value)) }
+    }
     guard !places.isDisjoint(with: [.transit, .requestPath]) else { return }
     world.messages.visit { _, message in
       // A cache's flush is sent as a client's write, but has a version already.

@@ -11,7 +11,7 @@ extension Simulation.State {
 
   /// Records the writes that were lost when replicas of these keys were destroyed. An acknowledged
   /// write is lost if no copy of it or of a newer version remains. If the only copy is in a message
-  /// in flight, the key is checked again later.
+  /// in flight or in the queue, the key is checked again later.
   mutating func noteLosses(of affected: ContiguousArray<UInt32>, _ cause: LostWrite.Cause) {
     guard !affected.isEmpty, groups.engine?.detectsLostWrites != true else { return }
     let keys = Set(affected).sorted()
@@ -22,11 +22,16 @@ extension Simulation.State {
     let endangered = keys.filter { stored[Int($0)] < world.acknowledged.frontier($0) }
     guard !endangered.isEmpty else { return }
     let inTransit = latestVersions(in: .transit, of: endangered)
+    var queued = Set<UInt64>()
+    visitCopies(in: .jobs, of: []) { queued.insert($1.value) }
     for key in endangered {
-      if inTransit[Int(key)] < world.acknowledged.frontier(key) {
-        world.lose(newerThan: max(stored[Int(key)], inTransit[Int(key)]), key: key, cause)
+      let left = max(stored[Int(key)], inTransit[Int(key)])
+      if left >= world.acknowledged.frontier(key) {
+        atRiskKeys.append((key, .message))
+      } else if world.acknowledged.latest(key).map({ queued.contains($0.write.value) }) == true {
+        atRiskKeys.append((key, cause))
       } else {
-        atRiskKeys.append(key)
+        world.lose(newerThan: left, key: key, cause)
       }
     }
   }
@@ -38,7 +43,7 @@ extension Simulation.State {
     let remaining = siblingSets(in: [.stored, .transit], of: endangered)
     for key in endangered {
       let lost = world.uncovered(key, by: remaining[key] ?? [])
-      if lost.isEmpty { atRiskKeys.append(key) }
+      if lost.isEmpty { atRiskKeys.append((key, .message)) }
       for sibling in lost {
         world.vector.table.change(world.vector.acknowledged(key), value: sibling.write.value) {
           $0.isLost = true
@@ -60,12 +65,14 @@ extension Simulation.State {
     return sets
   }
 
-  /// Rechecks the acknowledged writes whose only remaining copy was in a network message. Such a
-  /// write is lost if the message never arrived.
+  /// Rechecks the acknowledged writes whose only remaining copy was in a network message or in the
+  /// queue. Such a write is lost if that copy never reached a disk.
   mutating func recheckAtRiskKeys() {
     let keys = atRiskKeys
     atRiskKeys.removeAll()
-    noteLosses(of: keys, .message)
+    for cause in LostWrite.Cause.allCases {
+      noteLosses(of: ContiguousArray(keys.filter { $0.cause == cause }.map(\.key)), cause)
+    }
   }
 
   /// Decides on the writes that the queue has lost. One that the database has after all is an ordinary

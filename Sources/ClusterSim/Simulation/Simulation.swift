@@ -33,8 +33,8 @@ public struct Simulation {
     var heartbeats = HeartbeatRecord()
     var work = WorkRecord()
     /// The keys whose latest acknowledged write is no longer on any disk, but was still in a message
-    /// in flight when last checked.
-    var atRiskKeys: ContiguousArray<UInt32> = []
+    /// in flight or in the queue when last checked. `cause` applies if that copy is lost too.
+    var atRiskKeys: [(key: UInt32, cause: LostWrite.Cause)] = []
     /// The number of writes that were lost because a node was killed before it synced them to disk.
     var unsyncedWritesLost = 0
     var steadyStart = SteadyPeriod()

@@ -32,6 +32,11 @@ extension MessageQueue {
     return oldest
   }
 
+  func visitWrites(_ body: (Write) -> Void) {
+    jobs.visit { _, job in job.write.map(body) }
+    calls.visit { _, call in body(call.write) }
+  }
+
   /// Handles a write from a web server. The write is queued and acknowledged, or rejected if the
   /// queue is full.
   mutating func request(_ request: Message, at host: NodeID, _ world: inout World) {

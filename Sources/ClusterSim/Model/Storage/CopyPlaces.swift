@@ -14,6 +14,8 @@ struct CopyPlaces: OptionSet {
   static let requestPath = CopyPlaces(rawValue: 32)
   /// The log entries that every server has applied, and that are kept for a while longer.
   static let shippedLogs = CopyPlaces(rawValue: 64)
+  /// The queue's jobs, which a consumer may write again even if it has stored them before.
+  static let jobs = CopyPlaces(rawValue: 128)
 
   /// The places that keep a write even if no message arrives.
   static let stored: CopyPlaces = [.disks, .hints, .logs, .dirtyCaches]
