@@ -95,8 +95,11 @@ extension Simulation.State {
   }
 
   private mutating func isRepeatInFlight(_ value: UInt64) -> Bool {
-    guard world.retriedWrites.contains(value) else { return false }
     var isFound = false
+    if world.writeQueue != nil {
+      visitCopies(in: .jobs, of: []) { if $1.value == value { isFound = true } }
+    }
+    guard !isFound, world.retriedWrites.contains(value) else { return isFound }
     world.messages.visit { _, message in
       let isRequest = message.kind == .clientWrite || message.kind == .logWrite
       if isRequest, message.entry.value == value { isFound = true }

@@ -205,6 +205,12 @@ struct AcknowledgedWrites {
     markLost(key, while: { _ in true }, where: { values.contains($0.value) })
   }
 
+  /// Lets the key's latest write be lost again, if it has this value.
+  mutating func markFound(_ value: UInt64, key: UInt32) {
+    guard latest(key)?.write.value == value else { return }
+    advances[slot(Int(key), counts[Int(key)] - 1)].isLost = false
+  }
+
   private mutating func markLost(
     _ key: UInt32, while isInRange: (Version) -> Bool, where isLost: (Versioned) -> Bool
   ) {

@@ -67,7 +67,7 @@ public struct LostWrite: Sendable, Equatable {
 /// The ledger of lost writes, from which every report and screen takes its count.
 public struct LostWrites: Sendable {
   public static let kept = 64
-  /// The most recent writes that are gone for good, oldest first.
+  /// The most recent writes that no replica has, oldest first.
   public private(set) var latest: [LostWrite] = []
   /// The writes that a replica group has continued without. They count as lost, although a deposed
   /// primary keeps them until it rejoins.
@@ -87,7 +87,7 @@ public struct LostWrites: Sendable {
   public func count(_ cause: LostWrite.Cause) -> Int { counts[Int(cause.rawValue)] }
   public var overwritten: Int { count(.conflict) + count(.clocks) + count(.repeated) }
   public var destroyed: Int { count - overwritten }
-  /// The lost writes that are not stranded. Unlike `count`, this never decreases.
+  /// The lost writes that are not stranded. Only a late retry of one of them lowers this.
   public var permanent: Int { count - stranded.count }
 
   /// The causes that have lost writes, the most frequent first.
@@ -111,6 +111,13 @@ public struct LostWrites: Sendable {
     guard write.strandedOn == nil else { return stranded.append(write) }
     if latest.count == Self.kept { latest.removeFirst() }
     latest.append(write)
+  }
+
+  /// Takes one of the `latest` writes out of the ledger, because a retry has stored it again.
+  mutating func remove(_ value: UInt64) -> LostWrite? {
+    guard let index = latest.lastIndex(where: { $0.value == value }) else { return nil }
+    tally(latest[index], by: -1)
+    return latest.remove(at: index)
   }
 
   /// Replaces the stranded writes of a group.

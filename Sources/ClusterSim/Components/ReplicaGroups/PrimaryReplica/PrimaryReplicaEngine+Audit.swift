@@ -141,7 +141,8 @@ extension PrimaryReplicaEngine {
   }
 
   /// Called before a primary applies a retried write. If an earlier attempt is in the log, or was
-  /// acknowledged, the retry overwrites the acknowledged write that came after that attempt.
+  /// acknowledged, the retry overwrites the acknowledged write that came after that attempt. If the
+  /// write was lost, the retry brings it back, and it is tracked again.
   mutating func auditRetry(
     _ retry: Versioned, key: UInt32, at server: Int, _ servers: GroupServers, _ world: inout World
   ) {
@@ -150,15 +151,24 @@ extension PrimaryReplicaEngine {
     ) {
       audits[servers[server].group].continuation = nil
     }
+    if let found = world.lostWrites.remove(retry.value) {
+      world.acknowledged.markFound(retry.value, key: key)
+      let place = LogPosition(time: retry.version.time)
+      audits[servers[server].group].entries.append(
+        WriteAudit.Entry(
+          timeline: place.timelineID, position: place.position, key: key,
+          coordinator: found.coordinator.rawValue, value: retry.value,
+          at: found.acknowledged.nanoseconds))
+    }
     let held = world.hosts[servers[server].host.index].store.get(key)
-    guard let latest = world.acknowledged.latest(key), !latest.isLost, latest.write == held,
-      held.value != retry.value, held.version < retry.version,
+    guard let latest = world.acknowledged.latest(key), !latest.isLost,
+      latest.write.value == held.value, held.value != retry.value, held.version < retry.version,
       world.acknowledgedRetries.time(of: retry.value) ?? .max < latest.at
         || nodes[server].disk.log.contains(value: retry.value, before: held.value)
     else { return }
     let lost = world.lostWrite(held, key: key, acknowledged: latest.at, .repeated, to: retry)
     world.lostWrites.append(lost)
-    world.acknowledged.markLost(held.version, key: key)
+    world.acknowledged.markLost(latest.version, key: key)
     audits[servers[server].group].entries.removeAll { $0.value == held.value }
   }
 
