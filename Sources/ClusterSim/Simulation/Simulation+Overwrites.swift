@@ -38,7 +38,7 @@ extension Simulation.State {
 
   private mutating func canBeRestored(_ open: OpenWrites, of key: UInt32) -> Bool {
     guard let only = open.writes.first else { return true }
-    return open.writes.count == 1 && only.next == nil
+    return open.writes.count == 1 && only.next == nil && only.retry == nil
       && only.entry.version == world.acknowledged.frontier(key)
       && !world.isFromCache(only.entry.version)
   }
@@ -55,7 +55,7 @@ extension Simulation.State {
       }
     }
     var replicas: [NodeID]?
-    for write in open.writes where write.next != nil {
+    for write in open.writes where write.next != nil || write.retry != nil {
       guard let completedAt = write.completedAt, !OpenWrites.mayChange(write, waiting: waiting)
       else { continue }
       if let winner = write.winner {
@@ -95,11 +95,8 @@ extension Simulation.State {
   }
 
   private mutating func isRepeatInFlight(_ value: UInt64) -> Bool {
+    guard world.retriedWrites.contains(value) else { return false }
     var isFound = false
-    if world.writeQueue != nil {
-      visitCopies(in: .jobs, of: []) { if $1.value == value { isFound = true } }
-    }
-    guard !isFound, world.retriedWrites.contains(value) else { return isFound }
     world.messages.visit { _, message in
       let isRequest = message.kind == .clientWrite || message.kind == .logWrite
       if isRequest, message.entry.value == value { isFound = true }
@@ -125,7 +122,10 @@ extension Simulation.State {
     guard let (entry, client) = write.lastAcknowledged else { return }
     // Where retries are involved, another attempt may have brought the earlier write back.
     let mayBeBack = cause == .repeated || world.retriedWrites.contains(entry.value)
-    if write.acknowledgment == nil, mayBeBack { return }
+    let isReverted =
+      cause == .repeated && winner.value != entry.value
+      && world.acknowledgedRetries.time(of: winner.value) ?? .max < client.at
+    if write.acknowledgment == nil, mayBeBack, !isReverted { return }
     // A leaderless store counts its `conflicts` when it acknowledges a write.
     if cause == .conflict, world.hasGroups {
       world.metrics.discarded(location: Int(client.location), phase: client.phase)

@@ -77,11 +77,20 @@ extension World {
       if hinted.version != entry.version { held = merged(held, hinted) }
     }
     overwrites.byKey[key]?.receive(entry.version, at: node, holding: held)
+    if let time = acknowledgedRetries.time(of: entry.value) {
+      overwrites.byKey[key]?.overwrite(held, with: entry, acknowledgedAt: time)
+    }
   }
 
-  /// Called when a write has reached its quorum.
+  /// Called when a write has reached its quorum. If it was lost, this attempt has brought it back.
   @inline(never)
   mutating func completeWrite(_ entry: Versioned, key: UInt32, waited: [NodeID]) {
+    if retriedWrites.contains(entry.value), entry.version > acknowledged.frontier(key),
+      let found = lostWrites.remove(entry.value)
+    {
+      let client = acknowledgment(of: entry, at: found.acknowledged.nanoseconds)
+      overwrites.byKey[key]?.acknowledge(entry, client, isRetried: true)
+    }
     let isLateRetry =
       retriedWrites.contains(entry.value) && overwrites.replacedValues.contains(entry.value)
     guard

@@ -6,6 +6,7 @@
 /// writes on the losing side of a partition, only the last acknowledged one is lost.
 ///
 /// Only writes that reached their quorum count, because a failed one may take effect at any time.
+/// The exception is a late attempt of an acknowledged write.
 struct OpenWrites {
   /// A write's first arrival at a replica.
   struct Receipt {
@@ -93,6 +94,15 @@ struct OpenWrites {
     guard let index = index(of: version), writes[index].receipt(at: host) == nil else { return }
     arrivals += 1
     writes[index].receipts.append(Receipt(host: host, order: arrivals, prior: prior))
+  }
+
+  /// Records that a late attempt of a write that was acknowledged at `time` takes the place of `held`
+  /// at a replica. It spreads from there, even if it never reaches its quorum.
+  mutating func overwrite(_ held: Versioned, with retry: Versioned, acknowledgedAt time: Int64) {
+    guard let index = index(of: held.version), held.version < retry.version,
+      held.value != retry.value, time < writes[index].acknowledgment?.at ?? .max
+    else { return }
+    writes[index].retry = retry
   }
 
   /// Records that a write has reached its quorum with the replicas `waited`.

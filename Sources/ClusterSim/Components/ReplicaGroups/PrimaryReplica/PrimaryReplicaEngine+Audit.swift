@@ -32,6 +32,20 @@ extension PrimaryReplicaEngine {
     {
       return
     }
+    if !world.acknowledgedRetries.isEmpty {
+      let held = world.hosts[servers[leading(group, servers)].host.index].store.get(operation.key)
+      // A late retry may have overwritten the write before its acknowledgment arrived.
+      if held.version > write.version, held.value != write.value,
+        world.acknowledgedRetries.time(of: held.value) ?? .max < operation.invoked
+      {
+        // The write that was counted in its place had been replaced by this one.
+        let earlier = world.lostWrites.latest.last {
+          $0.winner == held.value && $0.at.nanoseconds >= operation.invoked
+        }
+        if let earlier { _ = world.lostWrites.remove(earlier.value) }
+        return reportOverwritten(write, key: operation.key, at: entry.at, by: held, group, &world)
+      }
+    }
     track(entry, in: group, &servers, &world)
   }
 
@@ -162,14 +176,24 @@ extension PrimaryReplicaEngine {
     }
     let held = world.hosts[servers[server].host.index].store.get(key)
     guard let latest = world.acknowledged.latest(key), !latest.isLost,
-      latest.write.value == held.value, held.value != retry.value, held.version < retry.version,
+      latest.write.value != retry.value, held.version < retry.version,
+      latest.version <= held.version,
       world.acknowledgedRetries.time(of: retry.value) ?? .max < latest.at
-        || nodes[server].disk.log.contains(value: retry.value, before: held.value)
+        || latest.write.value == held.value
+          && nodes[server].disk.log.contains(value: retry.value, before: held.value)
     else { return }
-    let lost = world.lostWrite(held, key: key, acknowledged: latest.at, .repeated, to: retry)
+    reportOverwritten(
+      latest.write, key: key, at: latest.at, by: retry, servers[server].group, &world)
+  }
+
+  private mutating func reportOverwritten(
+    _ write: Versioned, key: UInt32, at acknowledged: Int64, by retry: Versioned, _ group: Int,
+    _ world: inout World
+  ) {
+    let lost = world.lostWrite(write, key: key, acknowledged: acknowledged, .repeated, to: retry)
     world.lostWrites.append(lost)
-    world.acknowledged.markLost(latest.version, key: key)
-    audits[servers[server].group].entries.removeAll { $0.value == held.value }
+    world.acknowledged.markLost(write.version, key: key)
+    audits[group].entries.removeAll { $0.value == write.value }
   }
 
   private func lostWrite(
