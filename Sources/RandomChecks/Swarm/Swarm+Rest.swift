@@ -39,11 +39,12 @@ extension Swarm {
     var (end, backlog) = (simulation.now + patience, simulation.backlog)
     // A move that keeps starting over makes no progress.
     var copied = simulation.copyProgress
+    let needed = copied + maxCopiedKeys
     while simulation.now < end, outcome.violations.isEmpty, !problems(simulation).isEmpty {
       run(until: simulation.now + Self.window)
       promoteWhereNeeded()
       repairLeaderTimers()
-      if simulation.copyProgress > copied || simulation.backlog < backlog {
+      if min(needed, simulation.copyProgress) > copied || simulation.backlog < backlog {
         (end, backlog) = (simulation.now + patience, min(backlog, simulation.backlog))
         copied = max(copied, simulation.copyProgress)
       }
