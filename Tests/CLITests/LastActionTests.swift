@@ -50,7 +50,9 @@ import Testing
       "workload.rate=100",
       "workload.read_share=50%", "workload.read_modify_write=true", "workload.keys=30")
     screen.expect("+5", says: ["acknowledged items are lost"])
-    screen.expect(":delay_n1_1ms +6", says: ["As before"], not: ["items are lost", "items lost"])
+    screen.expect(":delay_n1_1ms +6", says: ["As before"], not: ["items are lost", "items lost."])
+    let text = screen.text(after: "+0")
+    #expect(text.contains(/not from this fault: \d+ items lost/), "\(text)")
   }
 
   /// West's web servers can't reach the new session store in time, with or without the outage.

@@ -117,8 +117,11 @@ struct Losses {
     }
   }
 
-  /// Counts the writes that the run has lost, if the latest fault has lost none of them.
+  /// Counts the items or writes that the run has lost, if the latest fault has lost none of them.
   var olderCount: Phrase {
+    if losesItemsAnyway {
+      return .soft("not from this fault: \(counted(simulation.loss.items, "item")) lost")
+    }
     let lost = simulation.lostWrites
     guard followsFault, writes == 0, let cause = lost.causes.first else { return "" }
     let name = lost.causes.count > 1 ? "" : " (\(cause == .conflict ? "conflicts" : cause.name))"
