@@ -77,7 +77,10 @@ extension World {
       if hinted.version != entry.version { held = merged(held, hinted) }
     }
     overwrites.byKey[key]?.receive(entry.version, at: node, holding: held)
-    if let time = acknowledgedRetries.time(of: entry.value) {
+    // The attempt that was acknowledged may still be reaching replicas, and is not a late one.
+    if let time = acknowledgedRetries.time(of: entry.value),
+      entry.version > acknowledged.frontier(key)
+    {
       overwrites.byKey[key]?.overwrite(held, with: entry, acknowledgedAt: time)
     }
   }

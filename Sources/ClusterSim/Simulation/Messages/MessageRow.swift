@@ -49,7 +49,7 @@ public struct MessageRow: Sendable {
   public internal(set) var label: String {
     didSet { shortLabel = nil }
   }
-  /// A request's label without the key's name, for a short arrow.
+  /// A shorter label for a short arrow, such as a request's without the key's name.
   public internal(set) var shortLabel: String?
   public internal(set) var tone = Tone.plain
   /// A sentence or two about why this happened, from what the host knew at the time.
