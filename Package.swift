@@ -54,99 +54,120 @@ let package = Package(
   targets: [
     // C libraries.
     .target(
-      name: "CNcurses", cSettings: cWarnings,
+      name: "CNcurses", path: "Sources/6-Screen/CNcurses", cSettings: cWarnings,
       linkerSettings: [.linkedLibrary("ncursesw"), .linkedLibrary("tinfo")]),
-    .systemLibrary(name: "CYAML", providers: [.apt(["libyaml-dev"])]),
-    .systemLibrary(name: "CDigest", providers: [.apt(["libmd-dev"])]),
-    .systemLibrary(name: "CSQLite", providers: [.apt(["libsqlite3-dev"])]),
     .systemLibrary(
-      name: "CCompression", providers: [.apt(["zlib1g-dev", "liblzma-dev", "libzstd-dev"])]),
-    .systemLibrary(name: "CMalloc"),
-    .systemLibrary(name: "CPrefetch"),
-    .target(name: "CEmbedded", cSettings: cWarnings),
+      name: "CYAML", path: "Sources/4-Files/CYAML", providers: [.apt(["libyaml-dev"])]),
+    .systemLibrary(
+      name: "CDigest", path: "Sources/3-Simulation/CDigest", providers: [.apt(["libmd-dev"])]),
+    .systemLibrary(
+      name: "CSQLite", path: "Sources/3-Simulation/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
+    .systemLibrary(
+      name: "CCompression", path: "Sources/4-Files/CCompression",
+      providers: [.apt(["zlib1g-dev", "liblzma-dev", "libzstd-dev"])]),
+    .systemLibrary(name: "CMalloc", path: "Sources/1-Foundations/CMalloc"),
+    .systemLibrary(name: "CPrefetch", path: "Sources/3-Simulation/CPrefetch"),
+    .target(name: "CEmbedded", path: "Sources/4-Files/CEmbedded", cSettings: cWarnings),
 
     // Foundations.
-    .target(name: "Platform", dependencies: ["CMalloc"], swiftSettings: common),
-    .target(name: "Formatting", swiftSettings: hotPath),
-    .target(name: "TextSearch", swiftSettings: common),
-    .target(name: "Containers", swiftSettings: generics),
+    .target(
+      name: "Platform", dependencies: ["CMalloc"], path: "Sources/1-Foundations/Platform",
+      swiftSettings: common),
+    .target(name: "Formatting", path: "Sources/1-Foundations/Formatting", swiftSettings: hotPath),
+    .target(name: "TextSearch", path: "Sources/1-Foundations/TextSearch", swiftSettings: common),
+    .target(name: "Containers", path: "Sources/1-Foundations/Containers", swiftSettings: generics),
 
     // The simulation and the checkers, which use no wall clock and no files.
     .target(
       name: "Consistency", dependencies: ["Containers", "Formatting", "Platform"],
+      path: "Sources/2-Checkers/Consistency",
       swiftSettings: hotPath),
     .target(
-      name: "Transactions", dependencies: ["Consistency", "Formatting"], swiftSettings: hotPath),
-    .target(name: "Isolation", dependencies: ["Formatting"], swiftSettings: hotPath),
+      name: "Transactions", dependencies: ["Consistency", "Formatting"],
+      path: "Sources/2-Checkers/Transactions", swiftSettings: hotPath),
     .target(
-      name: "Database", dependencies: ["CSQLite", "Formatting", "Platform"], swiftSettings: hotPath),
+      name: "Isolation", dependencies: ["Formatting"], path: "Sources/3-Simulation/Isolation",
+      swiftSettings: hotPath),
+    .target(
+      name: "Database", dependencies: ["CSQLite", "Formatting", "Platform"],
+      path: "Sources/3-Simulation/Database", swiftSettings: hotPath),
     .target(
       name: "ClusterSim",
       dependencies: [
         "CDigest", "CPrefetch", "Consistency", "Containers", "Database", "Formatting", "Isolation",
         "Platform",
-      ],
+      ], path: "Sources/3-Simulation/ClusterSim",
       swiftSettings: hotPath),
 
     // Files.
     .target(
       name: "FileFormats", dependencies: ["CCompression", "Consistency", "Formatting", "Platform"],
+      path: "Sources/4-Files/FileFormats",
       swiftSettings: hotPath),
     .target(
       name: "Traces", dependencies: ["ClusterSim", "FileFormats", "Formatting", "Platform"],
+      path: "Sources/4-Files/Traces",
       swiftSettings: hotPath),
     .target(
       name: "ScenarioFiles",
       dependencies: [
         "CEmbedded", "CYAML", "ClusterSim", "Consistency", "FileFormats", "Formatting", "Platform",
         "TextSearch", "Traces",
-      ], swiftSettings: coldPath),
+      ], path: "Sources/4-Files/ScenarioFiles", swiftSettings: coldPath),
 
     // What is done with a scenario.
     .target(
       name: "Predictions",
       dependencies: ["ClusterSim", "Consistency", "FileFormats", "Formatting", "Platform"],
+      path: "Sources/5-Analysis/Predictions",
       swiftSettings: coldPath),
     .target(
       name: "Studies", dependencies: ["ClusterSim", "Formatting", "ScenarioFiles"],
+      path: "Sources/5-Analysis/Studies",
       swiftSettings: coldPath),
     .target(
       name: "Lessons",
       dependencies: ["ClusterSim", "FileFormats", "Formatting", "ScenarioFiles", "Studies"],
+      path: "Sources/5-Analysis/Lessons",
       swiftSettings: coldPath),
     .target(
       name: "Products",
       dependencies: ["ClusterSim", "FileFormats", "Formatting", "ScenarioFiles", "Studies"],
+      path: "Sources/5-Analysis/Products",
       swiftSettings: coldPath),
     .target(
       name: "Reports",
       dependencies: [
         "ClusterSim", "Consistency", "FileFormats", "Formatting", "Platform", "Predictions",
         "ScenarioFiles", "Studies",
-      ], swiftSettings: coldPath),
+      ], path: "Sources/5-Analysis/Reports", swiftSettings: coldPath),
 
     // The screen.
     .target(
-      name: "CellUI", dependencies: ["Formatting"], swiftSettings: hotPath,
+      name: "CellUI", dependencies: ["Formatting"], path: "Sources/6-Screen/CellUI",
+      swiftSettings: hotPath,
       // Rounding and roots in the standard library call libm, which nothing else links here.
       linkerSettings: [.linkedLibrary("m")]),
     .target(
-      name: "Plots", dependencies: ["CellUI", "ClusterSim", "Platform"], swiftSettings: hotPath),
+      name: "Plots", dependencies: ["CellUI", "ClusterSim", "Platform"],
+      path: "Sources/6-Screen/Plots", swiftSettings: hotPath),
     .target(
       name: "Dashboard",
       dependencies: [
         "CellUI", "ClusterSim", "Consistency", "Database", "FileFormats", "Formatting", "Lessons",
         "Platform", "Plots", "Predictions", "Products", "ScenarioFiles", "Studies", "TextSearch",
-      ],
+      ], path: "Sources/6-Screen/Dashboard",
       swiftSettings: coldPath),
     .target(
       name: "NcursesTerminal", dependencies: ["CNcurses", "CellUI", "Formatting", "Platform"],
+      path: "Sources/6-Screen/NcursesTerminal",
       swiftSettings: common),
 
     // The commands that need no dashboard, which compile beside it.
     .target(
       name: "CommandSupport",
       dependencies: ["ClusterSim", "FileFormats", "Formatting", "Platform", "ScenarioFiles"],
+      path: "Sources/7-Commands/CommandSupport",
       swiftSettings: coldPath),
     .target(
       name: "BatchCommands",
@@ -154,13 +175,13 @@ let package = Package(
         "CellUI", "ClusterSim", "CommandSupport", "Consistency", "Database", "FileFormats",
         "Formatting", "Isolation", "Lessons", "Platform", "Products", "Reports", "ScenarioFiles",
         "Studies", "Traces", "Transactions",
-      ], swiftSettings: coldPath),
+      ], path: "Sources/7-Commands/BatchCommands", swiftSettings: coldPath),
     .target(
       name: "RandomChecks",
       dependencies: [
         "ClusterSim", "CommandSupport", "Consistency", "FileFormats", "Platform", "Products",
         "Reports", "ScenarioFiles",
-      ], swiftSettings: coldPath),
+      ], path: "Sources/7-Commands/RandomChecks", swiftSettings: coldPath),
 
     // The main loop and the other commands. They are a library so that tests can drive them.
     .target(
@@ -169,10 +190,11 @@ let package = Package(
         "BatchCommands", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats",
         "Formatting", "Lessons", "NcursesTerminal", "Platform", "Products", "RandomChecks",
         "Reports", "ScenarioFiles", "Studies", "TextSearch",
-      ],
+      ], path: "Sources/7-Commands/CLI",
       swiftSettings: coldPath),
     .executableTarget(
-      name: "clustertop", dependencies: ["CLI", "Platform"], swiftSettings: common,
+      name: "clustertop", dependencies: ["CLI", "Platform"], path: "Sources/7-Commands/clustertop",
+      swiftSettings: common,
       linkerSettings: [
         // The Debian package must run without Swift, whose runtime libraries take 15 MB.
         .unsafeFlags(["-static-stdlib"], .when(configuration: .release)),
@@ -181,17 +203,20 @@ let package = Package(
       ]),
 
     // What only `Trials` uses.
-    .target(name: "Subprocesses", dependencies: ["Platform"], swiftSettings: coldPath),
+    .target(
+      name: "Subprocesses", dependencies: ["Platform"], path: "Sources/8-Trials/Subprocesses",
+      swiftSettings: coldPath),
     .target(
       name: "DevTools",
       dependencies: [
         "CLI", "CellUI", "ClusterSim", "Consistency", "Formatting", "Lessons", "Platform",
         "Products",
         "RandomChecks", "ScenarioFiles", "Studies", "Subprocesses",
-      ],
+      ], path: "Sources/8-Trials/DevTools",
       swiftSettings: coldPath),
     .executableTarget(
-      name: "Trials", dependencies: ["DevTools", "Platform"], swiftSettings: common),
+      name: "Trials", dependencies: ["DevTools", "Platform"], path: "Sources/8-Trials/Trials",
+      swiftSettings: common),
 
     .testTarget(
       name: "FormattingTests", dependencies: ["Formatting"], swiftSettings: tests),
@@ -264,7 +289,7 @@ let package = Package(
 )
 
 // The file readers under libFuzzer. Instrumentation changes every module that they use, so this
-// target exists only on request, and is built in a folder of its own (see Sources/Fuzz).
+// target exists only on request, and is built in a folder of its own (see Sources/8-Trials/Fuzz).
 if Context.environment["CLUSTERTOP_FUZZ"] != nil {
   package.targets.append(
     .executableTarget(
@@ -272,7 +297,7 @@ if Context.environment["CLUSTERTOP_FUZZ"] != nil {
       dependencies: [
         "ClusterSim", "Consistency", "Dashboard", "Isolation", "Reports", "ScenarioFiles",
         "Transactions",
-      ],
+      ], path: "Sources/8-Trials/Fuzz",
       swiftSettings: common + [.unsafeFlags(["-parse-as-library"])],
       linkerSettings: [.unsafeFlags(["-sanitize=fuzzer"])]))
 }

@@ -14,7 +14,7 @@ struct TidyTests {
       if !["CellUI", "Containers", "Dashboard", "Isolation"].contains(target) {
         allowed.formUnion(["Synchronization"] + (target == "Platform" ? ["Glibc"] : []))
       }
-      for file in Self.files(target.hasSuffix("Tests") ? "Tests/\(target)" : "Sources/\(target)")
+      for file in Self.files(target.hasSuffix("Tests") ? "Tests/\(target)" : "Sources/*/\(target)")
       where file.path.hasSuffix(".swift") {
         for line in file.lines {
           let words = line.split(separator: " ").drop { $0.hasPrefix("@") }
@@ -45,7 +45,7 @@ struct TidyTests {
       "Clock.wall", "Clock.cpuTime", "Environment.", "FileDescriptor", "FileSystem.",
     ]
     for target in ["ClusterSim", "Consistency", "Transactions", "Isolation", "Database"] {
-      for file in Self.files("Sources/\(target)")
+      for file in Self.files("Sources/*/\(target)")
       where file.path.hasSuffix(".swift") {
         for line in file.lines where !line.trimmed.hasPrefix("//") {
           for word in words { #expect(!line.contains(word), "\(file.path): \(line)") }
@@ -65,7 +65,7 @@ struct TidyTests {
     ]
     for file in Self.files("Sources")
     where file.path.hasSuffix(".swift")
-      && !["Sources/Platform", "Sources/Subprocesses"].contains(file.folder)
+      && !["Sources/1-Foundations/Platform", "Sources/8-Trials/Subprocesses"].contains(file.folder)
     {
       let words = file.lines.flatMap { line in
         line.utf8.split { $0 < UInt8(ascii: "A") }.map(Substring.init)
@@ -111,15 +111,17 @@ struct TidyTests {
     #expect(uses.isEmpty, "in or depending on a cycle: \(uses)")
   }
 
-  /// Returns the top-level folder, such as `Data` for `Sources/ClusterSim/Data/Ring`.
+  /// Returns the top-level folder, such as `Data` for `Sources/3-Simulation/ClusterSim/Data/Ring`.
   private static func top(_ folder: String) -> String {
-    String(folder.split(separator: "/")[2])
+    String(folder.split(separator: "/")[3])
   }
 
   /// Returns the folders that each simulation folder depends on. Catalogs are excluded because they
   /// list what other folders declare.
   private static func usedFolders() -> [String: Set<String>] {
-    let files = Self.files("Sources/ClusterSim").filter { !$0.path.hasSuffix("Catalog.swift") }
+    let files = Self.files("Sources/3-Simulation/ClusterSim").filter {
+      !$0.path.hasSuffix("Catalog.swift")
+    }
     var declaringFolder: [Substring: String] = [:]
     for file in files {
       for name in file.types(nested: false) { declaringFolder[name] = file.folder }
@@ -140,10 +142,12 @@ struct TidyTests {
 
   /// New state belongs in a component, not in `Simulation` itself.
   @Test func simulation_isExtendedInItsOwnFolderOnly_andHoldsFewParts() {
-    for file in Self.files("Sources/ClusterSim") where !file.folder.contains("/Simulation") {
+    for file in Self.files("Sources/3-Simulation/ClusterSim")
+    where !file.folder.contains("/Simulation") {
       #expect(!file.lines.contains { $0.hasPrefix("extension Simulation") }, "\(file.path)")
     }
-    let text = Folder.text(of: "\(Program.package)/Sources/ClusterSim/Simulation/Simulation.swift")
+    let text = Folder.text(
+      of: "\(Program.package)/Sources/3-Simulation/ClusterSim/Simulation/Simulation.swift")
     let stored = text.split(separator: "\n").filter {
       $0.hasPrefix("    var ") && !$0.contains("{")
     }
