@@ -1,4 +1,4 @@
-// swift-tools-version: 6.2
+// swift-tools-version: 6.3
 import PackageDescription
 
 /// `CLUSTERTOP_QUICK=1` makes a debug build optimize nothing. It compiles fastest and suits a
@@ -83,7 +83,10 @@ let package = Package(
       path: "Sources/2-Checkers/Consistency",
       swiftSettings: hotPath),
     .target(
-      name: "Transactions", dependencies: ["Consistency", "Formatting"],
+      name: "HistoryFiles", dependencies: ["Consistency", "Formatting", "Platform"],
+      path: "Sources/2-Checkers/HistoryFiles", swiftSettings: hotPath),
+    .target(
+      name: "Transactions", dependencies: ["Consistency", "Formatting", "HistoryFiles"],
       path: "Sources/2-Checkers/Transactions", swiftSettings: hotPath),
     .target(
       name: "Isolation", dependencies: ["Formatting"], path: "Sources/3-Simulation/Isolation",
@@ -98,10 +101,14 @@ let package = Package(
         "Platform",
       ], path: "Sources/3-Simulation/ClusterSim",
       swiftSettings: hotPath),
+    .target(
+      name: "MessageDiagrams", dependencies: ["ClusterSim", "Consistency", "Formatting"],
+      path: "Sources/3-Simulation/MessageDiagrams", swiftSettings: hotPath),
 
     // Files.
     .target(
-      name: "FileFormats", dependencies: ["CCompression", "Consistency", "Formatting", "Platform"],
+      name: "FileFormats",
+      dependencies: ["CCompression", "Consistency", "Formatting", "HistoryFiles", "Platform"],
       path: "Sources/4-Files/FileFormats",
       swiftSettings: hotPath),
     .target(
@@ -138,8 +145,8 @@ let package = Package(
     .target(
       name: "Reports",
       dependencies: [
-        "ClusterSim", "Consistency", "FileFormats", "Formatting", "Platform", "Predictions",
-        "ScenarioFiles", "Studies",
+        "ClusterSim", "Consistency", "FileFormats", "Formatting", "HistoryFiles", "Platform",
+        "Predictions", "ScenarioFiles", "Studies",
       ], path: "Sources/5-Analysis/Reports", swiftSettings: coldPath),
 
     // The screen.
@@ -155,7 +162,8 @@ let package = Package(
       name: "Dashboard",
       dependencies: [
         "CellUI", "ClusterSim", "Consistency", "Database", "FileFormats", "Formatting", "Lessons",
-        "Platform", "Plots", "Predictions", "Products", "ScenarioFiles", "Studies", "TextSearch",
+        "MessageDiagrams", "Platform", "Plots", "Predictions", "Products", "ScenarioFiles",
+        "Studies", "TextSearch",
       ], path: "Sources/6-Screen/Dashboard",
       swiftSettings: coldPath),
     .target(
@@ -173,23 +181,29 @@ let package = Package(
       name: "BatchCommands",
       dependencies: [
         "CellUI", "ClusterSim", "CommandSupport", "Consistency", "Database", "FileFormats",
-        "Formatting", "Isolation", "Lessons", "Platform", "Products", "Reports", "ScenarioFiles",
-        "Studies", "Traces", "Transactions",
+        "Formatting", "HistoryFiles", "Isolation", "Lessons", "Platform", "Products", "Reports",
+        "ScenarioFiles", "Studies", "Traces", "Transactions",
       ], path: "Sources/7-Commands/BatchCommands", swiftSettings: coldPath),
     .target(
       name: "RandomChecks",
       dependencies: [
-        "ClusterSim", "CommandSupport", "Consistency", "FileFormats", "Platform", "Products",
-        "Reports", "ScenarioFiles",
+        "ClusterSim", "CommandSupport", "Consistency", "FileFormats", "HistoryFiles", "Platform",
+        "Products", "Reports", "ScenarioFiles",
       ], path: "Sources/7-Commands/RandomChecks", swiftSettings: coldPath),
 
     // The main loop and the other commands. They are a library so that tests can drive them.
+    .target(
+      name: "Sessions",
+      dependencies: [
+        "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
+        "Lessons", "MessageDiagrams", "Platform", "Products", "ScenarioFiles", "Studies",
+      ], path: "Sources/7-Commands/Sessions", swiftSettings: coldPath),
     .target(
       name: "CLI",
       dependencies: [
         "BatchCommands", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats",
         "Formatting", "Lessons", "NcursesTerminal", "Platform", "Products", "RandomChecks",
-        "Reports", "ScenarioFiles", "Studies", "TextSearch",
+        "Reports", "ScenarioFiles", "Sessions", "Studies", "TextSearch",
       ], path: "Sources/7-Commands/CLI",
       swiftSettings: coldPath),
     .executableTarget(
@@ -210,8 +224,7 @@ let package = Package(
       name: "DevTools",
       dependencies: [
         "CLI", "CellUI", "ClusterSim", "Consistency", "Formatting", "Lessons", "Platform",
-        "Products",
-        "RandomChecks", "ScenarioFiles", "Studies", "Subprocesses",
+        "Products", "RandomChecks", "ScenarioFiles", "Sessions", "Studies", "Subprocesses",
       ], path: "Sources/8-Trials/DevTools",
       swiftSettings: coldPath),
     .executableTarget(
@@ -221,9 +234,13 @@ let package = Package(
     .testTarget(
       name: "FormattingTests", dependencies: ["Formatting"], swiftSettings: tests),
     .testTarget(
-      name: "ConsistencyTests", dependencies: ["Consistency", "Platform"], swiftSettings: tests),
+      name: "ConsistencyTests", dependencies: ["Consistency", "HistoryFiles", "Platform"],
+      swiftSettings: tests),
     .testTarget(
       name: "ClusterSimTests", dependencies: ["ClusterSim", "Consistency", "Database", "Platform"],
+      swiftSettings: tests),
+    .testTarget(
+      name: "MessageDiagramsTests", dependencies: ["ClusterSim", "Consistency", "MessageDiagrams"],
       swiftSettings: tests),
     .testTarget(name: "TransactionsTests", dependencies: ["Transactions"], swiftSettings: tests),
     .testTarget(
@@ -241,7 +258,7 @@ let package = Package(
       name: "FileFormatsTests", dependencies: ["FileFormats"], swiftSettings: tests),
     .testTarget(
       name: "ScenarioFilesTests",
-      dependencies: ["ClusterSim", "FileFormats", "Platform", "ScenarioFiles"],
+      dependencies: ["ClusterSim", "FileFormats", "MessageDiagrams", "Platform", "ScenarioFiles"],
       exclude: ["released-statements.txt"], swiftSettings: tests),
     .testTarget(
       name: "PredictionsTests", dependencies: ["ClusterSim", "Consistency", "Predictions"],
@@ -261,8 +278,8 @@ let package = Package(
     .testTarget(
       name: "ReportsTests",
       dependencies: [
-        "ClusterSim", "Consistency", "FileFormats", "Formatting", "Platform", "Predictions",
-        "Reports", "ScenarioFiles", "Traces",
+        "ClusterSim", "Consistency", "FileFormats", "Formatting", "HistoryFiles", "Platform",
+        "Predictions", "Reports", "ScenarioFiles", "Traces",
       ], exclude: ["Monitor", "state-hashes.txt"], swiftSettings: tests),
     .testTarget(
       name: "CellUITests",
@@ -276,10 +293,17 @@ let package = Package(
       ],
       exclude: ["Golden"], swiftSettings: tests),
     .testTarget(
+      name: "SessionsTests",
+      dependencies: [
+        "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
+        "Lessons", "MessageDiagrams", "Platform", "Products", "Reports", "ScenarioFiles",
+        "Sessions", "Studies",
+      ], swiftSettings: tests),
+    .testTarget(
       name: "CLITests",
       dependencies: [
         "CLI", "CellUI", "ClusterSim", "CommandSupport", "Dashboard", "FileFormats", "Formatting",
-        "Lessons", "Platform", "Products", "Reports", "ScenarioFiles", "Studies",
+        "Lessons", "Platform", "Products", "Reports", "ScenarioFiles", "Sessions", "Studies",
       ],
       swiftSettings: tests),
     .testTarget(
@@ -295,8 +319,8 @@ if Context.environment["CLUSTERTOP_FUZZ"] != nil {
     .executableTarget(
       name: "Fuzz",
       dependencies: [
-        "ClusterSim", "Consistency", "Dashboard", "Isolation", "Reports", "ScenarioFiles",
-        "Transactions",
+        "ClusterSim", "Consistency", "Dashboard", "HistoryFiles", "Isolation", "Reports",
+        "ScenarioFiles", "Transactions",
       ], path: "Sources/8-Trials/Fuzz",
       swiftSettings: common + [.unsafeFlags(["-parse-as-library"])],
       linkerSettings: [.unsafeFlags(["-sanitize=fuzzer"])]))

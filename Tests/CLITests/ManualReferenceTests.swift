@@ -1,3 +1,4 @@
+import CellUI
 import ClusterSim
 import Formatting
 import Platform
@@ -8,12 +9,16 @@ import Testing
 @testable import Dashboard
 @testable import Lessons
 @testable import ScenarioFiles
+@testable import Sessions
 
 /// The manual's reference tables are generated from the catalogs. To write them again after a
 /// catalog has changed, run this suite with `CLUSTERTOP_RECORD=1`.
 struct ManualReferenceTests {
   private static let folder =
     "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/Sources/Manual"
+
+  @Test(arguments: ["dial", "dials", "guarantee", "guarantees"])
+  func explain_knowsAFeatureByItsName(_ name: String) { #expect(Topic.find(name) != nil) }
 
   @Test func enginesPage_listsEverythingThatVoidsAGuarantee() throws {
     let reasons = (GuaranteeExample.engineRows + GuaranteeExample.hazardRows).map(\.last)
@@ -190,10 +195,11 @@ struct ManualReferenceTests {
 
   /// A table of the keys that have a meaning of their own on the screen that `keys` lead to.
   private static func ownKeys(after keys: String, upTo priority: ScreenKey.Priority) -> String {
-    var live = try! LiveDashboard()
-    live.play(keys)
+    let size = Size(width: 80, height: 24)
+    var live = try! HeadlessDashboard("default", [], size: size)
+    for word in keys.split(separator: " ") { live.press(Key(String(word))!) }
     let scene = Scene(live.simulation, live.state, lesson: nil)
-    let rows = KeyTable(scene, size: live.session.terminal.size) { [] }.reachableRows
+    let rows = KeyTable(scene, size: size) { [] }.reachableRows
       .filter { $0.priority <= priority && $0.name != "Esc" }
     return table("key", "effect", rows.compactMap { row in row.help.map { (code(row.name), $0) } })
   }

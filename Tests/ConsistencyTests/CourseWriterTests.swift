@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consistency
+@testable import HistoryFiles
 
 /// The additional keys of completions, in both formats.
 @Suite struct CourseWriterTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consistency
+@testable import HistoryFiles
 
 /// Files in which the lines, the times or both are not in the order of the events.
 @Suite struct EventOrderTests {

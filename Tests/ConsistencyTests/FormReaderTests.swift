@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consistency
+@testable import HistoryFiles
 
 /// The reader of JSON and EDN, against values that the test wrote itself.
 @Suite struct FormReaderTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consistency
+@testable import HistoryFiles
 
 /// The formats in which people have histories.
 @Suite struct HistoryFormsTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consistency
+@testable import HistoryFiles
 
 struct HistoryReaderTests: ReadsHistories {
   @Test func jsonLines_anyKeyOrderAndUnknownKeys_areRead() throws {
@@ -75,7 +76,7 @@ struct HistoryReaderTests: ReadsHistories {
       ("INFO core - Worker 1\nINFO util - 3\t:invoke\t:read\tnil\n", .log),
     ] {
       var reader = HistoryReader()
-      var records: [HistoryReader.LocatedRecord] = []
+      var records: [LocatedRecord] = []
       try? reader.feed(text.utf8, into: &records)
       #expect(reader.format == format, "\(text)")
     }
@@ -99,7 +100,7 @@ struct HistoryReaderTests: ReadsHistories {
     var few = HistoryBuilder(limits: limits)
     limits.textBytes = 2
     var short = HistoryBuilder(limits: limits)
-    let placed = { HistoryReader.LocatedRecord(record: record, line: $0, column: 1) }
+    let placed = { LocatedRecord(record: record, line: $0, column: 1) }
     #expect(throws: HistoryProblem.self) { try short.add(placed(1)) }
     do throws(HistoryProblem) {
       for line in 1...3 { try few.add(placed(line)) }

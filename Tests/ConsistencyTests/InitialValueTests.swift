@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consistency
+@testable import HistoryFiles
 
 /// Keys that had values before the history began, and values that no write can have set.
 @Suite struct InitialValueTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consistency
+@testable import HistoryFiles
 
 /// Errors in history files, and their messages.
 struct MalformedHistoryTests: ReadsHistories {

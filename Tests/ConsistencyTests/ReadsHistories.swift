@@ -1,4 +1,5 @@
 @testable import Consistency
+@testable import HistoryFiles
 
 /// Shared by the test suites for history files.
 protocol ReadsHistories {}
@@ -7,15 +8,15 @@ extension ReadsHistories {
   /// Reads a text in pieces of the given size.
   func read(
     _ text: String, piece: Int = 7, limits: HistoryLimits = HistoryLimits()
-  ) throws(HistoryProblem) -> [HistoryReader.LocatedRecord] {
+  ) throws(HistoryProblem) -> [LocatedRecord] {
     try read(Array(text.utf8), piece: piece, limits: limits)
   }
 
   func read(
     _ bytes: [UInt8], piece: Int, limits: HistoryLimits = HistoryLimits()
-  ) throws(HistoryProblem) -> [HistoryReader.LocatedRecord] {
+  ) throws(HistoryProblem) -> [LocatedRecord] {
     var reader = HistoryReader(limits: limits)
-    var records: [HistoryReader.LocatedRecord] = []
+    var records: [LocatedRecord] = []
     var start = 0
     while start < bytes.count {
       let end = min(bytes.count, start + piece)

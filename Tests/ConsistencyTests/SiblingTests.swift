@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consistency
+@testable import HistoryFiles
 
 /// A register never returns siblings. For a key with such a read the verdict is `unknown`, live and
 /// from the exported history, unless the rest of its operations prove a violation.

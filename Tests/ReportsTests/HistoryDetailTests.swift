@@ -1,5 +1,6 @@
 import Consistency
 import FileFormats
+import HistoryFiles
 import Testing
 
 @testable import ClusterSim

@@ -1,4 +1,5 @@
 import ClusterSim
+import MessageDiagrams
 import Testing
 
 @testable import ScenarioFiles

@@ -3,7 +3,7 @@ import ClusterSim
 import ScenarioFiles
 import Testing
 
-@testable import CLI
+@testable import Sessions
 
 /// Plays each lesson to its last page, and presses the key that the page suggests.
 @Suite struct ClosingCardTests {

@@ -5,8 +5,8 @@ import ScenarioFiles
 import Studies
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 @Suite struct FailurePageTests {
   private static let light = ["workload.rate=30", "workload.keys=100"]

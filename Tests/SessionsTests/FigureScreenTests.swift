@@ -1,6 +1,6 @@
-import CLI
 import CellUI
 import ScenarioFiles
+import Sessions
 import Testing
 
 /// A figure shows its point on the screen on which it opens.

@@ -4,8 +4,8 @@ import Lessons
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// The dashboard and `--plain` give the same numbers and grades for the same play.
 @Suite struct FrontEndTests {

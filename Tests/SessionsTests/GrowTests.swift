@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// Plays `clustertop grow` by keys alone, on a screen of 80x24.
 @Suite struct GrowTests {

@@ -3,8 +3,8 @@ import ClusterSim
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 @Suite struct ImprovementListTests {
   /// A paused dashboard whose one small web server gets twice the traffic that it can serve.

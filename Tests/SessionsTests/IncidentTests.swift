@@ -3,8 +3,8 @@ import ClusterSim
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// During an incident, screens show symptoms, and none names the fault or its remedy.
 @Suite struct IncidentTests {

@@ -1,8 +1,8 @@
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// Plays the lessons in which the learner estimates, and reads the pages that they leave.
 @Suite struct InterviewTests {

@@ -3,8 +3,8 @@ import ClusterSim
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// At 80x24 the screen shows the keys that lead on and back, and a slip of the finger does no harm.
 @Suite struct KeyHintTests {

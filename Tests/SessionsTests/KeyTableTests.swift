@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// On every screen, the footer and the help agree with what the keys do.
 @Suite struct KeyTableTests {
@@ -195,9 +195,6 @@ import Testing
     live.play("? g u a r a n t e e s Enter")
     #expect(live.state.top?.kind == .consistency)
   }
-
-  @Test(arguments: ["dial", "dials", "guarantee", "guarantees"])
-  func explain_knowsAFeatureByItsName(_ name: String) { #expect(Topic.find(name) != nil) }
 
   @Test func settings_leadToADial() throws {
     var live = try start("default")

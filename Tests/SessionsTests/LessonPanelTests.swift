@@ -1,6 +1,6 @@
 import Testing
 
-@testable import CLI
+@testable import Sessions
 
 /// A lesson's step shows what it is about, and no other instrument.
 @Suite struct LessonPanelTests {

@@ -4,8 +4,8 @@ import Formatting
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// Drives a session as the main loop does: it draws after every key, so caches and click regions
 /// carry over from frame to frame.

@@ -1,12 +1,13 @@
 import CellUI
 import ClusterSim
 import Formatting
+import MessageDiagrams
 import Products
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// Checks that `.` opens on what the headline reports, and draws what isn't happening.
 @Suite struct MessageEvidenceTests {

@@ -4,8 +4,8 @@ import Lessons
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 @Suite struct MessageViewTests {
   private static func lesson(_ id: String) throws -> LiveDashboard {

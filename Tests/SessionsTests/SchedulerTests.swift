@@ -3,8 +3,8 @@ import ClusterSim
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 @Suite struct SchedulerTests {
   private static func session(_ overrides: [String], keys: [Key?] = []) throws -> DashboardSession {

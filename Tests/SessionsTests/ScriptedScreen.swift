@@ -1,8 +1,8 @@
-import CLI
 import CellUI
 import ClusterSim
 import Products
 import ScenarioFiles
+import Sessions
 import Testing
 
 /// A dashboard that a test drives with a script of keys, and whose text it then reads.

@@ -4,8 +4,8 @@ import Platform
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import CommandSupport
+@testable import Sessions
 
 @Suite struct SessionTests {
   /// A comparison runs the forks one after the other, and each run polls for a key.

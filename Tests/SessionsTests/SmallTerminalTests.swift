@@ -3,8 +3,8 @@ import ClusterSim
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// What a newcomer needs is on the screen at 80x24, and a wrong key says what to do.
 @Suite struct SmallTerminalTests {

@@ -3,7 +3,7 @@ import Dashboard
 import ScenarioFiles
 import Testing
 
-@testable import CLI
+@testable import Sessions
 
 @Suite struct TimelineTests {
   /// Another version may need more or fewer events to reach the same time, and users edit

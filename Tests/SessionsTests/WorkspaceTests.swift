@@ -4,8 +4,8 @@ import Platform
 import ScenarioFiles
 import Testing
 
-@testable import CLI
 @testable import Dashboard
+@testable import Sessions
 
 /// What belongs to a cluster goes and comes back with it, and nothing else does.
 @Suite struct WorkspaceTests {

@@ -1,3 +1,4 @@
+import Consistency
 import Formatting
 
 // This extension parses keywords, numbers and strings.

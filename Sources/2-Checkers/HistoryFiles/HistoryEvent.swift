@@ -1,3 +1,5 @@
+import Consistency
+
 /// One event of a history file. The event's value is left unparsed, and only its position in the
 /// text is stored, because the value's meaning depends on fields that may come later.
 public struct HistoryEvent {

@@ -1,3 +1,5 @@
+import Consistency
+
 /// Turns the bytes of a file into a `History`.
 public struct HistoryIntake: Sendable {
   private let model: CheckOptions.Model
@@ -25,7 +27,7 @@ public struct HistoryIntake: Sendable {
     defer { self.types = types }
     do throws(HistoryProblem) {
       try reader.feed(bytes) { (event, forms) throws(SyntaxError) in
-        let record = try HistoryReader.LocatedRecord(event, &forms, &types)
+        let record = try LocatedRecord(event, &forms, &types)
         guard problem == nil else { return }
         if builder == nil {
           builder = HistoryBuilder(keepsOrder: !forms.isJSON, model: model, limits: limits)
@@ -47,10 +49,10 @@ public struct HistoryIntake: Sendable {
   /// Finishes reading and returns the candidate histories. If the file's events can be ordered in
   /// more than one way, there is one history per order, the most likely first.
   public mutating func histories() throws(HistoryProblem) -> ([History], HistoryReader.Format) {
-    var records: [HistoryReader.LocatedRecord] = []
+    var records: [LocatedRecord] = []
     var types = types
     try reader.finish { (event, forms) throws(SyntaxError) in
-      records.append(try HistoryReader.LocatedRecord(event, &forms, &types))
+      records.append(try LocatedRecord(event, &forms, &types))
     }
     self.types = types
     if let last = records.last, last.mayBeTruncated {
@@ -79,7 +81,7 @@ public struct HistoryIntake: Sendable {
   }
 
   private mutating func append(
-    _ records: some Sequence<HistoryReader.LocatedRecord>
+    _ records: some Sequence<LocatedRecord>
   ) throws(HistoryProblem) {
     truncatedAt = reader.truncatedAt
     if builder == nil, let format = reader.format {
@@ -90,23 +92,6 @@ public struct HistoryIntake: Sendable {
 }
 
 extension HistoryReader {
-  /// A record with the line and column at which it begins in the file. Both count from 1.
-  public struct LocatedRecord: Equatable, Sendable {
-    public var record: OperationRecord
-    public var line: Int
-    public var column: Int
-    /// The record's index among all events of the run, or nil if the file doesn't give one.
-    var index: Int64?
-    /// Whether the record's value may be truncated, because the file ends immediately after it.
-    var mayBeTruncated = false
-
-    public init(record: OperationRecord, line: Int, column: Int) {
-      self.record = record
-      self.line = line
-      self.column = column
-    }
-  }
-
   /// Parses more bytes, and appends a record for each non-transactional operation that is now
   /// complete.
   public mutating func feed(
@@ -127,13 +112,12 @@ extension HistoryReader {
   }
 }
 
-extension HistoryReader.LocatedRecord {
+extension LocatedRecord {
   fileprivate init(_ event: HistoryEvent, _ forms: inout FormReader, _ types: inout WrittenTypes)
     throws(SyntaxError)
   {
-    record = try OperationRecord(event, &forms, &types)
-    line = event.line
-    column = event.column
+    self.init(
+      record: try OperationRecord(event, &forms, &types), line: event.line, column: event.column)
     index = event.index
     mayBeTruncated = event.mayBeTruncated
   }

@@ -1,3 +1,5 @@
+import Consistency
+
 /// Reads the events of a history file and detects the file's format.
 ///
 /// The caller feeds the file in chunks of any size. Memory use stays below one chunk plus the text

@@ -1,3 +1,5 @@
+import Consistency
+
 /// Writes history records as JSON Lines or as EDN. `HistoryReader` can read both formats.
 public enum HistoryWriter {
   /// Formats a record as one line of JSON, without a line feed.

@@ -1,3 +1,5 @@
+import Consistency
+
 // Converts history events to single-operation records. If the history has keys, each event's value
 // has the form `[key value]`.
 extension OperationRecord {
@@ -171,14 +173,6 @@ extension HistoryValue {
     case .text(let text): self = .text(text)
     case .keyword(let word): self = .text(":\(word)")
     case .null, .flag, .decimal, .other: return nil
-    }
-  }
-
-  /// The value converted to a key name. The number `7` and the string `"7"` name the same key.
-  var text: String {
-    switch self {
-    case .integer(let number): "\(number)"
-    case .text(let text): text
     }
   }
 }

@@ -1,4 +1,5 @@
 import Consistency
+import HistoryFiles
 
 /// Collects transaction events, then pairs each invocation with its completion.
 struct TransactionEvents {

@@ -1,4 +1,5 @@
 import Consistency
+import HistoryFiles
 
 /// Reads a history of transactions in any format that `HistoryReader` supports.
 public struct TransactionReader {

@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 /// What a replica group whose leader or primary has failed is waiting for.
 struct AwaitedFailover {
   /// A few words for a row of a diagram, such as "the lease expires in 15s".

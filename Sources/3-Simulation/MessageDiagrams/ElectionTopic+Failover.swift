@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 // Describes the failover of a primary, whether its replicas or separate voters decide on it.
 
 extension ElectionTopic {

@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 // Describes Raft's elections (Ongaro and Ousterhout, 2014, section 5.2).
 
 extension ElectionTopic {

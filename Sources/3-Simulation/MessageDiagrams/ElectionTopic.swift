@@ -1,5 +1,7 @@
 import Formatting
 
+@testable import ClusterSim
+
 /// Who leads one replica group: Raft's elections, or a primary's failover. A thread is one
 /// campaign, which is a server's attempt to collect votes.
 final class ElectionTopic: MessageTopic {

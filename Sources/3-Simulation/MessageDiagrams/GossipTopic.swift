@@ -1,5 +1,7 @@
 import Formatting
 
+@testable import ClusterSim
+
 /// What the other nodes hear and believe about one node, under any failure detector.
 final class GossipTopic: MessageTopic {
   private let subject: NodeID

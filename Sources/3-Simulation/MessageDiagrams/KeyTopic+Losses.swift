@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 // Draws a row for each write or item of the key that the ledger reports as lost.
 
 extension KeyTopic {

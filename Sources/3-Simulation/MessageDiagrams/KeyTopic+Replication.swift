@@ -1,5 +1,7 @@
 import Formatting
 
+@testable import ClusterSim
+
 // Describes the messages that carry a key between the database's nodes.
 
 extension KeyTopic {

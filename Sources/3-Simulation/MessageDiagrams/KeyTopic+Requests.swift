@@ -1,5 +1,7 @@
 import Formatting
 
+@testable import ClusterSim
+
 // Describes the messages that carry a client's request to the database, and its response back.
 
 extension KeyTopic {

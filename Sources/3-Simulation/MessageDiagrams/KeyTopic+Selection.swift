@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 // Chooses which of a key's recorded rows are drawn, and the one on which the diagram opens.
 
 extension KeyTopic {

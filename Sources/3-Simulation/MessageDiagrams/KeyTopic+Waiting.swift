@@ -1,5 +1,7 @@
 import Formatting
 
+@testable import ClusterSim
+
 // Follows whom each request is waiting for, to draw the responses that don't come.
 
 extension KeyTopic {

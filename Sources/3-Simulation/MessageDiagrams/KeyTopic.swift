@@ -1,5 +1,7 @@
 import Formatting
 
+@testable import ClusterSim
+
 /// The reads and writes of one key, and the replication that follows them. A thread is the trace
 /// number of a client operation.
 final class KeyTopic: MessageTopic {

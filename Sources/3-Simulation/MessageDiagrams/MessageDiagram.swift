@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 /// The rows that tell one subject's story, in the order in which they happened.
 public struct MessageDiagram: Sendable {
   /// The client behind an operation.

@@ -1,5 +1,7 @@
 import Consistency
 
+@testable import ClusterSim
+
 /// What a message diagram is about.
 public enum MessageSubject: Hashable, Sendable {
   case key(String)
@@ -135,14 +137,6 @@ public struct MessageQuery: Equatable, Sendable {
 }
 
 extension Action {
-  /// The key of a single request.
-  public var requestedKey: String? {
-    switch self {
-    case .read(let key, _, _), .write(let key, _, _), .append(let key, _, _, _): key
-    default: nil
-    }
-  }
-
   /// Whether the action can affect one of these hosts or their links.
   func concerns(_ hosts: some Sequence<NodeID>, _ simulation: Simulation) -> Bool {
     switch self {

@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 /// Runs its own copy of a simulation event by event, and records what happens to one subject.
 ///
 /// The live run records nothing. To draw its past, give a recorder a checkpoint and repeat the

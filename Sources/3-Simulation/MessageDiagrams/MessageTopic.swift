@@ -1,5 +1,7 @@
 import Formatting
 
+@testable import ClusterSim
+
 /// What `MessageRecorder` needs to know about one kind of subject.
 ///
 /// The recorder calls a topic for every event, so `concerns` and `fingerprint` must be cheap.

@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 /// State that is too large for a lifeline, as it was after one row of a message diagram.
 public enum RowDetail: Sendable {
   /// What each replica of a key stores, with version vectors.

@@ -1,3 +1,5 @@
+@testable import ClusterSim
+
 /// The rows that a diagram draws, chosen from those that were recorded. Rows are only ever added.
 struct RowSelection: Sendable {
   var rows: [MessageRow] = []

@@ -1,4 +1,5 @@
 import Consistency
+import HistoryFiles
 
 extension JSONValue {
   private static let depthLimit = 32

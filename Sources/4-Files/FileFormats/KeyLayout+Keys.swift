@@ -1,4 +1,5 @@
 import Consistency
+import HistoryFiles
 
 // Extracts keys from lines.
 extension KeyLayout {

@@ -2,6 +2,7 @@ import CommandSupport
 import Consistency
 import FileFormats
 import Formatting
+import HistoryFiles
 import Platform
 import Reports
 import Transactions

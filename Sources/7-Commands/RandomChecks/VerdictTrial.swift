@@ -1,6 +1,7 @@
 import ClusterSim
 import Consistency
 import FileFormats
+import HistoryFiles
 import Reports
 import ScenarioFiles
 

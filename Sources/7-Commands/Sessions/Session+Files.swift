@@ -6,7 +6,7 @@ import Dashboard
 extension Session {
   /// Writes the file of `--record`: the first cluster if the user acted in it, or else the open one.
   /// Other clusters in which they acted go to the state folder, and into `savedClusterNotes`.
-  func saveRecordings() throws(Failure) {
+  package func saveRecordings() throws(Failure) {
     guard let recordingPath else { return }
     let first = leftWorkspaces.firstCluster ?? workspace
     // The first cluster can always be recorded, but one that was opened later may use a trace.

@@ -2,6 +2,7 @@ import ClusterSim
 import CommandSupport
 import Dashboard
 import FileFormats
+import MessageDiagrams
 import Platform
 
 /// Runs the simulations that test the statements of the open review page, and the preview of the
@@ -80,5 +81,12 @@ enum SeenStatements {
     let all = load().merging(seen) { $1 }
     try StateFolder.write(
       file, all.map { "\($1.first)\t\($1.last)\t\($0)\n" }.sorted().joined())
+  }
+}
+
+extension Session {
+  package func openLessonMenu() {
+    state.openLessons(menu.entries(progress))
+    loadCourseIfNeeded()
   }
 }

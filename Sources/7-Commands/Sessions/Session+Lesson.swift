@@ -2,6 +2,7 @@ import ClusterSim
 import CommandSupport
 import Dashboard
 import Lessons
+import MessageDiagrams
 import ScenarioFiles
 import Studies
 
@@ -237,7 +238,7 @@ extension Session {
 
   /// Starts a lesson or resumes it, and keeps the user's cluster to return to. If the lesson can't
   /// be started, shows the error and changes nothing.
-  func startLesson(_ id: String) {
+  package func startLesson(_ id: String) {
     let onPath = LessonStore.lesson(onPath: id, progress)
     if onPath != nil { state.learn.path = id }
     let id = onPath ?? Catalog.canonicalName(id)

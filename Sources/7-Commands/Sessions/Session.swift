@@ -8,7 +8,7 @@ import ScenarioFiles
 ///
 /// A front end is a subclass that overrides nothing. It turns input into commands for `perform`,
 /// decides when to `advance`, and turns the state into output.
-class Session {
+package class Session {
   /// The open cluster. Only `show(_:)` replaces it.
   var workspace: Workspace
   var leftWorkspaces = LeftWorkspaces()
@@ -21,7 +21,7 @@ class Session {
   /// topics.
   var hasLoadedCourse = false
   /// Whether to parse the lessons ahead of time, which pays off only if somebody presses keys.
-  var preloadsLessons = false
+  package var preloadsLessons = false
   /// Whether a lesson continues at the step that an earlier session reached.
   var resumesLessons = true
   let menu = LessonMenu()
@@ -34,9 +34,9 @@ class Session {
   /// The value of `--seed`, which also applies to lessons started from the menu.
   let seed: UInt64?
   /// The value of `--record`.
-  var recordingPath: String?
+  package var recordingPath: String?
   /// What became of each cluster that was saved to the state folder on closing.
-  var savedClusterNotes: [String] = []
+  package var savedClusterNotes: [String] = []
   /// Says that a cluster had to close. It replaces the message of the command that closed it.
   var closingNote: Message?
   /// The undo history as it was before the last key press.
@@ -44,7 +44,7 @@ class Session {
   /// Whether a replay ended in a different state from the recorded run.
   var replayDiverged = false
 
-  init(_ simulation: Simulation, _ scenario: Scenario, seed: UInt64?) {
+  package init(_ simulation: Simulation, _ scenario: Scenario, seed: UInt64?) {
     workspace = Workspace(scenario.name, Timeline(simulation, of: scenario))
     workspace.state.about = scenario.about
     self.seed = seed
@@ -65,7 +65,7 @@ class Session {
     _modify { yield &workspace.timeline }
   }
 
-  final var state: AppState {
+  package final var state: AppState {
     _read { yield workspace.state }
     _modify { yield &workspace.state }
   }

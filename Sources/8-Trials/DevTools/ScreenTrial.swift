@@ -4,6 +4,7 @@ import ClusterSim
 import Products
 import RandomChecks
 import ScenarioFiles
+import Sessions
 
 /// Presses random keys in a random cluster, at a random screen size. After each key
 /// press, it checks that the screen describes the run accurately.

@@ -3,6 +3,7 @@ import CellUI
 import ClusterSim
 import Lessons
 import ScenarioFiles
+import Sessions
 
 extension Trial {
   /// Opens one built-in scenario or lesson per seed, and lists the texts that don't fit. Texts that

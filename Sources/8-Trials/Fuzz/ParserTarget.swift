@@ -1,6 +1,7 @@
 import ClusterSim
 import Consistency
 import Dashboard
+import HistoryFiles
 import Isolation
 import Reports
 import ScenarioFiles
@@ -44,7 +45,7 @@ private func readScenario(_ bytes: [UInt8]) {
 
 private func readHistory(_ bytes: [UInt8]) {
   var reader = HistoryReader()
-  var records: [HistoryReader.LocatedRecord] = []
+  var records: [LocatedRecord] = []
   let middle = bytes.count / 2
   do {
     try reader.feed(bytes[..<middle], into: &records)

@@ -54,7 +54,7 @@ public struct HistoryBuilder: Sendable {
   }
 
   /// Adds the next record. Throws if a limit is exceeded or the model has no such operation.
-  public mutating func add(_ located: HistoryReader.LocatedRecord) throws(HistoryProblem) {
+  public mutating func add(_ located: LocatedRecord) throws(HistoryProblem) {
     let record = located.record
     guard events.count < limits.records else {
       throw HistoryProblem(
@@ -90,12 +90,12 @@ public struct HistoryBuilder: Sendable {
   /// Adds a record that does not come from a file. In error messages, the record's position in the
   /// history, counted from 1, is used as its line number.
   public mutating func add(_ record: OperationRecord) throws(HistoryProblem) {
-    try add(HistoryReader.LocatedRecord(record: record, line: events.count + 1, column: 1))
+    try add(LocatedRecord(record: record, line: events.count + 1, column: 1))
   }
 
   /// Guesses whether the value in the file's last record was cut off. Returns true if the value is
   /// missing, or if it is a prefix of a longer value in the history.
-  func hasLonger(_ record: OperationRecord) -> Bool {
+  public func hasLonger(_ record: OperationRecord) -> Bool {
     guard let text = record.value?.text.utf8 else { return true }
     return values.values.contains {
       guard let other = $0?.text.utf8 else { return false }

@@ -47,3 +47,13 @@ struct ValueTable: Sendable {
 
   subscript(id: ID) -> HistoryValue? { values[Int(id)] }
 }
+
+extension HistoryValue {
+  /// The value converted to a key name. The number `7` and the string `"7"` name the same key.
+  public var text: String {
+    switch self {
+    case .integer(let number): "\(number)"
+    case .text(let text): text
+    }
+  }
+}

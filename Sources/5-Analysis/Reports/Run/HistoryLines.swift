@@ -1,4 +1,5 @@
 import Consistency
+import HistoryFiles
 
 /// Formats history files for `clustertop check`, one event per line.
 public enum HistoryLines {

@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Consistency
 import Formatting
+import MessageDiagrams
 
 /// Shows a linearizability violation: a timeline of the conflicting requests, and a hop-by-hop
 /// trace of the last request.

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import MessageDiagrams
 import Studies
 
 /// Breaks down the failures, stalls and stale reads since the last fault by cause and data center. Also

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Lessons
+import MessageDiagrams
 
 // Opens the message view, and does what `MessageKeys` lists.
 extension AppReducer {

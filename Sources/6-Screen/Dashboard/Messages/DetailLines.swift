@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import MessageDiagrams
 
 /// Words the state that is too large for a lifeline: siblings with their version vectors, or the
 /// heartbeat tables of a merge.

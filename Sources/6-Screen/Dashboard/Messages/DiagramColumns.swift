@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import MessageDiagrams
 
 /// The columns of a message diagram: which hosts have one, and where it stands.
 struct DiagramColumns {

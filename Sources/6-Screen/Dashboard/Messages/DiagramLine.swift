@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import MessageDiagrams
 
 /// One line of a message diagram. It has several rows if a message went to several hosts at once,
 /// or if one key press changed several settings.

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import MessageDiagrams
 
 /// Draws the lifelines, arrows and states of a message diagram.
 struct DiagramPainter {

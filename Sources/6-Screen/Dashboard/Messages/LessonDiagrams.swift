@@ -1,6 +1,7 @@
 import ClusterSim
 import Consistency
 import Lessons
+import MessageDiagrams
 import ScenarioFiles
 
 /// The part of a lesson for which the message view was last opened or closed.

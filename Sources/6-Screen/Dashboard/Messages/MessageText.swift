@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import MessageDiagrams
 
 /// The words of `:messages`, and a diagram as text for `--plain`.
 public enum MessageText {

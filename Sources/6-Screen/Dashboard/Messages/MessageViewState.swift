@@ -1,4 +1,5 @@
 import ClusterSim
+import MessageDiagrams
 
 /// What the message view shows, and where the reader is in it.
 public struct MessageViewState: Equatable, Sendable {

@@ -1,4 +1,5 @@
 import ClusterSim
+import MessageDiagrams
 import ScenarioFiles
 
 extension AppState {

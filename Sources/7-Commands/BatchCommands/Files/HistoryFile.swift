@@ -1,5 +1,6 @@
 import CommandSupport
 import Consistency
+import HistoryFiles
 import Platform
 
 // Opens history files. A Jepsen run produces several files, so this also detects when the user has

@@ -3,6 +3,7 @@ import ClusterSim
 import CommandSupport
 import Dashboard
 import Platform
+import Sessions
 
 extension Bench {
   /// Measures how long the user may have to wait after a key press. The benchmark presses every key

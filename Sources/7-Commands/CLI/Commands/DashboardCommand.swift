@@ -5,6 +5,7 @@ import Dashboard
 import NcursesTerminal
 import Platform
 import ScenarioFiles
+import Sessions
 
 extension Option {
   static let theme = Option(
@@ -167,10 +168,7 @@ extension Command {
     session.state.isPaused = arguments.has(.paused)
     session.state.profile.isMouseOn = options.mouse
     (session.followsBackground, session.background) = (chosen == nil, background)
-    if menu {
-      session.state.openLessons(session.menu.entries(session.progress))
-      session.loadCourseIfNeeded()
-    }
+    if menu { session.openLessonMenu() }
     if let lesson {
       session.startLesson(lesson)
       session.state.isPaused = arguments.has(.paused)

@@ -5,6 +5,7 @@ import Dashboard
 import FileFormats
 import Formatting
 import ScenarioFiles
+import Sessions
 
 extension Command {
   static let explain = Command(

@@ -6,6 +6,7 @@ import Formatting
 import Lessons
 import Platform
 import ScenarioFiles
+import Sessions
 
 extension Option {
   static let notes = Option(

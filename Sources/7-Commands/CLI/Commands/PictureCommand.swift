@@ -3,6 +3,7 @@ import ClusterSim
 import CommandSupport
 import Dashboard
 import ScenarioFiles
+import Sessions
 
 extension Option {
   fileprivate static let pictureSize = Option(

@@ -4,6 +4,7 @@ import FileFormats
 import Formatting
 import Lessons
 import ScenarioFiles
+import Sessions
 import TextSearch
 
 extension Command {

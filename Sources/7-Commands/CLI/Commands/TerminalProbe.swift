@@ -4,6 +4,7 @@ import FileFormats
 import Formatting
 import NcursesTerminal
 import Platform
+import Sessions
 
 /// Builds the output of `--probe`: the terminal's capabilities, visual samples, and the options or
 /// variables that help if a sample looks wrong.

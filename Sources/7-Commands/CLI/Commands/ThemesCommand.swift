@@ -4,6 +4,7 @@ import FileFormats
 import Formatting
 import NcursesTerminal
 import Platform
+import Sessions
 
 extension Command {
   static let themes = Command(

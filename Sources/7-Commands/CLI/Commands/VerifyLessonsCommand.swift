@@ -2,6 +2,7 @@ import ClusterSim
 import CommandSupport
 import Lessons
 import ScenarioFiles
+import Sessions
 import TextSearch
 
 extension Option {

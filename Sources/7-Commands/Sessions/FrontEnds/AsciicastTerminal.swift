@@ -6,7 +6,7 @@ import Platform
 
 /// A terminal wrapper that also records its output to a file in asciinema's format, version 2
 /// (docs.asciinema.org/manual/asciicast/v2).
-final class AsciicastTerminal: Terminal {
+package final class AsciicastTerminal: Terminal {
   private let inner: any Terminal
   private let start = Clock.wall
   private var theme: Theme
@@ -40,7 +40,7 @@ final class AsciicastTerminal: Terminal {
   }
 
   /// Starts recording to `path`. Throws `Failure` if that file can't be written.
-  init(_ inner: any Terminal, _ theme: Theme, path: String, title: String) throws(Failure) {
+  package init(_ inner: any Terminal, _ theme: Theme, path: String, title: String) throws(Failure) {
     self.inner = inner
     self.theme = theme
     writer = Writer(file: try OutputFile(path))
@@ -57,7 +57,7 @@ final class AsciicastTerminal: Terminal {
     writer.add(.array([.number(seconds), .string(code), .string(text)]))
   }
 
-  func present(_ grid: CellGrid, cursor: Point?, cursorVisible: Bool) {
+  package func present(_ grid: CellGrid, cursor: Point?, cursorVisible: Bool) {
     inner.present(grid, cursor: cursor, cursorVisible: cursorVisible)
     if let shown, shown.size != grid.size { add("r", "\(grid.width)x\(grid.height)") }
     let text = grid.escapes(after: shown, theme)
@@ -66,7 +66,7 @@ final class AsciicastTerminal: Terminal {
     shown = grid
   }
 
-  func setTheme(_ theme: Theme) {
+  package func setTheme(_ theme: Theme) {
     inner.setTheme(theme)
     self.theme = theme
     shown = nil
@@ -74,14 +74,14 @@ final class AsciicastTerminal: Terminal {
 
   /// Renames the temporary file to its final path. Throws `Failure` if part of the recording could
   /// not be written.
-  func finish() throws(Failure) { try writer.finish() }
+  package func finish() throws(Failure) { try writer.finish() }
 
-  var size: Size { inner.size }
-  var glyphs: Glyphs { inner.glyphs }
-  var pendingSignal: Int32? { inner.pendingSignal }
-  func readKey(milliseconds: Int?) -> Key? { inner.readKey(milliseconds: milliseconds) }
-  func setMouse(_ on: Bool) { inner.setMouse(on) }
-  func suspend() { inner.suspend() }
-  func redraw() { inner.redraw() }
-  func close() { inner.close() }
+  package var size: Size { inner.size }
+  package var glyphs: Glyphs { inner.glyphs }
+  package var pendingSignal: Int32? { inner.pendingSignal }
+  package func readKey(milliseconds: Int?) -> Key? { inner.readKey(milliseconds: milliseconds) }
+  package func setMouse(_ on: Bool) { inner.setMouse(on) }
+  package func suspend() { inner.suspend() }
+  package func redraw() { inner.redraw() }
+  package func close() { inner.close() }
 }

@@ -9,12 +9,12 @@ import Studies
 
 /// The main loop of the dashboard: the only place where wall time, key presses, the session and the
 /// screen come together.
-final class DashboardSession: Session {
+package final class DashboardSession: Session {
   var theme: ThemeStore.Entry
   /// Whether to pick a light or dark theme to match the terminal's background. This is true if the
   /// user has not chosen a theme.
-  var followsBackground = false
-  var background = Theme.Variant.dark
+  package var followsBackground = false
+  package var background = Theme.Variant.dark
   let terminal: any Terminal
 
   private var pacer = Pacer()
@@ -33,7 +33,7 @@ final class DashboardSession: Session {
   /// is restored after a crash.
   private let trapsOnF12 = Environment.variable("CLUSTERTOP_TEST_TRAP") != nil
 
-  init(
+  package init(
     _ simulation: Simulation, _ scenario: Scenario, theme: ThemeStore.Entry, seed: UInt64?,
     terminal: any Terminal
   ) {
@@ -53,7 +53,7 @@ final class DashboardSession: Session {
   }
 
   /// Runs the dashboard until the user quits or a signal arrives. Returns the exit code.
-  func run() -> Int32 {
+  package func run() -> Int32 {
     _ = pacer.target(wall: Clock.wall, now: timeline.simulation.now, speed: speed)
     draw()
     while exitCode == nil {
@@ -194,7 +194,7 @@ final class DashboardSession: Session {
 
   /// Whether text that arrived at once, without the markers of a paste, is one all the same. Other
   /// text stays keys, as scripts send them.
-  func isPaste(_ text: String) -> Bool {
+  package func isPaste(_ text: String) -> Bool {
     if text.contains(" "), AppReducer.awaitsPaste(state, timeline.simulation) { return true }
     do { return try PastedCluster.read(text) != nil } catch { return true }
   }

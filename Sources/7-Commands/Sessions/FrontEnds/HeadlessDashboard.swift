@@ -16,7 +16,7 @@ package struct HeadlessDashboard {
   /// process. The call returns early when it reaches this limit.
   package var maxChunks = Int.max
 
-  init(
+  package init(
     _ simulation: Simulation, _ scenario: Scenario, theme: ThemeStore.Entry, size: Size
   ) {
     terminal = HeadlessTerminal(size)
@@ -77,15 +77,15 @@ package struct HeadlessDashboard {
   }
 
   /// Makes the background work include what a live session prepares for later key presses.
-  mutating func preloadLessons() { session.preloadsLessons = true }
+  package mutating func preloadLessons() { session.preloadsLessons = true }
 
   /// Handles a key press. Unlike `press`, this doesn't finish any long-running work that the key
   /// starts, such as a jump in simulated time.
-  mutating func handle(_ key: Key) { session.handleKeys(key) }
+  package mutating func handle(_ key: Key) { session.handleKeys(key) }
 
   /// Does the work that a live session would do between two keyboard polls. Returns false if there
   /// was no work to do.
-  mutating func workOneSlice() -> Bool {
+  package mutating func workOneSlice() -> Bool {
     guard session.isBusy else { return session.doBackgroundWork() }
     var chunks = 2
     session.finishPendingWork { Self.count(&chunks) }
@@ -97,7 +97,7 @@ package struct HeadlessDashboard {
   package var showsDialog: Bool { !shared.state.overlays.isEmpty }
 
   /// Presses a key, and then waits for an open dialog to finish measuring, as a user would.
-  mutating func pressAndWait(_ key: Key) {
+  package mutating func pressAndWait(_ key: Key) {
     session.workspace.updateMessageView(slices: .max)
     press(key)
     if showsDialog { settle() }
@@ -134,8 +134,9 @@ package struct HeadlessDashboard {
       counterfactuals: shared.timeline.counterfactuals)
   }
 
+  package var state: AppState { shared.state }
   package var lesson: LessonRunner? { shared.activeLesson?.runner }
-  var now: Instant { shared.timeline.simulation.now }
+  package var now: Instant { shared.timeline.simulation.now }
 }
 
 /// A terminal that stores the last frame and never returns a key.
@@ -144,7 +145,7 @@ private final class HeadlessTerminal: Terminal {
   let glyphs = Glyphs.braille
   private(set) var shown = CellGrid(width: 0, height: 0)
 
-  init(_ size: Size) { self.size = size }
+  package init(_ size: Size) { self.size = size }
 
   func present(_ grid: CellGrid, cursor: Point?, cursorVisible: Bool) { shown = grid }
   var pendingSignal: Int32? { nil }

@@ -4,6 +4,7 @@ import Dashboard
 import FileFormats
 import Formatting
 import Lessons
+import MessageDiagrams
 import Platform
 import ScenarioFiles
 
@@ -11,7 +12,7 @@ import ScenarioFiles
 /// for pipes and for screen readers. (A screen reader would reread the full-screen dashboard from
 /// the top after every redraw.) Time advances only on command, so nothing is printed while the user
 /// listens or types.
-final class PlainSession: Session {
+package final class PlainSession: Session {
   var list = PlainMenu.none
   /// The number of log events already printed.
   var printedEventCount = 0
@@ -27,7 +28,7 @@ final class PlainSession: Session {
   /// - Parameters:
   ///   - lesson: The lesson to start with, if any.
   ///   - listsLessons: Whether to start with the list of lessons.
-  func run(
+  package func run(
     _ scenario: Scenario, lesson: String?, listsLessons: Bool
   ) throws(Failure) -> Int32 {
     StopSignal.watch()

@@ -6,7 +6,7 @@ import Lessons
 import ScenarioFiles
 
 /// The learner's progress in each lesson, stored in the state folder.
-struct LessonProgress {
+package struct LessonProgress {
   /// The highest number of steps completed in each lesson, by lesson ID. The file stores one line
   /// of the form `ID STEPS` for each lesson.
   private var steps: [String: Int] = [:]
@@ -27,7 +27,7 @@ struct LessonProgress {
   private enum File: String { case progress, finished, predictions, designs, plays }
 
   /// Loads the saved progress; lines that cannot be read are ignored.
-  static func load() -> LessonProgress {
+  package static func load() -> LessonProgress {
     func lines(_ file: File) -> [Substring] {
       (StateFolder.read(file.rawValue) ?? "").split(separator: "\n")
     }

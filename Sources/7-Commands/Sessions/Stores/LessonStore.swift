@@ -7,11 +7,11 @@ import ScenarioFiles
 import Synchronization
 
 /// Finds lessons by ID, first among the built-in lessons and then in the configuration folder.
-enum LessonStore {
-  struct Entry: Sendable {
-    let id: String
-    let scenario: Scenario
-    let lesson: Lesson
+package enum LessonStore {
+  package struct Entry: Sendable {
+    package let id: String
+    package let scenario: Scenario
+    package let lesson: Lesson
   }
 
   /// The built-in lessons, in catalog order.
@@ -21,13 +21,13 @@ enum LessonStore {
     }
   }
 
-  static func all() throws(Failure) -> [Entry] {
+  package static func all() throws(Failure) -> [Entry] {
     do { return try builtIn.get() } catch { throw Failure(error.description) }
   }
 
   /// Returns the user's own lessons from the configuration folder. Each lesson's ID is its file
   /// name. If a file can't be read, its result holds the error.
-  static func userLessons() -> [(id: String, lesson: Result<Entry, Failure>)] {
+  package static func userLessons() -> [(id: String, lesson: Result<Entry, Failure>)] {
     userFiles().compactMap { name, path in
       do throws(Failure) {
         return (name, .success(try load(path, as: name)))
@@ -40,7 +40,7 @@ enum LessonStore {
     return folders.compactMap { $0 }.flatMap(files(in:)).uniqued(by: \.name)
   }
 
-  static func files(in folder: String) -> [(name: String, path: String)] {
+  package static func files(in folder: String) -> [(name: String, path: String)] {
     FileSystem.names(in: folder).filter { $0.hasSuffix(".yaml") && $0 != "config.yaml" }.sorted()
       .map { ($0, folder.hasSuffix("/") ? folder + $0 : "\(folder)/\($0)") }
   }
@@ -49,7 +49,7 @@ enum LessonStore {
   private static let courseFolder = Mutex<String?>(nil)
 
   /// Whether an operand means a folder. A built-in lesson or path of that name comes first.
-  static func isFolder(_ operand: String) -> Bool {
+  package static func isFolder(_ operand: String) -> Bool {
     FileSystem.status(operand)?.kind == .folder
       && !Catalog.lessonNames.contains(Catalog.canonicalName(operand))
       && !Catalog.review.contains { $0.path == operand }
@@ -57,7 +57,7 @@ enum LessonStore {
 
   /// Adds a folder's lessons and paths to the course. Returns the ID of its first path, or else of
   /// its first unfinished lesson.
-  static func add(folder: String) throws(Failure) -> String {
+  package static func add(folder: String) throws(Failure) -> String {
     courseFolder.withLock { $0 = folder }
     let files = files(in: folder)
     if let path = files.lazy.compactMap({ (try? Scenario.load(path: $0.path))?.review?.path }).first
@@ -73,13 +73,13 @@ enum LessonStore {
     return lesson.id
   }
 
-  static func course() -> Course {
+  package static func course() -> Course {
     Course(entries(LessonProgress.load()), userTopics: userReviewTopics())
   }
 
   /// Finds a built-in lesson, a lesson in the configuration folder, or a lesson file. If `id` names
   /// a learning path, returns the next lesson on that path.
-  static func find(_ id: String) throws(Failure) -> Entry {
+  package static func find(_ id: String) throws(Failure) -> Entry {
     if let shift = try onCallShift(id) { return shift }
     let all = try all()
     if let entry = all.first(where: { $0.id == id }) { return entry }
@@ -135,7 +135,7 @@ enum LessonStore {
 
   /// Returns the review topics in the configuration folder. Unreadable files are skipped silently,
   /// because the list of lessons already shows their errors.
-  static func userReviewTopics() -> [ReviewTopic] {
+  package static func userReviewTopics() -> [ReviewTopic] {
     userFiles().compactMap { (try? Scenario.load(path: $0.path))?.review }
   }
 
@@ -143,7 +143,7 @@ enum LessonStore {
     ((try? builtIn.get()) ?? []).map { ($0.id, $0.scenario) })
 
   /// Returns the rows of the lesson menu, ordered by topic.
-  static func entries(_ progress: LessonProgress) -> [LessonEntry] {
+  package static func entries(_ progress: LessonProgress) -> [LessonEntry] {
     let cards = userReviewTopics().flatMap(\.lessons)
     func card(_ id: String) -> LessonCard? {
       cards.first { [$0.id, $0.id + ".yaml"].contains(id) }
@@ -187,5 +187,5 @@ final class LessonMenu {
 
 extension Failure {
   fileprivate static let noLesson = ": has no `lesson` section"
-  var isMissingLesson: Bool { message.contains(Self.noLesson) }
+  package var isMissingLesson: Bool { message.contains(Self.noLesson) }
 }

@@ -7,30 +7,30 @@ import Platform
 import ScenarioFiles
 
 /// Finds themes, first in the user's theme folder and then among the bundled themes.
-enum ThemeStore {
-  struct Entry {
+package enum ThemeStore {
+  package struct Entry {
     /// The name that `--theme` accepts.
-    let name: String
+    package let name: String
     /// The path of the user's file, or nil for a bundled theme.
-    let path: String?
-    let theme: Theme
+    package let path: String?
+    package let theme: Theme
     /// Messages for the user about the parts of the theme file that were ignored.
-    var notes: [String] = []
+    package var notes: [String] = []
   }
 
   /// The file in the state folder that stores the theme last chosen on the dashboard.
-  static let stateFile = "theme"
+  package static let stateFile = "theme"
 
   /// The name that stands for the default theme for the terminal's background.
-  static let automatic = "auto"
+  package static let automatic = "auto"
 
   /// The name of the default theme for a background.
-  static func name(for background: Theme.Variant) -> String {
+  package static func name(for background: Theme.Variant) -> String {
     background == .light ? "light" : bundledNames[0]
   }
 
   /// Whether `name` asks for the automatic theme. A user's own theme of that name takes precedence.
-  static func isAutomatic(_ name: String) -> Bool {
+  package static func isAutomatic(_ name: String) -> Bool {
     guard name.lowercased() == automatic else { return false }
     if case .file? = try? source(of: name) { return false }
     return true
@@ -40,7 +40,7 @@ enum ThemeStore {
 
   /// The names of the bundled themes, in the order in which the keyboard shortcut for themes cycles
   /// through them.
-  static var bundledNames: [String] { EmbeddedFile.themes.map(\.name) }
+  package static var bundledNames: [String] { EmbeddedFile.themes.map(\.name) }
 
   /// Alternative spellings of the bundled themes' names.
   private static let aliases = Dictionary(
@@ -50,7 +50,7 @@ enum ThemeStore {
 
   /// Loads a theme. `text` is a file path, the name of a theme in the user's theme folder, or the
   /// name of a bundled theme. Throws `Failure` if the theme doesn't exist or can't be read.
-  static func find(_ text: String) throws(Failure) -> Entry {
+  package static func find(_ text: String) throws(Failure) -> Entry {
     switch try source(of: text) {
     case .file(let path): return try load(path)
     case .bundled(let index):
@@ -59,13 +59,13 @@ enum ThemeStore {
     }
   }
 
-  enum Source {
+  package enum Source {
     case file(String)
     case bundled(Int)
   }
 
   /// Locates a theme by name or path. Throws `Failure` if it doesn't exist.
-  static func source(of text: String) throws(Failure) -> Source {
+  package static func source(of text: String) throws(Failure) -> Source {
     if FileSystem.isFile(text) { return .file(text) }
     if !text.contains("/") {
       for suffix in [""] + suffixes {
@@ -87,10 +87,10 @@ enum ThemeStore {
   }
 
   /// The folder of the user's own themes.
-  static var folder: String? { Catalog.configurationFolder().map { $0 + "/themes" } }
+  package static var folder: String? { Catalog.configurationFolder().map { $0 + "/themes" } }
 
   /// The user's own themes, by name, in alphabetical order.
-  static var userThemeNames: [String] {
+  package static var userThemeNames: [String] {
     guard let folder else { return [] }
     return FileSystem.names(in: folder).filter { !$0.hasPrefix(".") }.compactMap { name in
       suffixes.first(where: name.hasSuffix).map { String(name.dropLast($0.count)) }

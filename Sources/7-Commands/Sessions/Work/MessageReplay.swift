@@ -1,5 +1,6 @@
 import ClusterSim
 import Dashboard
+import MessageDiagrams
 import ScenarioFiles
 
 /// Replays a timeline from a checkpoint to record one message diagram, and then keeps up with it.

@@ -4,6 +4,7 @@ import ClusterSim
 import Formatting
 import Platform
 import RandomChecks
+import Sessions
 
 /// Sends random input to the dashboard in this process. Checks that each key press is handled
 /// within two seconds, that the terminal shows each frame as it was drawn, and that no panel draws

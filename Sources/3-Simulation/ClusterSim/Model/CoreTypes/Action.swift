@@ -128,6 +128,14 @@ public enum Action: Hashable, Sendable {
 }
 
 extension Action {
+  /// The key of a single request.
+  public var requestedKey: String? {
+    switch self {
+    case .read(let key, _, _), .write(let key, _, _), .append(let key, _, _, _): key
+    default: nil
+    }
+  }
+
   public var isPartition: Bool { if case .partition = self { true } else { false } }
 
   public var endsFault: Bool {

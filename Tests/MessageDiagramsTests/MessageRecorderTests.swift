@@ -2,6 +2,7 @@ import Consistency
 import Testing
 
 @testable import ClusterSim
+@testable import MessageDiagrams
 
 /// Compares message diagrams with what a separate run of the same cluster records: its history,
 /// its leaders and its detection times.
