@@ -73,7 +73,7 @@ import Testing
     Self.measure(&live)
     #expect(live.text.contains("3 nodes, with the fix"), "\(live.text)")
     #expect(live.text.contains("You can lose any one node."), "\(live.text)")
-    live.play("Esc t")
+    live.play("Esc 2")
     #expect(live.session.activeLesson?.id == "three-of-five")
     live.play("Esc")
     #expect(live.text.contains("You can't lose even one node."), "\(live.text)")

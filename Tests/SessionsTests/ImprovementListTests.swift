@@ -48,8 +48,8 @@ import Testing
     session.handleKeys(.character("V"))
     session.finishPendingWork { true }
     #expect(
-      session.state.forks[1].results.requests.failed
-        < session.state.forks[0].results.requests.failed)
+      session.state.comparedForks[1].results.requests.failed
+        < session.state.comparedForks[0].results.requests.failed)
     session.handleKeys(.escape)
 
     let price = session.timeline.simulation.monthlyPrice

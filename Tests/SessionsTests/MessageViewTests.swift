@@ -25,7 +25,9 @@ import Testing
     for words in ["gossip about n1", "heartbeat ", "kill n1", "suspects n1", "declares n1 dead"] {
       #expect(live.text.contains(words), "no '\(words)' in\n\(live.text)")
     }
-    #expect(live.session.workspace.messageReplay?.recorder.simulation.stateHash == hash)
+    var scheduler = live.session.scheduler
+    let job = scheduler.take(MessageJob.self, for: try #require(live.state.messageView).id)
+    #expect((job as? MessageJob)?.replay?.recorder.simulation.stateHash == hash)
     #expect(live.simulation.stateHash == hash && live.state.isPaused)
     live.play("Esc")
     #expect(live.state.messageView == nil && !live.state.isPaused)

@@ -27,20 +27,34 @@ import Testing
 
   /// The study needs thousands of slices, and the main loop polls for a key after each.
   @Test func key_isHandledBetweenTwoSlices() throws {
-    let keys: [Key?] = [.character("x"), nil, nil, nil, nil, .escape, nil, .character("q")]
+    let keys: [Key?] = [.character("x"), nil, nil, nil, nil, .control("c")]
     let session = try Self.session([], keys: keys)
     session.state.isPaused = true
     #expect(session.run() == 0)
-    #expect(!session.state.faultCosts.risks.isEmpty)
-    #expect(session.state.faultCosts.risks.allSatisfy { $0.cost == nil })
+    let results = try #require(session.state.shownFailures)
+    #expect(results.progress.done == 0)
   }
 
   @Test func backgroundWork_includesTheTrialOfMyOwnCluster() throws {
     let session = try Self.session([])
     session.startMyClusterTrial()
-    while session.state.proposal.results?.progress.done ?? 0 == 0, session.doBackgroundWork() {}
-    #expect(session.state.proposal.results?.progress.done == 1)
+    while session.state.shownFailures?.progress.done ?? 0 == 0, session.doBackgroundWork() {}
+    #expect(session.state.shownFailures?.progress.done == 1)
     #expect(session.scheduler.pausesRun)
+  }
+
+  @Test func page_keepsItsJobBehindAnother_andLosesItOnClosing() throws {
+    var live = try LiveDashboard("default", ["workload.rate=10", "workload.keys=20"])
+    func measured() -> Int { live.state.shownFailures?.progress.done ?? 0 }
+    live.play("x")
+    while measured() < 2, live.session.doBackgroundWork() {}
+    live.play("? Esc")
+    _ = live.session.doBackgroundWork()
+    #expect(measured() >= 2)
+    live.play("Esc x")
+    #expect(live.state.shownFailures == nil)
+    while live.state.shownFailures == nil, live.session.doBackgroundWork() {}
+    #expect(measured() == 0)
   }
 
   @Test func awaitedJob_saysSoUntilItFinishes_andEscStopsIt() throws {

@@ -164,7 +164,7 @@ import Testing
   @Test func escape_inAFailureOfMyOwnCluster_returnsToTheResults() throws {
     var live = try LiveDashboard()
     live.session.startMyClusterTrial()
-    while live.state.proposal.results == nil,
+    while live.state.shownFailures == nil,
       live.session.doBackgroundWork()
     {}
     live.play("Enter")

@@ -5,15 +5,15 @@ import Products
 import ScenarioFiles
 import Studies
 
-/// Measures what each failure of the open cluster would cost, while `x` is open. The study lives in
-/// the workspace, so it survives a visit to a lesson or an example.
+/// Measures what each failure of the open cluster would cost, while `x` is open.
 struct FailureJob: BackgroundJob {
-  static func isWanted(_ state: AppState) -> Bool {
-    state.shows(.faults) && !state.shows(.proposal)
+  private var study: FailureStudy
+
+  static func owner(in state: AppState) -> PageID? {
+    state.shows(.proposal) ? nil : state[page: .faults]?.id
   }
 
   init?(_ session: Session) {
-    if session.state.faultCosts.page.results != nil, session.workspace.failures != nil { return }
     let timeline = session.timeline
     // In a puzzle or an incident, forecasts would hint at the solution.
     let lesson = session.activeLesson?.runner
@@ -24,78 +24,63 @@ struct FailureJob: BackgroundJob {
     let scenario = Scenario(
       timeline.simulation.presentConfiguration(keepsPlan: false), product: timeline.product,
       assumptions: timeline.assumptions)
-    session.workspace.failures = session.state.studyFaults(timeline.simulation, as: scenario)
+    study = session.state.studyFaults(timeline.simulation, as: scenario)
   }
 
-  func advance(_ session: Session) -> JobProgress {
-    guard var study = session.workspace.failures.take() else { return .finished }
-    defer { session.workspace.failures = study }
-    return session.state.advance(&study, for: .faults) ? .worked : .idle
+  mutating func advance(_ session: Session) -> JobProgress {
+    session.state.advance(&study, for: .faults) ? .worked : .idle
   }
 }
 
-/// A cluster that the form or a fix proposes, on its way to the moment of the failures, and then
-/// their study.
-enum Proposal {
-  case starting(Simulation, Scenario)
-  case studied(FailureStudy)
-
-  var scenario: Scenario {
-    switch self {
-    case .starting(_, let scenario): scenario
-    case .studied(let study): study.results.scenario
-    }
-  }
-}
-
+/// Runs a cluster that the form or a fix proposes up to the moment of the failures, and then measures
+/// them.
 struct ProposalJob: BackgroundJob {
-  static func isWanted(_ state: AppState) -> Bool { state.shows(.proposal) }
+  private let scenario: Scenario
+  private var simulation: Simulation
+  private var study: FailureStudy?
+
+  static func owner(in state: AppState) -> PageID? { state[page: .proposal]?.id }
   static var pausesRun: Bool { true }
 
-  init(_ session: Session) {}
-
-  func advance(_ session: Session) -> JobProgress {
-    switch session.workspace.proposal.take() {
-    case nil: return .idle
-    case .starting(var simulation, let scenario)?:
-      let isReady = simulation.run(until: FailureStudy.faultTime, maxEvents: Fork.slice)
-      session.workspace.proposal =
-        isReady ? .studied(FailureStudy(simulation, of: scenario)) : .starting(simulation, scenario)
-      return .worked
-    case .studied(var study)?:
-      defer { session.workspace.proposal = .studied(study) }
-      return session.state.advance(&study, for: .proposal) ? .worked : .idle
+  init?(_ session: Session) {
+    guard let scenario = session.state.failurePage?.proposed else { return nil }
+    self.scenario = scenario
+    do { simulation = try Simulation(scenario.configuration) } catch {
+      session.state.overlays.removeAll { $0.kind == .proposal }
+      session.state.message = Message(.error, "\(scenario.name): \(error.message)")
+      return nil
     }
+  }
+
+  mutating func advance(_ session: Session) -> JobProgress {
+    if study != nil { return session.state.advance(&study!, for: .proposal) ? .worked : .idle }
+    if simulation.run(until: FailureStudy.faultTime, maxEvents: Fork.slice) {
+      study = FailureStudy(simulation, of: scenario)
+    }
+    return .worked
   }
 }
 
 // The pages of failures of clusters that are not open.
 extension Session {
-  /// Shows the page of failures of `scenario`, in place of any other proposal.
+  /// Opens the page of failures of `scenario`.
   func propose(_ scenario: Scenario, page: FailurePageState = FailurePageState()) {
-    do {
-      workspace.proposal = .starting(try Simulation(scenario.configuration), scenario)
-    } catch {
-      state.message = Message(.error, "\(scenario.name): \(error.message)")
-      return
-    }
-    state.proposal = page
-    state.overlays.removeAll { $0.kind == .proposal }
-    state.overlays.append(Overlay(.proposal))
+    var page = page
+    page.proposed = scenario
+    state.overlays.append(Overlay(.proposal, state: page))
   }
 
   func tryFix(_ fix: Fix, on scenario: Scenario) {
     var (fixed, page) = (scenario, FailurePageState())
     fixed.configuration = fix.cluster
-    page.fixes = (state.shows(.proposal) ? state.proposal.fixes : []) + [fix.remedy.title]
+    page.fixes = (state.failurePage?.fixes ?? []) + [fix.remedy.title]
     page.selection = fix.risk.text
     propose(fixed, page: page)
   }
 
   func saveProposal() {
-    guard let scenario = workspace.proposal?.scenario else { return }
-    let comment =
-      "\(scenario.name), with these fixes: \(state.proposal.fixes.joined(separator: "; "))."
+    guard let page = state.failurePage, let scenario = page.proposed else { return }
+    let comment = "\(scenario.name), with these fixes: \(page.fixes.joined(separator: "; "))."
     save(named: "fixed-cluster") { name throws(ScenarioError) in
       var configuration = scenario.configuration
       configuration.name = name
@@ -108,7 +93,7 @@ extension Session {
   /// Opens the proposed cluster on the dashboard. The actions of `failure` are injected at the same
   /// simulated time as when their cost was measured.
   func openProposal(_ failure: [Action]) {
-    guard let scenario = workspace.proposal?.scenario else { return }
+    guard let scenario = state.failurePage?.proposed else { return }
     var configuration = scenario.configuration
     configuration.actions += failure.map { TimedAction(at: FailureStudy.faultTime, action: $0) }
     guard open(configuration, scenario.name, { Timeline($0, of: scenario) }), !failure.isEmpty

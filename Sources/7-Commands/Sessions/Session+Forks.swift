@@ -86,8 +86,7 @@ extension Session {
     else { return }
     other.run(until: simulation.now)
     let branchPoint = BranchPoint(start, at: fault.at)
-    state.forks = [simulation, other].map { ForkSummary($0, since: branchPoint) }
-    state.overlays = [Overlay(.forks)]
+    state.overlays = [.forks([simulation, other].map { ForkSummary($0, since: branchPoint) })]
   }
 }
 

@@ -6,7 +6,7 @@ import Studies
 struct ImprovementJob: BackgroundJob {
   private var study: ImprovementStudy
 
-  static func isWanted(_ state: AppState) -> Bool { state.showsImprovements }
+  static func owner(in state: AppState) -> PageID? { state[page: .improve]?.id }
 
   init?(_ session: Session) {
     let stage = session.activeLesson?.runner.step.flatMap { $0.growth == nil ? nil : $0 }
@@ -41,8 +41,8 @@ struct PreviewJob: Job {
     if forks[finished].run(until: end) { finished += 1 }
     guard finished == forks.count else { return .worked }
     let branchPoint = BranchPoint(forks[0].start)
-    session.state.forks = forks.map { ForkSummary($0.simulation, since: branchPoint) }
-    if session.state.top?.kind == .improve { session.state.overlays.append(Overlay(.forks)) }
+    let summaries = forks.map { ForkSummary($0.simulation, since: branchPoint) }
+    if session.state.top?.kind == .improve { session.state.overlays.append(.forks(summaries)) }
     return .finished
   }
 }

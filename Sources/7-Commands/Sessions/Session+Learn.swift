@@ -10,7 +10,7 @@ import Platform
 struct StatementJob: BackgroundJob {
   private var trials = StatementTrials()
 
-  static func isWanted(_ state: AppState) -> Bool { state.top != nil }
+  static func owner(in state: AppState) -> PageID? { state.overlays.first?.id }
   static var pausesRun: Bool { true }
 
   init(_ session: Session) {}

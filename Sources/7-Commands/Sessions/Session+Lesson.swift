@@ -165,7 +165,7 @@ struct ActiveLesson {
 /// lose, or the failure that would hurt a grown system most. The lesson holds this work, so it
 /// continues when the page is reopened.
 struct LessonEndJob: BackgroundJob {
-  static func isWanted(_ state: AppState) -> Bool { state.shows(.lessonEnd) }
+  static func owner(in state: AppState) -> PageID? { state[page: .lessonEnd]?.id }
 
   init(_ session: Session) {}
 
@@ -225,7 +225,7 @@ extension Session {
     case .skip:
       if activeLesson.startSolution(&timeline) {
         // The solution may run past the present, which would hide that the run was rewound.
-        workspace.messageReplay = nil
+        workspace.scheduler.restart(MessageJob.self)
         workspace.awaitedJob = SolutionJob()
       } else {
         state.message = Message(.error, "this step can't be skipped")

@@ -8,14 +8,14 @@ import ScenarioFiles
 // Opens other clusters.
 extension Session {
   func listClusters() {
-    state.ownClusters = Self.userFiles().map { path in
+    var menu = OpenMenuState()
+    menu.ownClusters = Self.userFiles().map { path in
       let name = path.split(separator: "/").last.map(String.init) ?? path
       do throws(ScenarioError) {
         return ClusterEntry(name: name, about: try Scenario.load(path: path).about)
       } catch { return ClusterEntry(name: name, about: Sanitized.line(error.description)) }
     }
-    state.overlays = [Overlay(.open)]
-    state.engineResults = [:]
+    state.overlays = [Overlay(.open, state: menu)]
   }
 
   /// Returns the paths of the scenarios in the configuration folder and of the clusters saved from

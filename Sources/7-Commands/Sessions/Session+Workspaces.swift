@@ -105,6 +105,5 @@ extension Session {
     workspace = next
     (state.profile, state.message, state.line) = (profile, nil, nil)
     state.openClusters = leftWorkspaces.entries(with: next)
-    scheduler = Scheduler()
   }
 }

@@ -16,7 +16,6 @@ package class Session {
   var openedCount = 0
   /// The command that is being executed, which a question to the user may postpone.
   var runningCommand: AppCommand?
-  var scheduler = Scheduler()
   /// Whether `state.learn` has been loaded with the learner's saved results and custom review
   /// topics.
   var hasLoadedCourse = false
@@ -53,7 +52,7 @@ package class Session {
   init(copying other: Session) {
     (workspace, leftWorkspaces) = (other.workspace.copy(), other.leftWorkspaces.copy())
     openedCount = other.openedCount
-    (scheduler, progress, seed) = (other.scheduler, other.progress, other.seed)
+    (progress, seed) = (other.progress, other.seed)
     (hasLoadedCourse, preloadsLessons) = (other.hasLoadedCourse, other.preloadsLessons)
     (resumesLessons, keepsProgress) = (other.resumesLessons, other.keepsProgress)
   }
@@ -68,6 +67,11 @@ package class Session {
   package final var state: AppState {
     _read { yield workspace.state }
     _modify { yield &workspace.state }
+  }
+
+  final var scheduler: Scheduler {
+    _read { yield workspace.scheduler }
+    _modify { yield &workspace.scheduler }
   }
 
   final var activeLesson: ActiveLesson? {

@@ -20,11 +20,8 @@ final class Workspace {
   /// The job that the user is waiting for.
   var awaitedJob: (any Job)?
   var drawCache = DrawCache()
-  /// The replay behind the message view, while that is open.
-  var messageReplay: MessageReplay?
-  /// The studies behind the pages of failures, while those are open.
-  var failures: FailureStudy?
-  var proposal: Proposal?
+  /// The jobs of the panels and of the open pages. They wait while another workspace is shown.
+  var scheduler = Scheduler()
   /// The point of the run up to which `drawCache` has measured.
   private var measured: Timeline.Moment
 
@@ -54,7 +51,9 @@ final class Workspace {
   func copy() -> Workspace {
     let copy = Workspace(name, timeline)
     (copy.number, copy.state, copy.lesson) = (number, state, lesson)
-    (copy.failures, copy.proposal) = (failures, proposal)
+    copy.scheduler = scheduler
+    // A replay is a reference, which two workspaces must not share.
+    copy.scheduler.restart(MessageJob.self)
     (copy.hasUserActed, copy.awaitedJob) = (hasUserActed, awaitedJob)
     copy.genericEvents = genericEvents
     return copy
@@ -79,10 +78,12 @@ final class Workspace {
   /// After a rewind or in another fork, the same fault number can mean a different fault.
   func dropStaleMeasurements() {
     let now = timeline.moment
-    if !now.follows(measured) { (drawCache, messageReplay) = (DrawCache(), nil) }
+    if !now.follows(measured) {
+      drawCache = DrawCache()
+      scheduler.restart(MessageJob.self)
+    }
     measured = now
-    if !state.shows(.faults) { failures = nil }
-    if !state.shows(.proposal) { proposal = nil }
+    scheduler.dropJobsOfClosedPages(state)
   }
 }
 

@@ -16,7 +16,6 @@ public struct FaultCosts: Equatable, Sendable {
   /// The names of the storage nodes. They are preferred over other servers as the default target of
   /// a fault.
   var nodes: [String] = []
-  public internal(set) var page = FailurePageState()
 
   public init() {}
 
@@ -222,9 +221,13 @@ enum FaultMenu {
           reducer.state.select(servers[next], in: simulation)
         }),
     ]
-    if overlay.showsAll {
+    if overlay.isList, state.lessonID == nil, simulation.canFork {
       dialog.extraKeys.append(
-        ScreenKey("Esc", "back", .essential) { $1.overlay = Overlay(.faults) })
+        ScreenKey("Esc", "back", .essential) { _, reducer in
+          reducer.overlay.showsAll = false
+          reducer.overlay.filter = Overlay(.faults).filter
+          reducer.overlay.row = 0
+        })
     }
     return dialog
   }
@@ -257,6 +260,6 @@ extension Overlay.Kind {
   public static let faults = Self("faults") { overlay, scene, _ in
     overlay.isList || scene.state.lessonID != nil || !scene.simulation.canFork
       ? FaultMenu.dialog(overlay, scene) as any Dialog
-      : FailurePage(scene.state.faultCosts.page, overlay, scene)
+      : FailurePage(overlay, scene)
   }
 }

@@ -18,7 +18,7 @@ struct ForksDialog: Dialog {
   private let switchKey: (key: String, does: String)?
 
   init(_ scene: Scene) {
-    let forks = scene.state.forks
+    let forks = scene.state.comparedForks
     now = scene.now
     past = scene.counterfactuals.past.outcomes
     switchKey =
@@ -149,4 +149,19 @@ extension Overlay.Kind {
   public static let forks = Self("forks") { _, scene, _ in
     ForksDialog(scene)
   }
+}
+
+/// The two runs that the dialog compares.
+private struct ComparedForks: PageState {
+  var summaries: [ForkSummary] = []
+}
+
+extension Overlay {
+  public static func forks(_ summaries: [ForkSummary]) -> Overlay {
+    Overlay(.forks, state: ComparedForks(summaries: summaries))
+  }
+}
+
+extension AppState {
+  var comparedForks: [ForkSummary] { self[page: .forks]?[ComparedForks.self].summaries ?? [] }
 }

@@ -5,7 +5,7 @@ import ScenarioFiles
 import Studies
 
 /// The results so far of the improvement study, which the "What would help most?" list shows.
-public struct ImprovementResults: Equatable, Sendable {
+struct ImprovementResults: PageState {
   var advice: Advice?
   var capacity = ""
   var demand = 0.0
@@ -21,6 +21,12 @@ public struct ImprovementResults: Equatable, Sendable {
 extension AppState {
   /// Whether the list of improvements is open, possibly behind another dialog.
   public var showsImprovements: Bool { overlays.contains { $0.kind == .improve } }
+
+  /// The measurements of the open list of improvements.
+  var improvements: ImprovementResults? {
+    get { self[page: .improve]?[ImprovementResults.self] }
+    set { self[page: .improve]?[ImprovementResults.self] = newValue ?? ImprovementResults() }
+  }
 
   /// Starts measuring the possible changes for the list of improvements. Returns nil if the cluster
   /// is too large to fork. During a lesson's growth stage, the goals and budget of `stage` replace
@@ -40,7 +46,7 @@ extension AppState {
   /// Updates the list with the results measured so far. If the ranking changes, the selection
   /// follows the selected entry, unless the selection is on the first row, where it stays.
   public mutating func update(_ study: ImprovementStudy) {
-    guard improvements?.progress != study.progress else { return }
+    guard improvements?.progress != study.progress || study.progress == 0 else { return }
     let advice = Advice(study)
     if let list = overlays.firstIndex(where: { $0.kind == .improve }), overlays[list].row > 0 {
       let selected = improvements?.rows.dropFirst(overlays[list].row).first

@@ -39,6 +39,16 @@ extension Settings.Engine {
   public var title: String { record?.title ?? "Leaderless" }
 }
 
+/// What the main loop has found out for the menu of clusters.
+public struct OpenMenuState: PageState {
+  /// The user's own scenarios.
+  public var ownClusters: [ClusterEntry] = []
+  /// What clients get from each engine during a partition.
+  public var engineResults: [Settings.Engine: ClientResults] = [:]
+
+  public init() {}
+}
+
 /// Offers clusters to open: the current one with another engine, the user's own files,
 /// and the built-in clusters.
 enum OpenMenu {
@@ -98,10 +108,10 @@ enum OpenMenu {
     add(
       "Your clusters", "My own cluster", "Answer five questions to find weak points.",
       .showMyClusterForm)
-    for own in scene.state.ownClusters {
+    for own in overlay[OpenMenuState.self].ownClusters {
       add("Your clusters", own.name, "", .open(own.name), about: own.about)
     }
-    let results = scene.state.engineResults
+    let results = overlay[OpenMenuState.self].engineResults
     // A small screen has no room for the latency.
     let columns = OutcomeRow.rows(comparing: Array(results.values)).filter { $0 != .p99 }
     for engine in Settings.Engine.allCases {

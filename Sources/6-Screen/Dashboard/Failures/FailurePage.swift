@@ -13,8 +13,10 @@ struct FailurePage: Dialog {
   private var results: FailureResults? { page.results }
   private var isProposal: Bool { overlay.kind == .proposal }
 
-  init(_ page: FailurePageState, _ overlay: Overlay, _ scene: Scene) {
-    (self.page, self.overlay, self.scene) = (page, overlay, scene)
+  init(_ overlay: Overlay, _ scene: Scene) {
+    self.overlay = overlay
+    self.scene = scene
+    page = overlay[FailurePageState.self]
   }
 
   var title: String { "What would hurt most?" }
@@ -66,13 +68,13 @@ struct FailurePage: Dialog {
       }
     }
     let assumptions = ScreenKey(
-      "a", "assumptions", help: "List what was assumed, and what each mark rests on."
+      "3", "assumptions", help: "List what was assumed, and what each mark rests on."
     ) {
       $1.state.overlays.append(Overlay(.assumptions))
     }
     let hasAssumptions = count > 0 || results?.scenario.product != nil
-    return [simulateKey, tryFix, .lesson(chosen?.lesson, "learn why")]
-      + (hasAssumptions ? [assumptions] : []) + (isProposal ? proposalKeys : [listKey])
+    return [simulateKey, tryFix, .lesson(chosen?.lesson, "learn why", key: "2")]
+      + (hasAssumptions ? [assumptions] : []) + (isProposal ? proposalKeys : [listKey, searchKey])
       + [.rows("choose"), .close("back")]
   }
 
@@ -103,6 +105,16 @@ struct FailurePage: Dialog {
     ) { _, reducer in (reducer.overlay.showsAll, reducer.overlay.row) = (true, 0) }
   }
 
+  /// Typing searches the list, so the page of the open cluster has no letter keys.
+  private var searchKey: ScreenKey {
+    .typing("a…z", "find a fault", accepts: \.beginsSearch) { key, reducer in
+      reducer.filter(key)
+      let moved: [Key: String] = [.character("t"): "2", .character("a"): "3"]
+      guard let new = moved[key] else { return }
+      reducer.say(.note, "Letters search here. The key \(key) has moved: press Esc, then \(new).")
+    }
+  }
+
   private var proposalKeys: [ScreenKey] {
     [
       ScreenKey("s", "save") {
@@ -110,7 +122,7 @@ struct FailurePage: Dialog {
       },
       ScreenKey("o", "dashboard", help: "Open this cluster on the dashboard.") {
         $1.commands.append(.openProposal([]))
-      }, .moved("L", to: "t"),
+      }, .moved("t", to: "2"), .moved("L", to: "2"), .moved("a", to: "3"),
     ]
   }
 
@@ -211,7 +223,7 @@ struct FailurePage: Dialog {
     for note in notes { lines += wrapped(note.capitalizedFirst + ".", .soft) }
     guard !results.conditions(of: row).isEmpty else { return lines }
     return lines + [
-      .soft("This outcome rests on an assumption: ") + .key("a") + .soft(" says which.")
+      .soft("This outcome rests on an assumption: ") + .key("3") + .soft(" says which.")
     ]
   }
 
@@ -231,6 +243,6 @@ struct FailurePage: Dialog {
 extension Overlay.Kind {
   /// The page of failures of a cluster that is not open: the one in the form, or one with a fix.
   public static let proposal = Self("proposal") { overlay, scene, _ in
-    FailurePage(scene.state.proposal, overlay, scene)
+    FailurePage(overlay, scene)
   }
 }

@@ -1,8 +1,13 @@
 import Products
+import ScenarioFiles
 import Studies
 
 /// What a page of failures shows. The main loop fills it in while the page is open.
-public struct FailurePageState: Equatable, Sendable {
+public struct FailurePageState: PageState {
+  /// The cluster that the form or a fix proposes, or nil on the page of the open cluster.
+  public var proposed: Scenario?
+  /// The measurements of the list behind Tab.
+  var costs = FaultCosts()
   /// Nil until the study has started.
   public private(set) var results: FailureResults?
   /// The titles of the fixes that the page's cluster has, in the order in which they were tried.
@@ -40,30 +45,35 @@ extension AppState {
     let chosen = study.results.rows.dropFirst(row).first
     // The search for sequences takes seconds, so only a user's own database gets it unasked.
     let wantsSequences = chosen == nil || study.results.scenario.product != nil
-    let isNew = (kind == .faults ? faultCosts.page : proposal).results == nil
+    let before = overlays[index][FailurePageState.self].results
+    let isNew = before == nil
     let didWork =
       isNew || study.measure()
       || !isList
         && (chosen.map { study.findFix(for: $0) } == true || study.tryAssumptions()
           || wantsSequences && study.searchSequences())
     guard isNew || study.revision != revision else { return didWork }
-    guard kind == .faults else {
-      overlays[index].row = proposal.update(study.results, row: row)
-      return true
-    }
-    let justFinished = study.results.isMeasured && faultCosts.page.results?.isMeasured != true
-    let pageRow = faultCosts.page.update(study.results, row: row)
-    FaultMenu.update(study.results.risks, &self, study.origin)
+    let pageRow = overlays[index][FailurePageState.self].update(study.results, row: row)
+    if kind == .faults { FaultMenu.update(study.results.risks, &self, study.origin) }
     if !isList {
       overlays[index].row = pageRow
-    } else if justFinished {
+    } else if study.results.isMeasured, before?.isMeasured != true {
       rankFaults(study.origin)
     }
     return true
   }
 
-  /// The results on the uppermost page of failures.
-  var shownFailures: FailureResults? { (shows(.proposal) ? proposal : faultCosts.page).results }
+  /// The state of the uppermost page of failures.
+  public var failurePage: FailurePageState? {
+    (self[page: .proposal] ?? self[page: .faults])?[FailurePageState.self]
+  }
+
+  var shownFailures: FailureResults? { failurePage?.results }
+
+  var faultCosts: FaultCosts {
+    get { self[page: .faults]?[FailurePageState.self].costs ?? FaultCosts() }
+    set { self[page: .faults]?[FailurePageState.self].costs = newValue }
+  }
 }
 
 extension Overlay {

@@ -129,9 +129,11 @@ extension ScreenKey {
   }
 
   /// Starts the lesson that is related to the screen. Leaving the lesson returns to the screen.
-  static func lesson(_ id: String?, _ label: String, _ priority: Priority = .normal) -> ScreenKey {
+  static func lesson(
+    _ id: String?, _ label: String, _ priority: Priority = .normal, key: String = "t"
+  ) -> ScreenKey {
     ScreenKey(
-      "t", label, priority, help: "Open the related lesson. Esc there returns to this screen.",
+      key, label, priority, help: "Open the related lesson. Esc there returns to this screen.",
       refusal: id == nil ? "No lesson is about this." : nil
     ) { _, reducer in
       if let id { reducer.commands.append(.lesson(.visit(id: id))) }

@@ -3,6 +3,7 @@ import MessageDiagrams
 
 /// What the message view shows, and where the reader is in it.
 public struct MessageViewState: Equatable, Sendable {
+  public let id = PageID()
   public private(set) var query: MessageQuery
   /// Nil until the run has been replayed for this query.
   public private(set) var content: MessageContent?

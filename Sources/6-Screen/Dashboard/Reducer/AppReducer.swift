@@ -146,10 +146,7 @@ public struct AppReducer {
   mutating func perform(_ intent: Intent) {
     if isRefused(intent) { return }
     switch intent {
-    case .show(let kind):
-      if kind == .improve { state.improvements = nil }
-      if kind == .faults { state.faultCosts = FaultCosts() }
-      state.overlays.append(Overlay(kind))
+    case .show(let kind): state.overlays.append(Overlay(kind))
     case .messages:
       guard state.messageView == nil else { return }
       openLikelyMessages()

@@ -24,7 +24,7 @@ public enum AppCommand: Equatable, Sendable {
   /// Switch to the run's other fork. That fork was saved when the user rewound the run and then
   /// took an action.
   case switchFork
-  /// Store summaries of the run's two forks in `AppState.forks`, and then show the comparison.
+  /// Run the two forks to the same time, and then show their comparison.
   case compareForks
   /// Simulate the cluster for the given duration twice, with and without the action. Then show the
   /// two runs side by side.
@@ -42,8 +42,7 @@ public enum AppCommand: Equatable, Sendable {
   /// Save the session as a recording, and report the file path through `AppState.message`.
   case saveRecording
   case lesson(LessonCommand)
-  /// Load the user's scenarios into `AppState.ownClusters`, then show the list of clusters that can
-  /// be opened.
+  /// Load the user's scenarios, and show the list of clusters that can be opened.
   case listClusters
   /// Open a scenario by name or file path.
   case open(String)
@@ -67,8 +66,7 @@ public enum AppCommand: Equatable, Sendable {
   /// Show the page of failures of a scenario with a fix.
   case tryFix(Fix, on: Scenario)
   case saveProposal
-  /// Open the cluster of `AppState.proposal` ten seconds before these faults, or at its start if
-  /// there are none.
+  /// Open the proposed cluster ten seconds before these faults, or at its start if there are none.
   case openProposal([Action])
   /// Opens the run in which a sequence of faults does harm.
   case playSequence(SequenceFinding.Example)

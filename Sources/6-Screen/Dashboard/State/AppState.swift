@@ -49,8 +49,6 @@ public struct AppState: Equatable, Sendable {
   /// Whether a fork with the opposite CAP trade-off is running. For example, if this run favors
   /// consistency, the fork favors availability. The main loop sets this.
   public var hasAlternativeFork = false
-  /// Summaries of the run's two forks. The main loop sets them when it handles `.compareForks`.
-  public var forks: [ForkSummary] = []
   /// The event that ran when the user last stepped through the simulation one event at a time. The
   /// main loop sets this, and the next key press clears it.
   public var step: StepView?
@@ -66,21 +64,6 @@ public struct AppState: Equatable, Sendable {
   /// The main loop sets this.
   public var pendingOperation: UInt64?
 
-  /// The user's own scenarios. The main loop loads them when it handles the `.listClusters`
-  /// command.
-  public var ownClusters: [ClusterEntry] = []
-  /// The results of comparing the storage engines, as seen by clients. The main loop sets them
-  /// while the list of engines is open.
-  public var engineResults: [Settings.Engine: ClientResults] = [:]
-  /// The predicted impact of each fault on clients. The main loop sets this while the fault menu is
-  /// open.
-  public var faultCosts = FaultCosts()
-  /// The page of failures of the cluster in the form, or of a cluster with a fix.
-  public var proposal = FailurePageState()
-  /// The measured effect of each possible change to the system. The main loop updates these results
-  /// while the list of improvements is open. If the value is nil, the main loop starts the
-  /// measurements from scratch.
-  public var improvements: ImprovementResults?
   /// The clusters that are open, this one among them, and the lessons that wait to be resumed. The
   /// main loop sets this.
   public var openClusters: [OpenCluster] = []

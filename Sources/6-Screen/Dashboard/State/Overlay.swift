@@ -2,7 +2,8 @@ import CellUI
 import ClusterSim
 import ScenarioFiles
 
-/// A dialog in front of the panels: its kind, and the user's filter and selection.
+/// A page or a dialog in front of the panels: its kind, the user's filter and selection, and its
+/// `PageState`.
 public struct Overlay: Equatable, Sendable {
   public var kind: Kind
   /// The text that the user typed to filter the dialog's rows.
@@ -19,6 +20,7 @@ public struct Overlay: Equatable, Sendable {
   var isInLeftPane = false
   /// In `x`, whether the user asked for the list of all faults and changes.
   var showsAll = false
+  var storage = PageStorage()
 
   /// The filter's length is limited, because each keystroke searches all rows for all words.
   private static let filterLimit = 60

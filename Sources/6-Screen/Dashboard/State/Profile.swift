@@ -7,8 +7,9 @@ public struct Profile: Equatable, Sendable {
   static let historyLimit = 100
   /// The state of the learning menu and its pages, including the results of their experiments.
   var learn = LearnState()
-  /// The form in which the user describes their own cluster, with the answers so far.
-  var own = UserClusterForm()
+  /// The form in which the user describes their own cluster, with the answers so far. It is nil
+  /// until it is first opened, because creating it parses the list of products.
+  var own: UserClusterForm?
 
   public init() {}
 }
@@ -20,7 +21,7 @@ extension AppState {
   }
 
   public var own: UserClusterForm {
-    get { profile.own }
-    _modify { yield &profile.own }
+    get { profile.own ?? UserClusterForm() }
+    set { profile.own = newValue }
   }
 }

@@ -164,7 +164,6 @@ package final class DashboardSession: Session {
     // The next key may already be about a row of the diagram.
     workspace.updateMessageViewForFrame()
     loadCourseIfNeeded()
-    scheduler.cancelUnwantedJobs(workspace.state)
   }
 
   /// Executes a command that concerns the terminal. Returns false for any other command.

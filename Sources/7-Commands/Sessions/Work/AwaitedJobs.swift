@@ -25,8 +25,7 @@ struct ForkComparisonJob: Job {
       forks[lagging].continueSeek { false }
       return .worked
     }
-    session.state.forks = session.timeline.compared(forks)
-    session.state.overlays = [Overlay(.forks)]
+    session.state.overlays = [.forks(session.timeline.compared(forks))]
     return .finished
   }
 

@@ -7,7 +7,7 @@ import Studies
 struct EngineJob: BackgroundJob {
   private var comparison: EngineComparison
 
-  static func isWanted(_ state: AppState) -> Bool { state.shows(.open) }
+  static func owner(in state: AppState) -> PageID? { state[page: .open]?.id }
 
   init?(_ session: Session) {
     guard session.timeline.simulation.canFork else { return nil }
@@ -16,7 +16,7 @@ struct EngineJob: BackgroundJob {
 
   mutating func advance(_ session: Session) -> JobProgress {
     let hasMore = comparison.advance()
-    session.state.engineResults = comparison.results
+    session.state[page: .open]?[OpenMenuState.self].engineResults = comparison.results
     return hasMore ? .worked : .finished
   }
 }
@@ -25,7 +25,7 @@ struct EngineJob: BackgroundJob {
 /// blame, the open dial and the spread of gossip. They live in the workspace, so they survive a
 /// visit to another cluster.
 struct RunAnalysisJob: BackgroundJob {
-  static func isWanted(_ state: AppState) -> Bool { true }
+  static func owner(in state: AppState) -> PageID? { .dashboard }
 
   init(_ session: Session) {}
 
@@ -49,7 +49,7 @@ struct RunAnalysisJob: BackgroundJob {
 
 /// Parses the lessons and the review while the dashboard is idle, so that the first `t` is quick.
 struct PreloadJob: BackgroundJob {
-  static func isWanted(_ state: AppState) -> Bool { true }
+  static func owner(in state: AppState) -> PageID? { .dashboard }
 
   init?(_ session: Session) {
     guard session.preloadsLessons else { return nil }

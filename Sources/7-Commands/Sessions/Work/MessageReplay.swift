@@ -58,20 +58,79 @@ struct MessageReplay {
   }
 }
 
-/// Brings the message view up to date between frames.
+/// Brings the message view up to date, with a replay that lasts as long as the view is open.
 struct MessageJob: BackgroundJob {
-  static func isWanted(_ state: AppState) -> Bool { state.messageView != nil }
+  enum Progress { case current, updated, behind }
 
-  init?(_ session: Session) {}
+  private(set) var replay: MessageReplay?
+
+  static func owner(in state: AppState) -> PageID? { state.messageView?.id }
+
+  init() {}
+  init(_ session: Session) {}
 
   mutating func advance(_ session: Session) -> JobProgress {
-    session.workspace.updateMessageView(slices: 1) == .current ? .idle : .worked
+    update(session.workspace, slices: 1) == .current ? .idle : .worked
+  }
+
+  /// Replays at most `slices` slices. The first diagram appears only when the replay has caught up,
+  /// so that the view never opens on half a story.
+  fileprivate mutating func update(_ workspace: Workspace, slices: Int) -> Progress {
+    let timeline = workspace.timeline
+    if timeline.destination == nil {
+      workspace.state.closeMessagesOfUnknownHost(in: timeline.simulation)
+    }
+    guard var view = workspace.state.messageView else { return .current }
+    defer { workspace.state.messageView = view }
+    var query = view.query
+    guard timeline.destination == nil else {
+      // While the run seeks, the old diagram may name hosts that don't exist yet.
+      view.show(query)
+      replay = nil
+      return .current
+    }
+    if replay?.recorder.query != query {
+      // After a rewind, the diagram may have begun in what is now the future.
+      if query.from > timeline.simulation.now {
+        query = MessageQuery(query.subject, in: timeline.simulation)
+      }
+      view.show(query)
+      replay = MessageReplay(query, of: timeline)
+    }
+    guard (0..<slices).contains(where: { _ in replay!.advance(along: timeline) }) else {
+      noteLag(in: &view, behind: timeline)
+      return .behind
+    }
+    view.lag = nil
+    let diagram = replay!.takeDiagram()
+    guard diagram != nil || view.content == nil else { return .current }
+    view.show(diagram ?? MessageDiagram(replay!.recorder))
+    return .updated
+  }
+
+  /// Lets a diagram that has fallen behind a fast run show how far it has come, or skip ahead.
+  private mutating func noteLag(in view: inout MessageViewState, behind timeline: Timeline) {
+    let now = timeline.simulation.now
+    let lag = now - replay!.recorder.simulation.now
+    guard view.content != nil, !view.query.isFocused, lag >= MessageReplay.notableLag else {
+      return
+    }
+    guard lag < MessageReplay.maxLag else {
+      let present = MessageQuery(view.query.subject, from: now)
+      replay = MessageReplay(skippingTo: present, of: timeline)
+      view.show(present)
+      _ = replay!.advance(along: timeline)
+      view.show(MessageDiagram(replay!.recorder))
+      return
+    }
+    let shown = SimDuration.seconds(lag.seconds.rounded())
+    guard shown != view.lag else { return }
+    view.lag = shown
+    if let diagram = replay!.takeDiagram() { view.show(diagram) }
   }
 }
 
 extension Workspace {
-  enum MessageProgress { case current, updated, behind }
-
   /// Replays what may be replayed between a key and its frame. A view that opens on a busy cluster
   /// appears at once, and its diagram follows.
   func updateMessageViewForFrame() {
@@ -79,60 +138,14 @@ extension Workspace {
     updateMessageView(slices: isOpening ? 1 : MessageReplay.slicesPerKey)
   }
 
-  /// Replays at most `slices` slices for the message view. The first diagram appears only when the
-  /// replay has caught up, so that the view never opens on half a story.
+  /// Runs at most `slices` slices of the message view's job, out of turn.
   @discardableResult
-  func updateMessageView(slices: Int) -> MessageProgress {
+  func updateMessageView(slices: Int) -> MessageJob.Progress {
     AppReducer.followLesson(lesson?.runner, &state, timeline.simulation)
-    if timeline.destination == nil { state.closeMessagesOfUnknownHost(in: timeline.simulation) }
-    guard var query = state.messageView?.query, timeline.destination == nil else {
-      // While the run seeks, the old diagram may name hosts that don't exist yet.
-      if let query = state.messageView?.query { state.messageView?.show(query) }
-      messageReplay = nil
-      return .current
-    }
-    if messageReplay?.recorder.query != query {
-      // After a rewind, the diagram may have begun in what is now the future.
-      if query.from > timeline.simulation.now {
-        query = MessageQuery(query.subject, in: timeline.simulation)
-      }
-      state.messageView?.show(query)
-      messageReplay = MessageReplay(query, of: timeline)
-    }
-    guard (0..<slices).contains(where: { _ in messageReplay!.advance(along: timeline) }) else {
-      noteLag(of: query)
-      return .behind
-    }
-    if state.messageView?.lag != nil { state.messageView?.lag = nil }
-    guard let diagram = messageReplay!.takeDiagram() else {
-      if state.messageView?.content != nil { return .current }
-      state.messageView?.show(MessageDiagram(messageReplay!.recorder))
-      return .updated
-    }
-    state.messageView?.show(diagram)
-    return .updated
-  }
-
-  /// Lets a diagram that has fallen behind a fast run show how far it has come, or skip ahead.
-  private func noteLag(of query: MessageQuery) {
-    let now = timeline.simulation.now
-    let lag = now - messageReplay!.recorder.simulation.now
-    guard state.messageView?.content != nil, !query.isFocused, lag >= MessageReplay.notableLag
-    else {
-      return
-    }
-    guard lag < MessageReplay.maxLag else {
-      let present = MessageQuery(query.subject, from: now)
-      messageReplay = MessageReplay(skippingTo: present, of: timeline)
-      state.messageView?.show(present)
-      _ = messageReplay!.advance(along: timeline)
-      state.messageView?.show(MessageDiagram(messageReplay!.recorder))
-      return
-    }
-    let shown = SimDuration.seconds(lag.seconds.rounded())
-    guard shown != state.messageView?.lag else { return }
-    state.messageView?.lag = shown
-    if let diagram = messageReplay!.takeDiagram() { state.messageView?.show(diagram) }
+    guard let page = MessageJob.owner(in: state) else { return .current }
+    var job = scheduler.take(MessageJob.self, for: page) as? MessageJob ?? MessageJob()
+    defer { scheduler.keep(job, as: MessageJob.self, for: page) }
+    return job.update(self, slices: slices)
   }
 }
 

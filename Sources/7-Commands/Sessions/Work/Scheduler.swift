@@ -16,11 +16,11 @@ extension Job {
   func status(_ session: Session) -> String? { nil }
 }
 
-/// A job that nobody waits for. It starts when the screen wants its results, and is dropped when
-/// they are no longer wanted or the user switches to another workspace.
+/// A job that nobody waits for. It belongs to a page: it starts when the page opens, writes its
+/// results to the page's `PageState`, and is dropped when the page closes.
 protocol BackgroundJob: Job {
-  /// Whether the screen shows the job's results.
-  static func isWanted(_ state: AppState) -> Bool
+  /// The page that the job should work for now, or nil if none shows its results.
+  static func owner(in state: AppState) -> PageID?
   /// Whether the run waits while the job works, so that the job gets all the CPU. This suits a page
   /// that hides the dashboard.
   static var pausesRun: Bool { get }
@@ -37,7 +37,7 @@ enum JobProgress {
   case worked
   /// The job has nothing to do now, but may have later.
   case idle
-  /// The job is dropped, and doesn't start again until it is wanted anew.
+  /// The job is dropped, and doesn't start again for the same page.
   case finished
 }
 
@@ -53,27 +53,44 @@ struct Scheduler {
     ]
   }
 
-  fileprivate enum Slot {
-    case unstarted
-    case running(any BackgroundJob)
-    case finished
+  /// A job that has started. Its `job` is nil once it has finished, and while it works.
+  private struct Slot {
+    let type: any BackgroundJob.Type
+    let owner: PageID
+    var job: (any BackgroundJob)?
   }
 
-  fileprivate var slots = Self.jobs.map { _ in Slot.unstarted }
+  private var slots: [Slot] = []
   /// Whether the latest slice was work of a job that pauses the run.
   fileprivate(set) var pausesRun = false
 
-  /// Drops the jobs that are no longer wanted. Call this after every key press, so that a dialog
-  /// that is closed and opened again measures afresh.
-  mutating func cancelUnwantedJobs(_ state: AppState) {
-    for (index, job) in Self.jobs.enumerated() where !job.isWanted(state) {
-      slots[index] = .unstarted
-    }
+  mutating func dropJobsOfClosedPages(_ state: AppState) {
+    slots.removeAll { !state.isOpen($0.owner) }
   }
 
   /// Makes a job start over, because its question has changed.
-  mutating func restart(_ job: any BackgroundJob.Type) {
-    if let index = Self.jobs.firstIndex(where: { $0 == job }) { slots[index] = .unstarted }
+  mutating func restart(_ type: any BackgroundJob.Type) { slots.removeAll { $0.type == type } }
+
+  fileprivate func hasStarted(_ type: any BackgroundJob.Type, for page: PageID) -> Bool {
+    index(of: type, for: page) != nil
+  }
+
+  /// Moves a page's job out of its slot, so that changing it doesn't copy its forks.
+  mutating func take(_ type: any BackgroundJob.Type, for page: PageID) -> (any BackgroundJob)? {
+    guard let index = index(of: type, for: page) else { return nil }
+    return slots[index].job.take()
+  }
+
+  /// Keeps a page's job, or notes with nil that it has finished.
+  mutating func keep(
+    _ job: (any BackgroundJob)?, as type: any BackgroundJob.Type, for page: PageID
+  ) {
+    slots.removeAll { $0.type == type && $0.owner == page }
+    slots.append(Slot(type: type, owner: page, job: job))
+  }
+
+  private func index(of type: any BackgroundJob.Type, for page: PageID) -> Int? {
+    slots.firstIndex { $0.type == type && $0.owner == page }
   }
 }
 
@@ -102,8 +119,8 @@ extension Session {
   /// Runs one slice of the most urgent job. Returns false if no job has anything to do.
   func doBackgroundWork() -> Bool {
     workspace.dropStaleMeasurements()
-    for (index, job) in Scheduler.jobs.enumerated() where job.isWanted(state) {
-      guard advance(job, inSlot: index) else { continue }
+    for job in Scheduler.jobs {
+      guard let page = job.owner(in: state), advance(job, for: page) else { continue }
       scheduler.pausesRun = job.pausesRun
       return true
     }
@@ -112,19 +129,15 @@ extension Session {
   }
 
   /// Returns whether the job did anything that may change the screen.
-  private func advance(_ type: any BackgroundJob.Type, inSlot index: Int) -> Bool {
-    // Move the job out of its slot, so that changing it doesn't copy its forks.
-    var slot = Scheduler.Slot.finished
-    swap(&slot, &scheduler.slots[index])
-    switch consume slot {
-    case .unstarted:
-      if let job = type.init(self) { scheduler.slots[index] = .running(job) }
+  private func advance(_ type: any BackgroundJob.Type, for page: PageID) -> Bool {
+    guard scheduler.hasStarted(type, for: page) else {
+      let job = type.init(self)
+      scheduler.keep(job, as: type, for: page)
       return true
-    case .running(var job):
-      let progress = job.advance(self)
-      if progress != .finished { scheduler.slots[index] = .running(job) }
-      return progress != .idle
-    case .finished: return false
     }
+    guard var job = scheduler.take(type, for: page) else { return false }
+    let progress = job.advance(self)
+    if progress != .finished { scheduler.keep(job, as: type, for: page) }
+    return progress != .idle
   }
 }

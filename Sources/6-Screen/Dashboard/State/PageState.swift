@@ -1,0 +1,59 @@
+/// What only one page needs, such as its measurements. The page's `Overlay` holds it, so it is created
+/// when the page opens and dropped when the page closes, and nothing has to reset it.
+public protocol PageState: Equatable, Sendable {
+  /// The state of a page that has just opened.
+  init()
+}
+
+/// Identifies one opening of a page. The page's job runs for as long as a page with this ID is open,
+/// so a page that is closed and opened again measures afresh.
+public final class PageID: Equatable, Sendable {
+  /// Stands for the panels, which stay open as long as their cluster does.
+  public static let dashboard = PageID()
+
+  public static func == (one: PageID, other: PageID) -> Bool { one === other }
+}
+
+/// The identity and the state of a page. Two pages that show the same are equal.
+struct PageStorage: Equatable, Sendable {
+  let id = PageID()
+  var state: (any PageState)?
+
+  static func == (one: PageStorage, other: PageStorage) -> Bool {
+    func matches<State: PageState>(_ state: State) -> Bool { state == other.state as? State }
+    guard let state = one.state else { return other.state == nil }
+    return matches(state)
+  }
+}
+
+extension Overlay {
+  public var id: PageID { storage.id }
+
+  /// The page's own state. A page has one type of state.
+  public subscript<State: PageState>(_: State.Type) -> State {
+    get { storage.state as? State ?? State() }
+    set { storage.state = newValue }
+  }
+
+  public init(_ kind: Kind, state: some PageState) {
+    self.init(kind)
+    storage.state = state
+  }
+}
+
+extension AppState {
+  /// The uppermost open page of a kind. Setting it neither opens nor closes a page.
+  public subscript(page kind: Overlay.Kind) -> Overlay? {
+    get { overlays.last { $0.kind == kind } }
+    set {
+      guard let newValue, let index = overlays.lastIndex(where: { $0.kind == kind }) else { return }
+      overlays[index] = newValue
+    }
+  }
+
+  /// Whether a page is open, possibly behind another one.
+  public func isOpen(_ page: PageID) -> Bool {
+    page == .dashboard || page == messageView?.id
+      || (overlays + (messageView?.returnsTo ?? [])).contains { $0.id == page }
+  }
+}
