@@ -166,6 +166,8 @@ extension Database {
       "locking_mode = \(lock)", "journal_mode = \(journal.rawValue)",
       "synchronous = \(synchronous.rawValue)", "wal_autocheckpoint = 0", "temp_store = MEMORY",
       "foreign_keys = ON",
+      // Debian's library has this default and others don't, and it changes what is written.
+      "secure_delete = ON",
     ] {
       try session.run("PRAGMA " + setting)
     }

@@ -89,7 +89,7 @@ public struct Feed: Sendable {
     }
     let usage = bench.database.disk.usage - before
     return RequestCost(
-      microseconds: usage.microseconds + effort.steps / 100,
+      microseconds: usage.microseconds + effort.microseconds,
       pages: usage.randomReads + usage.sequentialReads, rowsScanned: effort.scanned)
   }
 }

@@ -42,11 +42,13 @@ public struct Session: ~Copyable {
 
   /// SQLite's counters for one run of a statement.
   public struct Counters: Equatable, Sendable {
-    /// The number of instructions that SQLite's virtual machine executed.
-    public var steps = 0
     /// The number of rows visited by full table scans.
     public var scanned = 0
     public var sorts = 0
+
+    /// The CPU time of the scans, at 40ns for each row. SQLite's own count of instructions would be
+    /// finer, but it differs between versions of the library, and so would the state hash.
+    var microseconds: Int { scanned / 25 }
   }
 
   @discardableResult
@@ -74,7 +76,6 @@ public struct Session: ~Copyable {
         }
         rows.append((0..<sqlite3_column_count(statement)).map { Self.column($0, statement) })
       case SQLITE_DONE:
-        counters.steps = Int(sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_VM_STEP, 0))
         // For a table scan, SQLite counts the steps from one row to the next, so its count is one
         // less than the number of rows.
         let scanSteps = Int(sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_FULLSCAN_STEP, 0))
@@ -89,9 +90,7 @@ public struct Session: ~Copyable {
   /// Resets the statement and its counters so that it can run again.
   private static func reset(_ statement: OpaquePointer) {
     sqlite3_reset(statement)
-    for count in [
-      SQLITE_STMTSTATUS_VM_STEP, SQLITE_STMTSTATUS_FULLSCAN_STEP, SQLITE_STMTSTATUS_SORT,
-    ] {
+    for count in [SQLITE_STMTSTATUS_FULLSCAN_STEP, SQLITE_STMTSTATUS_SORT] {
       _ = sqlite3_stmt_status(statement, count, 1)
     }
   }

@@ -150,7 +150,7 @@ extension Workbench {
     var fork = database
     var random = random
     var cost = Cost()
-    var steps = 0
+    var cpuMicroseconds = 0
     let isDenormalized = isDenormalized
     let before = fork.disk.usage
     for run in 0..<runs {
@@ -169,7 +169,7 @@ extension Workbench {
       }
       cost.rows += Double(rows)
       cost.scanned += Double(counters.scanned)
-      steps += counters.steps
+      cpuMicroseconds += counters.microseconds
     }
     let usage = fork.disk.usage - before
     cost.plan = try fork.transaction { session throws(DatabaseError) in
@@ -180,8 +180,7 @@ extension Workbench {
     cost.scanned *= share
     cost.pagesRead = Double(usage.randomReads + usage.sequentialReads) * share
     cost.pagesWritten = Double(usage.blocksWritten) * share
-    // One SQLite instruction takes about 10ns.
-    cost.milliseconds = (Double(usage.microseconds) + Double(steps) / 100) / 1000 * share
+    cost.milliseconds = Double(usage.microseconds + cpuMicroseconds) / 1000 * share
     return cost
   }
 
@@ -195,7 +194,6 @@ extension Workbench {
       INSERT INTO page SELECT f.reader, p.id, a.name, p.text FROM post p
         JOIN person a ON a.id = p.author JOIN follow f ON f.author = p.author WHERE p.id = ?
       """, [.integer(post)], &more)
-    counters.steps += more.steps
     counters.scanned += more.scanned
   }
 }
