@@ -34,6 +34,7 @@ public final class DrawCache {
   /// cluster recovers from a fault, and is 0 otherwise.
   private(set) var differingKeys = 0
   private var samples = -1
+  private var loggedEvents = -1
 
   private struct Predicted {
     var samples: Int
@@ -81,11 +82,13 @@ public final class DrawCache {
     // Silences grow between two metrics samples, and the zoom draws them as they do.
     let showsSilences =
       state.isZoomed && state.focus == .nodes && record.nodes.count < GossipSnapshot.minNodes
-    if inLesson || showsSilences || simulation.metrics.samples != samples || state != self.state
-      || blame != self.blame
-    {
+    let isTouched = inLesson || state != self.state
+    if isTouched || showsSilences || simulation.metrics.samples != samples || blame != self.blame {
       metricsChanged(simulation)
     }
+    // Whatever happens to a host, a link or a setting is in the log.
+    if isTouched || simulation.log.total != loggedEvents { pictures.footerChanged() }
+    loggedEvents = simulation.log.total
     (self.state, self.blame) = (state, blame)
     if simulation.metrics.samples != samples {
       samples = simulation.metrics.samples
@@ -108,6 +111,7 @@ public final class DrawCache {
       keys.isEmpty ? 1 : Double(keys.count { $0 != .unavailable }) / Double(keys.count)
     }
     pictures.keysChanged()
+    pictures.footerChanged()
     metricsChanged(simulation)
   }
 
@@ -138,15 +142,22 @@ final class PictureCache {
 
   /// Discards the cached drawing of every panel. Call this whenever the metrics are sampled, and
   /// after each user action.
-  func metricsChanged() { (panels, refusals) = ([:], []) }
+  func metricsChanged() { panels = panels.filter { $0.key == nil } }
 
-  private var refusals: [(intent: Intent, reason: String?)] = []
+  /// Discards the footer and what is known about its keys. No metric decides whether a key acts, so
+  /// the footer stays until the user acts or the cluster changes.
+  func footerChanged() {
+    panels[nil] = nil
+    refusals = [:]
+  }
 
-  /// Returns why an intent would do nothing, calling `tryOut` once for as long as the panels stay.
+  private var refusals: [Intent: String?] = [:]
+
+  /// Returns why an intent would do nothing, calling `tryOut` once for as long as the footer stays.
   func refusal(of intent: Intent, _ tryOut: () -> String?) -> String? {
-    if let known = refusals.first(where: { $0.intent == intent }) { return known.reason }
+    if let known = refusals[intent] { return known }
     let reason = tryOut()
-    refusals.append((intent, reason))
+    refusals[intent] = .some(reason)
     return reason
   }
 

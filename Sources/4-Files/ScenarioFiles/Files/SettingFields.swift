@@ -85,6 +85,11 @@ enum SettingFields {
 
   private static let defaults = Settings()
 
+  private static func fields(of group: String) -> [Field] {
+    settings(below: group + ".") + groups(below: group + ".")
+      + (group == "workload" ? TraceReader.fields : [])
+  }
+
   /// Returns one field for each group of settings whose paths begin with `prefix`. Groups may nest:
   /// inside the section `path`, both `web.servers: 3` and `web: {servers: 3}` are valid.
   private static func groups(below prefix: String) -> [Field] {
@@ -95,10 +100,8 @@ enum SettingFields {
     }
     return names.map { name in
       let path = prefix + name
-      let own = settings(below: path + ".") + groups(below: path + ".")
-      let fields = own + (path == "workload" ? TraceReader.fields : [])
-      let table = FieldTable("`\(path)`", fields) { word in
-        let isTypo = Nearest.name(to: word, among: fields.map(\.name)) != nil
+      let table = FieldTable("`\(path)`", fields(of: path)) { word in
+        let isTypo = Nearest.name(to: word, among: fields(of: path).map(\.name)) != nil
         return advice(for: "\(path).\(word)") ?? (isTypo ? nil : guess(for: word, in: path))
       }
       return Field(String(name), .record(table), "settings whose paths begin with \(path)")

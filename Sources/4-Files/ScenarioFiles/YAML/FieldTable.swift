@@ -1,35 +1,61 @@
 import ClusterSim
+import Synchronization
 
 /// The fields that a mapping in a file may have. `FieldReader` accepts exactly these, and
-/// `ScenarioSchema` describes them to editors.
-package struct FieldTable: Sendable {
+/// `ScenarioSchema` describes them to editors. The fields are listed on first use, because a file
+/// needs few of the nested tables, and listing them all would delay the first frame.
+package final class FieldTable: Sendable {
   /// What error messages call this kind of YAML mapping, such as `a step`.
   let what: String
-  let fields: [Field]
   /// Returns a suggested replacement for an unknown field name, or nil if there is none.
   let advice: @Sendable (String) -> String?
-  /// The names of the fields that must be given.
-  let required: [String]
-  private let indexByName: [String: Int]
+  private let makeFields: @Sendable () -> [Field]
+  private let known = Mutex<Contents?>(nil)
 
-  package init(
-    _ what: String, _ fields: [Field],
-    advice: @escaping @Sendable (String) -> String? = { _ in nil }
-  ) {
-    self.what = what
-    self.fields = fields
-    self.advice = advice
-    required = fields.filter(\.isRequired).map(\.name)
-    indexByName = fields.indices.reduce(into: [:]) { indices, index in
-      for name in [fields[index].name] + fields[index].aliases { indices[name] = index }
+  private struct Contents {
+    let fields: [Field]
+    let required: [String]
+    let indexByName: [String: Int]
+
+    init(_ fields: [Field]) {
+      self.fields = fields
+      required = fields.filter(\.isRequired).map(\.name)
+      indexByName = fields.indices.reduce(into: [:]) { indices, index in
+        for name in [fields[index].name] + fields[index].aliases { indices[name] = index }
+      }
     }
   }
 
+  package init(
+    _ what: String, _ fields: @autoclosure @escaping @Sendable () -> [Field],
+    advice: @escaping @Sendable (String) -> String? = { _ in nil }
+  ) {
+    self.what = what
+    self.advice = advice
+    makeFields = fields
+  }
+
+  private var contents: Contents {
+    known.withLock { known in
+      let contents = known ?? Contents(makeFields())
+      known = contents
+      return contents
+    }
+  }
+
+  var fields: [Field] { contents.fields }
+
+  /// The names of the fields that must be given.
+  var required: [String] { contents.required }
+
   /// The field with this name or alias.
-  subscript(name: String) -> Field? { indexByName[name].map { fields[$0] } }
+  subscript(name: String) -> Field? {
+    let contents = contents
+    return contents.indexByName[name].map { contents.fields[$0] }
+  }
 
   /// The name of the field with this name or alias.
-  func ownName(of name: String) -> String? { indexByName[name].map { fields[$0].name } }
+  func ownName(of name: String) -> String? { self[name]?.name }
 }
 
 package struct Field: Sendable {

@@ -39,8 +39,10 @@ public enum Keymap {
 
   /// The first binding with this intent.
   public static func record(doing intent: Intent) -> KeyBinding? {
-    records.first { $0.intent == intent }
+    byIntent[intent]
   }
+
+  private static let byIntent = Dictionary(records.map { ($0.intent, $0) }) { first, _ in first }
 
   private static let byKey: [KeyContext: [Key: KeyBinding]] = {
     var table: [KeyContext: [Key: KeyBinding]] = [:]

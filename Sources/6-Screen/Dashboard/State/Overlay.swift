@@ -33,7 +33,7 @@ public struct Overlay: Equatable, Sendable {
 
   /// Identifies a dialog. Most dialogs declare their `Kind` in their own file, and are opened by a
   /// shortcut in `Keymap`.
-  public struct Kind: Equatable, Sendable {
+  public struct Kind: Hashable, Sendable {
     public let name: String
     /// For a details dialog, the item whose details it shows.
     private(set) var detail: Detail?
@@ -51,6 +51,8 @@ public struct Overlay: Equatable, Sendable {
     ) {
       (self.name, self.detail, self.additions, self.dialog) = (name, detail, additions, dialog)
     }
+
+    public func hash(into hasher: inout Hasher) { hasher.combine(name) }
 
     public static func == (one: Kind, two: Kind) -> Bool {
       one.name == two.name && one.detail == two.detail && one.additions == two.additions

@@ -65,10 +65,9 @@ extension Simulation {
   /// Returns whether each key is fresh, stale or unavailable for the location's clients, indexed by
   /// key number. This visits all keys, so call it only when links, nodes or settings have changed.
   public func keyAccess(location: Int) -> [KeyAccess] {
-    let unreachableNodes = unreachable(from: location)
-    let diverges = promises.database.freshReads.hazards.contains(where: \.letsSidesDiverge)
-    var world = world
-    return keyNumbers.map { access($0, location, unreachableNodes, diverges: diverges, &world) }
+    state.access(
+      to: keyNumbers, from: location,
+      diverges: promises.database.freshReads.hazards.contains(where: \.letsSidesDiverge))
   }
 
   /// Returns each key's position on the ring, and whether `node` holds a replica of that key.
@@ -95,6 +94,20 @@ extension Simulation {
   private func turns(ofKey key: UInt32) -> Double {
     KeySpace.position(ofToken: world.keys.tokens[Int(key)])
   }
+}
+
+extension Simulation.State {
+  /// The loop is a method of the state, because each call from `Simulation` copies the whole state.
+  fileprivate func access(to keys: Range<UInt32>, from location: Int, diverges: Bool) -> [KeyAccess]
+  {
+    let unreachableNodes = unreachable(from: location)
+    var world = world
+    var result: [KeyAccess] = []
+    for key in keys {
+      result.append(access(key, location, unreachableNodes, diverges: diverges, &world))
+    }
+    return result
+  }
 
   /// Returns the running nodes that this location can't reach. Clients in the location don't see
   /// writes that those nodes accept.
@@ -110,8 +123,8 @@ extension Simulation {
     _ key: UInt32, _ location: Int, _ unreachableNodes: NodeSet, diverges: Bool,
     _ world: inout World
   ) -> KeyAccess {
-    let reads = state.isAvailable(.read, key: key, location: location, &world)
-    let writes = state.isAvailable(.write, key: key, location: location, &world)
+    let reads = isAvailable(.read, key: key, location: location, &world)
+    let writes = isAvailable(.write, key: key, location: location, &world)
     guard reads || writes else { return .unavailable }
     guard !unreachableNodes.isEmpty,
       groups.servers.replicaNodes(of: key, world).contains(where: { unreachableNodes.contains($0) })

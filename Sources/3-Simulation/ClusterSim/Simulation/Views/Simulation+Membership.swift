@@ -100,27 +100,13 @@ extension Simulation.State {
 
   func isSilent(_ subject: NodeID, to observer: NodeID) -> Bool {
     if observer == subject { return world.hosts[subject.index].state != .up }
-    guard let belief = belief(of: observer, about: subject) else { return true }
-    switch world.settings.membership.detector {
+    let detector = world.settings.membership.detector
+    let view = world.members[observer.index]?.table.view(of: subject, by: detector, at: world.now)
+    guard let belief = view else { return true }
+    switch detector {
     case .swim: return belief.belief != .alive
     case .heartbeat, .phi: return belief.belief != .alive || belief.age > Self.silenceThreshold
     }
-  }
-
-  func belief(of observer: NodeID, about subject: NodeID) -> BeliefView? {
-    guard world.members[observer.index] != nil,
-      subject.index < world.members[observer.index]!.table.width
-    else { return nil }
-    let entry = world.members[observer.index]!.table[subject]
-    guard entry.known else { return nil }
-    let since =
-      switch world.settings.membership.detector {
-      case .heartbeat, .phi: entry.rose
-      case .swim: world.members[observer.index]!.table.heldSince(subject)
-      }
-    return BeliefView(
-      belief: entry.belief, age: SimDuration(nanoseconds: world.now.nanoseconds - since),
-      counter: entry.counter, incarnation: entry.incarnation)
   }
 
   mutating func noteHeartbeats() {
@@ -137,5 +123,23 @@ extension Simulation.State {
       heartbeats.record(contacts: contacts().map { $0?.isSilent == false })
     }
     return heartbeats
+  }
+}
+
+extension MembershipTable {
+  /// Nil if the table doesn't know the subject. This is a method of the table because a view that
+  /// calls a method of the state copies the whole state, and the screen asks this for each node.
+  func view(of subject: NodeID, by detector: Settings.Detector, at now: Instant) -> BeliefView? {
+    guard subject.index < width else { return nil }
+    let entry = self[subject]
+    guard entry.known else { return nil }
+    let since =
+      switch detector {
+      case .heartbeat, .phi: entry.rose
+      case .swim: heldSince(subject)
+      }
+    return BeliefView(
+      belief: entry.belief, age: SimDuration(nanoseconds: now.nanoseconds - since),
+      counter: entry.counter, incarnation: entry.incarnation)
   }
 }

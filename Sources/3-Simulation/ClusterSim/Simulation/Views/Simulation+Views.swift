@@ -67,7 +67,8 @@ extension Simulation {
   /// What `observer` believes about `subject`. Nil if the observer has no membership table, because
   /// it was killed or is not a member.
   public func belief(of observer: NodeID, about subject: NodeID) -> BeliefView? {
-    state.belief(of: observer, about: subject)
+    world.members[observer.index]?.table.view(
+      of: subject, by: world.settings.membership.detector, at: world.now)
   }
 
   /// The N replicas of a key, in preference order. The key doesn't have to exist.
