@@ -14,13 +14,13 @@ jobs:
       # .ci/try-package mounts /proc and leaves the network, to try the packages in a root of their own.
       options: --privileged
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Check, and build the packages
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           .ci/run
       - if: startsWith(github.ref, 'refs/tags/v')
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: packages
           path: |
@@ -36,7 +36,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           name: packages
       - name: Attach the packages to the tag's release

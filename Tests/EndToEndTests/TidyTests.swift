@@ -16,14 +16,30 @@ struct TidyTests {
       }
       for file in Self.files(target.hasSuffix("Tests") ? "Tests/\(target)" : "Sources/*/\(target)")
       where file.path.hasSuffix(".swift") {
-        for line in file.lines {
-          let words = line.split(separator: " ").drop { $0.hasPrefix("@") }
-          guard words.first == "import", let name = words.last else { continue }
-          #expect(allowed.contains(name), "\(file.path): \(line)")
-        }
+        for name in file.imports { #expect(allowed.contains(name), "\(file.path): \(name)") }
       }
     }
     #expect(targets.count > 15)
+  }
+
+  /// The layers are the numbered folders of `Sources`.
+  @Test func layers_importNoHigherLayer() {
+    var layerOfModule: [Substring: Substring] = [:]
+    var imports: [(path: String, layer: Substring, module: Substring)] = []
+    for file in Self.files("Sources/[0-9]-*") {
+      let folders = file.path.split(separator: "/")
+      layerOfModule[folders[2]] = folders[1]
+      imports += file.imports.map { (file.path, folders[1], $0) }
+    }
+    for (path, layer, module) in imports {
+      #expect(layerOfModule[module] ?? layer <= layer, "\(path) imports \(module)")
+    }
+    #expect(imports.count > 500)
+
+    let map = Folder.text(of: "\(Program.package)/Sources/README.md")
+    for (module, layer) in layerOfModule {
+      #expect(map.contains("`\(layer)`") && map.contains("`\(module)`"), "\(layer)/\(module)")
+    }
   }
 
   /// Returns the name of a target, followed by the names of its dependencies.
@@ -44,8 +60,8 @@ struct TidyTests {
       "SystemRandomNumberGenerator", "ContinuousClock", "pthread_", " async ", "await ", "fopen",
       "Clock.wall", "Clock.cpuTime", "Environment.", "FileDescriptor", "FileSystem.",
     ]
-    for target in ["ClusterSim", "Consistency", "Transactions", "Isolation", "Database"] {
-      for file in Self.files("Sources/*/\(target)")
+    for layer in ["2-Checkers", "3-Simulation"] {
+      for file in Self.files("Sources/\(layer)")
       where file.path.hasSuffix(".swift") {
         for line in file.lines where !line.trimmed.hasPrefix("//") {
           for word in words { #expect(!line.contains(word), "\(file.path): \(line)") }
@@ -179,6 +195,13 @@ struct TidyTests {
     let lines: [Substring]
 
     var folder: String { path.split(separator: "/").dropLast().joined(separator: "/") }
+
+    var imports: [Substring] {
+      lines.compactMap { line in
+        let words = line.split(separator: " ").drop { $0.hasPrefix("@") }
+        return words.first == "import" ? words.last : nil
+      }
+    }
 
     /// Types that the file declares.
     func types(nested: Bool) -> [Substring] {
