@@ -69,7 +69,7 @@ public struct Bank: Sendable {
   /// A snapshot of the disk.
   public var disk: Disk { database.disk }
 
-  /// A hash that changes whenever any page of the database file does.
+  /// A hash that changes whenever the database writes to its disk.
   public var fingerprint: UInt64 { database.fingerprint }
 
   /// Moves money in one transaction. Returns the disk reads, writes and syncs that it took.

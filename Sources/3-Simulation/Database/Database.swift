@@ -108,9 +108,8 @@ public struct Database: Sendable {
   /// syncs.
   public mutating func schedulePowerFailure(steps: Int) { disk.stepsUntilFailure = steps }
 
-  /// A hash that changes whenever any page of the database does. The log's contents are excluded,
-  /// because SQLite writes random salts into it.
-  public var fingerprint: UInt64 { disk.fingerprint(of: Self.name) }
+  /// A hash that changes whenever the database writes to its disk.
+  public var fingerprint: UInt64 { disk.fingerprint }
 
   /// Sets how many pages the cache holds.
   mutating func setCacheSize(pages: Int) { disk.cacheLimit = pages }

@@ -253,27 +253,14 @@ extension Disk {
     stepsUntilFailure = nil
   }
 
-  /// The 100 bytes of SQLite's file header, rounded up to 64-bit words.
-  private static let headerWords = 13
-
-  /// Returns a hash of the named file's contents and of every file's size. The hash is FNV,
-  /// computed over 64-bit words instead of bytes. It leaves out SQLite's file header, which holds
-  /// the version of the library.
-  func fingerprint(of name: String) -> UInt64 {
-    var hash: UInt64 = 0xcbf2_9ce4_8422_2325
-    for file in files {
-      hash = (hash ^ UInt64(file.content.size)) &* 0x100_0000_01b3
-      guard file.name == name else { continue }
-      for (number, block) in file.content.blocks.enumerated() {
-        block.withUnsafeBytes { bytes in
-          let words = bytes.bindMemory(to: UInt64.self)
-          for word in words.dropFirst(number == 0 ? Self.headerWords : 0) {
-            hash = (hash ^ word) &* 0x100_0000_01b3
-          }
-        }
-      }
+  /// An FNV hash of the files' sizes and of the work that the disk has done. The contents stay out,
+  /// because they depend on SQLite's version: it is in the header, and the unused bytes of a page
+  /// differ too.
+  var fingerprint: UInt64 {
+    let work = [usage.randomReads, usage.sequentialReads, usage.bytesWritten, usage.syncs]
+    return (files.map(\.content.size) + work).reduce(0xcbf2_9ce4_8422_2325) {
+      ($0 ^ UInt64($1)) &* 0x100_0000_01b3
     }
-    return hash
   }
 }
 
