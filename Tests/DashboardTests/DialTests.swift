@@ -147,7 +147,7 @@ import Testing
 
   @Test func keys_previewThenChoose_andOneUndoTakesItBack() throws {
     var bench = ReducerBench(try Self.cluster())
-    #expect(bench.press("5", "z", .right).isEmpty)
+    #expect(bench.press("5", "z", .tab, .tab, .right).isEmpty)
     #expect(bench.press(.enter) == [.inject(.set(path: "cache.ttl", value: "10s"))])
     bench.press("u")
     #expect(bench.simulation.settings.cache.ttl == .seconds(3))
@@ -163,7 +163,7 @@ import Testing
       bench.press(.tab)
       return bench.state.dial.title
     }
-    #expect(titles == ["Size", "Invalidation", "Mode", "TTL"])
+    #expect(titles == ["Size", "TTL", "Mode", "Invalidation"])
   }
 
   @Test func prompt_opensTheDialOfASetting_orSaysWhichThereAre() throws {

@@ -199,6 +199,84 @@ import Testing
     }
   }
 
+  @Test func ticks_ofATinyShare_areOneSlot() throws {
+    let model = RingModel(try Self.cluster(tokens: 256, seconds: 0))
+    let marks: [RingMarks.Mark] = model.arcs.indices.map { $0 % 300 == 0 ? .down : .selected }
+    let ticks = RingTicks(model.arcs, marks, slots: 100)
+    let slots = (0..<100).map { ticks.mark(at: (Double($0) + 0.5) / 100) }
+    #expect(slots.filter { $0 != .plain } == [.down])
+  }
+
+  @Test func nodeColors_differFromEachOther_andFromTheOutcomes() throws {
+    let (cluster, palette) = (try Self.cluster(), Palette())
+    let marks = RingMarks(Scene(cluster, AppState(), cache: DrawCache()))
+    let nodes = cluster.storageNodes.map { palette.ink(marks.style($0)) }
+    let reserved = [Role.fresh, .stale, .failed, .strong].map { palette.ink(Style($0)) }
+    for (index, color) in nodes.enumerated() {
+      #expect(!(nodes[..<index] + reserved).contains(where: color.isClose), "n\(index + 1)")
+      #expect(color.contrast(with: palette.theme[.page]) >= 4.5)
+    }
+  }
+
+  @Test func gaps_appearOnlyWhereColorsAreClose() throws {
+    let scene = Scene(try Self.cluster(tokens: 1), AppState(), cache: DrawCache())
+    let size = Size(width: 60, height: 24)
+    let circle = try #require(RingCircle(RingMarks(scene), size, margin: 4, bands: []))
+    let dots = [ColorDepth.direct, .sixteen].map { depth in
+      var canvas = Canvas(width: size.width, height: size.height)
+      canvas.palette = Palette(.standard, depth)
+      _ = circle.draw(walk: [], from: 0, &canvas)
+      return canvas.grid.cells.reduce(0) {
+        $0 + ($1.code > 0x2800 ? $1.code & 255 : 0).nonzeroBitCount
+      }
+    }
+    var whole = Canvas(width: size.width, height: size.height)
+    _ = PolarGrid(size: size).draw(circle.inner...circle.outer, &whole) { _, _ in
+      PolarGrid.Ink(style: .text, ascii: "o")
+    }
+    let all = whole.grid.cells.reduce(0) {
+      $0 + ($1.code > 0x2800 ? $1.code & 255 : 0).nonzeroBitCount
+    }
+    #expect(dots[0] == all && dots[1] < all)
+  }
+
+  @Test func cachedPicture_equalsAFreshOne_afterEachChange() throws {
+    var (cluster, state, cache) = (try Self.cluster(), Self.zoomed, DrawCache())
+    func check() {
+      let grids = [cache, DrawCache()].map { cache in
+        var canvas = Canvas(width: 80, height: 22)
+        RingPanel.draw(Scene(cluster, state, cache: cache), &canvas)
+        return canvas.grid
+      }
+      #expect(grids[0] == grids[1])
+    }
+    check()
+    state.selectedHost = cluster.storageNodes[2]
+    check()
+    state.followedKey = "user:2"
+    check()
+    for action in [.kill(host: "n4"), Self.join, .partition(.dataCenter(location: "west"))] {
+      try cluster.inject(action)
+      cluster.run(until: cluster.now + .seconds(1))
+      check()
+    }
+  }
+
+  @Test func withoutTraffic_keysAreListed_withTheStandInThatAWriteThenUses() throws {
+    var cluster = try Self.cluster { ($0.workload.rate, $0.storage.quorum) = (0, .sloppy) }
+    for key in ["a", "b"] { try cluster.inject(.write(key: key, via: nil)) }
+    let replicas = cluster.replicas(ofKey: "a").map { cluster.host($0).name }
+    try cluster.inject(.kill(host: replicas[1]))
+    cluster.run(until: cluster.now + .seconds(12))
+    try cluster.inject(.write(key: "a", via: replicas[0]))
+    cluster.run(until: cluster.now + .seconds(1))
+    let targets = try #require(cluster.traces.trace(cluster.traces.count)).targets
+    let standIn = try #require(targets.first { $0.node != $0.intendedReplica }).node
+    let text = Self.screen(cluster, Self.zoomed).text
+    let row = "\(replicas[0]) ✗\(replicas[1]) \(replicas[2])  \(cluster.host(standIn).name) for"
+    #expect(text.contains(row) && text.contains("○ b") && !text.contains("Replica load"), "\(text)")
+  }
+
   @Test func oneShard_showsThePrimaryAndTheLagOfItsReplicas() throws {
     var cluster = try Self.cluster(seconds: 2) {
       ($0.storage.engine, $0.storage.shards) = (.primaryReplica, 1)

@@ -45,6 +45,19 @@ extension RGB {
       b: 0.0259040371 * l + 0.7827717662 * m - 0.8086757660 * s)
   }
 
+  /// The sRGB color of an OKLab color. Each channel is clipped to its range.
+  init(_ lab: Lab) {
+    func cube(_ x: Double) -> Double { x * x * x }
+    func byte(_ linear: Double) -> UInt8 { UInt8(linearTable.firstIndex { $0 >= linear } ?? 255) }
+    let l = cube(lab.l + 0.3963377774 * lab.a + 0.2158037573 * lab.b)
+    let m = cube(lab.l - 0.1055613458 * lab.a - 0.0638541728 * lab.b)
+    let s = cube(lab.l - 0.0894841775 * lab.a - 1.2914855480 * lab.b)
+    self.init(
+      byte(4.0767416621 * l - 3.3077115913 * m + 0.2309699292 * s),
+      byte(-1.2684380046 * l + 2.6097574011 * m - 0.3413193965 * s),
+      byte(-0.0041960863 * l - 0.7034186147 * m + 1.7076147010 * s))
+  }
+
   /// Converts an sRGB channel value to linear light.
   private static func linear(_ byte: UInt8) -> Double { linearTable[Int(byte)] }
 }

@@ -51,6 +51,8 @@ public struct SVGPicture {
   private var foregrounds = Shapes()
   private var dots = Shapes()
   private var texts: [Text] = []
+  /// The colors of each style so far. Those of a node take long to derive.
+  private var colors: [Style: (ink: RGB, ground: RGB)] = [:]
 
   public init(_ grid: CellGrid, _ theme: Theme) {
     self.grid = grid
@@ -73,7 +75,8 @@ public struct SVGPicture {
   }
 
   private mutating func add(_ cell: Cell, _ x: Int, _ y: Int, isCovering: Bool) {
-    var (foreground, background) = theme.colors(cell.style)
+    var (foreground, background) = colors[cell.style] ?? theme.colors(cell.style)
+    colors[cell.style] = (foreground, background)
     if cell.style.attributes.contains(.reverse) { swap(&foreground, &background) }
     let (left, top) = (x * Self.width, y * Self.height)
     if isCovering || background != theme[.page] {

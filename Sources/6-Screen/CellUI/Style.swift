@@ -15,6 +15,8 @@ public struct Attributes: OptionSet, Hashable, Sendable {
   /// Marks a cell that is behind a dialog. The cell's colors fade toward the background color of
   /// the screen.
   public static let veiled = Attributes(rawValue: 64)
+  /// Marks a cell in a node's own color. Its shade then numbers a color in the family of its role.
+  static let nodeColor = Attributes(rawValue: 128)
 }
 
 /// How a cell looks, in four bytes: a foreground and a background color role, each in one of 16

@@ -4,6 +4,8 @@ public protocol Terminal: AnyObject {
   var size: Size { get }
   /// The set of characters that this terminal can show.
   var glyphs: Glyphs { get }
+  /// How many colors this terminal can show.
+  var depth: ColorDepth { get }
   /// Shows a frame, sending only what differs from the previous one. If the grid is larger than the
   /// terminal, only its top left part is shown.
   func present(_ grid: CellGrid, cursor: Point?, cursorVisible: Bool)
@@ -24,6 +26,8 @@ public protocol Terminal: AnyObject {
 }
 
 extension Terminal {
+  public var depth: ColorDepth { .direct }
+
   /// Shows what was drawn on a canvas.
   public func present(_ canvas: Canvas) {
     present(canvas.grid, cursor: canvas.cursor, cursorVisible: canvas.cursorVisible)

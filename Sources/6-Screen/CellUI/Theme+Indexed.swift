@@ -11,9 +11,10 @@ extension Theme {
         style.background == .page ? 233 : style.background.isArea ? 235 : 234
       )
     }
+    let isNode = style.attributes.contains(.nodeColor)
     var quantized = Style(
       style.role, style.attributes, on: style.background,
-      shade: Self.step(style.role, style.shade),
+      shade: isNode ? style.shade : Self.step(style.role, style.shade),
       backgroundShade: Self.step(style.background, style.backgroundShade))
     guard isStandard else {
       let (foreground, background) = colors(quantized)
@@ -23,6 +24,7 @@ extension Theme {
       quantized = quantized.on(.chip)
     }
     let background = Self.entry(quantized.background, quantized.backgroundShade)
+    if isNode { return (ColorDepth.indexed.number(colors(style).ink), background) }
     // For contrast, text on yellow is drawn in the same dark color as the screen's background. Text
     // on green or red stays white.
     let isDark = quantized.role == .strong && quantized.background == .staleArea

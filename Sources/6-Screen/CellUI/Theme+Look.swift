@@ -14,7 +14,9 @@ extension Theme {
   public func colors(_ style: Style) -> (ink: RGB, ground: RGB) {
     var background = self[style.background, style.backgroundShade]
     if style.attributes.contains(.selected) && style.background <= .pop { background = self[.chip] }
-    var foreground = self[style.role, style.shade]
+    var foreground =
+      style.attributes.contains(.nodeColor)
+      ? nodeColor(style.role, Int(style.shade)) : self[style.role, style.shade]
     if style.role == .strong, style.background.isArea {
       // Use the page's background color for the text if that gives more contrast than the text's
       // own color. Then lighten or darken the cell's background until the contrast is sufficient.
@@ -36,7 +38,7 @@ extension Theme {
   /// Returns the colors and attributes with which to draw `style` on a terminal of the given color
   /// depth.
   public func look(_ style: Style, _ depth: ColorDepth) -> Look {
-    var attributes = style.attributes.subtracting([.selected, .veiled])
+    var attributes = style.attributes.subtracting([.selected, .veiled, .nodeColor])
     switch depth {
     case .direct:
       let (foreground, background) = colors(style)
@@ -82,7 +84,8 @@ extension Theme {
   }
 
   private func usesTerminalColor(ofText style: Style) -> Bool {
-    usesTerminalColor(style.role) && style.shade == 0 && !style.attributes.contains(.veiled)
+    usesTerminalColor(style.role) && style.shade == 0
+      && style.attributes.isDisjoint(with: [.veiled, .nodeColor])
   }
 
   private func usesTerminalColor(ofBackground style: Style) -> Bool {

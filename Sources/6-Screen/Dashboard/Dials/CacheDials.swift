@@ -18,7 +18,8 @@ struct CacheDials {
     guard simulation.settings.cache.enabled else {
       return simulation.isStartingCache ? [] : [dials.firstCache]
     }
-    return [dials.ttl, dials.size, dials.invalidation, dials.mode, dials.policy, dials.coalescing]
+    // The first dial opens first. Those of invalidation and size show a gain and a cost at a glance.
+    return [dials.invalidation, dials.size, dials.ttl, dials.mode, dials.policy, dials.coalescing]
   }
 
   private var hasWrites: Bool { simulation.settings.workload.readShare < 1 }

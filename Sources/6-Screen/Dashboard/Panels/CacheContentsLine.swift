@@ -7,15 +7,15 @@ enum CacheContentsLine {
   private static let maxKeys = 12
 
   /// The lines about the selected cache server, or none if its keys are too many for this width.
-  /// Under traffic, a large cache is left out even while it is nearly empty.
+  /// A large cache is left out even while it is nearly empty.
   static func lines(_ scene: Scene, width: Int) -> [Phrase] {
     let simulation = scene.simulation
     guard scene.settings.cache.enabled,
       let index = CachePanel.selectedServer(scene) ?? simulation.cacheServers.indices.first,
       let contents = simulation.cacheContents(index, limit: maxKeys),
-      contents.capacity <= maxKeys || simulation.isQuiet && !contents.keys.isEmpty
+      contents.capacity <= maxKeys
     else { return [] }
-    let free = contents.capacity <= maxKeys ? max(0, contents.capacity - contents.keys.count) : 0
+    let free = max(0, contents.capacity - contents.keys.count)
     let slots =
       contents.keys.map { Phrase(" \($0) ", Style(.text, .bold, on: .chip)) }
       + Array(repeating: Phrase(" · ", Style(.soft, on: .bar)), count: free)

@@ -3,7 +3,7 @@ import ClusterSim
 import Formatting
 import Plots
 
-/// Shows the cache hit ratio of each location.
+/// Shows the cache hit ratio of each location or, without traffic, each read.
 enum CachePanel: Panel {
   static let id = PanelID.cache
 
@@ -55,6 +55,7 @@ enum CachePanel: Panel {
         scene, &canvas)
       return LeadershipView.draw(scene, &canvas)
     }
+    if let table = CacheTable(scene) { return table.draw(&canvas) }
     if scene.state.isZoomed || canvas.height >= 14 && canvas.width >= 50 {
       let note = Phrase.longest(CacheZoom.notes(scene.settings.cache), within: canvas.width - 25)
       drawTitle("Cache hit ratio", note: note, scene, &canvas)

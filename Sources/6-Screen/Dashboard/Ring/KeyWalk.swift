@@ -27,7 +27,8 @@ enum KeyWalk {
       let name = marks.label(stop.node)
       let numbered = positions.map { [name + .soft(" \($0.position(stop.position))")] } ?? []
       canvas.phrase(x, 1, numbered.first { $0.columns < step } ?? name, end: x + step - 1)
-      canvas.put(x, 2, "●", Style(marks.down.contains(stop.node) ? .failed : marks.role(stop.node)))
+      canvas.put(
+        x, 2, "●", marks.down.contains(stop.node) ? Style(.failed) : marks.style(stop.node))
       canvas.phrase(x, 3, stop.rank.map { .strong("#\($0)") } ?? .soft("skip"))
     }
   }

@@ -58,14 +58,18 @@ struct OwnershipBars {
     _ canvas: inout Canvas
   ) {
     let (isSelected, isDown) = (node.id == marks.selected, marks.down.contains(node.id))
-    let role = isDown ? .failed : isSelected ? .strong : marks.role(node.id)
-    if isSelected || isDown { canvas.put(1, 0, isDown ? "✗" : "▸", Style(role, .bold)) }
-    canvas.text(2, 0, scene.short(node.name, nameWidth), Style(role, .bold), width: nameWidth)
+    // The bars are the legend of the ring, so a bar is white only while its node's arcs are.
+    let isLit = isSelected && marks.marksSelection
+    let style = isDown ? Style(.failed) : isLit ? Style(.strong) : marks.style(node.id)
+    if isSelected || isDown {
+      canvas.put(1, 0, isDown ? "✗" : "▸", isDown ? style.with(.bold) : .strong)
+    }
+    canvas.text(2, 0, scene.short(node.name, nameWidth), style.with(.bold), width: nameWidth)
     let hasNote = canvas.width >= 33
     let end = canvas.width - (hasNote ? 12 : 0)
     let barWidth = max(0, end - nameWidth - 8)
     let cells = share > 0 ? max(1, Int((share / largest * Double(barWidth)).rounded())) : 0
-    canvas.text(nameWidth + 3, 0, String(repeating: "■", count: cells), Style(role))
+    canvas.text(nameWidth + 3, 0, String(repeating: "■", count: cells), style)
     canvas.rightAlignedText(end, 0, NumberFormat.percent(min(1, share)), .text)
     guard hasNote else { return }
     let note = isDown ? Phrase("down", Style(.failed)) : handover(node.id)

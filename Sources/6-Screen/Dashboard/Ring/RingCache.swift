@@ -1,8 +1,9 @@
+import CellUI
 import ClusterSim
 import Plots
 
-/// Caches the hash ring's `RingModel` between frames, because building the model visits every
-/// token.
+/// Caches the hash ring's model and its picture between frames. Building the model visits every
+/// token, and drawing the picture visits every dot.
 final class RingCache {
   private struct Inputs: Equatable {
     let placement: ClusterPlacement
@@ -12,7 +13,35 @@ final class RingCache {
     let previewed: Settings.Ring?
   }
 
+  /// Everything on which the dots and the labels of the ring depend.
+  struct PictureInputs: Equatable {
+    let arcs: [RingModel.Arc]
+    let marks: [RingMarks.Mark]
+    let selected: NodeID?
+    let names: [String]
+    let walk: [RingModel.Stop]
+    let start: Double?
+    let bands: [[KeyAccess]]
+    let radius: Double
+    let size: Size
+    let palette: Palette
+  }
+
   private var model: (inputs: Inputs, value: RingModel)?
+  private var picture: (inputs: PictureInputs, canvas: Canvas)?
+
+  /// Fills the canvas with the ring's picture. `draw` runs only if the inputs have changed.
+  func draw(_ inputs: PictureInputs, _ canvas: inout Canvas, _ draw: (inout Canvas) -> Void) {
+    if picture?.inputs != inputs {
+      var own = Canvas(width: canvas.width, height: canvas.height, glyphs: canvas.glyphs)
+      own.palette = canvas.palette
+      draw(&own)
+      picture = (inputs, own)
+    }
+    guard let own = picture?.canvas else { return }
+    canvas.paste(own.grid)
+    for region in own.regions { canvas.mark(region.frame, as: region.meaning) }
+  }
 
   func model(_ scene: Scene) -> RingModel {
     let simulation = scene.simulation

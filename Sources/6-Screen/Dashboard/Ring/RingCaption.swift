@@ -65,9 +65,13 @@ struct RingCaption {
       let (key, replicas) = (scene.state.followedKey, RingPanel.replicas(scene, marks))
       let verb = marks.model.current.form == .ring ? " walks clockwise to" : " is stored on"
       let positions = RingPositions(scene, marks)
+      let standIns = scene.standIns(ofKey: key).map {
+        marks.label($0.node) + " stands in for \(marks.name($0.replica))."
+      }
       self.init(
         [.strong("◆ " + (positions?.key ?? key)), replicas],
-        [.strong((positions?.key ?? key) + verb), (positions?.replicas ?? replicas) + "."])
+        [.strong((positions?.key ?? key) + verb), (positions?.replicas ?? replicas) + "."]
+          + standIns)
     } else if !marks.down.isEmpty {
       self = Self.down(scene, marks)
     } else {

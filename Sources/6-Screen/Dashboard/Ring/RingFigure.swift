@@ -4,7 +4,7 @@ import Formatting
 import Plots
 
 /// Draws the key space as a circle. Each arc is labeled with the name of the node that owns it, and
-/// has the color of that node's location. The inside of the circle shows the clockwise search for
+/// has that node's color. The inside of the circle shows the clockwise search for
 /// one key's replicas. During a partition, the inside instead has a concentric ring for each
 /// location, which shows the keys that the location's clients can use. A ring whose arcs are too
 /// short to tell apart is dim, with ticks where the marked arcs are.
@@ -90,20 +90,23 @@ struct RingFigure {
 
   func draw(_ canvas: inout Canvas) {
     let walk = bands.isEmpty && hasWalk ? keyPosition.map(model.walk) ?? [] : []
-    let cells = circle.draw(walk: walk, from: keyPosition ?? 0, &canvas)
-    for (cell, owner) in cells.owners {
-      canvas.clickable(Rect(x: cell.x, y: cell.y, width: 1, height: 1), .host(owner))
-    }
-    for label in labels(beside: cells) {
-      canvas.phrase(label.frame.x, label.frame.y, label.text)
-      if let owner = model.arcs[label.arc].owner { canvas.clickable(label.frame, .host(owner)) }
-    }
+    let inputs = RingCache.PictureInputs(
+      arcs: model.arcs, marks: marks.all, selected: marks.marksKey ? nil : marks.selected,
+      names: scene.nodes.map(\.name), walk: walk, start: keyPosition, bands: circle.bands,
+      radius: circle.outer, size: canvas.bounds.size, palette: canvas.palette)
+    scene.pictures.ring.draw(inputs, &canvas) { drawCircle(walk, &$0) }
     if let key = scene.state.step?.key.map(scene.simulation.keyName),
       let position = scene.simulation.position(ofKey: key, in: model.current)
     {
       put("●", at: circle.cell(position, (circle.inner + circle.outer) / 2), &canvas)
     }
     guard bands.isEmpty, let position = keyPosition else { return }
+    for key in hasWalk ? KeysInUse(scene, marks)?.keys ?? [] : [] {
+      guard let position = scene.simulation.position(ofKey: key, in: model.current) else {
+        continue
+      }
+      put("○", at: circle.cell(position, circle.walkRadius), &canvas)
+    }
     var taken = [circle.cell(position, hasWalk ? circle.walkRadius : circle.inner + 0.5)]
     put("◆", at: taken[0], &canvas)
     for stop in walk where !circle.isDense {
@@ -116,6 +119,17 @@ struct RingFigure {
       guard let rank = stop.rank, let cell else { continue }
       canvas.text(cell.x, cell.y, "\(rank)", .strong)
       taken.append(cell)
+    }
+  }
+
+  private func drawCircle(_ walk: [RingModel.Stop], _ canvas: inout Canvas) {
+    let cells = circle.draw(walk: walk, from: keyPosition ?? 0, &canvas)
+    for (cell, owner) in cells.owners {
+      canvas.clickable(Rect(x: cell.x, y: cell.y, width: 1, height: 1), .host(owner))
+    }
+    for label in labels(beside: cells) {
+      canvas.phrase(label.frame.x, label.frame.y, label.text)
+      if let owner = model.arcs[label.arc].owner { canvas.clickable(label.frame, .host(owner)) }
     }
   }
 
@@ -164,7 +178,7 @@ struct RingFigure {
     let style =
       switch mark {
       case .plain:
-        Style(marks.role(arc.owner), marks.isSelected(arc) && !marks.marksKey ? .bold : [])
+        marks.style(arc.owner).with(marks.isSelected(arc) && !marks.marksKey ? .bold : [])
       case .selected, .moved: Style.strong
       case .down: Style(.failed, .bold)
       }
@@ -177,7 +191,7 @@ struct RingFigure {
     }
     let name = Phrase(owner ?? "", style)
     let change = arc.previousOwner.map {
-      Phrase(marks.name($0), Style(marks.role($0))) + .soft("→") + name
+      Phrase(marks.name($0), marks.style($0)) + .soft("→") + name
     }
     let texts = [change, name].compactMap { $0 }
     guard let position = positions?.position(arc.end) else { return texts }

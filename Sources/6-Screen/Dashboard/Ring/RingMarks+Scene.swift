@@ -13,9 +13,10 @@ extension RingMarks {
       selected: scene.selected.map { scene.nodes[$0].id }, keyPosition: key)
   }
 
-  /// Returns a node's name in the color of its location. If the node is down, its name is red and
+  /// Returns a node's name in its own color. If the node is down, its name is red and
   /// has a cross before it.
   func label(_ node: NodeID) -> Phrase {
-    down.contains(node) ? .bold("✗" + name(node), .failed) : .bold(name(node), role(node))
+    down.contains(node)
+      ? .bold("✗" + name(node), .failed) : Phrase(name(node), style(node).with(.bold))
   }
 }

@@ -33,9 +33,10 @@ enum RingPanel: Panel {
       let (area, side) = picture.bounds.splitRight(RingZoom.width(in: size))
       guard !marks.model.isOneShard else {
         picture.inside(area) { ReplicaTree(scene, marks, $0.glyphs).draw(&$0) }
-        let rows = min(side.height, 1 + 5 * scene.present)
+        let keys = KeysInUse(scene, marks)
+        let rows = min(side.height, 1 + (keys?.keys.count ?? 5 * scene.present))
         return picture.inside(side.centered(width: side.width, height: rows)) {
-          ReplicaLoad.draw(scene, &$0)
+          if let keys { keys.drawSection(&$0) } else { ReplicaLoad.draw(scene, &$0) }
         }
       }
       var hasBands = false
@@ -63,8 +64,10 @@ enum RingPanel: Panel {
       return ReplicaTree(scene, marks, canvas.glyphs).draw(&canvas)
     }
     let (isGrid, width) = (marks.model.target.form == .keys, canvas.width - 1)
-    let hasKeyRow = isGrid || canvas.height >= 16
-    let area = canvas.bounds.inset(bottom: hasKeyRow ? 1 : 0)
+    let keys = canvas.height >= 12 && !RingCaption.showsSides(scene) ? KeysInUse(scene, marks) : nil
+    let hasKeyRow = isGrid || canvas.height >= 16 || keys != nil
+    let keyRows = keys.map { min($0.keys.count, canvas.height / 4) } ?? (hasKeyRow ? 1 : 0)
+    let (area, below) = canvas.bounds.splitBottom(keyRows)
     let figure =
       isGrid ? nil : RingFigure(scene, marks, area.size, legendWidth: hasKeyRow ? width : 0)
     if let figure {
@@ -84,6 +87,7 @@ enum RingPanel: Panel {
         }
       }
     }
+    if let keys { return canvas.inside(below.inset(left: 1)) { keys.draw(&$0) } }
     guard hasKeyRow else { return }
     let legend = figure?.bands.isEmpty == false ? RingFigure.legend(scene, width: width) : nil
     let isNumbered = figure?.numbersReplicas ?? false
@@ -180,19 +184,18 @@ enum RingPanel: Panel {
       + Phrase("\(Int(share * 100))%".rightAligned(5))
   }
 
-  /// Lists the replicas of the database key that the user is tracking, with a star before the
-  /// leader.
-  static func replicas(_ scene: Scene, _ marks: RingMarks, isNumbered: Bool = false)
-    -> Phrase
-  {
-    let key = scene.state.followedKey
+  /// Lists the replicas of a key, by default the followed one, with a star before the leader.
+  static func replicas(
+    _ scene: Scene, _ marks: RingMarks, of key: String? = nil, isNumbered: Bool = false
+  ) -> Phrase {
+    let key = key ?? scene.state.followedKey
     let leader = scene.leaders.leader(ofKey: key, scene.simulation)
     let space = marks.model.current
     let replicas =
       scene.simulation.position(ofKey: key, in: space).map {
         space.ranges[space.index(at: $0)].replicas
       }
-      ?? scene.replicas
+      ?? scene.simulation.replicas(ofKey: key)
     return replicas.enumerated().reduce("") { phrase, replica in
       phrase + Phrase(phrase.isEmpty ? "" : " ") + .strong(replica.element == leader ? "★" : "")
         + .strong(isNumbered ? "\(replica.offset + 1):" : "") + marks.label(replica.element)

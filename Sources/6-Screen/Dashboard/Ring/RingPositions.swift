@@ -21,9 +21,11 @@ struct RingPositions {
 
   func position(_ turns: Double) -> Int64 { scale.position(atTurns: turns) ?? 0 }
 
-  /// The followed key, with its position unless the key is that number.
-  var key: String {
-    let key = scene.state.followedKey
+  /// The followed key, as `name(ofKey:)` words it.
+  var key: String { name(ofKey: scene.state.followedKey) }
+
+  /// A key, with its position unless the key is that number.
+  func name(ofKey key: String) -> String {
     guard let position = scene.simulation.ringPosition(ofKey: key), Int64(key) != position else {
       return key
     }

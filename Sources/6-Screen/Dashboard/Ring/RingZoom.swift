@@ -3,17 +3,19 @@ import ClusterSim
 import Formatting
 import Plots
 
-/// The details beside the enlarged ring: each node's share of the keys and its load, any data
-/// transfer in progress, and how one key maps to its replicas.
+/// The details beside the enlarged ring: each node's share of the keys, any data transfer in
+/// progress, how one key maps to its replicas, and the nodes' load or else the keys in use.
 struct RingZoom {
-  private enum Section: CaseIterable { case ownership, streaming, bands, key, load }
+  private enum Section: CaseIterable { case ownership, streaming, bands, key, keysInUse, load }
 
   private let scene: Scene
   private let marks: RingMarks
   private let bars: OwnershipBars
+  private let keys: KeysInUse?
 
   init(_ scene: Scene, _ marks: RingMarks) {
     (self.scene, self.marks, bars) = (scene, marks, OwnershipBars(scene, marks))
+    keys = KeysInUse(scene, marks)
   }
 
   static func fits(_ size: Size) -> Bool { size.width >= 76 && size.height >= 17 }
@@ -29,8 +31,15 @@ struct RingZoom {
     }
     if hasBands { add(.bands, 3) }
     if RingModel.rebalance(scene.simulation) != nil { add(.streaming, 2) }
-    add(.key, marks.model.current.form == .ring ? KeyWalk.rows : 2)
-    if let load = ReplicaLoad.rows(scene) { add(.load, load) }
+    if let keys { add(.keysInUse, 1 + min(keys.keys.count, 3)) }
+    if marks.model.current.form == .ring {
+      add(.key, KeyWalk.rows)
+    } else if keys == nil {
+      add(.key, 2)
+    }
+    if keys == nil, let load = ReplicaLoad.rows(scene) { add(.load, load) }
+    let moreKeys = min(rows - heights.values.reduce(0, +), (keys?.keys.count ?? 0) - 3)
+    heights[.keysInUse]? += max(0, moreKeys)
     var spare = rows - heights.values.reduce(0, +)
     if spare >= heights.count - 1 { spare -= heights.count - 1 }
     let more = min(max(0, spare), min(owners, 16) + 1 - heights[.ownership, default: 0])
@@ -51,7 +60,8 @@ struct RingZoom {
         switch section {
         case .ownership:
           guard let histogram = OwnershipHistogram(marks, rows: height) else {
-            return bars.draw(withLoad: heights[.load] == nil && scene.ringPreview == nil, &part)
+            let withLoad = heights[.load] == nil && keys == nil && scene.ringPreview == nil
+            return bars.draw(withLoad: withLoad, &part)
           }
           histogram.draw(&part)
         case .streaming: drawStreaming(&part)
@@ -63,6 +73,7 @@ struct RingZoom {
         case .key:
           part.title(nil, "◆ " + scene.state.followedKey)
           part.phrase(2, 1, .soft("is stored on ") + RingPanel.replicas(scene, marks))
+        case .keysInUse: keys?.drawSection(&part)
         case .load: ReplicaLoad.draw(scene, &part)
         }
       }

@@ -19,8 +19,6 @@ public struct RingCircle {
   public let inner: Double
   /// Whether the ring's arcs are too short to tell apart.
   public let isDense: Bool
-  /// For each arc, which of the alternating shades it has.
-  private var looks: [Int]
   /// For each band, outermost first, what its location's clients get from each key.
   public let bands: [[KeyAccess]]
 
@@ -35,15 +33,6 @@ public struct RingCircle {
     inner = outer - max(3.6, outer * 0.14)
     isDense = Double(marks.model.arcs.count) * 3 > outer * 2 * .pi
     self.bands = outer >= 12 + 6 * Double(bands.count) ? bands : []
-    looks = marks.model.arcs.map { _ in 0 }
-    guard !isDense else { return }
-    // An arc that is shorter than a cell may not be seen. Draw once to find those that are, so that
-    // the shades alternate among them. With an odd number, the last one needs a third shade.
-    var trial = Canvas(width: size.width, height: size.height)
-    let visible = Set(drawDots([], from: 0, &trial).values.compactMap(\.arc)).sorted()
-    for (place, arc) in visible.enumerated() {
-      looks[arc] = place % 2 == 0 && place == visible.count - 1 ? 2 : place % 2
-    }
   }
 
   /// The radial distance between the concentric rings inside the main circle. Each of these rings
@@ -73,12 +62,18 @@ public struct RingCircle {
     let walked = walk.last.map { Self.distance(from: start, to: $0.position) } ?? -1
     let arcMarks = marks.all
     let thickness = canvas.glyphs == .braille ? 0.9 : 1.3
+    let gaps = isDense ? [] : gaps(arcMarks, canvas.palette)
+    // Without color, the selection stands out by its thickness.
+    let plainInner = canvas.palette.depth == .mono ? inner + 1.2 : inner
     let ticks = isDense ? RingTicks(model.arcs, arcMarks, slots: Int(1 / (1.4 * dot))) : nil
-    return dial.draw(innermost - thickness...outer + 2, &canvas) { turns, radius in
-      if radius >= inner - 1 {
+    return dial.draw(innermost - thickness...outer + 1, &canvas) { turns, radius in
+      if radius >= inner {
         let index = model.index(at: turns)
         if let ticks { return denseInk(index, ticks.mark(at: turns), radius) }
-        return arcInk(index, arcMarks[index], turns, radius)
+        guard ((arcMarks[index] == .plain ? plainInner : inner)...outer).contains(radius),
+          Self.distance(from: turns, to: model.arcs[index].end) >= gaps[index]
+        else { return nil }
+        return arcInk(index, arcMarks[index])
       }
       if let band = bands.indices.first(where: { abs(radius - self.radius(ofBand: $0)) < thickness }
       ) {
@@ -98,23 +93,26 @@ public struct RingCircle {
     end - start - (end - start).rounded(.down)
   }
 
-  private func arcInk(
-    _ index: Int, _ mark: RingMarks.Mark, _ turns: Double, _ radius: Double
-  ) -> PolarGrid.Ink? {
-    let arc = model.arcs[index]
-    // Selected and moving arcs are thicker, every other arc is thinner, and a gap ends each arc that
-    // is long enough for one, so that the ring reads without color too.
-    let isThick = mark == .moved || marks.isLit(arc)
-    let gap = arc.share > 9 * dot ? 2.2 : arc.share > 2.5 * dot ? 1.1 : 0
-    let look = looks[index]
-    let band = (look == 1 ? inner + 1.2 : inner)...outer
-    guard isThick ? radius <= outer + 1 : band.contains(radius),
-      Self.distance(from: turns, to: arc.end) >= gap * dot
-    else { return nil }
-    var ink =
-      ink(mark)
-      ?? PolarGrid.Ink(
-        style: Style(marks.role(arc.owner), shade: [3, 9, 6][look]), ascii: ["o", ":", "+"][look])
+  /// The gap at the end of each arc, in turns. An arc has one only if its color would run into that
+  /// of the next arc that is long enough to be seen, and that arc has another owner or shard.
+  private func gaps(_ arcMarks: [RingMarks.Mark], _ palette: Palette) -> [Double] {
+    let arcs = model.arcs
+    let styles = arcs.indices.map { arcInk($0, arcMarks[$0]).style }
+    let colors = Dictionary(uniqueKeysWithValues: Set(styles).map { ($0, palette.ink($0)) })
+    return arcs.indices.map { index in
+      let arc = arcs[index]
+      let next = model.index(at: Self.distance(from: 0, to: arc.end + 1.5 * dot))
+      guard next != index, arcs[next].owner != arc.owner || model.target.form == .shards,
+        let own = colors[styles[index]], let other = colors[styles[next]], own.isClose(to: other)
+      else { return 0 }
+      return dot * (arc.share > 9 * dot ? 2.2 : arc.share > 2.5 * dot ? 1.1 : 0)
+    }
+  }
+
+  private func arcInk(_ index: Int, _ mark: RingMarks.Mark) -> PolarGrid.Ink {
+    let owner = model.arcs[index].owner
+    let ascii: Unicode.Scalar = ["o", ":", "+", "="][(owner?.index ?? 0) % 4]
+    var ink = ink(mark) ?? PolarGrid.Ink(style: marks.style(owner), ascii: ascii)
     ink.arc = index
     return ink
   }
@@ -124,7 +122,7 @@ public struct RingCircle {
       (tick.weight, tick.isAlone) = (4, true)
       return tick
     }
-    guard (inner...outer).contains(radius) else { return nil }
+    guard radius <= outer else { return nil }
     return PolarGrid.Ink(style: Style(marks.role(model.arcs[index].owner), shade: 9), ascii: ".")
   }
 

@@ -16,11 +16,16 @@ public struct RingMarks {
   /// The shard that is being moved to another group.
   public let shardMove: ShardMoveView?
   private let nodes: [NodeID: HostView]
+  /// Each node's position among the nodes of its location.
+  private var ranks: [NodeID: Int] = [:]
+  private let locations: Int
   /// The key ranges from the followed key to its last replica, if those are marked instead of the
   /// selected node's.
   private let walked: Set<Int>?
 
   public var marksKey: Bool { walked != nil }
+  /// Whether the selected node's arcs are highlighted.
+  public var marksSelection: Bool { !marksKey && shardMove == nil && model.movedShare == 0 }
 
   /// - Parameter keyPosition: Where the followed key lies, if it is to be marked instead of the
   ///   selected node.
@@ -35,6 +40,12 @@ public struct RingMarks {
     self.nodes = Dictionary(uniqueKeysWithValues: nodes.map { ($0.id, $0) })
     walked = (model.movedShare == 0 ? keyPosition : nil).map { position in
       Set(([position] + model.walk(from: position).map(\.position)).map(model.current.index))
+    }
+    locations = 1 + (nodes.map(\.location).max() ?? 0)
+    var counts = Array(repeating: 0, count: locations)
+    for node in nodes {
+      ranks[node.id] = counts[node.location]
+      counts[node.location] += 1
     }
   }
 
@@ -59,7 +70,9 @@ public struct RingMarks {
     return model.movedShare == 0 && isLit(arc) ? .selected : .plain
   }
 
-  public func isLit(_ arc: RingModel.Arc) -> Bool { walked?.contains(arc.range) ?? isSelected(arc) }
+  private func isLit(_ arc: RingModel.Arc) -> Bool {
+    walked?.contains(arc.range) ?? isSelected(arc)
+  }
 
   /// Whether the selected node owns this arc of the ring. With multi-primary replication, each of
   /// the arc's primaries counts as an owner.
@@ -70,6 +83,12 @@ public struct RingMarks {
   }
 
   public func name(_ node: NodeID) -> String { nodes[node]?.name ?? "" }
+
+  /// A node's own color, or a neutral one if there is no node.
+  public func style(_ node: NodeID?) -> Style {
+    guard let node, let host = nodes[node], let rank = ranks[node] else { return .soft }
+    return Style(node: rank, inLocation: host.location, of: locations)
+  }
 
   /// The color of a node's location, or a neutral one if there is no node.
   public func role(_ node: NodeID?) -> Role {

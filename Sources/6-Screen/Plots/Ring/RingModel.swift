@@ -4,7 +4,7 @@ import ClusterSim
 public struct RingModel {
   /// A contiguous range of the key space with one owner. Each arc starts where the previous arc
   /// ends.
-  public struct Arc {
+  public struct Arc: Equatable {
     public let end: Double
     public let share: Double
     /// The node that holds the first replica of this arc's keys. If the arc is a shard, this is the
@@ -109,7 +109,7 @@ public struct RingModel {
   }
 
   /// One ring token that is visited during the clockwise search for a key's replicas.
-  public struct Stop {
+  public struct Stop: Equatable {
     public let position: Double
     public let node: NodeID
     /// The rank of this token's node among the key's replicas, counted from 1. Nil if the walk

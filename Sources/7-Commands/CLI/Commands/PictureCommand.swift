@@ -47,6 +47,7 @@ extension Command {
       throw Failure("\(scenario.name): \(error.message)")
     }
     var session = HeadlessDashboard(simulation, scenario, theme: theme, size: size)
+    if arguments.text(.pictureForm) == "text" { session.dropColor() }
     if let id = arguments.operands.first,
       scenario.lesson != nil || Catalog.onCallShifts.contains(id)
     {

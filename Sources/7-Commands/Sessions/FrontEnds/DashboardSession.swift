@@ -250,6 +250,7 @@ package final class DashboardSession: Session {
     swap(&grid, &spare)
     grid.clear(terminal.size)
     var canvas = Canvas(grid: consume grid, glyphs: terminal.glyphs)
+    canvas.palette = Palette(theme.theme, terminal.depth)
     do {
       let scene = Scene(
         timeline.simulation, state, lesson: activeLesson?.runner,

@@ -108,6 +108,9 @@ package struct HeadlessDashboard {
     press(.resize)
   }
 
+  /// Draws the next frames so that they can be read without color.
+  package func dropColor() { terminal.depth = .mono }
+
   package mutating func draw() -> CellGrid {
     session.draw()
     return terminal.shown
@@ -143,6 +146,7 @@ package struct HeadlessDashboard {
 private final class HeadlessTerminal: Terminal {
   var size: Size
   let glyphs = Glyphs.braille
+  var depth = ColorDepth.direct
   private(set) var shown = CellGrid(width: 0, height: 0)
 
   package init(_ size: Size) { self.size = size }

@@ -4,6 +4,7 @@ struct CacheServer {
   var store = CacheStore()
   var dirty = WriteBuffer()
   var window = RequestWindow()
+  var journal = CacheJournal()
   /// For each key, the handle of its in-flight database fetch, or `.max` if there is none. Later
   /// cache misses on the key may share that fetch.
   private var leaders: ContiguousArray<UInt64> = []

@@ -19,8 +19,9 @@ extension CacheTier {
   mutating func serveCacheGet(_ message: Message, _ world: inout World) -> Bool {
     let index = world.hosts[Int(message.to)].cacheIndex
     let found = cached(message.key, at: index, &world)
-    noteLookup(
-      message, miss: found == nil ? servers[index].store.missReason(message.key) : nil, &world)
+    let miss = found == nil ? servers[index].store.missReason(message.key) : nil
+    noteLookup(message, miss: miss, &world)
+    servers[index].record(miss.map { .miss($0) } ?? .hit, of: message.key, &world)
     if let entry = found {
       world.send(
         Message(
@@ -233,6 +234,7 @@ extension CacheTier {
     if entry.version < world.acknowledged.frontier(key) { servers[index].staleFills += 1 }
     servers[index].store.fill(
       key, entry, now: since, capacity: world.capacity(ofCache: servers[index].host))
+    servers[index].record(.set, of: key, &world)
     if servers[index].store.recordsEvictions { flushEvicted(index, &world) }
   }
 
@@ -241,6 +243,7 @@ extension CacheTier {
   mutating func invalidateCached(_ key: UInt32, at host: NodeID, _ world: inout World) {
     let index = world.hosts[host.index].cacheIndex
     servers[index].store.invalidate(key)
+    servers[index].record(.invalidation, of: key, &world)
     flush(key, index, &world)
   }
 }

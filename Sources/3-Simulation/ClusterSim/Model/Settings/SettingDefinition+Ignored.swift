@@ -53,6 +53,7 @@ extension SettingDefinition {
 
   private static let clusterRequirements: [([String], SettingRequirement)] = [
     (["storage.merge", "storage.vector_limit"], .setting("storage.versions", ["vector"])),
+    (["ring.size"], .setting("ring.scheme", ["ring"])),
     (["storage.sync_interval", "storage.page_cache"], .setting("storage.fsync", ["false"])),
     (
       [
