@@ -134,7 +134,9 @@ let package = Package(
       swiftSettings: coldPath),
     .target(
       name: "Lessons",
-      dependencies: ["ClusterSim", "FileFormats", "Formatting", "ScenarioFiles", "Studies"],
+      dependencies: [
+        "ClusterSim", "FileFormats", "Formatting", "MessageDiagrams", "ScenarioFiles", "Studies",
+      ],
       path: "Sources/5-Analysis/Lessons",
       swiftSettings: coldPath),
     .target(
@@ -267,7 +269,8 @@ let package = Package(
       name: "StudiesTests", dependencies: ["ClusterSim", "ScenarioFiles", "Studies"],
       swiftSettings: tests),
     .testTarget(
-      name: "LessonsTests", dependencies: ["ClusterSim", "Lessons", "ScenarioFiles"],
+      name: "LessonsTests",
+      dependencies: ["ClusterSim", "Lessons", "MessageDiagrams", "ScenarioFiles"],
       swiftSettings: tests),
     .testTarget(
       name: "ProductsTests",

@@ -213,7 +213,7 @@ import TextSearch
     }
   }
 
-  @Test(arguments: ["cap", "interview", "on-call"])
+  @Test(arguments: ["cap", "instruments", "interview", "on-call"])
   func path_leadsThroughItsLessons_toItsResults(_ id: String) throws {
     let course = Course(Self.lessons + [.onCallShift])
     let path = try #require(Catalog.review.first { $0.path == id })

@@ -114,6 +114,32 @@ import Testing
     #expect(runner.goals.map(\.holds) == [true])
   }
 
+  @Test func stepOfOnlyRequests_countsFromTheFirst() throws {
+    let scenario = try scenario(
+      """
+      lesson:
+        title: T
+        topic: C
+        steps:
+          - {say: S, goal: {both: succeeded(step) = 2}, hint: H, conclude: C,
+             offer: {write it: write x}, act: [{write: x}, {at: 1s, read: x}]}
+      """)
+    var simulation = try Lesson.begin(scenario.configuration)
+    var runner = LessonRunner(try #require(scenario.lesson), in: simulation)
+    #expect(runner.step?.unofferedActions == [.read(key: "x", via: nil)])
+    for request in [Action.write(key: "x", via: nil), .read(key: "x", via: nil)] {
+      runner.willAct(in: simulation)
+      try simulation.inject(request)
+      simulation.run(until: simulation.now + .seconds(1))
+      runner.update(simulation)
+    }
+    #expect(runner.stage == .concluding)
+  }
+
+  @Test func shortGoal_keepsTheCommaOfANumber() {
+    #expect(LessonText(parts: [.text("at most $1,200, now ")]).plain == "at most $1,200")
+  }
+
   @Test func detours_keepAStepOpen_untilTheyAreUndone() throws {
     let scenario = try scenario(Self.twoSteps)
     var simulation = try Lesson.begin(scenario.configuration)
@@ -267,6 +293,7 @@ import Testing
     #expect(
       errorMessage("say: Kill another one.", "sya: x")
         == "l.yaml:19:7: unknown field of a step 'sya'; did you mean 'say'?")
+    #expect(errorMessage("for: 1s", "offer: {go: kill n4}").contains("unknown host 'n4'"))
     #expect(errorMessage("kill: n2", "kill: n4").contains("unknown host 'n4'"))
     #expect(errorMessage("storage.w 1 2", "storage.v 1 2").contains("unknown setting 'storage.v'"))
     #expect(errorMessage("storage.w 1 2", "storage.w 1 x").contains("storage.w"))
@@ -333,7 +360,7 @@ import Testing
   /// Texts are short and tell a story; keystrokes belong in the hint.
   @Test func builtInLessons_followTheTextRules() throws {
     let lessons = try Catalog.lessons()
-    #expect(lessons.count >= 30)
+    #expect((30...80).contains(lessons.count))
     for (id, scenario) in lessons {
       let lesson = try #require(scenario.lesson)
       #expect((1...120).contains(scenario.about.count) && !lesson.review.isEmpty, "\(id)")

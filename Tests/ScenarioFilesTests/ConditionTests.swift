@@ -84,6 +84,7 @@ import Testing
           ["", "(west)", "(west, phase)", "(phase)", "(step)"]
             + (recent == nil ? [] : ["(east, recent)"])
         case .location: ["(west)"]
+        case .key: ["(cart)"]
         case .pair: ["(n1, n3)"]
         case .cluster, .servers: definition.unit == .count ? ["", "(step)"] : [""]
         case .since: ["", "(step)"]

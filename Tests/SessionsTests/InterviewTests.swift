@@ -32,18 +32,26 @@ import Testing
     live.play("Enter 1 k Enter Enter 3 T B Enter Enter 7 Enter Enter")
     live.play("Down Right Right Right Down Right Enter +16 Enter +21")
     #expect(live.session.activeLesson?.runner.hasFailed == true)
-    live.play("Enter Right Down Down Right Right Down Right Right Enter +21 Enter n Enter")
+    live.play("Enter Right Down Down Right Right Down Right Right Enter +21 Enter")
+    live.play("Enter + +5 Enter 1 +6")
+    #expect(live.session.activeLesson?.runner.stage == .acting, "a timestamp rises too")
+    live.play("2 +12 Enter")
     while live.session.doBackgroundWork() {}
     live.session.draw()
     #expect(live.text.contains(/replicas: 2 +99.9% available/), "\(live.text)")
   }
 
-  @Test func lastPage_showsTheDecisiveMessages() throws {
-    var live = try start("prove-cap")
-    live.play("n Enter n Enter")
-    while live.session.doBackgroundWork() {}
-    live.session.draw()
-    #expect(live.text.contains("timed out") && live.text.contains("either answers alone"))
+  @Test func lastPage_showsTheDecisiveMoment() throws {
+    for (id, keys, words) in [
+      ("prove-cap", "n Enter n Enter n Enter", ["never written", "either answers alone"]),
+      ("only-a-timeout", "n Enter n Enter", ["timed out"]),
+    ] {
+      var live = try start(id)
+      live.play(keys)
+      while live.session.doBackgroundWork() {}
+      live.session.draw()
+      #expect(words.allSatisfy { live.text.contains($0) }, "\(live.text)")
+    }
   }
 
   @Test func notes_haveEveryTakeawayBeforeAnyPlay_andThenThePredictions() throws {

@@ -95,7 +95,10 @@ import Testing
     }
   }
 
-  @Test(arguments: ["w +1 Left r +1 Enter Enter a r", "Left w +1 Right r +1 Enter Enter a Left w"])
+  @Test(arguments: [
+    "w +1 Left r +1 Enter Enter Enter Enter a r",
+    "Left w +1 Right r +1 Enter Enter Enter Enter a Left w",
+  ])
   func theProofOfCAP_worksFromEitherSide(keys: String) throws {
     var live = try Self.lesson("prove-cap")
     live.play("P Enter +1 \(keys) +2")

@@ -79,7 +79,7 @@ final class ElectionTopic: MessageTopic {
       return node.election == nil
         ? HostLabel(host, "replica") : HostLabel(host, "candidate", .stale)
     }
-    let role = node.isFenced ? "fenced" : node.isReady ? "primary" : "promoted"
+    let role = node.isFenced ? "fenced" : node.isReady ? simulation.leaderWord : "promoted"
     return HostLabel(host, role, node.isFenced ? .failed : node.isReady ? .fresh : .stale)
   }
 

@@ -50,7 +50,8 @@ extension KeyTopic {
       case .clocks:
         "The earlier write of \(winner) has a later timestamp, from a clock that is ahead."
       case .failover: "The replica that was promoted never got it."
-      case .splitBrain: "Its primary had already been replaced, and didn't know: split brain."
+      case .splitBrain:
+        "Its \(simulation.leaderWord) had already been replaced, and didn't know: split brain."
       case .conflict:
         "Neither it nor \(winner) knew of the other, and last-write-wins keeps \(winner)."
       case .repeated: "A retry of the older write \(winner) has overwritten it."

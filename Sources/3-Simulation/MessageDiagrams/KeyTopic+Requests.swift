@@ -224,7 +224,7 @@ extension KeyTopic {
       guard simulation.settings.client.routing == .direct, simulation.electingGroups > 0 else {
         return "\(simulation.opening(host)) has marked every node that it may use as down."
       }
-      let role = simulation.settings.storage.engine == .raft ? "leader" : "primary"
+      let role = simulation.leaderWord
       return "\(simulation.opening(host)) finds no \(role) of \(self.name) to connect to."
     case .noWebServer: return "\(name) has no healthy web server."
     }

@@ -172,7 +172,7 @@ extension KeyTopic {
       } else if !call.isHandled {
         others.append("\(name) has not handled the request.")
       } else if host.kind == .storage, simulation.world.hasGroups {
-        let role = simulation.settings.storage.engine == .raft ? "leader" : "primary"
+        let role = simulation.leaderWord
         others.append(
           call.isToGroup
             ? "\(name) waits for the other replicas." : "\(name) finds no \(role) that takes it.")

@@ -19,6 +19,9 @@ public final class MessageRecorder {
   private(set) var faults = FaultSnapshot()
   private(set) var initialFaults = FaultSnapshot()
 
+  /// Called for each message about the subject that reaches its receiver, even if it gets no row.
+  var onDelivery: ((Message) -> Void)?
+
   private var isRecording = false
   private(set) var nextID = 0
   private var labels: [NodeID: HostLabel] = [:]
@@ -111,6 +114,7 @@ public final class MessageRecorder {
     if !isPostponed, event.kind == .deliver || event.kind == .jobDone {
       arrival = self.arrival(event)
     }
+    if let arrival, arrival.isNew, arrival.fate == .delivered { onDelivery?(arrival.message) }
     let lastAction = event.kind == .actionDue ? simulation.pastActions.last : nil
     if event.kind == .sample, let key = (topic as? KeyTopic)?.key {
       simulation.state.world.traces.watchedKey = key

@@ -93,6 +93,10 @@ extension Simulation {
       ? "the client" : "the \(world.locations[Int(world.hosts[host.index].location)].name) client"
   }
 
+  var leaderWord: String {
+    settings.storage.engine == .raft ? "leader" : settings.replication.decider.leaderWord
+  }
+
   /// Up to four hosts by name, as in `n1, n2 and n3`, or else their number.
   func speakers(_ hosts: [NodeID]) -> String {
     hosts.count > 4 ? counted(hosts.count, "node") : hosts.map(speaker).listed

@@ -11,6 +11,8 @@ struct LessonChanges {
   private(set) var ended: [Action] = []
   /// All other lasting changes, such as an added node.
   private(set) var others: [Action] = []
+  /// The reads and writes that were sent by hand.
+  private(set) var requests: [Action] = []
 
   init(from start: Simulation, to now: Simulation) {
     if now.settings != start.settings {
@@ -46,8 +48,9 @@ struct LessonChanges {
     case .split(let key, let splitCount):
       others.removeAll { if case .split(key, _) = $0 { true } else { false } }
       if splitCount > 1 { others.append(action) }
+    case .read, .write, .append: requests.append(action)
     case .kill, .restart, .freeze, .thaw, .wipe, .fault, .recover, .partition, .outage, .heal,
-      .coldCache, .burst, .hotKey, .ramp, .set, .read, .write, .append, .release:
+      .coldCache, .burst, .hotKey, .ramp, .set, .release:
       break
     }
   }
@@ -83,6 +86,9 @@ extension Lesson.Step {
   /// Whether the learner has performed at least one of the actions that the lesson step asks for.
   func isBegun(_ changes: LessonChanges, in simulation: Simulation) -> Bool {
     let asked = act.map(\.action)
+    // A request begins the step only if no fault or setting has to come before it.
+    let openingVerbs = asked.prefix(while: \.isOperation).map(\.verb)
+    if changes.requests.contains(where: { openingVerbs.contains($0.verb) }) { return true }
     // Count a changed setting only once it has the value that the lesson step asks for. The learner
     // may pass through other values on the way there.
     return changes.settings.contains { change in

@@ -17,7 +17,7 @@ extension LessonProof {
     guard let lesson = scenario.lesson, lesson.proof == nil else { return nil }
     self.init(unplayed: lesson)
     var grades = lesson.steps.map { _ in Grades() }
-    guard lesson.steps.contains(where: { $0.design == nil && !$0.isOnWhiteboard }) else {
+    guard lesson.steps.contains(where: { $0.design == nil && !$0.endsWithAnswer }) else {
       // A lesson that consists of designs and estimates has no key whose moment matters.
       measures = []
       return
@@ -29,7 +29,7 @@ extension LessonProof {
       var simulation = try Lesson.begin(configuration)
       var runner = LessonRunner(lesson, in: simulation)
       while let step = runner.step {
-        if step.isOnWhiteboard {
+        if step.endsWithAnswer {
           try Self.answerCorrectly(&runner, &simulation)
           continue
         }

@@ -105,7 +105,7 @@ public struct LessonProof: Equatable, Sendable {
       let delay = SimDuration.seconds(Double(1 + seedIndex * 2 % 5))
       while let step = runner.step {
         let name = "step \(runner.stepIndex + 1), seed \(seed)"
-        if step.isOnWhiteboard {
+        if step.endsWithAnswer {
           try Self.answerCorrectly(&runner, &simulation)
           continue
         }
@@ -163,7 +163,7 @@ public struct LessonProof: Equatable, Sendable {
     }
   }
 
-  /// Finishes a step on the whiteboard with the right answer, and begins the next one.
+  /// Finishes a step that only asks a question, and begins the next one.
   static func answerCorrectly(
     _ runner: inout LessonRunner, _ simulation: inout Simulation
   ) throws(ActionError) {

@@ -5,7 +5,7 @@ extension Lesson {
   /// The index of the step whose picture the last page shows.
   var pictureStep: Int? {
     if let ending { return ending == 0 ? nil : ending - 1 }
-    return steps.lastIndex { $0.diagram != nil || $0.design != nil }
+    return steps.lastIndex { $0.diagram != nil || $0.design != nil || $0.comparesTwin }
       ?? steps.lastIndex { $0.predict != nil } ?? steps.lastIndex { !$0.isOnWhiteboard }
   }
 }

@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import MessageDiagrams
 import ScenarioFiles
 
 /// Runs a lesson. The runner is updated after every frame. It checks the step's goals against the
@@ -110,6 +111,8 @@ public struct LessonRunner {
   public private(set) var decisiveMoment: Moment?
   /// The learner's latest estimates and design choices, by name.
   public private(set) var figures: [String: String] = [:]
+  /// The runs that the step compares, if it has a twin.
+  public private(set) var twinRuns: TwinRuns?
 
   public init(_ lesson: Lesson, in simulation: Simulation) {
     self.lesson = lesson
@@ -120,7 +123,10 @@ public struct LessonRunner {
   }
 
   public var step: Lesson.Step? {
-    lesson.steps.indices.contains(stepIndex) ? lesson.steps[stepIndex] : nil
+    guard lesson.steps.indices.contains(stepIndex) else { return nil }
+    var step = lesson.steps[stepIndex]
+    if let twinRuns { step.predict = twinRuns.question }
+    return step
   }
   /// Whether the learner is now working on an unguided step. In such a step, there is no help and
   /// undo is disabled.
@@ -214,6 +220,7 @@ public struct LessonRunner {
     case (_, .skipped): break
     case (.choices, _), (.number, _): return
     }
+    if let twinRuns { return conclude(with: answer, score: twinRuns.score(answer)) }
     self.answer = answer
     stage = step?.growth == nil ? .acting : .watching
   }
@@ -232,11 +239,15 @@ public struct LessonRunner {
     case (.skipped, _): break
     case (.number, _), (.choice, _): return
     }
+    conclude(with: answer, score: step.estimate?.score(answer) ?? step.scope.score(asked: asked))
+  }
+
+  /// Ends a step that only asks a question.
+  private mutating func conclude(with answer: PredictionAnswer, score: PredictionScore?) {
+    guard let step else { return }
     self.answer = answer
     results.append(
-      StepResult(
-        at: start.now, conclusion: text(step.conclude, in: start),
-        score: step.estimate?.score(answer) ?? step.scope.score(asked: asked)))
+      StepResult(at: start.now, conclusion: text(step.conclude, in: start), score: score))
     stage = .concluding
   }
 
@@ -347,7 +358,7 @@ public struct LessonRunner {
   /// Returns nil if the step's conclusion is true of the run so far.
   private func wait(for step: Lesson.Step, in simulation: Simulation) -> Wait? {
     guard let status = step.expectation?.status(in: simulation, since: since), !status.holdsNow
-    else { return nil }
+    else { return waitForTwin(in: simulation) }
     if let mistake = step.wrongRequest(in: simulation, after: start) { return .inVain(mistake) }
     guard let heldSince, simulation.now - heldSince > step.holdDuration + Self.patience else {
       return .forResult
@@ -355,6 +366,15 @@ public struct LessonRunner {
     let missed = status.clauses.filter { !$0.holds }
     return .inVain(
       missed.map { "expected \($0.text), measured \($0.measured)" }.joined(separator: "; "))
+  }
+
+  /// Keeps the step open if the next one would compare two runs that prove nothing. The replays are
+  /// costly, so that verdict stands for as long as the goals hold.
+  private func waitForTwin(in simulation: Simulation) -> Wait? {
+    guard lesson.steps.dropFirst(stepIndex + 1).first?.comparesTwin == true else { return nil }
+    if case .inVain? = wait { return wait }
+    return TwinRuns(of: simulation) != nil
+      ? nil : .inVain("the partition is not the only reason for the stale read")
   }
 
   /// Checks the goals and the budget of a step about scaling. The step can't finish while a machine
@@ -476,6 +496,7 @@ public struct LessonRunner {
     settled = nil
     (lastChangeAt, needsAnotherChange) = (nil, false)
     askedQuestions[stepIndex] = nil
+    twinRuns = step?.comparesTwin == true ? TwinRuns(of: simulation) : nil
     let isAsked = step?.predict != nil || step?.design != nil || step?.isOnWhiteboard == true
     stage = step == nil ? .done : isAsked ? .asking : step?.growth == nil ? .acting : .watching
   }

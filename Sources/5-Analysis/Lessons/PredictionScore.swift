@@ -176,6 +176,7 @@ extension Lesson.Prediction.Choice {
     switch truth {
     case .condition(let condition): condition.status(in: simulation, since: start).holdsNow
     case .bottleneck(let bottleneck): simulation.bottleneck == bottleneck
+    case .never: false
     }
   }
 }

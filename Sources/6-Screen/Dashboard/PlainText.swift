@@ -109,6 +109,7 @@ public enum PlainText {
     let say = lesson.text(step.say, in: lesson.start)
     var lines = ["Step \(lesson.stepIndex + 1) of \(lesson.lesson.steps.count). \(say)"]
     if lesson.stage == .asking, let prediction = step.predict {
+      lines += lesson.twinRuns.map { TwinTable(evidenceOf: $0).sentences } ?? []
       lines.append("Predict first: " + lesson.text(prediction.ask, in: lesson.start))
       switch prediction.kind {
       case .choices(let choices):
@@ -150,7 +151,8 @@ public enum PlainText {
       lines += lesson.goals.map { "\($0.holds ? "Reached" : "Still to do"): \($0.text)." }
       if lesson.wait == .forResult { lines.append("Waiting for the result.") }
       if let puzzle = step.puzzle { lines.append(puzzle.rules) }
-      if lesson.instrument == .messages {
+      lines += step.offers.map { "\($0.label.capitalizedFirst): type '\($0.action.text)'." }
+      if lesson.instrument == .messages, step.offers.isEmpty {
         let key = lesson.keyByHand(in: lesson.start)
         let sides = lesson.start.locationNames.joined(separator: ", ")
         let write = lesson.addsItems ? "append \(key) ITEM" : "write \(key)"
@@ -181,6 +183,7 @@ public enum PlainText {
   /// What a finished step has put on the whiteboard, or beside a published result.
   public static func details(ofConclusion lesson: LessonRunner) -> [String] {
     guard let step = lesson.step else { return [] }
+    if let twins = lesson.twinRuns { return TwinTable(answersOf: twins).sentences }
     if let estimate = step.estimate {
       return [(estimate.operands + [estimate.result]).joined(separator: " ") + "."]
     }

@@ -71,12 +71,12 @@ enum Words {
   }
 
   /// Returns the symbol and word for the role of a server in a replica group.
-  static func server(_ server: ReplicaServerView, _ glyphs: Glyphs) -> Mark {
+  static func server(_ server: ReplicaServerView, _ glyphs: Glyphs, leader: String) -> Mark {
     if !server.isRunning { return Mark(glyph: glyphs.dead, word: "stopped", style: Style(.failed)) }
     if let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     if server.role == .primary, !server.isBlank, server.counts {
       return server.isServing
-        ? Mark(glyph: glyphs.leader, word: "primary", style: Style(.strong, .bold))
+        ? Mark(glyph: glyphs.leader, word: leader, style: Style(.strong, .bold))
         : Mark(
           glyph: glyphs.warning, word: server.isReady ? "fenced" : "starting",
           style: Style(.strong, .bold))

@@ -306,6 +306,9 @@ struct ScreenClaims {
       case .primaryReplica: ["leader", "R=", "sloppy", "hinted", "election"]
       default: ["leader", "R=", "sloppy", "hinted", "one primary", "quorum"]
       }
+    if storage.engine == .primaryReplica {
+      foreign.removeAll { $0 == simulation.settings.replication.decider.leaderWord }
+    }
     if storage.quorum == .strict { foreign.append("sloppy") }
     if !simulation.settings.cache.enabled { foreign.append("invalidation") }
     let nodes = simulation.storageViews.count { $0.state != .left }

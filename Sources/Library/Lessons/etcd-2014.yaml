@@ -1,4 +1,5 @@
-# Jepsen's report on etcd 3.4.3 (jepsen.io/analyses/etcd-3.4.3) recalls the result, and says what version 3.0 changed.
+# Jepsen's report on etcd 3.4.3 (jepsen.io/analyses/etcd-3.4.3) recalls the result.
+# ReadIndex came with 3.1.0, in January 2017: https://github.com/etcd-io/etcd (CHANGELOG-3.1.md)
 name: etcd-2014
 about: It runs Raft. Does that make it CP?
 cluster:
@@ -38,8 +39,8 @@ lesson:
         yours: "{stale_reads(west, step)} stale reads in the west"
       act: [{partition: data-center east}]
     - say: >
-        Since version 3.0, etcd's leader confirms with a majority that it still leads before it answers a
-        read. Partition the regions again.
+        Since version 3.1 (2017), etcd's leader confirms with a majority that it still leads before it answers
+        a read: ReadIndex. Partition the regions again.
       setup: {raft: {reads: index}}
       predict:
         ask: What do the west's reads get now?
@@ -53,5 +54,5 @@ lesson:
       hint: P, then Enter.
       conclude: >
         Errors, and no stale value: today's etcd is CP. Consensus makes a system linearizable only if reads
-        take part in it too, and that costs each read a round trip.
+        take part in it too: by a round trip, or by a lease, which trusts clocks.
       act: [{partition: data-center east}]

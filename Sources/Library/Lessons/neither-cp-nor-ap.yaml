@@ -56,3 +56,35 @@ lesson:
         as each client reads and writes at one replica.
       diagram: own-write
       act: [{set: network.between 10s}]
+    - say: >
+        Two keys, on different shards. alice wrote a question. bob read it, and wrote an answer. One replica
+        lags. Be carol: read the answer, then the question.
+      setup:
+        cluster: {nodes: 4, shards: [[n3, n4], [n1, n2]]}
+        storage: {n: 2, shards: 2}
+        workload: {rate: 0}
+      actions:
+        - {at: 1s, write: question as alice holding n2}
+        - {at: 2s, read: question as bob from n1}
+        - {at: 3s, write: answer as bob}
+      show: messages
+      predict:
+        ask: What can go wrong for carol?
+        choices:
+          nothing, as she never wrote: causal
+          a value that she saw goes back: not monotonic_reads
+          an answer without its question: monotonic_reads and read_your_writes and not causal
+      offer:
+        read the answer: read answer as carol from n4
+        read the question: read question as carol from n2
+      goal:
+        carol reads both, in that order: succeeded(step) >= 2 and not causal
+      expect: monotonic_reads and read_your_writes and not causal
+      hint: Press 1, then 2.
+      conclude: >
+        Read your writes and monotonic reads both held. Causal consistency asks for more: whoever sees a write
+        also sees those that it depended on. A replica can just withhold the answer, so this too survives a
+        partition.
+      act: [{read: answer as carol from n4}, {at: 1s, read: question as carol from n2}]
+      instead:
+        the question first: [{read: question as carol from n2}, {at: 1s, read: answer as carol from n4}]

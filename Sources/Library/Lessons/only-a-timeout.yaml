@@ -48,7 +48,7 @@ lesson:
       expect: availability(west, recent) > 90% and stale_reads(step) = 0
       hint: + raises the timeout.
       conclude: >
-        Now {availability(west, recent)} succeed, in {p50(west, recent)} each. The partition is gone, and the
-        network didn't change. Your timeout defines a partition. When it expires, you choose: fail (C) or go
-        ahead alone (A). Waiting forever is choosing C.
+        Now {availability(west, recent)} succeed, in {p50(west, recent)} each. The theorem's A has no time limit,
+        but users do. So in practice, your timeout defines a partition. When it expires, you choose: fail (C)
+        or go ahead alone (A).
       act: [{set: storage.timeout 1s}]

@@ -31,8 +31,16 @@ lesson:
         both on one side:
           [{partition: data-center west}, {at: 1s, write: cart via east}, {at: 2s, read: cart via east}]
     - say: >
-        Make every request wait for two of the three replicas, a quorum (R=2 W=2). Then repeat the request
-        that you sent from the west.
+        Could a smarter protocol do better? Here is your run again, beside a replay in which nobody wrote
+        across the partition.
+      twin: true
+      hint: One answer has to do for both columns, because a node knows only what it has received.
+      conclude: >
+        Both runs look the same from this side, so any protocol gives one answer in both. A value breaks C in
+        one run, and waiting breaks A. You have proved the CAP theorem.
+    - say: >
+        Now choose to wait: make every request need two of the three replicas, a quorum (R=2 W=2). Then
+        repeat the request that you sent from the west.
       predict:
         ask: The west has one replica. What happens to that request?
         choices:
@@ -46,8 +54,8 @@ lesson:
       expect: failed(west, step) > 0 or unknown(west, step) > 0
       hint: a raises the quorum. Then r in the west, or w if that is where you wrote.
       conclude: >
-        The west can't hear the east. It either answers alone and gives up C, or refuses and gives up A. No
-        protocol has a third choice: you have proved the CAP theorem.
+        The west can't reach a quorum, so it gives up A rather than risk a stale answer. The east has two
+        replicas, and could still serve its clients.
       act: [{set: storage.r 2}, {set: storage.w 2}, {at: 1s, read: cart via west}]
       instead:
         a read in the east: [{set: storage.r 2}, {set: storage.w 2}, {at: 1s, read: cart via east}]

@@ -30,9 +30,9 @@ lesson:
         availability(east, recent) > 90% and availability(west, recent) < 10% and stale_reads(step) = 0
       hint: P, then Enter.
       conclude: >
-        East {availability(east, recent)}, west {availability(west, recent)}. The west's node is healthy,
-        but it can't know what it has missed. This is the CP choice: during a Partition, stay Consistent.
-        Refuse rather than risk a stale read, one that misses an acknowledged write.
+        East {availability(east, recent)}, west {availability(west, recent)}. The west can't know what it has
+        missed, so it refuses. That is the CP choice: Consistency during a Partition. But a quorum alone isn't
+        fully C: reads that overlap a write can still disagree.
       act: [{partition: halves}]
       instead:
         an eastern node is isolated: [{partition: isolate n1}]

@@ -18,19 +18,19 @@ lesson:
   review: [System Design Framework, Cache, Replication]
   show: cluster
   numbers:
-    - {links: 3M, peak: 3, years: 5, web: 7, budget: 150, raised: 210, nodes: 2, more_web: 8, more_nodes: 4}
-    - {links: 2M, peak: 3, years: 10, web: 5, budget: 110, raised: 170, nodes: 1, more_web: 6, more_nodes: 3}
-    - {links: 6M, peak: 2, years: 2, web: 10, budget: 180, raised: 260, nodes: 2, more_web: 11, more_nodes: 5}
+    - {links: 3M, peak: 3, years: 5, web: 7, fewer_web: 6, budget: 150, raised: 210, nodes: 2, more_web: 8, more_nodes: 4}
+    - {links: 2M, peak: 3, years: 10, web: 5, fewer_web: 4, budget: 110, raised: 170, nodes: 1, more_web: 6, more_nodes: 3}
+    - {links: 6M, peak: 2, years: 2, web: 10, fewer_web: 8, budget: 180, raised: 260, nodes: 2, more_web: 11, more_nodes: 5}
   steps:
     - say: >
-        Step 1: scope. "Design a URL shortener." There is time for four questions.
+        Step 1: scope. "Design a URL shortener." There is time for four questions. Find out how large it must be.
       scope:
-        Which language do you use?: {answer: Any language will do}
+        Redirect with 301 or 302?: {answer: "302, so that every click reaches us"}
         How many new links a day?: {answer: $links new links a day, needed: true}
         How often is a link followed?: {answer: "Each link is followed 9 times: 10 requests in all", needed: true}
-        Is there a mobile app?: {answer: "No app, only an HTTP API"}
+        May users pick their own key?: {answer: Not in the first version}
         How uneven is the traffic?: {answer: The peak is $peak times the average, needed: true}
-        Which cloud do you run on?: {answer: Any cloud will do}
+        Can a link be edited?: {answer: A link never changes}
         How long must a link last?: {answer: "A link is 500 B, lasts $years years, and is never lost", needed: true}
       hint: Ask for what you would need to work out the load and the storage.
       conclude: >
@@ -61,12 +61,12 @@ lesson:
         ask: How many web servers?
         unit: servers
         is: $peak_load req/s / 200 req/s a server / 75% busy
-        within: 1.25
+        within: 1.1
       hint: Divide the peak load by what one server should carry.
       conclude: Your design starts with your own figure. You can still change it.
     - say: >
-        Step 2: high-level design, for $peak_load req/s. A database node serves 250 reads a second. A few links get
-        most clicks.
+        Step 2: design it, for $peak_load req/s. This cluster is scaled down: 2,000 links, and 250 reads a second per
+        node. Real nodes serve thousands.
       design:
         budget: $budget
         for: 15s
@@ -78,12 +78,14 @@ lesson:
           a cache and few nodes: $web 1000 $nodes
         fails:
           no cache: $web 1 $nodes
+          too few web servers: $fewer_web 1000 $nodes
       goal:
+        "web at most 75% busy, now {web.held}": web.held <= 75%
         "99.9% available, now {availability(recent)}": availability(recent) >= 99.9%
         "p99 within 150ms, now {p99(recent)}": p99(recent) <= 150ms
       hint: Which is cheaper, a read from the cache or a read from another node?
       conclude: >
-        The p99 is {p99(recent)}, and the cache takes {hit_ratio(recent)} of the reads. The interviewer nods, and
+        The p99 is {p99(recent)}. A few links get most clicks, so the cache takes {hit_ratio(recent)} of the reads. The interviewer nods, and
         asks what happens when a machine dies.
     - say: >
         Step 3: deep dive. A web server dies, and a database node with its disk. A write waits for a majority of its
@@ -103,25 +105,56 @@ lesson:
           three replicas and a spare: $more_web 1000 $more_nodes 3
         fails:
           two replicas: $more_web 1000 $more_nodes 2
+          no spare: $web 1000 $more_nodes 3
       goal:
+        "$web web servers are left, now {web.used}": web.used >= $web
         "no link is lost, now {lost_writes}": lost_writes = 0
-        "99.9% available, now {availability(recent)}": availability(recent) >= 99.9%
+        "99.9% available afterward, now {availability(recent)}": availability(recent) >= 99.9%
         "p99 within 150ms, now {p99(recent)}": p99(recent) <= 150ms
       hint: How many replicas still have a majority after one has died? Each write also costs more.
       conclude: >
-        No link is lost, and {availability(recent)} of requests succeed. Two of three replicas are a majority, and
-        the other web servers take over.
+        No link is lost: two of three replicas are a majority. The crashes cost {failed} failed requests, and then
+        the spare web server took over the load.
     - say: >
-        Step 4: wrap up. "And with ten times the users?" Assume that the cache takes 80% of the reads, and that each
-        write goes to three replicas.
-      estimate:
-        name: database_load
-        ask: How many requests per second reach the database nodes?
-        unit: req/s
-        is: >
-          $peak_load req/s * 10 times the users * 90% reads * 20% misses + $peak_load req/s * 10 times the users *
-          10% writes * 3 replicas
-      hint: Add the reads that miss the cache to three times the writes.
+        "How do you make the short keys?" Try a counter in base 62: aaaaaa1, aaaaaa2. Four shards each hold a
+        range of keys. Start creating links.
+      setup:
+        cluster: {nodes: {dc1: 4}}
+        storage: {engine: raft, n: 1, shards: 4, sharding: range}
+        raft: {start_with_leader: true}
+        cache: {enabled: false}
+        path: {web: {servers: 0}}
+        host: {write_service: exponential 20ms}
+        workload: {rate: 0, read_share: 0%, distribution: latest}
+      show: ring
+      control: {new links a second: workload.rate 0 200}
+      predict:
+        ask: What share of new links goes to the busiest shard?
+        number: {metric: shards.hottest, tolerance: 10%, start: 25%}
+      goal:
+        links are being created: settings.workload.rate >= 200
+      for: 4s
+      expect: shards.hottest > 90% and availability(recent) < 90%
+      hint: + starts the writes.
       conclude: >
-        Most of that is writes, which no cache takes. So end on what you would do next: add nodes, and partition the
-        links by their hash.
+        A counter never collides, but its keys are neighbors: the last range gets {shards.hottest} of the writes, and
+        only {availability(recent)} succeed. Anybody can also guess the next link.
+      act: [{set: workload.rate 200}]
+    - say: >
+        Choose another way to make the keys, so that all four shards take writes.
+      show: ring
+      offer:
+        from the time of day: set workload.distribution latest
+        from a hash of the URL: set workload.distribution uniform
+        from a random number: set workload.distribution uniform
+      goal:
+        "99% of new links are stored, now {availability(recent)}": availability(recent) >= 99%
+        at 200 links a second: settings.workload.rate >= 200
+      for: 2s
+      hint: Which keys don't rise with time?
+      conclude: >
+        Hashed and random keys scatter. They can collide, so insert only if the key is free, and retry. Step 4,
+        wrap up: seven base-62 characters make 3.5 trillion keys, enough for ten times the users.
+      act: [{set: workload.distribution uniform}]
+      instead:
+        a timestamp: [{set: workload.distribution latest}]

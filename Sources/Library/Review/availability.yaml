@@ -20,9 +20,16 @@ review:
       takeaway: With N=3 and a quorum of two, one node may die.
       advice: Keep three replicas, and wait for two.
       try: K kill one again. How many may die before requests fail?
+    pass-it-on:
+      term: Indirect probe
+      keywords: [heartbeat counter, SWIM, ping-req]
+      takeaway: Each node times the silence itself, and a second path tells a dead link from a dead node.
+      advice: Ask another node before you act on a missed heartbeat.
+      try: K kill n2. Who is suspected now?
+      select: n2
     rumours:
       term: Failure detection
-      keywords: [heartbeat, gossip, phi accrual, SWIM]
+      keywords: [heartbeat, gossip, phi accrual]
       takeaway: Nobody can tell a dead node from a slow network.
       advice: "Choose the timeout by what costs more: a late alarm or a false one."
       try: L lose more messages. Which healthy nodes are suspected now?

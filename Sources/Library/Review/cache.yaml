@@ -10,6 +10,12 @@ review:
   topic: Cache
   keywords: [Cache, caching, memcached, Redis, expiration]
   lessons:
+    three-slots:
+      term: Stale set
+      keywords: [eviction order, late fill, cache race]
+      takeaway: A fill that arrives after the invalidation caches a stale value.
+      advice: Keep a TTL even if every write invalidates.
+      try: w write the price again. Does the stale value go?
     a-tenth-of-the-goods:
       term: Hit ratio, LRU
       keywords: [hit rate, eviction policy, LFU, FIFO, working set]

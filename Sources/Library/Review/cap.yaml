@@ -80,9 +80,9 @@ review:
     quorum-is-not-enough:
       term: Linearizability
       keywords: [strong consistency, read write-back, R + W > N]
-      takeaway: While clocks agree, R+W > N prevents stale reads. Linearizability takes more.
+      takeaway: R+W > N makes reads overlap acknowledged writes. Linearizability takes more.
       advice: For locks, leaders and uniqueness, use consensus, not quorum reads and writes.
-      try: x skew a clock, then press w and Tab. Is it still linearizable?
+      try: r read through each node. Can the value still go back?
       next: So far the quorums did overlap. What if they don't?
     any-three:
       term: Sloppy quorum
@@ -93,10 +93,10 @@ review:
       next: You have seen CP and AP. Which is an ordinary primary with replicas?
     neither-cp-nor-ap:
       term: Session guarantees
-      keywords: [read your writes, monotonic reads, sticky client]
+      keywords: [read your writes, monotonic reads, sticky client, causal consistency]
       takeaway: Many systems are neither CP nor AP, and weaker guarantees are still useful.
       advice: Pin users to one replica for monotonic reads. Read their own data where they write.
-      try: K kill a replica. Who is still served?
+      try: e deliver the held message. Can carol see the question now?
       next: Last, four real setups. Can you tell?
     which-is-it:
       term: It depends

@@ -44,7 +44,7 @@ review:
     url-shortener:
       term: Design interview
       keywords: [URL shortener, TinyURL, mock interview, requirements]
-      takeaway: A shortener is read-heavy, so cache the popular links, and keep three replicas of each.
+      takeaway: Cache the popular links, keep three replicas, and make keys that scatter over the shards.
       advice: Scope and estimate, sketch a design, break it, and say what you would do next.
   statements:
     - note: "Step 1: find out what to build, and what not to."

@@ -256,6 +256,10 @@ extension ConditionParser {
       guard arguments.count == 2 else { throw usageError }
       return .pair(try validatedName(arguments[0], "host"), try validatedName(arguments[1], "host"))
     }
+    if case .key = definition.source {
+      guard arguments.count == 1 else { throw usageError }
+      return .part(Sanitized.line(arguments[0].text), .run)
+    }
     var window = MetricWindow.run
     var part = arguments.first
     if !definition.windows.isEmpty, let last = arguments.last {

@@ -38,6 +38,7 @@ public enum Metric: Equatable, Sendable {
       return Self.clients(measure, recent, location, window, simulation, start)
     case (.location(let measure), .part(let name?, _)):
       return simulation.locationNames.firstIndex(of: name).flatMap { measure(simulation, $0) }
+    case (.key(let measure), .part(let key?, _)): return measure(simulation, key)
     case (.pair(let measure), .pair(let first, let second)):
       guard let first = simulation.hostID(named: first),
         let second = simulation.hostID(named: second)
@@ -53,7 +54,8 @@ public enum Metric: Equatable, Sendable {
       return measure(simulation, window == .step ? start : nil)
     // These cases can't occur. The parser has already checked that each metric has the right kind
     // of argument, such as a location or a pair of hosts.
-    case (.clients, _), (.location, _), (.pair, _), (.servers, _), (.cluster, _), (.since, _):
+    case (.clients, _), (.location, _), (.key, _), (.pair, _), (.servers, _), (.cluster, _),
+      (.since, _):
       return nil
     }
   }

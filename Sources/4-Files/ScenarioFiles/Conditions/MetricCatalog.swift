@@ -36,6 +36,8 @@ public struct ConditionMetric: Sendable {
     case clients(@Sendable (ClientMetrics) -> Double?, recent: Recent?)
     /// The metric is measured for one location.
     case location(@Sendable (Simulation, Int) -> Double?)
+    /// The metric is measured for one key of the database.
+    case key(@Sendable (Simulation, String) -> Double?)
     /// The metric is measured for a pair of hosts.
     case pair(@Sendable (Simulation, NodeID, NodeID) -> Double?)
     /// The metric is measured for one server or for all servers of one kind.
@@ -52,12 +54,13 @@ public struct ConditionMetric: Sendable {
     case outcomes(@Sendable (Outcomes) -> Double?)
   }
 
-  /// The kind of argument that restricts the metric: "location" or "host". Nil if the metric always
+  /// The kind of argument that restricts the metric: "location", "host" or "key". Nil if the metric always
   /// covers the whole cluster.
   var part: String? {
     switch source {
     case .clients, .location: "location"
     case .servers, .pair: "host"
+    case .key: "key"
     case .cluster, .since: nil
     }
   }
@@ -68,7 +71,7 @@ public struct ConditionMetric: Sendable {
     case .clients(_, let recent): [.run, .phase, .step] + (recent == nil ? [] : [.recent])
     case .servers, .cluster: unit == .count ? [.step] : []
     case .since: [.step]
-    case .location, .pair: []
+    case .location, .key, .pair: []
     }
   }
 
@@ -77,7 +80,7 @@ public struct ConditionMetric: Sendable {
     switch source {
     case .clients, .since: true
     case .servers, .cluster: isCounter && windows.contains(.step)
-    case .location, .pair: false
+    case .location, .key, .pair: false
     }
   }
 
@@ -87,7 +90,7 @@ public struct ConditionMetric: Sendable {
     let windows = windows.map(\.rawValue).joined(separator: "|")
     switch source {
     case .pair: return "\(name)(HOST, HOST)"
-    case .location: return "\(name)(LOCATION)"
+    case .location, .key: return "\(name)(\(part))"
     case .clients, .servers, .cluster, .since:
       if part.isEmpty || windows.isEmpty {
         return name + (part + windows == "" ? "" : "[(\(part)\(windows))]")
@@ -275,6 +278,22 @@ public enum MetricCatalog {
     ConditionMetric(
       name: "reaches", unit: .yesOrNo, meaning: "messages from the first host reach the second",
       source: .pair { $0.isBlocked(from: $1, to: $2) ? 0 : 1 }),
+    ConditionMetric(
+      name: "heartbeat", unit: .count,
+      meaning: "the second node's heartbeat counter, as the first node knows it",
+      source: .pair { $0.belief(of: $1, about: $2).map { Double($0.counter) } }),
+    ConditionMetric(
+      name: "faults.detected", unit: .count,
+      meaning: "faults that have made a node suspect another",
+      source: .cluster { Double($0.faults.count { $0.firstSuspicion != nil }) }),
+    ConditionMetric(
+      name: "cached", unit: .yesOrNo, meaning: "a cache server has an entry for the key",
+      source: .key { simulation, key in
+        let contents = simulation.cacheServers.indices.compactMap {
+          simulation.cacheContents($0, limit: .max)
+        }
+        return contents.contains { $0.keys.contains(key) } ? 1 : 0
+      }),
     ConditionMetric(
       name: "price", unit: .count, meaning: "price of all machines, in dollars per month",
       source: .cluster { Double($0.monthlyPrice) }),

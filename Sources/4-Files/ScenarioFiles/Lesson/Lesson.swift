@@ -40,7 +40,7 @@ public struct Lesson: Equatable, Sendable {
     /// cluster.
     public let cluster: ClusterConfiguration?
     /// The question asked before the learner acts. The simulation is paused until it is answered.
-    public let predict: Prediction?
+    public var predict: Prediction?
     /// The setting that the learner can change in this step.
     public let control: Control?
     /// All goals must hold together for `holdDuration` without a break.
@@ -81,12 +81,30 @@ public struct Lesson: Equatable, Sendable {
     /// The questions from which the learner chooses in this step, which then has no goals.
     public var scope: [ScopeQuestion] = []
     public var published: PublishedResult?
+    /// The actions that the digit keys perform in this step, in order.
+    public var offers: [Offer] = []
+    /// Whether the step compares the run so far with its twin, which lacks the writes across the
+    /// partition. It then has no goals, and its question comes from the two runs.
+    public var comparesTwin = false
 
     /// Whether the lesson can play the step on the learner's behalf.
     public var hasSolution: Bool { shift == nil && design?.trials.contains(where: \.wins) != false }
 
-    /// Whether the step ends with the learner's answer, without running the cluster.
     public var isOnWhiteboard: Bool { estimate != nil || !scope.isEmpty }
+
+    /// Whether the step ends with the learner's answer, without running the cluster.
+    public var endsWithAnswer: Bool { isOnWhiteboard || comparesTwin }
+
+    /// The actions of the solution that the learner takes with the dashboard's usual keys.
+    public var unofferedActions: [Action] {
+      act.map(\.action).filter { action in !offers.contains { $0.action == action } }
+    }
+  }
+
+  /// An action that a step puts on a key, because the dashboard's own keys can't give its details.
+  public struct Offer: Equatable, Sendable {
+    public let label: String
+    public let action: Action
   }
 
   /// A goal, as a sentence for the learner and the condition that checks it.
@@ -129,6 +147,8 @@ public struct Lesson: Equatable, Sendable {
         /// The choice is correct if the system has this bottleneck. Nil means that the system must
         /// have no bottleneck.
         case bottleneck(Bottleneck?)
+        /// The choice belongs to a question that has no right answer.
+        case never
       }
       public let text: String
       public let truth: Truth
@@ -178,6 +198,15 @@ extension Lesson {
       steps.reduce(0) { $0 + ($1.design?.length ?? $1.holdDuration).seconds }
       + steps.reduce(0) { $0 + ($1.growth?.watchDuration.seconds ?? 0) }
     return max(1, Int((Double(words) / 150 + (held + 30 * Double(steps.count)) / 60).rounded()))
+  }
+}
+
+extension Lesson.Prediction {
+  /// A question to which every answer is wrong.
+  public init(dilemma question: String, among answers: [String]) {
+    self.init(
+      ask: LessonText(parts: [.text(question)]),
+      kind: .choices(answers.map { Choice(text: $0, truth: .never) }))
   }
 }
 

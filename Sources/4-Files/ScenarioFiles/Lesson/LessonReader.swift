@@ -59,6 +59,7 @@ struct LessonReader {
         "with `setup`: actions on the new cluster, which runs for 6s before the step begins"),
       Field("predict", .record(predictionFields), "a question asked before the learner acts"),
       Field("control", .anyOf([.text, .map(.text)]), "a setting that the + and - keys adjust"),
+      Field("offer", .map(.text), "up to 9 actions for the digit keys, as `LABEL: ACTION` pairs"),
       Field("goal", .map(.text), "the goals, as `DESCRIPTION: CONDITION` pairs"),
       Field("for", .duration, "how long the goals must hold", aliases: ["duration"]),
       Field("expect", .text, "what the conclusion asserts; the step ends only when it is true"),
@@ -76,6 +77,7 @@ struct LessonReader {
       Field("instead", .map(actions), "named action lists that must not reach the goal"),
       Field("estimate", .record(estimateFields), "a figure that the learner works out and types"),
       Field("scope", .map(.record(scopeFields)), "questions that the learner may ask first"),
+      Field("twin", .flag, "replays the last step's stale read without the writes that it missed"),
       Field("published", .record(publishedFields), "the famous result that this step replays"),
       Field("design", .record(DesignReader.fields), "a cluster for the learner to size"),
       Field("stage", .record(stageFields), "a load increase to handle within a cost budget"),
@@ -151,6 +153,10 @@ struct LessonReader {
     var (names, numbers, steps) = (self.names, numbers, [Lesson.Step]())
     for item in try reader.list(node, "steps", limit: 32) {
       var step = try step(try inserting(numbers, into: item), &names, isFirst: steps.isEmpty)
+      let followsRun = steps.last.map { !$0.endsWithAnswer && $0.design == nil && $0.growth == nil }
+      if step.comparesTwin, followsRun != true {
+        throw reader.fail(item.position, "a step with `twin` must follow one with a stale read")
+      }
       if let estimate = step.estimate { numbers[estimate.name] = estimate.figure(estimate.answer) }
       step.design?.estimates = steps.compactMap(\.estimate)
       steps.append(step)
@@ -181,8 +187,8 @@ struct LessonReader {
     _ node: YAMLNode, _ names: inout ActionNames, isFirst: Bool
   ) throws(ScenarioError) -> Lesson.Step {
     let fields = try reader.fields(node, Self.stepFields)
-    if fields.node("estimate") != nil || fields.node("scope") != nil {
-      return try whiteboardStep(fields, names)
+    if let kind = ["estimate", "scope", "twin"].first(where: { fields.node($0) != nil }) {
+      return try answeredStep(fields, kind, names)
     }
     var cluster: ClusterConfiguration?
     if let node = fields.node("setup") {
@@ -259,14 +265,34 @@ struct LessonReader {
       bypasses: bypasses, design: design, isUnguided: isUnguided,
       instrument: try instrument(fields), expectation: expectation,
       diagram: try reader.choice(fields, "diagram").flatMap(DiagramEnding.init), puzzle: puzzle,
-      growth: growth, replays: try replays(fields.node("replay")), published: published)
+      growth: growth, replays: try replays(fields.node("replay")), published: published,
+      offers: try offers(fields.node("offer"), before))
   }
 
-  /// Reads a step that has an `estimate` or a `scope`.
-  private func whiteboardStep(
-    _ fields: FieldReader.Fields, _ names: ActionNames
+  private func offers(
+    _ node: YAMLNode?, _ names: ActionNames
+  ) throws(ScenarioError) -> [Lesson.Offer] {
+    guard let node else { return [] }
+    let entries = try reader.entries(node, "`offer`", example: "write key 65")
+    guard entries.count <= 9 else {
+      throw reader.fail(node.position, "`offer` has room for at most 9 actions")
+    }
+    return try entries.map { entry throws(ScenarioError) in
+      let text = try reader.line(entry.value, "an action", limit: 200)
+      do throws(LineError) {
+        return Lesson.Offer(
+          label: Sanitized.line(entry.key), action: try ActionGrammar.parse(text, names: names))
+      } catch { throw reader.fail(reader.inside(entry.value, error.column), error.message) }
+    }
+  }
+
+  /// Reads a step that ends with the learner's answer. `kind` is the field that makes it one.
+  private func answeredStep(
+    _ fields: FieldReader.Fields, _ kind: String, _ names: ActionNames
   ) throws(ScenarioError) -> Lesson.Step {
-    let kind = fields.node("estimate") == nil ? "scope" : "estimate"
+    if let node = fields.node("twin"), try !reader.flag(node, "twin") {
+      throw reader.fail(node.position, "write `twin: true`, or leave it out")
+    }
     if let other = fields.entries.first(where: {
       ![kind, "say", "hint", "conclude"].contains($0.key)
     }) {
@@ -281,7 +307,7 @@ struct LessonReader {
       hint: try reader.text(try reader.require(fields, "hint"), "hint", limit: 200),
       conclude: try text(try reader.require(fields, "conclude"), "conclude", names), act: [],
       bypasses: [], estimate: try fields.node("estimate").map(estimate),
-      scope: try fields.node("scope").map(scope) ?? [])
+      scope: try fields.node("scope").map(scope) ?? [], comparesTwin: kind == "twin")
   }
 
   /// Reads a condition that is judged at one moment.

@@ -22,9 +22,9 @@ public struct LessonText: Equatable, Sendable {
     }.joined()
   }
 
-  /// The text up to the first comma, with metric placeholders removed.
+  /// The first clause, without metric placeholders: "at most $1,200" for "at most $1,200, now {price}".
   public var plain: String {
-    String(words.prefix { $0 != "," })
+    words.split(separator: ", ").first.map(String.init) ?? ""
   }
 
   /// The literal text without its metric placeholders, for searching.

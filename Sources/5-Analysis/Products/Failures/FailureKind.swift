@@ -58,8 +58,7 @@ struct FailureKind: Equatable, Sendable {
     let decider = simulation.settings.replication.decider
     let isRaft = simulation.settings.storage.engine == .raft
     switch subject {
-    case .leader where isRaft || decider == .controllers: return "leader"
-    case .leader: return [.masters, .sentinels].contains(decider) ? "master" : "primary"
+    case .leader: return isRaft ? "leader" : decider.leaderWord
     case .follower: return isRaft || decider == .controllers ? "follower" : "replica"
     case .node: return "node"
     case .voter: return product?.voters?.name ?? "voter"

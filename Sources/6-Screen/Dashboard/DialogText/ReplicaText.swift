@@ -30,7 +30,7 @@ enum ReplicaText {
     let logs = LogStrips(
       servers.map { (last: $0.last, safe: $0.applied) }, x: 67, width: writer.width - 67)
     for (row, server) in servers.enumerated() {
-      let mark = Words.server(server, .ascii)
+      let mark = Words.server(server, .ascii, leader: scene.leaders.word)
       let cells = [
         (scene.name(server.host), 12), (mark.word, 12), ("\(server.timeline)", 10),
         ("\(server.last)", 9), ("\(server.applied)", 10), ("\(server.lagEntries)", 5),

@@ -13,7 +13,7 @@ struct Leaders {
 
   /// For each node, how many replica groups it leads. Empty for the leaderless engine.
   private(set) var leads: [NodeID: Lead] = [:]
-  /// What the storage engine calls its leader: "leader" or "primary".
+  /// What the storage engine calls its leader: "leader", "primary" or "master".
   let word: String
   let groups: Int
   /// The leader of each group.
@@ -40,7 +40,7 @@ struct Leaders {
       return
     }
     let all = simulation.replicaGroups
-    (word, groups) = ("primary", all.count)
+    (word, groups) = (simulation.settings.replication.decider.leaderWord, all.count)
     let isSingleGroup = simulation.replicationMetrics != nil
     for servers in all {
       let serving = servers.filter { $0.role == .primary && $0.isServing }

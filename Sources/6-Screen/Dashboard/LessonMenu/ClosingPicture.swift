@@ -20,6 +20,7 @@ struct ClosingPicture {
   private enum Kind {
     case designs(Design)
     case replays([ReplayResult])
+    case twins(TwinTable)
     case messages
     case subject(LessonTrace)
     case panel(PanelID)
@@ -50,6 +51,8 @@ struct ClosingPicture {
       kind = .designs(design)
     } else if let replays = lesson.results.last?.replays, !replays.isEmpty {
       kind = .replays(replays)
+    } else if let twins = lesson.twinRuns {
+      kind = .twins(TwinTable(answersOf: twins))
     } else if moment.hasDiagram {
       kind = .messages
     } else if let main = trace.subject?.main {
@@ -73,6 +76,7 @@ struct ClosingPicture {
     switch kind {
     case .designs: 4...max(4, 3 + ending.losers.count)
     case .replays(let replays): replays.count + 1...replays.count + 2
+    case .twins: 5...6
     case .messages: 6...max(6, min(22, 3 + (ending.diagram?.content?.lines.count ?? 0)))
     case .subject, .outcomes: 5...10
     case .panel(.cluster): 9...14
@@ -89,6 +93,11 @@ struct ClosingPicture {
       Page.rule("Your actions, replayed", "", &canvas, y: 0)
       let top = canvas.height > lines.count + 1 ? 2 : 1
       for (y, line) in lines.enumerated() { canvas.phrase(1, top + y, line.text) }
+    case .twins(let table):
+      Page.rule("Two runs that look the same", "", &canvas, y: 0)
+      let lines = table.lines(width: margins.width)
+      let top = canvas.height > lines.count + 1 ? 2 : 1
+      for (y, line) in lines.enumerated() { canvas.phrase(1, top + y, line) }
     case .messages:
       guard let view = ending.diagram else { return Page.rule("Messages", "", &canvas, y: 0) }
       Page.rule(
@@ -122,7 +131,7 @@ struct ClosingPicture {
       "The nearest designs that lose", ending.isMeasuring ? "measuring…" : "", &canvas, y: 0)
     let own = zip(design.parts, design.values(lesson.designChoice)).map { "\($0.what) \($1)" }
     canvas.phrase(
-      1, 1, .bold("✓ ", .fresh) + .strong("Yours: " + own.joined(separator: ", ")),
+      1, 1, .bold("✓ ", .fresh) + .strong("Passes: " + own.joined(separator: ", ")),
       end: canvas.width)
     let losers = ending.losers.prefix(max(0, canvas.height - 3))
     let goalX = 6 + (losers.map(\.change.columns).max() ?? 0)

@@ -155,7 +155,7 @@ enum ClusterPanel: Panel {
     let server = scene.simulation.replicaGroups.joined().first {
       $0.host == node.id && $0.role == .primary && $0.isReady && !$0.isServing
     }
-    return server.map { Words.server($0, .braille) }.map {
+    return server.map { Words.server($0, .braille, leader: scene.leaders.word) }.map {
       Phrase("\($0.glyph) \($0.word)", $0.style)
     }
   }

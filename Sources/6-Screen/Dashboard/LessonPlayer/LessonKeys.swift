@@ -28,8 +28,8 @@ enum LessonKeys {
     case .asking where !step.scope.isEmpty: return choosing(among: step.scope)
     case .asking: return step.design.map(designing) ?? step.predict.map(predicting) ?? []
     case .acting where step.growth == nil && step.design == nil:
-      return missedShifts(lesson, step) + [adjusting(step)]
-    case .acting: return missedShifts(lesson, step)
+      return offered(step) + missedShifts(lesson, step) + [adjusting(step)]
+    case .acting: return offered(step) + missedShifts(lesson, step)
     case .watching, .concluding, .done: return []
     }
   }
@@ -52,7 +52,9 @@ enum LessonKeys {
         ScreenKey(.show(.improve), "improve"), ScreenKey(.undo, "undo"), hint, retry, skip, pause,
       ]
     case .acting where step?.design != nil: return [faster, pause, retry, skip]
-    case .acting where step?.predict != nil || step?.control != nil || step?.puzzle != nil:
+    case .acting
+    where step?.predict != nil || step?.control != nil || step?.puzzle != nil
+      || step?.offers.isEmpty == false:
       let hosts = (step?.act ?? []).compactMap { planned -> String? in
         if case .restart(let host) = planned.action { host } else { planned.action.host }
       }
@@ -90,12 +92,13 @@ enum LessonKeys {
         case "set": step.control == nil ? PanelKeys.quorum(scene, .high) : nil
         case "partition": ScreenKey(.fault(verb), verb, .high)
         case "heal": heal
+        case "kill" where puzzle.allowed.count <= 2: .kill(scene, .high)
         // A puzzle allows more actions than the footer has room for, and the menu lists them all.
         default: ScreenKey(.show(.faults), "faults", .high)
         }
       }
     }
-    return step.act.map(\.action).filter { !$0.isOperation }.compactMap { action in
+    return step.unofferedActions.filter { !$0.isOperation }.compactMap { action in
       let key = ActionRows.key(action)
       switch action {
       case .set(let path, _) where path == step.control?.path: return nil
@@ -110,11 +113,20 @@ enum LessonKeys {
     }
   }
 
+  private static func offered(_ step: Lesson.Step) -> [ScreenKey] {
+    step.offers.enumerated().map { index, offer in
+      // The step's text lists them all, and the footer has room for one.
+      ScreenKey("\(index + 1)", offer.label, step.offers.count == 1 ? .high : .helpOnly) {
+        $1.inject(offer.action)
+      }
+    }
+  }
+
   /// If the step asks for a capital letter, the same letter without Shift says so. It stays silent
   /// where naming the key would give the answer away.
   private static func missedShifts(_ lesson: LessonRunner, _ step: Lesson.Step) -> [ScreenKey] {
     guard !lesson.isUnguided, step.puzzle == nil else { return [] }
-    let asked = step.growth != nil ? ["A", "D"] : step.act.map { ActionRows.key($0.action) }
+    let asked = step.growth != nil ? ["A", "D"] : step.unofferedActions.map { ActionRows.key($0) }
     return asked.compactMap { capital in
       let letter = capital.lowercased()
       guard !asked.contains(letter), let key = Key(letter),

@@ -62,6 +62,18 @@ struct LessonLines {
     let notice = step.cluster == nil || step.design != nil ? [] : lines("A new cluster.", .soft)
     return notice + lines(lesson.text(step.say, in: lesson.start), .text)
       + (step.puzzle.map { lines($0.rules, .soft) } ?? [])
+      + table(lesson.twinRuns.map(TwinTable.init(evidenceOf:)))
+  }
+
+  private func table(_ table: TwinTable?) -> [Line] {
+    table?.lines(width: width).map { Line(text: $0) } ?? []
+  }
+
+  /// The step's offered actions, each with its key.
+  var offerLines: [Line] {
+    (lesson.step?.offers ?? []).enumerated().map {
+      Line(text: .key("\($0 + 1)") + Phrase(" " + $1.label))
+    }
   }
 
   private mutating func addQuestion() {
@@ -160,6 +172,7 @@ struct LessonLines {
       step.isUnguided ? "Find and fix the fault" : step.design == nil ? "Your task" : "Now watch"
     first = lines(task, Self.emphasis) + [blank] + story
     if let control = step.control { first += [blank] + controlLines(control) }
+    if !step.offers.isEmpty { first += [blank] + offerLines }
     first += shortcuts(step)
     if let shift = step.shift {
       addAlarm(shift)
@@ -231,7 +244,7 @@ struct LessonLines {
       return []
     }
     var shortcuts: [(String, String)] = []
-    for action in step.act.map(\.action) {
+    for action in step.unofferedActions {
       guard let shortcut = shortcut(action, step.control),
         !shortcuts.contains(where: { $0 == shortcut })
       else { continue }
@@ -333,7 +346,8 @@ struct LessonLines {
     } else {
       first = lines("Done.", Self.emphasis)
     }
-    second = lines(result.conclusion, .text) + replayLines(result.replays)
+    second = table(lesson.twinRuns.map(TwinTable.init(answersOf:)))
+    second += lines(result.conclusion, .text) + replayLines(result.replays)
     second += keys(("Enter", "continue"))
   }
 

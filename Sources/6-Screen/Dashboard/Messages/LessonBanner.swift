@@ -22,6 +22,7 @@ struct LessonBanner {
       }
     case .watching, .acting:
       lines = text.story + (step.control.map(text.controlLines) ?? [])
+      lines += Self.packed(text.offerLines, width: text.width)
       lines += Self.packed(text.goalLines, width: text.width)
       lines += text.second.dropFirst(text.goalLines.count)
     case .concluding, .done:
@@ -42,7 +43,7 @@ struct LessonBanner {
     Phrase(line.mark.map { "\($0) " } ?? "", line.text.parts.first?.style ?? .text) + line.text
   }
 
-  /// Puts as many goals on each line as fit.
+  /// Puts as many goals or keys on each line as fit.
   private static func packed(_ goals: [LessonLines.Line], width: Int) -> [LessonLines.Line] {
     var lines: [LessonLines.Line] = []
     for goal in goals {

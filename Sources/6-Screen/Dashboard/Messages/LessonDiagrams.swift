@@ -39,10 +39,14 @@ extension LessonRunner {
   /// What the message view shows at this point of the lesson, if anything.
   public func messageQuery(in simulation: Simulation) -> MessageQuery? {
     if stage == .concluding, let ending = step?.diagram {
-      return ending.query(in: simulation, since: start.now)
+      var query = ending.query(in: simulation, since: start.now)
+      query?.countsValuesAnew = true
+      return query
     }
     guard instrument == .messages else { return nil }
-    return MessageQuery(.key(keyByHand(in: simulation)), from: .zero + Lesson.warmUp)
+    // The requests that prepare a step's own cluster are part of its story.
+    let begin = step?.cluster == nil ? Instant.zero + Lesson.warmUp : .zero
+    return MessageQuery(.key(keyByHand(in: simulation)), from: begin)
   }
 
   /// Whether the learner's writes are appends.
@@ -116,9 +120,13 @@ extension DiagramEnding {
       let faulty = simulation.activeFaultTimelines.compactMap {
         $0.action.host.flatMap(simulation.hostID)
       }
-      guard let node = faulty.last(where: simulation.storageNodes.contains) else {
+      let nodes = simulation.storageNodes
+      guard let node = faulty.last(where: nodes.contains) else {
+        let suspect = nodes.first { node in
+          nodes.contains { simulation.belief(of: $0, about: node)?.belief == .suspect }
+        }
         return MessageQuery(
-          .gossip(simulation.storageNodes[0]), from: max(start, simulation.now - .seconds(5)))
+          .gossip(suspect ?? nodes[0]), from: max(start, simulation.now - .seconds(5)))
       }
       return MessageQuery(.gossip(node), in: simulation)
     case .election:

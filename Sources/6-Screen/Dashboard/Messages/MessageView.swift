@@ -183,7 +183,7 @@ struct MessageView {
   /// How many of the diagram's rows go to the state that lifelines can't show. Under traffic, it gets
   /// only those that the messages leave over.
   private func detailRows(of height: Int) -> Int {
-    guard scene.lesson == nil, let lines = view.content?.lines,
+    guard let lines = view.content?.lines,
       let detail = lines.last(where: { $0.last.detail != nil })?.last.detail
     else { return 0 }
     let rows = DetailLines.maxCount(like: detail)

@@ -39,7 +39,8 @@ struct ReplicaTree {
         // A fenced primary holds writes that it can't commit, which is not lag.
         let isFenced = isPrimary && $0.isReady && !$0.isServing
         return Member(
-          host: $0.host, mark: Words.server($0, glyphs), leads: isPrimary && $0.isServing,
+          host: $0.host, mark: Words.server($0, glyphs, leader: scene.leaders.word),
+          leads: isPrimary && $0.isServing,
           entries: isFenced ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
       }
     isSplit = marks.hasLeaders && members.count(where: \.leads) > 1

@@ -80,7 +80,7 @@ extension Command {
     options: screenOptions,
     notes: """
       ID is a lesson name from `clustertop lessons`, a lesson file, a folder of them, or a learning
-      path (cap, interview, on-call, break-it or classics).
+      path (cap, instruments, interview, on-call, break-it or classics).
       """,
     run: { arguments throws(Failure) in
       guard var id = arguments.operands.first else {

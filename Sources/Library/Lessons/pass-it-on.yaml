@@ -1,0 +1,96 @@
+# n3 and n4 are dead, so their counters stay as the first step's text gives them.
+name: pass-it-on
+about: Nobody announces a crash. How do the other nodes find out?
+nodes: 4
+membership: {detector: heartbeat, gossip_interval: 1s, fanout: 3, suspect_after: 600s}
+cache: {enabled: false}
+workload: {rate: 0}
+actions:
+  - {at: 2s, partition: [n1, n3]}
+  - {at: 5s, kill: [n3, n4]}
+lesson:
+  title: How does gossip find a crash?
+  source: ["DDIA 8: Detecting Faults"]
+  topic: Availability
+  review: [Availability]
+  show: gossip
+  steps:
+    - say: >
+        Nodes count their own heartbeats, and gossip all counters that they know. Partitioned, n1 has
+        n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}, and n2 has n3={heartbeat(n2, n3)}
+        n4={heartbeat(n2, n4)}. Heal the network.
+      predict:
+        ask: n2 gossips to n1. Which counters does n1 keep?
+        choices:
+          its own: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) < 4
+          n2's, which came last: heartbeat(n1, n3) < 4 and heartbeat(n1, n4) >= 4
+          the larger of each: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4
+      offer: {heal the partition: heal 1}
+      goal:
+        n1 has heard from n2: reachable(n1, n2) and heartbeat(n1, n2) > 5
+      expect: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4
+      hint: 1 heals the partition.
+      conclude: >
+        n1 now has n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}. Only a node itself raises its counter, so
+        the larger one is the later news, whoever brings it.
+      diagram: gossip
+      act: [{heal: 1}]
+    - say: >
+        Three nodes gossip once a second. A node is suspected when its counter hasn't risen for 5s.
+        Kill n3.
+      setup: {nodes: 3, membership: {suspect_after: 5s}}
+      predict:
+        ask: When is it first suspected?
+        choices:
+          at the first missed heartbeat: time(step) < 3s
+          after 4 to 6 seconds: time(step) >= 3s and time(step) < 7s
+          after 10s, once both agree: time(step) >= 7s
+      goal:
+        n3 is dead: nodes.up(n3) = 0
+        it is suspected: faults.detected > 0
+      expect: time(step) >= 3s and time(step) < 7s
+      hint: n3 is selected. K kills it.
+      conclude: >
+        After {time(step)}. The 5s count from the last heartbeat that arrived, not from the crash. Nobody
+        announces a death: each node times the silence by itself.
+      diagram: gossip
+      act: [{kill: n3}]
+    - say: >
+        SWIM needs no counters. Each second, a node pings one other, and suspects it if no ack comes.
+        Cut only the link between n1 and n3.
+      setup: {nodes: 3, membership: {detector: swim, indirect: 0}}
+      predict:
+        ask: All three nodes run. Is one suspected?
+        choices:
+          no, n2 reaches both: faults.detected = 0
+          "yes": faults.detected > 0
+      offer: {cut the link: partition bridge n2}
+      goal:
+        only n1 and n3 are partitioned: not reachable(n1, n3) and reachable(n1, n2) and reachable(n2, n3)
+      for: 1s
+      expect: faults.detected > 0
+      hint: 1 cuts the link.
+      conclude: >
+        A lost ping may mean a dead node or a dead link. The sender can't tell which, so it suspects a healthy
+        node.
+      diagram: gossip
+      act: [{partition: bridge n2}]
+    - say: >
+        So SWIM adds a rule: a node that gets no ack asks a neighbor to ping for it. Cut the same link.
+      setup: {nodes: 3, membership: {detector: swim, indirect: 1}}
+      predict:
+        ask: Is a node suspected now?
+        choices:
+          yes, until n2 corrects it: faults.detected > 0
+          "no": faults.detected = 0
+      offer: {cut the link: partition bridge n2}
+      goal:
+        only n1 and n3 are partitioned: not reachable(n1, n3) and reachable(n1, n2) and reachable(n2, n3)
+      for: 6s
+      expect: faults.detected = 0
+      hint: 1 cuts the link.
+      conclude: >
+        The direct ping is still lost, but n2 relays an ack. This indirect probe tests the node
+        over a second path, before anybody is suspected.
+      diagram: gossip
+      act: [{partition: bridge n2}]

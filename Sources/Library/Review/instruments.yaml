@@ -1,0 +1,22 @@
+name: instruments
+about: The four instruments, first by hand and then under load.
+review:
+  topic: Ring, gossip, quorum, cache
+  keywords: [instruments]
+  path: instruments
+  tour:
+    who-has-the-key: That join moved one range. How many keys would move without a ring?
+    one-server-more: Those ranges were even. What if the positions are random?
+    the-wrong-neighbour: A node has died. How do the others find out?
+    pass-it-on: A shorter timeout would find it sooner. What does that cost?
+    rumours: So nodes die, or seem to. How many can a quorum do without?
+    nobody-noticed: A cache spares the quorum most reads. Which keys does it keep?
+    three-slots: That was three keys. How large must a real cache be?
+    a-tenth-of-the-goods: ""
+  summary:
+    - >
+      The ring says where a key lives, gossip says which of those nodes seem alive, and the quorum says how
+      many of them must answer.
+    - >
+      A cache answers without asking any of them. Its hit ratio says how often, but not whether the answer
+      was fresh.
