@@ -42,14 +42,14 @@ extension TwinRuns {
 
   /// Says where the learner's answer fails. It gets no grade, because no answer is right.
   func score(_ given: PredictionAnswer) -> PredictionScore {
-    var score = PredictionScore(
-      question: question.ask.words, answer: given, guessed: "-", measured: "-", value: nil,
-      grade: nil, verdict: "No answer is right in both runs.")
-    guard case .choice(let index) = given else { return score }
-    let flawed = namedRuns.filter { answers[index].flaw(in: $0.run) != nil }
-    if let first = flawed.first {
-      score.verdict = "Your answer fails \(flawed.count > 1 ? "in both runs" : first.name)."
+    var (guessed, verdict) = ("-", "No answer is right in both runs.")
+    if case .choice(let index) = given {
+      let flawed = namedRuns.filter { answers[index].flaw(in: $0.run) != nil }.map(\.name)
+      guessed = text(of: answers[index])
+      verdict = "Your answer fails \(flawed.count == 1 ? flawed[0] : "in both runs")."
     }
-    return score
+    return PredictionScore(
+      question: question.ask.words, answer: given, guessed: guessed,
+      measured: "no answer is right in both runs", value: nil, grade: nil, verdict: verdict)
   }
 }

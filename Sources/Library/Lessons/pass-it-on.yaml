@@ -16,9 +16,9 @@ lesson:
   show: gossip
   steps:
     - say: >
-        Nodes count their own heartbeats, and gossip all counters that they know. Partitioned, n1 has
-        n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}, and n2 has n3={heartbeat(n2, n3)}
-        n4={heartbeat(n2, n4)}. Heal the network.
+        Nodes count their heartbeats, and gossip every counter they know. n3 and n4 died during a partition.
+        n1 knows n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}. n2 knows n3={heartbeat(n2, n3)}
+        n4={heartbeat(n2, n4)}. Heal the partition.
       predict:
         ask: n2 gossips to n1. Which counters does n1 keep?
         choices:
@@ -27,6 +27,7 @@ lesson:
           the larger of each: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4
       offer: {heal the partition: heal 1}
       goal:
+        n3 and n4 stay dead: nodes.up = 2
         n1 has heard from n2: reachable(n1, n2) and heartbeat(n1, n2) > 5
       expect: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4
       hint: 1 heals the partition.
@@ -60,10 +61,10 @@ lesson:
         Cut only the link between n1 and n3.
       setup: {nodes: 3, membership: {detector: swim, indirect: 0}}
       predict:
-        ask: All three nodes run. Is one suspected?
+        ask: All three nodes run. Who is suspected?
         choices:
-          no, n2 reaches both: faults.detected = 0
-          "yes": faults.detected > 0
+          nobody, as n2 reaches both: faults.detected = 0
+          n1 or n3: faults.detected > 0
       offer: {cut the link: partition bridge n2}
       goal:
         only n1 and n3 are partitioned: not reachable(n1, n3) and reachable(n1, n2) and reachable(n2, n3)
@@ -79,10 +80,10 @@ lesson:
         So SWIM adds a rule: a node that gets no ack asks a neighbor to ping for it. Cut the same link.
       setup: {nodes: 3, membership: {detector: swim, indirect: 1}}
       predict:
-        ask: Is a node suspected now?
+        ask: Who is suspected now?
         choices:
-          yes, until n2 corrects it: faults.detected > 0
-          "no": faults.detected = 0
+          n1 or n3, until n2 corrects it: faults.detected > 0
+          nobody: faults.detected = 0
       offer: {cut the link: partition bridge n2}
       goal:
         only n1 and n3 are partitioned: not reachable(n1, n3) and reachable(n1, n2) and reachable(n2, n3)

@@ -7,7 +7,7 @@ network: {between: 30ms}
 storage: {engine: primary-replica, n: 3, shards: 1}
 replication: {mode: async, fencing: false}
 cache: {enabled: false}
-workload: {rate: 300, read_share: 50%, keys: 200}
+workload: {rate: 300, read_share: 50%, keys: 60, distribution: uniform}
 lesson:
   title: Can there be two primaries?
   source:
