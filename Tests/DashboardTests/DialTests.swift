@@ -151,7 +151,7 @@ import Testing
     #expect(bench.press(.enter) == [.inject(.set(path: "cache.ttl", value: "10s"))])
     bench.press("u")
     #expect(bench.simulation.settings.cache.ttl == .seconds(3))
-    bench.press(.right, .escape, "z", .enter)
+    bench.press(.right, .escape, "5", "z", .enter)
     #expect(bench.commands.isEmpty && bench.state.top != nil)
   }
 

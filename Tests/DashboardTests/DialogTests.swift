@@ -83,7 +83,7 @@ import Testing
     bench.press("x")
     bench.type(String(repeating: "long ", count: 100))
     #expect(bench.state.overlays.last?.filter.text.count == 60)
-    bench.press(.escape)
+    bench.press(.escape, .escape)
     // Tab opens the list, and there it targets the next node.
     bench.press("x")
     #expect(bench.press(.tab, .tab, .enter) == [.inject(.kill(host: "n2"))])

@@ -111,9 +111,9 @@ import Testing
     }
   }
 
-  @Test func help_startsWithADozenKeys() {
+  @Test func help_startsWithOnePageOfKeys() {
     let rows = HelpRows.records(inLesson: false).map { HelpRows.row($0, focus: .clients) }
     let first = rows.prefix { $0.group == "Start here" }.map(\.key)
-    #expect(first.count == 12 && first.starts(with: ["K", "P", "a"]))
+    #expect(first.count == 15 && first.starts(with: ["K", "P", "a"]))
   }
 }

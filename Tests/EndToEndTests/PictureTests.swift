@@ -48,7 +48,7 @@ import Testing
       Program.run("picture --size 120x40 --format text --keys '\(keys) \(more)'").output
     }
     let new = shown("")
-    #expect(new.contains("n1 is down") && new.contains("v other fork"))
+    #expect(new.contains("n1 is down") && new.contains("v other run"))
     let original = shown("v")
     #expect(original.contains("Network partitioned") && original.contains("00:18"))
     let both = shown("V")

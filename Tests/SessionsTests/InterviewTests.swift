@@ -16,7 +16,7 @@ import Testing
 
   @Test func answer_appearsOnlyAfterTheEstimate_andTheNextPlayHasOtherNumbers() throws {
     var live = try start("a-million-people")
-    live.play("i 1 k")
+    live.play("i Enter 1 k")
     #expect(!live.text.contains("926") && live.text.contains("= 1,000 req/s"), "\(live.text)")
     live.play("Enter")
     #expect(live.text.contains("= 926 req/s") && live.text.contains("× 4 at peak"), "\(live.text)")
@@ -77,6 +77,6 @@ import Testing
     #expect(live.text.contains("CAP theorem: 0 of 11 lessons"), "\(live.text)")
     live.play("c h e a t Enter")
     #expect(
-      live.text.contains("cheat sheet") && live.text.contains("answers alone"), "\(live.text)")
+      live.text.contains("Cheat sheet") && live.text.contains("answers alone"), "\(live.text)")
   }
 }

@@ -143,11 +143,9 @@ import Testing
     #expect(failures.count <= 4 && failures.map(\.count).reduce(0, +) > 500, "\(live.text)")
   }
 
-  @Test func onABusyCluster_theSecondWWritesAKeyOfItsOwn() throws {
+  @Test func onABusyCluster_theFirstWWritesAKeyOfItsOwn() throws {
     var live = try LiveDashboard("default", ["workload.rate=50"])
-    live.play("+2 . w")
-    #expect(live.simulation.actionLog.isEmpty && live.text.contains("Press it again"))
-    live.play("w Right r")
+    live.play("+2 . w Right r")
     #expect(
       live.simulation.actionLog.map(\.action) == [
         .write(key: "mine", via: "east"), .read(key: "mine", via: "west"),

@@ -56,7 +56,7 @@ import Testing
       let view = try #require(live.state.messageView)
       #expect(view.content!.lines[view.selection!].first.id > before!)
     }
-    live.play("w w")
+    live.play("w")
     #expect(live.text.contains("ok, W=2") && live.state.isPaused, "\(live.text)")
   }
 

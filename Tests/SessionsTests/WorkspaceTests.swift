@@ -67,9 +67,9 @@ import Testing
   @Test func manyChangedClusters_sayWhichGoes_andKeepTheFirst() throws {
     var live = try LiveDashboard("default", ["workload.rate=10"])
     live.play("K +1 Z K +2 Z K Z K Z K")
-    #expect(live.text.contains("will close default at 00:02.0"), "\(live.text)")
+    #expect(live.text.contains("will close Leaderless (2) at 00:02.0"), "\(live.text)")
     live.play("Z")
-    #expect(live.text.contains("Closed default at 00:02.0"), "\(live.text)")
+    #expect(live.text.contains("Closed Leaderless (2) at 00:02.0"), "\(live.text)")
     live.play("b b b b")
     #expect(live.simulation.now == .second(1) && live.session.leftWorkspaces.previous == nil)
   }
@@ -79,12 +79,12 @@ import Testing
     live.command("open web-tier")
     live.play("+1 9 A A +1")
     let hash = live.simulation.stateHash
-    #expect(live.session.shown.line(0).contains("web-tier 2/2"), "\(live.text)")
+    #expect(live.session.shown.line(0).contains("web-tier › System"), "\(live.text)")
     live.play("b P Enter +1")
-    #expect(live.session.shown.line(0).contains("default 1/2"), "\(live.text)")
+    #expect(live.session.shown.line(0).contains("Leaderless"), "\(live.text)")
     live.play("O")
     #expect(live.text.contains("web-tier at 00:02.0"), "\(live.text)")
-    live.play("Enter")
+    live.play("Down Enter")
     #expect(live.simulation.stateHash == hash)
     live.play("b")
     #expect(live.session.workspace.name == "default" && live.state.openClusters.count == 2)
@@ -93,7 +93,7 @@ import Testing
   @Test func unfinishedLesson_isInTheList() throws {
     var live = try LiveDashboard()
     live.command("lesson one-page-expires")
-    live.play("X O Enter")
+    live.play("X O Down Enter")
     #expect(live.session.activeLesson?.id == "one-page-expires")
   }
 
@@ -103,7 +103,7 @@ import Testing
       var live = try LiveDashboard("default", ["workload.rate=10"])
       live.session.keepsProgress = true
       live.play("K Z K Z K Z K Z K Z")
-      precondition(live.text.contains("Close default at"), live.text)
+      precondition(live.text.contains("Close Leaderless (2) at"), live.text)
       live.play("Enter")
       precondition(live.state.top == nil && live.simulation.nodesUp == 7, live.text)
       live.play("Z D")

@@ -37,6 +37,9 @@ public enum Screen {
       canvas.clickable(canvas.bounds, .outsideDialog)
       canvas.clickable(dialog.area(size), .cover)
       dialog.show(&canvas)
+      if dialog.isPage, dialog.inside(dialog.area(size)).y > 0 {
+        canvas.inside(canvas.bounds.splitTop(1).top) { StatusLine.draw(for: dialog, scene, &$0) }
+      }
       if let footer = dialog.footer(size) {
         canvas.inside(footer) {
           KeyTable(dialog, top, size: size)

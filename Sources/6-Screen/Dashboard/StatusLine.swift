@@ -2,55 +2,110 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// The top row. It shows the time, speed, live nodes and partitions on the left, and the load, the
-/// cluster's name and the key that opens another cluster on the right.
+/// The top row. It shows the time, where the user is, the live nodes and partitions, and then as much
+/// of the load and of the keys `O` and `9` as fits.
 enum StatusLine {
+  /// The fewest columns to which the location is shortened to make room for a fault.
+  private static let minLocation = 12
+
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     canvas.fill(nil, " ", Style(.text, on: .bar))
-    let isNarrow = canvas.width < 56
+    let time = time(scene, isNarrow: canvas.width < 56)
+    let parts = scene.state.location(in: scene.simulation, lesson: scene.lesson)
+    let room = canvas.width - time.columns - 1
+    let health = health(scene)
+    let fitting = health.first { location(parts).columns + $0.columns <= room } ?? health.last!
+    let place = location(parts, within: max(minLocation, room - fitting.columns))
+    let x = canvas.phrase(0, 0, time + place + fitting, on: .bar)
+    canvas.phraseRight(
+      canvas.width - 1, 0, .longest(extras(scene, canvas.width), within: canvas.width - x - 4),
+      on: .bar)
+  }
+
+  /// Draws the top row of a page that fills the screen. The page's title takes the place of its name.
+  static func draw(for page: any Dialog, _ scene: Scene, _ canvas: inout Canvas) {
+    canvas.fill(nil, " ", Style(.soft, on: .bar))
+    var parts = scene.state.location(in: scene.simulation, lesson: scene.lesson)
+    if !page.title.isEmpty { parts[parts.count - 1] = page.title }
+    let subtitle = Phrase.soft(page.subtitle.isEmpty ? "" : "   " + page.subtitle)
+    let least = minLocation + parts[parts.count - 1].columns
+    let place = location(parts, within: max(least, canvas.width - 2 - subtitle.columns))
+    let end = canvas.phrase(
+      1, 0, .longest([place + subtitle, place], within: canvas.width - 1), on: .bar)
+    if end + page.note.columns + 2 < canvas.width {
+      canvas.phraseRight(canvas.width - 1, 0, page.note, on: .bar)
+    }
+  }
+
+  private static func location(_ parts: [String]) -> Phrase {
+    parts.dropLast().reduce(Phrase()) { $0 + Phrase($1) + .soft(" › ") } + .strong(parts.last ?? "")
+  }
+
+  /// Shortens the longest name first: `Leaderless, 64 tokens › Quorum` becomes `Leaderless, 6… ›
+  /// Quorum`. Once the names are very short, those in the middle are left out.
+  static func location(_ parts: [String], within width: Int) -> Phrase {
+    var parts = parts
+    while location(parts).columns > width {
+      let longest = parts.indices.max { parts[$0].columns < parts[$1].columns }!
+      if parts[longest].columns <= 10, parts.count > 3 {
+        parts[1...2] = ["…"]
+      } else if parts[longest].count > 3 {
+        parts[longest] = shortened(parts[longest])
+      } else {
+        break
+      }
+    }
+    return location(parts)
+  }
+
+  /// Removes one character, but keeps a number such as `(2)`, which tells two clusters apart.
+  private static func shortened(_ name: String) -> String {
+    let number = name.last == ")" ? name.lastIndex(of: " ").map { name[$0...] } ?? "" : ""
+    let stem = name.dropLast(number.count)
+    return stem.count > 2 ? "\(stem.dropLast(2))…\(number)" : String(name.dropLast())
+  }
+
+  private static func time(_ scene: Scene, isNarrow: Bool) -> Phrase {
     var clock = NumberFormat.clock(scene.now)
     if isNarrow { clock.removeLast(2) }
-    var left: Phrase = scene.state.isPaused ? .key(" ▮▮ paused ") + " " : .bold(" ▶ ", .fresh)
+    var time: Phrase = scene.state.isPaused ? .key(" ▮▮ paused ") + " " : .bold(" ▶ ", .fresh)
     if let destination = scene.state.destination {
-      left = .bold(" ▶▶ to \(NumberFormat.clock(destination)) ", .fresh) + "now "
+      time = .bold(" ▶▶ to \(NumberFormat.clock(destination)) ", .fresh) + "now "
     }
-    left += .strong(clock) + speed(scene) + "   "
-    if let live = scene.state.liveEdge, live > scene.now {
-      left +=
-        .strong("\(NumberFormat.fixed((live - scene.now).seconds, 1))s") + .soft(" behind live   ")
+    time += .strong(clock) + speed(scene) + "  "
+    guard let live = scene.state.liveEdge, live > scene.now else { return time }
+    return time + .strong("\(NumberFormat.fixed((live - scene.now).seconds, 1))s")
+      + .soft(" behind live  ")
+  }
+
+  /// The wordings of the live nodes and the faults, the longest first. Each has all of the faults.
+  private static func health(_ scene: Scene) -> [Phrase] {
+    func joined(_ parts: Phrase...) -> Phrase {
+      parts.filter { $0.columns > 0 }.reduce(Phrase()) { $0 + "   " + $1 }
     }
-    let fault = faults(scene)
-    // With several clusters open, the name of this one is the last thing to go.
-    let name = nameAmongOthers(scene, width: canvas.width)
-    let reserved = name.isEmpty ? 0 : name.columns + 3
-    if canvas.width - reserved >= (fault.isEmpty ? 76 : 110), !scene.simulation.hasWebTier,
-      scene.lesson?.trace.subject == nil
-    {
-      left += Phrase(scene.settings.storage.engine.rawValue + ", ")
-    }
-    let fork: Phrase = scene.state.hasOtherFork ? .key("v") + .soft(" other fork   ") : ""
-    let nodes = up(scene) + "   "
-    left += .longest(
-      [nodes + fork, nodes],
-      within: canvas.width - reserved - left.columns - (fault.isEmpty ? -3 : fault.columns))
-    let x = canvas.phrase(0, 0, left + fault, on: .bar)
-    let open: Phrase = scene.lesson == nil ? .key("O") + .soft(" open") : ""
-    guard name.isEmpty else {
-      let load = Phrase.soft(load(scene).joined(separator: "   ") + "   ")
-      let wordings = [load + name + "   " + open, name + "   " + open]
-      let longest = Phrase.longest(wordings, within: canvas.width - x - 2)
-      return canvas.phraseRight(
-        canvas.width - 1, 0, longest.isEmpty ? Phrase("  ") + name : longest, on: .bar)
-    }
-    let right = right(scene, width: canvas.width - x - 2)
-    let all = .soft(right + (open.isEmpty ? "" : "   ")) + open
+    let (nodes, fault) = (up(scene), faults(scene))
+    let briefNodes = up(scene, isBrief: true)
+    let otherRun: Phrase = scene.state.hasOtherFork ? .key("v") + .soft(" other run") : ""
+    let isDamaged = nodes.parts.contains { $0.style.role == .failed }
+    return [
+      joined(nodes, otherRun, fault), joined(nodes, fault), joined(briefNodes, fault),
+      joined(isDamaged ? briefNodes : "", fault),
+      joined(isDamaged ? briefNodes : "", faults(scene, isBrief: true)),
+    ]
+  }
+
+  /// The wordings of the right end, the longest first.
+  private static func extras(_ scene: Scene, _ width: Int) -> [Phrase] {
+    let rate = Phrase.soft(NumberFormat.rate(scene.diagnosis.rate))
+    let hasPrice = scene.state.focus == .path || scene.simulation.hasWebTier && scene.lesson == nil
+    let load =
+      hasPrice
+      ? rate + .soft("   \(NumberFormat.dollars(scene.simulation.monthlyPrice)) a month") : rate
+    guard scene.lesson == nil else { return [load, rate] }
+    let open = load + "   " + .key("O") + .soft(" open")
     // A narrow footer has no room for this key.
-    let scale: Phrase = .soft("   ") + .key("9") + .soft(" scale")
-    let more =
-      open.isEmpty || canvas.width >= 100 || scene.state.focus == .path ? [] : [all + scale]
-    canvas.phraseRight(
-      canvas.width - 1, 0, .longest(more + [all, .soft(right)], within: canvas.width - x - 2),
-      on: .bar)
+    let scale = open + "   " + .key("9") + .soft(" scale")
+    return (width >= 100 || scene.state.focus == .path ? [] : [scale]) + [open, load, rate]
   }
 
   /// The speed, unless the run keeps up with real time. It stands beside the clock, where it is
@@ -63,15 +118,18 @@ enum StatusLine {
     return .soft(" speed ") + .strong(NumberFormat.compact(reached)) + .soft(" of \(wanted)")
   }
 
-  static func up(_ scene: Scene) -> Phrase {
+  private static func up(_ scene: Scene, isBrief: Bool = false) -> Phrase {
+    func words(_ up: Int, of all: Int, _ noun: String) -> String {
+      "\(NumberFormat.count(up)) of \(isBrief ? NumberFormat.count(all) : counted(all, noun)) up"
+    }
     if DesignPicture.hidesCluster(scene.lesson) { return "designing" }
     if scene.state.focus == .path {
       let machines = scene.diagramOutline.machines
       let up = machines.count { $0.phase == .serving || $0.phase == .draining }
-      let text = "\(NumberFormat.count(up)) of \(counted(machines.count, "machine")) up"
+      let text = words(up, of: machines.count, "machine")
       return machines.contains { $0.phase == .down } ? .bold(text, .failed) : Phrase(text)
     }
-    let text = "\(NumberFormat.count(scene.up)) of \(counted(scene.present, "node")) up"
+    let text = words(scene.up, of: scene.present, "node")
     let nodes = scene.up == scene.present ? Phrase(text) : Phrase.bold(text, .failed)
     guard !scene.hidesCause else { return nodes }
     // Check the other servers too. A dead server can keep requests from reaching the storage nodes,
@@ -88,13 +146,13 @@ enum StatusLine {
   }
 
   /// Describes the active partition and its duration, or says that it has healed.
-  private static func faults(_ scene: Scene) -> Phrase {
+  private static func faults(_ scene: Scene, isBrief: Bool = false) -> Phrase {
     switch scene.situation.status {
     case .partitioned(let shape, let since):
       let seconds = scene.wholeSeconds(since: since)
       // The label of a one-way partition already ends in its adverb.
       return .bold("✂ ", .failed) + ActionRows.partitionLabel(shape, scene.simulation)
-        + "\(shape == .oneWay ? "," : " partitioned") for \(seconds)s"
+        + "\(shape == .oneWay ? "," : isBrief ? "" : " partitioned") for \(seconds)s"
     case .healing, .healed:
       let names = scene.simulation.shortLocationNames
       guard names.count == 2, case .partition? = scene.simulation.lastEndedFault?.action else {
@@ -104,36 +162,5 @@ enum StatusLine {
         + " healed"
     case .healthy, .faulty: return ""
     }
-  }
-
-  /// The cluster's name and its place among the open ones. Empty if it is the only one.
-  private static func nameAmongOthers(_ scene: Scene, width: Int) -> Phrase {
-    let clusters = scene.state.openClusters.filter { !$0.isLesson }
-    guard scene.lesson == nil, clusters.count > 1, width >= 56,
-      let index = clusters.firstIndex(where: { $0.role == .shown })
-    else { return "" }
-    let name = clusters[index].name
-    return .strong(name.count > width / 3 ? name.prefix(width / 3 - 1) + "…" : name)
-      + .soft(" \(index + 1)/\(clusters.count)")
-  }
-
-  private static func load(_ scene: Scene) -> [String] {
-    let hasPrice = scene.state.focus == .path || scene.simulation.hasWebTier && scene.lesson == nil
-    return [NumberFormat.rate(scene.diagnosis.rate)]
-      + (hasPrice ? [NumberFormat.dollars(scene.simulation.monthlyPrice) + " a month"] : [])
-  }
-
-  private static func right(_ scene: Scene, width: Int) -> String {
-    var parts = load(scene)
-    let name = scene.simulation.configuration.name
-    parts.append(name == "default" ? "clustertop" : name)
-    while parts.count > 1,
-      parts.joined(separator: "   ").columns > width
-        || width < 50 && parts.count > (scene.state.focus == .path ? 2 : 1)
-    {
-      parts.removeLast()
-    }
-    let text = parts.joined(separator: "   ")
-    return text.columns <= width ? text : ""
   }
 }

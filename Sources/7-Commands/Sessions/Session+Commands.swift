@@ -12,6 +12,7 @@ extension Session {
       runningCommand = nil
       workspace.dropStaleMeasurements()
     }
+    if !commands.isEmpty { updateTrail() }
     if !isBusy, commands.contains(where: \.dependsOnCurrentTime) { updateLesson() }
     if let note = closingNote.take() { state.message = note }
   }

@@ -75,6 +75,12 @@ extension Session {
     fixed.configuration = fix.cluster
     page.fixes = (state.failurePage?.fixes ?? []) + [fix.remedy.title]
     page.selection = fix.risk.text
+    page.plan = state.failurePage?.plan ?? []
+    if !state.shows(.proposal) {
+      fixed.objectives = timeline.objectives
+      fixed.duration = timeline.duration
+      page.plan = timeline.simulation.repeatablePlan
+    }
     propose(fixed, page: page)
   }
 
@@ -82,11 +88,12 @@ extension Session {
     guard let page = state.failurePage, let scenario = page.proposed else { return }
     let comment = "\(scenario.name), with these fixes: \(page.fixes.joined(separator: "; "))."
     save(named: "fixed-cluster") { name throws(ScenarioError) in
-      var configuration = scenario.configuration
+      var configuration = scenario.configuration.planning(page.plan)
       configuration.name = name
       return try RecordingText.text(
-        configuration, Recording(), end: .zero + Scenario.defaultDuration,
-        assumptions: scenario.currentAssumptions, product: scenario.product, comment: comment)
+        configuration, Recording(), end: .zero + scenario.duration,
+        objectives: scenario.objectives, assumptions: scenario.currentAssumptions,
+        product: scenario.product, comment: comment)
     }
   }
 
@@ -95,6 +102,7 @@ extension Session {
   func openProposal(_ failure: [Action]) {
     guard let scenario = state.failurePage?.proposed else { return }
     var configuration = scenario.configuration
+    if failure.isEmpty { configuration = configuration.planning(state.failurePage?.plan ?? []) }
     configuration.actions += failure.map { TimedAction(at: FailureStudy.faultTime, action: $0) }
     guard open(configuration, scenario.name, { Timeline($0, of: scenario) }), !failure.isEmpty
     else {
@@ -116,5 +124,29 @@ extension Session {
     (state.isExample, state.focus) = (true, .clients)
     timeline.startSeek(by: .seconds(10))
     state.message = Message(.note, "\(note) Esc returns to the results.")
+  }
+}
+
+extension Simulation {
+  /// The scenario's actions, without those that have already added or removed a machine or a shard.
+  /// The present cluster begins with their result.
+  fileprivate var repeatablePlan: [TimedAction] {
+    configuration.actions.enumerated().filter { index, planned in
+      switch planned.action {
+      case .join, .decommission, .add, .remove, .reshard, .splitShard, .moveShard:
+        index >= plannedDone
+      default: true
+      }
+    }.map(\.element)
+  }
+}
+
+extension ClusterConfiguration {
+  /// Adds a plan. A fault that the plan has already started then begins at its planned time, and not
+  /// at the start.
+  fileprivate func planning(_ plan: [TimedAction]) -> ClusterConfiguration {
+    var planned = self
+    planned.actions = actions.filter { own in !plan.contains { $0.action == own.action } } + plan
+    return planned
   }
 }

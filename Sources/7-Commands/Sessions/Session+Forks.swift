@@ -18,7 +18,8 @@ extension Session {
     noteGenericEvent()
     if isFork {
       didFork(
-        (state.isPaused ? "The run forks here; Space resumes." : "The run forks here.")
+        (state.isPaused
+          ? "A what-if run starts here; Space resumes." : "A what-if run starts here.")
           + " v switches to the original, V compares them.")
     }
     if !workspace.hasUserActed {
@@ -42,7 +43,7 @@ extension Session {
   func undoByRewinding(_ record: UndoRecord) {
     guard timeline.rewind(record.action, at: record.at) else {
       state.message = Message(
-        .error, "can't undo \(record.action.text): it was done in the other fork")
+        .error, "can't undo \(record.action.text): it was done in the other run")
       return
     }
     didFork(
@@ -70,7 +71,7 @@ extension Session {
     workspace.timeline.switchFork(&workspace.state.undo)
     updateLesson()
     state.message = Message(
-      .done, "Switched forks. v switches back, V compares the forks.")
+      .done, "Switched runs. v switches back, V compares them.")
   }
 
   /// Shows the CAP trade-off by comparing the real run with a fork, from the latest fault onward.

@@ -247,9 +247,9 @@ extension Session {
     do throws(Failure) {
       let left = leftWorkspaces.workspaces.first { $0.lesson?.id == id && $0.hasUnfinishedLesson }
       let next = if let left { left } else { try newWorkspace(id) }
-      guard activeLesson != nil || keepWorkspace() else { return }
       leftWorkspaces.take { $0 === next }
-      if activeLesson != nil { leave(workspace) }
+      // A lesson is no cluster, so none has to make room for it.
+      if activeLesson == nil { leftWorkspaces.push(workspace) } else { leave(workspace) }
       (next.state.overlays, next.state.isPaused) = ([], false)
       show(next)
       if !isBusy { updateLesson() }

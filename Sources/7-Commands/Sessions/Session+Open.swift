@@ -48,7 +48,9 @@ extension Session {
   func open(_ engine: Settings.Engine) {
     let before = timeline.simulation.presentConfiguration(keepsPlan: true)
     let after = before.using(engine)
-    guard reopen(after) else { return }
+    var name = workspace.clusterName
+    name.choose(engine)
+    guard reopen(after, as: name) else { return }
     let workers = after.settings.host.workers
     let size =
       workers == before.settings.host.workers ? "" : ", now with \(workers) workers per node"
@@ -61,29 +63,35 @@ extension Session {
       changes.isEmpty
       ? timeline.simulation.configuration
       : timeline.simulation.presentConfiguration(keepsPlan: true)
+    var name = workspace.clusterName
     for change in changes {
       let parts = change.split(separator: "=", maxSplits: 1)
       do { try configuration.settings.set(String(parts[0]), to: String(parts[1])) } catch {
         state.message = Message(.error, error.message)
         return
       }
+      if let setting = SettingCatalog.find(String(parts[0])) {
+        name.choose(setting, in: configuration.settings)
+      }
     }
     let (about, isZoomed, dial) = (state.about, state.isZoomed, state.dial)
-    guard reopen(configuration) else { return }
+    guard reopen(configuration, as: name) else { return }
     guard changes.isEmpty else {
       (state.isZoomed, state.dial) = (isZoomed, dial)
       return
     }
     state.about = about
-    state.message = Message(.done, "\(workspace.name) was reset; press b for the previous run")
+    state.message = Message(.done, "The cluster was reset; press b for the previous run")
   }
 
   /// Opens a variant of the current cluster, with the same objectives, assumptions, panel and
   /// followed key.
-  private func reopen(_ configuration: ClusterConfiguration) -> Bool {
+  private func reopen(_ configuration: ClusterConfiguration, as name: ClusterName) -> Bool {
     let (objectives, assumptions) = (timeline.objectives, timeline.assumptions)
     let (focus, key, product) = (state.focus, state.followedKey, timeline.product)
-    guard open(configuration, workspace.name) else { return false }
+    let duration = timeline.duration
+    guard open(configuration, workspace.name, as: name) else { return false }
+    timeline.duration = duration
     (timeline.objectives, timeline.assumptions) = (objectives, assumptions)
     (timeline.product, state.product) = (product, product)
     state.followedKey = key
@@ -95,7 +103,7 @@ extension Session {
   /// the error and returns false.
   @discardableResult
   func open(
-    _ configuration: ClusterConfiguration, _ name: String,
+    _ configuration: ClusterConfiguration, _ name: String, as clusterName: ClusterName? = nil,
     _ makeTimeline: (Simulation) -> Timeline = { Timeline($0) }
   ) -> Bool {
     let opened: Workspace
@@ -103,11 +111,12 @@ extension Session {
       state.message = Message(.error, "\(name): \(error.message)")
       return false
     }
+    if let clusterName { opened.clusterName = clusterName }
     opened.state.speed = state.speed
     guard keepWorkspace() else { return false }
     number(opened)
     show(opened)
-    state.message = Message(.done, "\(name) is open; press b for the previous cluster")
+    state.message = Message(.done, "\(opened.label) is open; press b for the previous cluster")
     return true
   }
 }

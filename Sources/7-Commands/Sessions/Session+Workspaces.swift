@@ -46,7 +46,7 @@ extension Session {
     guard isKept else { return close(left) }
     left.state.isExample = false
     leftWorkspaces.setAside(left)
-    // A cluster takes the place of the one that is shown instead, so only lessons can be too many.
+    // Going back opens nothing, so it closes no cluster.
     if let surplus = leftWorkspaces.surplusLesson { close(surplus) }
   }
 
@@ -80,7 +80,8 @@ extension Session {
     state.message = Message(
       .done,
       lesson == nil
-        ? "Returned to \(workspace.name) as you left it" + (isKept ? "; O lists \(left.name)" : "")
+        ? "Returned to \(workspace.label) as you left it"
+          + (isKept ? "; O lists \(left.label)" : "")
         : "Back at your cluster, as you left it. To resume the lesson, press t, then Enter.")
   }
 
@@ -90,13 +91,16 @@ extension Session {
     if activeLesson == nil { leftWorkspaces.push(workspace) } else { leave(workspace) }
     (next.state.overlays, next.state.isExample) = ([], false)
     show(next)
-    state.message = Message(.done, "Returned to \(workspace.name) as you left it")
+    state.message = Message(.done, "Returned to \(workspace.label) as you left it")
   }
 
-  /// Gives a new workspace its number.
+  /// Gives a new workspace its number, and a name that no open cluster has.
   func number(_ opened: Workspace) {
     openedCount += 1
     opened.number = openedCount
+    let taken = leftWorkspaces.workspaces.filter { $0.lesson == nil }.map(\.label)
+    opened.clusterName.number = 1
+    while taken.contains(opened.clusterName.text) { opened.clusterName.number += 1 }
   }
 
   /// Makes `next` the open workspace, and hands the user's profile over to it.
@@ -105,5 +109,9 @@ extension Session {
     workspace = next
     (state.profile, state.message, state.line) = (profile, nil, nil)
     state.openClusters = leftWorkspaces.entries(with: next)
+    updateTrail()
   }
+
+  /// Call this when the way back has changed.
+  func updateTrail() { state.trail = leftWorkspaces.trail(to: workspace) }
 }

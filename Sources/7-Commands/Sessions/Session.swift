@@ -47,6 +47,7 @@ package class Session {
     workspace = Workspace(scenario.name, Timeline(simulation, of: scenario))
     workspace.state.about = scenario.about
     self.seed = seed
+    updateTrail()
   }
 
   init(copying other: Session) {

@@ -18,6 +18,8 @@ struct Timeline {
   /// The scenario's objectives, such as a latency target. The list of suggested improvements (the
   /// `I` key) uses them to decide how much load the system can handle.
   var objectives: [Condition] = []
+  /// How long the scenario runs without the dashboard. A saved fix repeats it.
+  var duration = Scenario.defaultDuration
   /// What the scenario assumed about a user's cluster. A recording repeats it.
   var assumptions: [Assumption] = []
   /// The ID of the database product that the cluster stands for, if its scenario names one.
@@ -83,6 +85,7 @@ struct Timeline {
     self.init(simulation, replaying: scenario.recording, until: .zero + scenario.duration)
     (objectives, assumptions) = (scenario.objectives, scenario.currentAssumptions)
     product = scenario.product
+    duration = scenario.duration
   }
 
   /// A point in one fork of one run.

@@ -7,7 +7,9 @@ import ScenarioFiles
 /// An open cluster and everything that belongs to it. Opening another cluster, starting a lesson
 /// and going back each replace the whole workspace, so nothing can outlive its cluster.
 final class Workspace {
+  /// The name of the scenario, which files use.
   let name: String
+  var clusterName: ClusterName
   /// Counts the session's workspaces in the order in which they were opened, from 0.
   var number = 0
   var timeline: Timeline
@@ -29,6 +31,7 @@ final class Workspace {
   /// other tiers, such as a CDN, before they reach the web servers.
   init(_ name: String, _ timeline: Timeline) {
     (self.name, self.timeline, measured) = (name, timeline, timeline.moment)
+    clusterName = ClusterName(timeline.simulation, scenario: name)
     state.product = timeline.product
     if !timeline.simulation.tierMembers.before.isEmpty { state.focus = .path }
   }
@@ -56,11 +59,18 @@ final class Workspace {
     copy.scheduler.restart(MessageJob.self)
     (copy.hasUserActed, copy.awaitedJob) = (hasUserActed, awaitedJob)
     copy.genericEvents = genericEvents
+    copy.clusterName = clusterName
     return copy
   }
 
-  /// What tells this workspace from others of the same cluster: `default at 00:39.0`.
-  var title: String { "\(name) at \(StepText.clock(timeline.simulation.now))" }
+  /// What the status line and `O` call this cluster or lesson.
+  var label: String { lesson?.runner.lesson.title ?? clusterName.text }
+
+  /// Whether Esc leads from here to the workspace that was left last.
+  var leadsBack: Bool { lesson != nil || state.isExample }
+
+  /// The label with the time that the run has reached: `Raft at 00:39.0`.
+  var title: String { "\(label) at \(StepText.clock(timeline.simulation.now))" }
 
   func entry(as role: OpenCluster.Role) -> OpenCluster {
     let actions = hasUserActed ? ", " + counted(timeline.actionCount, "action") : ""
@@ -68,7 +78,7 @@ final class Workspace {
       lesson.map { "lesson, at step \($0.runner.stepIndex + 1)" }
       ?? counted(timeline.simulation.everyServer.count, "machine") + actions
     return OpenCluster(
-      id: number, name: name, title: lesson?.runner.lesson.title ?? title, role: role,
+      id: number, title: lesson == nil ? title : label, role: role,
       summary: lesson?.runner.stage == .done ? "a finished lesson" : summary)
   }
 
@@ -110,13 +120,33 @@ struct LeftWorkspaces {
     LeftWorkspaces(wayBack: wayBack.map { $0.copy() }, aside: aside.map { $0.copy() })
   }
 
-  /// The cluster that has to make room before `next` is kept as well, which may be `next` itself. It
-  /// is one in which the user did nothing, or else the oldest, but never the first.
+  /// The cluster that has to make room before `next` is kept as well, if there are too many. It
+  /// is one in which the user did nothing, or else the oldest. It is never the first, nor one that
+  /// `b` and then Esc lead to.
   func surplusCluster(keeping next: Workspace) -> Workspace? {
     let clusters = (workspaces + [next]).filter { $0.lesson == nil }
     guard clusters.count > Self.maxClusters else { return nil }
-    let candidates = clusters.filter { $0.number > 0 }
+    let needed = chain(to: next)
+    let candidates = clusters.filter { cluster in
+      cluster.number > 0 && !needed.contains { $0 === cluster }
+    }
     return candidates.first { !$0.hasUserActed } ?? candidates.min { $0.number < $1.number }
+  }
+
+  /// The workspaces that Esc leads back through from `shown`, the outermost first and `shown` last.
+  private func chain(to shown: Workspace) -> [Workspace] {
+    var chain = [shown]
+    for workspace in wayBack.reversed() where chain[0].leadsBack { chain.insert(workspace, at: 0) }
+    // A lesson with no way back returns to the first cluster.
+    if chain[0].lesson != nil, let firstCluster { chain.insert(firstCluster, at: 0) }
+    return chain
+  }
+
+  /// The status line's parts up to the name of `shown`.
+  func trail(to shown: Workspace) -> [String] {
+    chain(to: shown).dropLast().flatMap {
+      [$0.label] + $0.state.steps(in: $0.timeline.simulation, lesson: $0.lesson?.runner)
+    } + [shown.label]
   }
 
   /// The lesson that has to make room, if there are too many.

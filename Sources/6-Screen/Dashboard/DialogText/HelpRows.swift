@@ -16,10 +16,19 @@ enum HelpRows {
     case general = "Program"
   }
 
-  private static let essentials: [Intent] = [
-    .fault("kill"), .fault("partition"), .toggleQuorum, .fault("join"), .show(.faults), .healAll,
-    .undo, .show(.why), .lessons, .panel(1), .zoom, .pause,
+  /// The keys that a newcomer needs, each in words that fit on one line.
+  static let firstKeys: [(intent: Intent, text: String)] = [
+    (.fault("kill"), "Kill the selected node, or restart it."),
+    (.fault("partition"), "Partition the network."),
+    (.toggleQuorum, "Switch between CP and AP."), (.healAll, "Heal everything."),
+    (.undo, "Undo the last change."), (.show(.why), "Show why requests fail."),
+    (.messages, "Show the messages between the nodes."),
+    (.show(.faults), "Rank every fault by its cost."), (.lessons, "Show the lessons."),
+    (.open, "Open another cluster, or describe your own."),
+    (.panel(1), "Go to the panel with that number."), (.zoom, "Zoom in on the panel and its dial."),
+    (.pause, "Pause or resume."), (.back, "Go back one step along the top row."), (.quit, "Quit."),
   ]
+  private static let essentials = firstKeys.map(\.intent)
 
   static func records(inLesson: Bool) -> [KeyBinding] {
     let all = Keymap.records.filter { inLesson || $0.context != .lesson }
@@ -34,7 +43,7 @@ enum HelpRows {
   static func row(_ record: KeyBinding, focus: PanelID) -> ListRow {
     var row = ListRow(
       group: group(of: record).rawValue, key: record.shown, name: "", text: record.help,
-      keywords: "\(record.word ?? "") \(synonyms(record.intent))")
+      keywords: synonyms(record.intent), id: record.word ?? "")
     if case .panel(let panel) = record.context, panel != focus {
       (row.group, row.isHiddenUntilSearch) = ("In panel \(PanelCatalog.digit(panel) ?? 0)", true)
     }

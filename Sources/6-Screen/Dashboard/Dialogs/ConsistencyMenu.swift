@@ -151,7 +151,7 @@ enum ConsistencyMenu {
 
 extension Overlay.Kind {
   /// The dialog that lists the consistency guarantees and their violations.
-  static let consistency = Self("consistency") { overlay, scene, _ in
+  static let consistency = Self("guarantees") { overlay, scene, _ in
     ConsistencyMenu.dialog(overlay, scene)
   }
 }

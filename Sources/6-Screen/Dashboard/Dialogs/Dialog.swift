@@ -91,14 +91,9 @@ extension Dialog {
 }
 
 extension Dialog {
-  /// Draws the dialog over the whole screen, with its title in the first row.
+  /// Draws the dialog over the whole screen, between the status line and the footer.
   private func showPage(_ canvas: inout Canvas) {
     canvas.fill()
-    canvas.fill(Rect(x: 0, y: 0, width: canvas.width, height: 1), " ", Style(.soft, on: .bar))
-    let end = canvas.phrase(1, 0, .strong(title) + "   " + .soft(subtitle), on: .bar)
-    if end + note.columns + 3 < canvas.width {
-      canvas.phraseRight(canvas.width - 1, 0, note, on: .bar)
-    }
     canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
   }
 }

@@ -257,7 +257,7 @@ extension AppState {
 extension Overlay.Kind {
   /// The page of failures, or the list of all faults and changes. A lesson gets only the list, since
   /// the page's verdict could give its answer away.
-  public static let faults = Self("faults") { overlay, scene, _ in
+  public static let faults = Self("failures") { overlay, scene, _ in
     overlay.isList || scene.state.lessonID != nil || !scene.simulation.canFork
       ? FaultMenu.dialog(overlay, scene) as any Dialog
       : FailurePage(overlay, scene)

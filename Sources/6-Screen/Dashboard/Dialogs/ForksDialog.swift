@@ -25,19 +25,19 @@ struct ForksDialog: Dialog {
       if scene.state.showsImprovements {
         nil
       } else if scene.state.hasOtherFork {
-        ("v", "switch to the other fork")
+        ("v", "switch to the other run")
       } else {
-        scene.choice?.key.map { ("\($0)", "use the other fork's settings") }
+        scene.choice?.key.map { ("\($0)", "use the other run's settings") }
       }
     this = forks.first
     other = forks.count > 1 ? forks[1] : nil
   }
 
-  var title: String { "Compare forks" }
+  var title: String { "Compare two runs" }
   var note: Phrase {
     guard let this else { return "" }
     return .soft(
-      "forked at \(NumberFormat.clock(this.branchPoint.at)), compared at \(NumberFormat.clock(this.now))"
+      "apart since \(NumberFormat.clock(this.branchPoint.at)), compared at \(NumberFormat.clock(this.now))"
         + (this.now > now ? " (if you do nothing)" : ""))
   }
   var width: Int { 112 }
@@ -103,7 +103,7 @@ struct ForksDialog: Dialog {
     for (index, fork) in [this, other].enumerated() {
       let area = Rect(
         x: index * (half + 3), y: 0, width: half, height: 1 + changeRows + chart)
-      canvas.text(area.x, 0, index == 0 ? "This fork" : "Other fork", .strong)
+      canvas.text(area.x, 0, index == 0 ? "This run" : "Other run", .strong)
       canvas.inside(area) { draw(fork, changeRows: changeRows, top: top, &$0) }
     }
     drawTable(&canvas, 2 + changeRows + chart)
@@ -117,7 +117,7 @@ struct ForksDialog: Dialog {
       StackedOutcomes(chart.columns(fork.record, past: past, top: top), height: $0.height).draw(&$0)
     }
     guard let x = chart.column(of: fork.branchPoint.at) else { return }
-    let words = "forked here"
+    let words = "apart from here"
     let y = canvas.height - 1
     canvas.put(x, y, "▲", .strong)
     let fits = x + 2 + words.columns <= canvas.width
@@ -129,7 +129,7 @@ struct ForksDialog: Dialog {
     for (end, title) in zip(ends, ["this", "other", "difference"]) {
       canvas.rightAlignedText(end, first, title, .soft)
     }
-    canvas.text(0, first, "Since the fork", .strong)
+    canvas.text(0, first, "Since then", .strong)
     for (index, row) in rows.enumerated() {
       let y = first + 1 + index
       canvas.text(0, y, row.name, .text)
@@ -146,7 +146,7 @@ struct ForksDialog: Dialog {
 
 extension Overlay.Kind {
   /// The dialog that compares two forks side by side.
-  public static let forks = Self("forks") { _, scene, _ in
+  public static let forks = Self("comparison") { _, scene, _ in
     ForksDialog(scene)
   }
 }

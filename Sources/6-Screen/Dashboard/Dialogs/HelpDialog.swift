@@ -1,14 +1,21 @@
 import CellUI
 import Formatting
 
-/// Lists the keys of the screen that the help covers, and then all other bindings.
+/// Opens on one page of keys: a newcomer's, or those of the screen that the help covers. Its last
+/// row, and any search, lead to all bindings.
 enum HelpDialog {
   struct Entry {
-    let row: ListRow
+    var row: ListRow
     /// The row's intent, if it is a binding.
     var intent: Intent?
+    /// Whether the covered screen offers the key in its footer, given room.
+    var isSuggested = false
     /// What Enter does.
     let run: (inout AppReducer) -> Void
+  }
+
+  private struct State: PageState {
+    var showsAll = false
   }
 
   /// The heading of the bindings that don't work while the covered dialog is open.
@@ -24,10 +31,38 @@ enum HelpDialog {
     let table =
       covered.map { KeyTable($0.kind.dialog($0, scene, lessons), $0, size: size) }
       ?? KeyTable(dashboard: scene, size: size)
-    let entries = entries(table, scene)
+    var entries = entries(table, scene)
+    if overlay.filter.text.isEmpty, !overlay[State.self].showsAll {
+      entries = firstPage(of: entries, table, scene)
+    }
     return ListDialog("Keys", width: 100, overlay, rows: entries.map(\.row), enterLabel: "run") {
       entries[$0].run(&$1)
     }
+  }
+
+  /// The most keys of a screen of its own that fit on one page at 80x24, with some of them wrapped.
+  private static let maxSuggested = 10
+
+  private static func firstPage(of all: [Entry], _ table: KeyTable, _ scene: Scene) -> [Entry] {
+    let title = table.title ?? (scene.lesson == nil ? nil : HelpRows.Group.lesson.rawValue)
+    var page = Array(all.filter(\.isSuggested).prefix(maxSuggested))
+    if title == nil {
+      page = HelpRows.firstKeys.compactMap { intent, text in
+        var entry = all.first { $0.intent == intent }
+        entry?.row.text = text
+        return entry
+      }
+    }
+    for index in page.indices {
+      page[index].row.group = title ?? HelpRows.Group.essentials.rawValue
+    }
+    let count = all.count { !$0.row.isHiddenUntilSearch }
+    let rest = ListRow(
+      group: page.first?.row.group ?? "", key: "…", name: "",
+      text: "Show all \(count) keys. Or type what you want to do.")
+    return page + [
+      Entry(row: rest) { $0.state.overlays.append(Overlay(.help, state: State(showsAll: true))) }
+    ]
   }
 
   /// The features that take two keys to reach, for those who search for them by name.
@@ -55,7 +90,7 @@ enum HelpDialog {
     // The intents that the screen describes in its own words.
     var described: [Intent] = []
     // The intents that the screen suggests, each with the reason why its footer doesn't offer it.
-    var suggested: [(intent: Intent, refusal: String?)] = []
+    var suggested: [(intent: Intent, refusal: String?, isInFooter: Bool)] = []
     for row in table.reachableRows {
       let refusal = row.priority == .helpOnly ? row.refusal : table.refusal(of: row, in: scene)
       if let help = row.help {
@@ -64,12 +99,15 @@ enum HelpDialog {
         // A row such as ↑↓ doesn't say which of its keys to press.
         let keys = Key.keys(named: row.name)
         own.append(
-          Entry(row: ListRow(group: group, key: row.name, name: "", text: text)) {
+          Entry(
+            row: ListRow(group: group, key: row.name, name: "", text: text),
+            isSuggested: row.priority != .helpOnly
+          ) {
             if keys.count == 1 { $0.handle(keys[0]) }
           })
         if case .bindings(let bindings) = row.effect { described += bindings.map(\.intent) }
       } else if case .bindings(let bindings) = row.effect {
-        suggested += bindings.map { ($0.intent, refusal) }
+        suggested += bindings.map { ($0.intent, refusal, row.priority != .helpOnly) }
       }
     }
     let everywhere: [Intent] = [.show(.help), .quit, .pause, .back]
@@ -92,7 +130,8 @@ enum HelpDialog {
           // A key that does something else here is left out. Enter still runs the binding.
           row.key = keys.map(\.description).joined(separator: " ")
         }
-        return Entry(row: row, intent: binding.intent) { reducer in
+        let isSuggested = suggestion?.isInFooter == true && binding.intent != .show(.help)
+        return Entry(row: row, intent: binding.intent, isSuggested: isSuggested) { reducer in
           if case .panel(let panel) = binding.context { reducer.state.focus = panel }
           reducer.perform(binding.intent)
         }

@@ -205,7 +205,8 @@ struct ImprovementList: Dialog {
       + .strong(NumberFormat.rate(results.demand, of: results.unit))
     let method: Phrase = .soft(
       results.progress < 1
-        ? "measuring… \(NumberFormat.percent(results.progress))" : "each change tested in a fork")
+        ? "measuring… \(NumberFormat.percent(results.progress))" : "each change tested in a what-if"
+    )
     let note = Phrase.longest(
       [method + .soft(" · ") + standing, results.progress < 1 ? method : standing],
       within: canvas.width - end - 4)
@@ -351,7 +352,7 @@ extension Catch {
 
 extension Overlay.Kind {
   /// The changes that the list of improvements has no row for, each with its measured reason.
-  static let otherChanges = Self("other-changes") { overlay, scene, _ in
+  static let otherChanges = Self("other changes") { overlay, scene, _ in
     let advice = scene.state.improvements?.advice
     return TextDialog(
       title: "Why not these?", width: 96,
@@ -367,7 +368,7 @@ extension Overlay.Kind {
   }
 
   /// The "What would help most?" dialog, which lists suggested improvements.
-  public static let improve = Self("improve") { overlay, scene, _ in
+  public static let improve = Self("improvements") { overlay, scene, _ in
     ImprovementList(overlay, scene)
   }
 }

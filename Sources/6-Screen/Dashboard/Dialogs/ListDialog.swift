@@ -17,10 +17,18 @@ struct ListRow {
   var isHiddenUntilSearch = false
   /// Extra search terms that are not displayed.
   var keywords = ""
+  /// The name by which commands know the row's item, if that isn't `name`.
+  var id = ""
+
+  func isNamed(_ filter: String) -> Bool {
+    let words = filter.trimmed.lowercased()
+    return !words.isEmpty && (words == name.lowercased() || words == id)
+  }
 
   func matches(_ filter: String) -> Bool {
     guard !filter.isEmpty, filter != key else { return true }
-    let all = "\(group) \(name) \(keywords) \(text) \(values.map(\.text).joined(separator: " "))"
+    let all =
+      "\(group) \(name) \(id) \(keywords) \(text) \(values.map(\.text).joined(separator: " "))"
       .lowercased()
     return filter.lowercased().split(separator: " ").allSatisfy { all.contains($0) }
   }
@@ -75,8 +83,10 @@ struct ListDialog: Dialog {
     var matches = rows.enumerated().filter {
       filter.isEmpty ? !$0.element.isHiddenUntilSearch : $0.element.matches(filter)
     }.map { (index: $0.offset, row: $0.element) }
-    // If the filter text is exactly a row's keyboard shortcut, list that row first.
-    if let exact = matches.firstIndex(where: { !filter.isEmpty && $0.row.key == filter }) {
+    // If the filter text is exactly a row's keyboard shortcut or name, list that row first.
+    if let exact = matches.firstIndex(where: { !filter.isEmpty && $0.row.key == filter })
+      ?? matches.firstIndex(where: { $0.row.isNamed(filter) })
+    {
       matches.insert(matches.remove(at: exact), at: 0)
     }
     self.rows = matches

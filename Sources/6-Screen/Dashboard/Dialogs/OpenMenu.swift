@@ -29,7 +29,7 @@ public struct ClusterEntry: Equatable, Sendable {
 
 extension Scenario {
   /// The built-in figures and published results. They are loaded on first use.
-  fileprivate static let staged = (Catalog.figureNames + Catalog.publishedNames).compactMap {
+  static let staged = (Catalog.figureNames + Catalog.publishedNames).compactMap {
     try? Catalog.builtIn($0)
   }
 }
@@ -86,15 +86,16 @@ enum OpenMenu {
     func add(
       _ group: String, _ name: String, _ text: String, _ command: AppCommand,
       about: String? = nil, metrics: [Phrase] = [], isHiddenUntilSearch: Bool = false,
-      keywords: String = ""
+      id: String = ""
     ) {
       rows.append(
         ListRow(
           group: group, name: name, text: text, values: metrics,
-          isHiddenUntilSearch: isHiddenUntilSearch, keywords: keywords + " " + (about ?? "")))
+          isHiddenUntilSearch: isHiddenUntilSearch, keywords: about ?? "", id: id))
       descriptions.append(about ?? text)
       commands.append(command)
     }
+    add("", "My own cluster", "Answer five questions, or paste a status.", .showMyClusterForm)
     let left = scene.state.openClusters.filter { $0.role != .shown }
     for open in left.filter({ $0.role == .previous }) + left.filter({ $0.role != .previous }) {
       var command = AppCommand.switchTo(open.id)
@@ -105,11 +106,8 @@ enum OpenMenu {
         "Still open", open.title, open.summary + (open.role == .previous ? " (shortcut: b)" : ""),
         command, about: "Continue where you left off.")
     }
-    add(
-      "Your clusters", "My own cluster", "Answer five questions to find weak points.",
-      .showMyClusterForm)
     for own in overlay[OpenMenuState.self].ownClusters {
-      add("Your clusters", own.name, "", .open(own.name), about: own.about)
+      add("Your files", own.name, "", .open(own.name), about: own.about)
     }
     let results = overlay[OpenMenuState.self].engineResults
     // A small screen has no room for the latency.
@@ -127,7 +125,7 @@ enum OpenMenu {
     let clusters = ClusterEntry.builtIn
     for (file, name, summary) in featured {
       guard let entry = clusters.first(where: { $0.entry.name == file })?.entry else { continue }
-      add("Clusters", name, summary, .open(file), about: entry.about, keywords: file)
+      add("Clusters", name, summary, .open(file), about: entry.about, id: file)
     }
     for scenario in Scenario.staged {
       guard let source = scenario.source else { continue }
@@ -143,6 +141,11 @@ enum OpenMenu {
       "Open", width: 96, columns: columns.map { $0 == .staleReads ? "stale (DB)" : $0.name },
       overlay, rows: rows, enterLabel: "open"
     ) { index, reducer in reducer.commands.append(commands[index]) }
+    dialog.extraKeys = [
+      .typing(
+        "Paste", "", help: "Read your cluster from a pasted status table.", accepts: \.isStatusTable
+      ) { if case .paste(let text) = $0 { $1.importCluster(text) } }
+    ]
     let description = dialog.chosenIndex.map { descriptions[$0] } ?? ""
     dialog.detail = (
       4...4,

@@ -5,9 +5,9 @@ import Predictions
 // These dialogs are plain lists or text, so they need no type of their own.
 extension Overlay.Kind {
   /// The help dialog, which lists the keyboard shortcuts that currently work.
-  static let help = Self("help") { HelpDialog.dialog($0, $1, $2) }
+  static let help = Self("keys") { HelpDialog.dialog($0, $1, $2) }
   static let settings = Self("settings") { overlay, scene, _ in overlay.settings(scene) }
-  public static let lessons = Self("lessons") { overlay, scene, lessons in
+  public static let lessons = Self("learn") { overlay, scene, lessons in
     LearnMenu(overlay, scene.state.learn, lessons())
   }
   /// The glossary of metrics and terms.

@@ -242,7 +242,7 @@ struct FailurePage: Dialog {
 
 extension Overlay.Kind {
   /// The page of failures of a cluster that is not open: the one in the form, or one with a fix.
-  public static let proposal = Self("proposal") { overlay, scene, _ in
+  public static let proposal = Self("what-if") { overlay, scene, _ in
     FailurePage(overlay, scene)
   }
 }

@@ -1,3 +1,4 @@
+import ClusterSim
 import Products
 import ScenarioFiles
 import Studies
@@ -6,6 +7,9 @@ import Studies
 public struct FailurePageState: PageState {
   /// The cluster that the form or a fix proposes, or nil on the page of the open cluster.
   public var proposed: Scenario?
+  /// The actions that the file of the proposed cluster plans. They are saved with it, but the failures
+  /// are measured without them.
+  public var plan: [TimedAction] = []
   /// The measurements of the list behind Tab.
   var costs = FaultCosts()
   /// Nil until the study has started.

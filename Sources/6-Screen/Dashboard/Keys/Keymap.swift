@@ -140,10 +140,10 @@ public enum Keymap {
     KeyBinding([.end], .live, word: "live", "Jump to the latest simulated time."),
     KeyBinding(
       [character("v")], .switchFork, word: "other-fork",
-      "Switch to the other fork of this run. To create one, rewind and change something."),
+      "Switch to the other run. To start a what-if run, rewind and change something."),
     KeyBinding(
       [character("V")], .compareForks, word: "forks",
-      "Compare the two forks side by side."),
+      "Compare this run with its what-if run, side by side."),
     KeyBinding(
       [character("+"), character("=")], .faster, word: "faster", "Double the speed, up to 100x."),
     KeyBinding([character("-")], .slower, word: "slower", "Halve the speed, down to 0.1x."),
@@ -175,7 +175,7 @@ public enum Keymap {
         [character("z")], .zoom, word: "zoom",
         "Zoom in on the focused panel, or out. Panels 2 to 5 then show a dial."),
       KeyBinding(
-        [.escape], .back, "Go back one level: out of a dialog, a zoom, a panel or a lesson."
+        [.escape], .back, "Go back one step along the top row: out of a page, a panel or a lesson."
       ),
       KeyBinding(
         [character("o")], .observer, word: "observer",

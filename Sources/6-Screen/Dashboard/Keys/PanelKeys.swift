@@ -72,7 +72,7 @@ enum PanelKeys {
       return [fault("cold-cache", "flush"), fault("kill", "kill it"), host, show("details")]
     case .cost:
       return [
-        ScreenKey(.undo, "undo"), why, ScreenKey(.compareForks, "both forks"), show("all faults"),
+        ScreenKey(.undo, "undo"), why, ScreenKey(.compareForks, "both runs"), show("all faults"),
       ]
     case .reachability: return [host, fault("lossy", "lossy"), partition, show("all links")]
     case .latency: return [fault("slow", "slow \(scene.selectedName)"), why, show("details")]

@@ -4,7 +4,7 @@ import TextSearch
 
 extension Course {
   /// The results of a search. Each list has its best match first.
-  public struct SearchResults {
+  public struct SearchResults: Sendable {
     /// The glossary terms that the query names, perhaps in other words. A term that merely resembles
     /// the query is in `relatedTerms`.
     public fileprivate(set) var definitions: [Term]

@@ -3,10 +3,10 @@ import ScenarioFiles
 /// The whole course: all lessons, interview questions and statements. A statement is a claim about
 /// system design that an experiment can demonstrate. The learning paths are listed first, followed
 /// by the topics.
-public struct Course {
+public struct Course: Sendable {
   /// A section of the course, which is a learning path or a topic. `first` is the index of its
   /// first row in the whole course.
-  struct Section {
+  struct Section: Sendable {
     let topic: ReviewTopic
     let lessons: [LessonEntry]
     let rows: [Row]
@@ -15,7 +15,7 @@ public struct Course {
     var end: Int { first + rows.count }
   }
 
-  enum Row: Equatable {
+  enum Row: Equatable, Sendable {
     case lesson(LessonEntry)
     /// A row that opens a learning path's cheat sheet.
     case results(ReviewTopic)
@@ -24,12 +24,16 @@ public struct Course {
     case term(Term)
     /// A row that opens the form in which users describe their own cluster.
     case userCluster
+    /// A row that opens the textbook figure with this scenario name.
+    case figure(String)
+    /// A row that leads to the section of this topic.
+    case topic(ReviewTopic)
   }
 
   private(set) var sections: [Section] = []
-  /// The number of sections at the top of the menu that stay in place while the list of topics
-  /// scrolls. These are the learning paths and the section for the user's own cluster.
-  private(set) var pinnedCount = 0
+  /// The number of sections on which the menu opens: the learning paths, the figures, the user's own
+  /// cluster, and the list of topics. The sections of the topics follow them.
+  private(set) var frontCount = 0
   let lessons: [LessonEntry]
   /// All topics, including those that have only glossary terms and therefore no section in the
   /// menu.
@@ -38,24 +42,37 @@ public struct Course {
   public init(_ lessons: [LessonEntry], userTopics: [ReviewTopic] = []) {
     self.lessons = lessons
     topics = Catalog.review + userTopics
-    for path in topics where path.path != nil { add(path) }
-    sections.append(
-      Section(topic: Self.userClusterTopic, lessons: [], rows: [.userCluster], first: count))
-    pinnedCount = sections.count
-    for topic in topics where topic.path == nil { add(topic) }
-    for entry in lessons where !sections.contains(where: { $0.topic.name == entry.topic }) {
-      add(ReviewTopic(name: entry.topic, about: ""))
+    var subjects = topics.filter { $0.path == nil }
+    for entry in lessons
+    where !topics.contains(where: { $0.name == entry.topic })
+      && !subjects.contains(where: { $0.name == entry.topic })
+    {
+      subjects.append(ReviewTopic(name: entry.topic, about: ""))
     }
+    let contents = subjects.map(self.contents(of:)).filter { !$0.rows.isEmpty }
+    for path in topics where path.path != nil { add(self.contents(of: path)) }
+    add((Self.figuresTopic, [], Catalog.figureNames.map(Row.figure)))
+    add((Self.userClusterTopic, [], [.userCluster]))
+    let index = ReviewTopic(
+      name: "\(contents.count) topics", about: "Lessons, pros and cons, and interview questions.")
+    add((index, [], contents.map { .topic($0.topic) }))
+    frontCount = sections.count
+    for topic in contents { add(topic) }
   }
 
-  private mutating func add(_ topic: ReviewTopic) {
+  private typealias Contents = (topic: ReviewTopic, lessons: [LessonEntry], rows: [Row])
+
+  private func contents(of topic: ReviewTopic) -> Contents {
     let listed = Self.lessons(of: topic, among: lessons)
     var rows = listed.map(Row.lesson)
     if topic.path != nil, !listed.isEmpty { rows.append(.results(topic)) }
     rows += topic.statements.map(Row.statement) + topic.questions.map(Row.question)
-    if !rows.isEmpty {
-      sections.append(Section(topic: topic, lessons: listed, rows: rows, first: count))
-    }
+    return (topic, listed, rows)
+  }
+
+  private mutating func add(_ new: Contents) {
+    guard !new.rows.isEmpty else { return }
+    sections.append(Section(topic: new.topic, lessons: new.lessons, rows: new.rows, first: count))
   }
 
   static func lessons(of topic: ReviewTopic, among lessons: [LessonEntry]) -> [LessonEntry] {
@@ -75,6 +92,12 @@ public struct Course {
 
   private static let userClusterTopic = ReviewTopic(
     name: "My own cluster", about: "What would break your cluster, and what would help?")
+
+  private static let figuresTopic = ReviewTopic(
+    name: "Textbook figures", about: "Each one runs, and you can break it.")
+
+  /// The first row of the topics' own sections.
+  var firstTopicRow: Int { frontCount > 0 ? sections[frontCount - 1].end : 0 }
 
   var count: Int { sections.last?.end ?? 0 }
 

@@ -76,7 +76,7 @@ struct GrowthEnd {
   private func drawWeakPoints(_ part: inout Canvas, _ x: Int) {
     let risks = scene.state.learn.weakPoints
     let isMeasuring = risks.isEmpty || risks.contains { $0.cost == nil && !$0.isRefused }
-    let note = isMeasuring ? "measuring…" : "each failure tested in a fork of your system"
+    let note = isMeasuring ? "measuring…" : "each failure tested in a what-if run"
     Page.rule("Weakest point", note, &part, y: 0)
     for (index, (risk, cost)) in Risk.ranked(risks).prefix(part.height - 1).enumerated() {
       let (y, isWorst) = (index + 1, index == 0 && !isMeasuring)

@@ -1,5 +1,6 @@
 import CellUI
 import Formatting
+import ScenarioFiles
 
 // This extension builds and draws the learning menu's list, which holds either one section's
 // entries or the search results.
@@ -35,12 +36,14 @@ extension LearnMenu {
       + TextWrap.lines(terms, width: max(8, width - 6)).map { Line(text: .soft("   " + $0)) }
   }
 
-  func lines(_ found: Course.SearchResults, width: Int) -> [Line] {
-    guard !found.isEmpty else {
+  func lines(_ found: LearnMenuState.Search, width: Int) -> [Line] {
+    guard !found.groups.isEmpty else {
       return [Line(text: Phrase("No entry for '\(overlay.filter.text)'. Try another word."))]
     }
     var lines: [Line] = []
-    if found.isUndefined { lines = [Line(text: .soft("No entry for '\(overlay.filter.text)'."))] }
+    if found.results.isUndefined, !found.hasExactName {
+      lines = [Line(text: .soft("No entry for '\(overlay.filter.text)'."))]
+    }
     var index = 0
     for (title, rows) in found.groups {
       lines += (lines.isEmpty ? [] : [Line()]) + [Line(text: .strong(title))]
@@ -68,6 +71,15 @@ extension LearnMenu {
     case .results(let path):
       return wrapped(found == nil ? "Cheat sheet, with your results" : path.name, .text)
     case .userCluster: return wrapped("Describe your cluster (five questions)", .strong)
+    case .figure(let name):
+      let source = Scenario.figure(name)?.source?.text ?? ""
+      return [Line(text: .strong(name), row: index, note: .soft(source))]
+    case .topic(let topic):
+      let (done, count) = Course.lessons(of: topic, among: course.lessons).progress
+      return [
+        Line(
+          text: .strong(topic.name), row: index, note: .soft(count > 0 ? "\(done)/\(count)" : ""))
+      ]
     case .question(let question): return wrapped(question.text, .text)
     case .term(let term):
       let place = course.lesson(term.lesson).map { "lesson \"\($0.title)\"" } ?? term.command
@@ -120,7 +132,7 @@ extension Course.Row {
   /// has no heading.
   fileprivate var heading: String {
     switch self {
-    case .lesson, .results, .userCluster, .term: ""
+    case .lesson, .results, .userCluster, .term, .figure, .topic: ""
     case .statement: "Pros, cons and limits"
     case .question: "Interview questions"
     }
@@ -136,6 +148,7 @@ extension Course.Row {
     case .term(let term):
       term.lesson != nil ? "play the lesson" : term.scenario != nil ? "open scenario" : ""
     case .userCluster: "start"
+    case .figure, .topic: "open"
     }
   }
 }

@@ -2,26 +2,30 @@ import CellUI
 import ClusterSim
 import ScenarioFiles
 
-/// The learning menu. It lists the learning paths and topics, each with its lessons, claims about
-/// system design and interview questions. Typing starts a search.
+/// The learning menu. It opens on the learning paths and the figures. One entry leads to the topics,
+/// each with its lessons, claims about system design and interview questions. Typing starts a search.
 struct LearnMenu: PageDialog {
   let overlay: Overlay
   let state: LearnState
   let course: Course
   /// The search results, or nil if the search field is empty.
-  let found: Course.SearchResults?
+  let found: LearnMenuState.Search?
   /// The index of the selected row, in the course or in the search results.
   let row: Int
   let chosen: Course.Row?
   private let rowCount: Int
+  private let kept: LearnMenuState
 
   init(_ overlay: Overlay, _ state: LearnState, _ lessons: [LessonEntry]) {
     self.overlay = overlay
     self.state = state
-    course = Course(lessons, userTopics: state.userTopics)
-    found = overlay.filter.text.isEmpty ? nil : course.find(overlay.filter.text)
+    kept = overlay[LearnMenuState.self]
+      .updated(lessons: lessons, userTopics: state.userTopics, query: overlay.filter.text)
+    course = kept.course!
+    found = kept.search
     let results = found?.rows
-    rowCount = results?.count ?? course.count
+    rowCount =
+      results?.count ?? (kept.isInTopic(row: overlay.row) ? course.count : course.firstTopicRow)
     row = min(overlay.row, max(0, rowCount - 1))
     chosen = if let results { results.dropFirst(row).first } else { course.row(row) }
   }
@@ -30,12 +34,12 @@ struct LearnMenu: PageDialog {
     let label = chosen?.enterLabel ?? ""
     let enter = ScreenKey.enter(
       label, help: "Open the selected row.", refusal: label.isEmpty ? "" : nil, action: self.enter)
-    if let found { return [enter, .rows("choose")] + keys(among: found) }
+    if let found { return [enter, .rows("choose")] + keys(among: found.results) }
     let index = course.sectionIndex(of: row)
     func topic(_ name: String, _ priority: ScreenKey.Priority) -> ScreenKey {
       ScreenKey(name, "topic", priority, help: "Go to another topic.") { key, reducer in
         let next = index + (key == .up || key == .backTab ? -1 : 1)
-        guard course.sections.indices.contains(next) else { return }
+        guard listedSections.contains(next) else { return }
         (reducer.overlay.row, reducer.overlay.first) = (first(of: next), nil)
       }
     }
@@ -54,11 +58,30 @@ struct LearnMenu: PageDialog {
       ]
     return pane + [
       topic("Tab S-Tab", .helpOnly),
-      .typing("a…z", "search", .normal, accepts: \.beginsSearch) {
-        $1.filter($0)
-      },
-      .close("back to the cluster"),
+      .typing("a…z", "search", .normal, accepts: \.beginsSearch, action: search),
+      isInTopic ? leaveTopic : .close("back"),
     ]
+  }
+
+  /// Returns to the topic's row in the list of topics.
+  private var leaveTopic: ScreenKey {
+    ScreenKey("Esc", "all topics", .essential) { _, reducer in
+      let number = course.sectionIndex(of: row) - course.frontCount
+      select(course.sections[course.frontCount - 1].first + number, &reducer)
+    }
+  }
+
+  private func select(_ row: Int, _ reducer: inout AppReducer) {
+    reducer.overlay.row = row
+    reducer.overlay.first = nil
+    reducer.overlay.isInLeftPane = false
+  }
+
+  /// Edits the search field, and keeps the results for the frame and the key that follow.
+  private func search(_ key: Key, _ reducer: inout AppReducer) {
+    reducer.filter(key)
+    reducer.overlay[LearnMenuState.self] = kept.updated(
+      lessons: course.lessons, userTopics: state.userTopics, query: reducer.overlay.filter.text)
   }
 
   private func keys(among found: Course.SearchResults) -> [ScreenKey] {
@@ -68,8 +91,11 @@ struct LearnMenu: PageDialog {
         open(found.statements[0], among: found.statements, then: found.lessons.first?.id, &$1)
       },
       ScreenKey("Esc", "back", .essential) {
-        $1.overlay = Overlay(.lessons, row: course.nextRow(on: state.path))
+        $1.overlay.filter = Overlay(.lessons).filter
+        let next = course.nextRow(on: state.path)
+        select(next < course.firstTopicRow ? next : 0, &$1)
       },
+      .typing("a…z", "search", action: search),
     ]
   }
 
@@ -78,6 +104,13 @@ struct LearnMenu: PageDialog {
   var isFilterable: Bool { true }
 
   private var section: Course.Section { course.sections[course.sectionIndex(of: row)] }
+
+  private var isInTopic: Bool { kept.isInTopic(row: row) }
+
+  /// The sections that the left column lists.
+  private var listedSections: Range<Int> {
+    isInTopic ? course.frontCount..<course.sections.count : 0..<course.frontCount
+  }
 
   // MARK: Keys
 
@@ -89,12 +122,19 @@ struct LearnMenu: PageDialog {
     case .results(let path)?: reducer.state.overlays += [overlay, .results(path)]
     case .question(let question)?: reducer.state.overlays += [overlay, .answer(question)]
     case .statement(let statement)?:
-      open(statement, among: found?.statements ?? section.topic.statements, then: nil, &reducer)
+      open(
+        statement, among: found?.results.statements ?? section.topic.statements, then: nil, &reducer
+      )
     case .term(let term)?:
       if let lesson = term.lesson { return play(lesson) }
       if let scenario = term.scenario { return reducer.commands.append(.open(scenario)) }
       reducer.state.overlays.append(overlay)
     case .userCluster?: reducer.commands.append(.showMyClusterForm)
+    case .figure(let name)?: reducer.commands.append(.open(name))
+    case .topic(let topic)?:
+      reducer.state.overlays.append(overlay)
+      let index = course.sections.lastIndex { $0.topic.name == topic.name }
+      select(index.map(first(of:)) ?? row, &reducer)
     case nil: reducer.state.overlays.append(overlay)
     }
   }
@@ -162,14 +202,14 @@ struct LearnMenu: PageDialog {
   // MARK: Drawing
 
   /// The progress in the selected learning path, or else in the one that the learner follows.
-  private var progress: String {
+  var note: Phrase {
     let selected = found == nil ? section.topic.path : nil
     guard let path = (selected ?? state.path).flatMap(course.section(ofPath:)) else { return "" }
-    return "\(path.topic.name): \(path.lessons.progressText) "
+    return .soft("\(path.topic.name): \(path.lessons.progressText)")
   }
 
   func show(_ canvas: inout Canvas) {
-    Page.draw("Learn", .soft(progress), &canvas) { page in
+    Page.draw(&canvas) { page in
       let size = Size(width: page.width, height: page.height)
       let frames = frames(size)
       if found != nil {
@@ -204,35 +244,18 @@ struct LearnMenu: PageDialog {
     page.hline(0, height + 1, page.width)
   }
 
-  /// Returns the scroll offset of the topic list, which is the number of topics hidden above it.
-  /// The sections pinned to the top of the menu don't scroll and are not counted.
-  private func firstTopic(_ height: Int) -> Int {
-    let pinned = course.pinnedCount
-    let (chosen, rows) = (course.sectionIndex(of: row) - pinned, height - pinned - 1)
-    return Scroll.offset(
-      max(0, chosen - rows / 2), selected: max(0, chosen), rows: rows,
-      count: course.sections.count - pinned)
-  }
-
-  /// The index of the section shown at row `y` of the topic column, or nil if that row is the
-  /// divider or is empty.
-  private func sectionIndex(y: Int, _ height: Int) -> Int? {
-    let index = y < course.pinnedCount ? y : y - 1 + firstTopic(height)
-    return y != course.pinnedCount && course.sections.indices.contains(index) ? index : nil
-  }
-
   private func drawTopics(_ part: inout Canvas) {
-    let (chosen, pinned) = (course.sectionIndex(of: row), course.pinnedCount)
-    part.hline(0, pinned, part.width)
-    part.text(1, pinned, " Topics ", .soft)
-    for y in 0..<part.height {
-      guard let index = sectionIndex(y: y, part.height) else { continue }
+    let (listed, chosen) = (listedSections, course.sectionIndex(of: row))
+    let position = chosen - listed.lowerBound
+    let offset = Scroll.offset(
+      max(0, position - part.height / 2), selected: position, rows: part.height, count: listed.count
+    )
+    for (y, index) in listed.dropFirst(offset).prefix(part.height).enumerated() {
       drawTopic(course.sections[index], isChosen: index == chosen, y: y, &part)
       part.clickable(y: y, .row(first(of: index)))
     }
     Scroll.drawBar(
-      &part, x: part.width - 1, y: pinned + 1, rows: part.height - pinned - 1,
-      offset: firstTopic(part.height), count: course.sections.count - pinned)
+      &part, x: part.width - 1, y: 0, rows: part.height, offset: offset, count: listed.count)
   }
 
   private func drawTopic(_ section: Course.Section, isChosen: Bool, y: Int, _ part: inout Canvas) {
@@ -245,7 +268,7 @@ struct LearnMenu: PageDialog {
     }
     let background: Role = isChosen ? .chip : .page
     part.text(2, y, section.topic.name, (isChosen ? Style.strong : .text).on(background), width: 23)
-    let (done, count) = (section.lessons.count(where: \.isDone), section.lessons.count)
+    let (done, count) = section.lessons.progress
     guard count > 0 else { return }
     part.phraseRight(
       part.width - 2, y, Phrase("\(done)/\(count)", done == count ? Style(.fresh) : .soft),

@@ -6,7 +6,7 @@ import ScenarioFiles
 
 extension Overlay.Kind {
   /// The page that summarizes a finished lesson.
-  public static let lessonEnd = Self("lesson-end") { _, scene, lessons in
+  public static let lessonEnd = Self("summary") { _, scene, lessons in
     LessonEnd(scene, lessons())
   }
 }
@@ -81,12 +81,12 @@ struct LessonEnd: PageDialog {
 
   // MARK: Drawing
 
-  func show(_ canvas: inout Canvas) {
-    let topic = place.map { $0.section.topic.name + " › " } ?? ""
-    let note = Phrase.soft(place.map { "lesson \($0.index + 1) of \($0.count) " } ?? "")
-    let name = entry?.card?.term ?? scene.lesson?.lesson.title ?? "done"
-    Page.draw("Learn › \(topic)\(name)", note, &canvas) { drawContents(&$0) }
+  var subtitle: String { entry?.card?.term ?? "" }
+  var note: Phrase {
+    .soft(place.map { "\($0.section.topic.name), \($0.index + 1) of \($0.count)" } ?? "")
   }
+
+  func show(_ canvas: inout Canvas) { Page.draw(&canvas) { drawContents(&$0) } }
 
   private func drawContents(_ page: inout Canvas) {
     guard let lesson = scene.lesson else { return }

@@ -140,8 +140,10 @@ public struct PredictionRecord: Equatable, Sendable {
 
 extension [LessonEntry] {
   /// How many of the lessons are finished, as in "3 of 62 lessons".
-  var progressText: String {
-    let counted = filter { !$0.isOnCallShift }
-    return "\(counted.count(where: \.isDone)) of \(Formatting.counted(counted.count, "lesson"))"
+  var progressText: String { "\(progress.done) of \(counted(progress.count, "lesson"))" }
+
+  var progress: (done: Int, count: Int) {
+    let lessons = filter { !$0.isOnCallShift }
+    return (lessons.count(where: \.isDone), lessons.count)
   }
 }

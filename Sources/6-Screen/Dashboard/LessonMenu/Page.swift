@@ -7,7 +7,7 @@ protocol PageDialog: Dialog {}
 extension PageDialog {
   var title: String { "" }
   var width: Int { 0 }
-  var hasKeyBar: Bool { true }
+  var isPage: Bool { true }
   func height(width: Int) -> Int { 0 }
   func draw(_ canvas: inout Canvas) {}
   func area(_ size: Size) -> Rect { Rect(size) }
@@ -16,24 +16,13 @@ extension PageDialog {
   }
 }
 
-/// Draws the common parts of a full-screen page: its title bar, fields and headings.
+/// Draws the common parts of a full-screen page: its fields and headings.
 enum Page {
-  static func draw(
-    _ title: String, _ note: Phrase,
-    _ canvas: inout Canvas, _ draw: (inout Canvas) -> Void
-  ) {
+  /// Clears the screen, and draws between the status line and the footer.
+  static func draw(_ canvas: inout Canvas, _ draw: (inout Canvas) -> Void) {
     canvas.fill()
     guard canvas.height >= 6 else { return draw(&canvas) }
-    bar(&canvas, y: 0)
-    let end = canvas.phrase(1, 0, .strong(title), on: .bar)
-    if end + note.columns + 2 < canvas.width {
-      canvas.phraseRight(canvas.width, 0, note, on: .bar)
-    }
-    canvas.inside(Rect(x: 0, y: 1, width: canvas.width, height: canvas.height - 2)) { draw(&$0) }
-  }
-
-  private static func bar(_ canvas: inout Canvas, y: Int) {
-    canvas.fill(Rect(x: 0, y: y, width: canvas.width, height: 1), " ", Style(.soft, on: .bar))
+    canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
   }
 
   /// Draws a labeled text field.

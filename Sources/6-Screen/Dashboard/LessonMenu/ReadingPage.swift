@@ -7,7 +7,7 @@ extension Overlay {
   /// The model answer to an interview question.
   static func answer(_ question: InterviewQuestion) -> Overlay {
     Overlay(
-      Kind("answer: \(question.text)") { overlay, _, lessons in
+      Kind("model answer: \(question.text)") { overlay, _, lessons in
         ReadingPage(question, lessons().first { $0.id == question.lesson }, first: overlay.row)
       })
   }
@@ -16,7 +16,7 @@ extension Overlay {
   /// lessons.
   public static func results(_ path: ReviewTopic) -> Overlay {
     Overlay(
-      Kind("results: \(path.name)") { overlay, _, lessons in
+      Kind("cheat sheet: \(path.name)") { overlay, _, lessons in
         ReadingPage(path, Course.lessons(of: path, among: lessons()), first: overlay.row)
       })
   }
@@ -31,8 +31,8 @@ struct ReadingPage: PageDialog {
     var mark: Phrase = ""
   }
 
-  private let heading: String
-  private var score: Phrase = ""
+  let subtitle: String
+  private(set) var note: Phrase = ""
   private var paragraphs: [Paragraph] = []
   private let lesson: LessonEntry?
   /// The index of the first visible line.
@@ -41,7 +41,7 @@ struct ReadingPage: PageDialog {
   private static let margin = 4
 
   init(_ question: InterviewQuestion, _ lesson: LessonEntry?, first: Int) {
-    heading = "Learn › model answer"
+    subtitle = ""
     self.lesson = lesson
     self.first = first
     paragraphs = [
@@ -54,12 +54,12 @@ struct ReadingPage: PageDialog {
   }
 
   init(_ path: ReviewTopic, _ lessons: [LessonEntry], first: Int) {
-    heading = "Learn › \(path.name) › cheat sheet"
+    subtitle = path.name
     lesson = lessons.first { !$0.isDone }
     self.first = first
     let all = lessons.flatMap(\.predictions)
     if !all.isEmpty {
-      score = .soft("predictions: ") + .strong(all.map(\.grade).summary + " ")
+      note = .soft("predictions: ") + .strong(all.map(\.grade).summary + " ")
     }
     for entry in lessons where !entry.isOnCallShift {
       paragraphs.append(
@@ -114,7 +114,7 @@ struct ReadingPage: PageDialog {
   func count(_ size: Size) -> Int { max(1, lines(width: size.width).count - size.height + 1) }
 
   func show(_ canvas: inout Canvas) {
-    Page.draw(heading, score, &canvas) { page in
+    Page.draw(&canvas) { page in
       let lines = lines(width: page.width)
       let first = Scroll.offset(first, selected: nil, rows: page.height, count: lines.count)
       for (y, line) in lines.dropFirst(first).prefix(max(0, page.height)).enumerated() {

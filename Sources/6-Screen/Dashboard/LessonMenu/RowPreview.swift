@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import Plots
+import ScenarioFiles
 
 /// A preview of the selected entry in the learning menu. For a lesson, the preview charts the
 /// request outcomes up to the moment when the learner must act.
@@ -49,6 +50,8 @@ struct RowPreview {
         "Interview question", "", "", [question.text, "Answer it aloud first."],
         "show a model answer"
       )
+    case .figure(let name)?: ("Figure", name, "", [Scenario.figure(name)?.about ?? ""], "run it")
+    case .topic(let topic)?: ("Topic", topic.name, "", [topic.about], "open it")
     case .term?, nil: ("", "", "", [], "")
     }
   }
@@ -59,7 +62,8 @@ struct RowPreview {
     guard isLarge else {
       var end = part.phrase(2, 0, .soft(texts.about)) + 2
       end = part.phrase(end, 0, .strong(texts.title) + .soft("  " + texts.note))
-      part.text(2, 1, lines.first ?? "", .text, width: part.width - 3)
+      let about = TextWrap.sentences(lines.first ?? "", width: part.width - 3)
+      part.text(2, 1, about, .text, width: part.width - 3)
       let key = Phrase.key("Enter") + .strong(" " + texts.does)
       let availableWidth = part.width - 2 - key.columns - 4
       let question = lines.count > 1 && lines[1].columns <= availableWidth ? lines[1] + "   " : ""

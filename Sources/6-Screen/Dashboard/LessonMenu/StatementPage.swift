@@ -13,7 +13,7 @@ extension Overlay {
 
 extension Overlay.Kind {
   static func statement(_ statement: Statement) -> Self {
-    var kind = Self("statement") { overlay, scene, lessons in
+    var kind = Self("pros and cons") { overlay, scene, lessons in
       StatementPage(statement, overlay, scene.state.learn, lessons())
     }
     kind.statement = statement
@@ -103,11 +103,13 @@ struct StatementPage: PageDialog {
 
   // MARK: Drawing
 
+  var subtitle: String { topic?.name ?? "" }
+  var note: Phrase {
+    position.map { .strong("\($0 + 1)") + .soft(" of \(state.playlist.count)") } ?? ""
+  }
+
   func show(_ canvas: inout Canvas) {
-    let path = ["Learn", topic?.name ?? "", "pros, cons and limits"].filter { !$0.isEmpty }
-    let note: Phrase =
-      position.map { .strong("\($0 + 1)") + .soft(" of \(state.playlist.count) ") } ?? ""
-    Page.draw(path.joined(separator: " › "), note, &canvas) { drawPage(&$0) }
+    Page.draw(&canvas) { drawPage(&$0) }
   }
 
   private func drawPage(_ page: inout Canvas) {

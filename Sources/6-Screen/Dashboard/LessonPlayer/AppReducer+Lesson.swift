@@ -29,6 +29,7 @@ extension AppReducer {
       if let design = lesson.step?.design {
         return commands.append(.lesson(.build(design.values(scene.designChoice))))
       }
+      if let key = state.keyInEstimate { return performTyped(key.intent) }
       if let estimate = lesson.step?.estimate { return submit(estimate) }
       if let questions = lesson.step?.scope, !questions.isEmpty { return ask(questions, lesson) }
       guard let predict = lesson.step?.predict else { return }
@@ -40,6 +41,14 @@ extension AppReducer {
       state.speed = 1
       commands.append(.lesson(.next))
     }
+  }
+
+  /// Does what a letter that was typed in place of an estimate asks for. Skipping goes straight to the
+  /// next step, whose whiteboard has the answer.
+  private mutating func performTyped(_ intent: Intent) {
+    state.estimate = AppState().estimate
+    guard intent == .lessonSkip else { return performLesson(intent) }
+    commands += [.lesson(.predict(.skipped)), .lesson(.next)]
   }
 
   /// Selects the host that the lesson step is about, so that pressing `K` kills that host.

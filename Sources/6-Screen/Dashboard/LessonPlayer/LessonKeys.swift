@@ -172,18 +172,23 @@ enum LessonKeys {
     return rows
   }
 
-  /// An estimate begins with a number, so until then, letters keep their meaning.
+  /// The field takes every letter, so that "nine hundred" skips nothing. A lesson's key acts only
+  /// once Enter has shown that its letter stands alone.
   private static func estimating(_ field: InputLine) -> [ScreenKey] {
     func edit(_ key: Key, _ reducer: inout AppReducer) { _ = reducer.state.estimate.handle(key) }
-    guard !field.scalars.isEmpty else {
+    let back = ScreenKey(.back, "leave", .high)
+    guard field.scalars.isEmpty else {
       return [
-        .typing("0-9", "type your estimate", .high, accepts: \.beginsNumber, action: edit),
-        ScreenKey(".", "begin with a decimal point", .helpOnly, action: edit),
+        .typing("a…z", "type the number and its unit", accepts: \.editsText, action: edit), back,
       ]
     }
+    func letter(_ name: String, _ label: String) -> ScreenKey {
+      .typing("\(name) Enter", label, .normal, accepts: { $0 == Key(name) }, action: edit)
+    }
     return [
-      .typing("a…z", "type the number and its unit", accepts: \.editsNumber, action: edit),
-      ScreenKey("Esc", "clear") { $1.state.estimate = AppState().estimate },
+      .typing("0-9", "type your estimate", .high, accepts: \.isDigit, action: edit),
+      letter("i", "hint"), letter("n", "skip"),
+      .typing("a…z", "type it in words", accepts: \.beginsText, action: edit), back,
     ]
   }
 
@@ -244,6 +249,15 @@ enum LessonKeys {
 }
 
 extension Key {
-  fileprivate var beginsNumber: Bool { isDigit || isPaste }
-  fileprivate var editsNumber: Bool { self != .character("?") && InputLine.accepts(self) }
+  /// A colon opens the prompt, and a question mark the help.
+  fileprivate var beginsText: Bool { isPaste || beginsSearch && self != .character(":") }
+  fileprivate var editsText: Bool { self != .character("?") && InputLine.accepts(self) }
+}
+
+extension AppState {
+  /// The lesson's key whose letter stands alone in the field of an estimate, if one does.
+  var keyInEstimate: KeyBinding? {
+    guard estimate.scalars.count == 1 else { return nil }
+    return Keymap.record(for: .character(estimate.scalars[0]), in: [.lesson])
+  }
 }

@@ -30,7 +30,7 @@ public enum LessonRefusal: Equatable, Sendable {
     case .stepIsDone: "This step is done."
     case .wouldLeave: "Leave the lesson first."
     case .wouldReset: "You can't reset the cluster in a lesson. Type retry to restart this step."
-    case .revealsAnswer: "Forks are disabled in lessons: they would reveal the next answer."
+    case .revealsAnswer: "What-if runs are disabled in lessons: they would reveal the next answer."
     case .revealsFault: "The messages would give away the fault. Diagnose it first."
     case .revealsRemedy: "The advice would give away the fault. Diagnose it first."
     case .bypassesDiagnosis: "Undo and heal are disabled in this step: diagnose the fault."

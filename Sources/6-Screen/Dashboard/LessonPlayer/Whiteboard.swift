@@ -72,7 +72,9 @@ extension LessonLines {
     let cursor = scene.state.estimate.cursor
     let shown = scalars[..<cursor].joined() + "_" + scalars[cursor...].joined()
     let field = Phrase(" \(shown)".leftAligned(min(width, 22)), Style(.strong, .bold, on: .chip))
-    let reading = estimate.parse(typed).map { "= " + estimate.words($0) }
+    let reading =
+      scene.state.keyInEstimate?.word.map { "Press Enter for \"\($0)\", or keep typing." }
+      ?? estimate.parse(typed).map { "= " + estimate.words($0) }
     return lines("Estimate", Self.emphasis) + [blank] + lines(estimate.ask, .text)
       + [blank, Line(text: field)] + lines(reading ?? "Type \(estimate.example).", .soft)
       + keys([("Enter", "answer")])

@@ -156,14 +156,7 @@ extension AppReducer {
   }
 
   mutating func writeByHand(_ view: MessageViewState) {
-    if !view.hasOfferedWrite, !simulation.isQuiet, context.lesson == nil {
-      // On the dashboard, w asks why, so the user may not mean to change anything.
-      state.messageView?.hasOfferedWrite = true
-      say(
-        .note,
-        "Here, w sends a write. Press it again to write the key \(keyByHand(view)). "
-          + "To ask why requests fail, press Esc and then w.")
-    } else if simulation.hasItems(key: keyByHand(view)) {
+    if simulation.hasItems(key: keyByHand(view)) {
       let item = simulation.items.nextName
       sendByHand({ .append(key: $0, item: item, via: $1) }, view)
     } else {
@@ -180,6 +173,17 @@ extension AppReducer {
     guard state.messageView != nil, context.lesson?.stage != .asking else { return }
     closeMessages()
     state.overlays = []
+  }
+
+  /// Returns to the dialogs that opened the view. A lesson that is played in the view gets its own
+  /// diagram back behind them.
+  mutating func leaveMessages() {
+    closeMessages()
+    guard context.lesson?.isPlayedInMessages == true else { return }
+    let dialogs = state.overlays
+    state.overlays = []
+    openLikelyMessages()
+    state.overlays = dialogs
   }
 
   mutating func closeMessages() {
@@ -234,9 +238,6 @@ extension AppReducer {
     let key = keyByHand(view)
     if view.query.subject != .key(key) || view.query.isFocused {
       openMessages(about: .key(key))
-      // Without traffic, a key that changes the subject sends nothing, so that the reader first
-      // sees from where.
-      if simulation.isQuiet || context.lesson != nil { return }
     }
     guard let side = state.messageView?.side else { return }
     let before = commands.count

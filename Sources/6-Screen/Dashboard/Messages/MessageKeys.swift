@@ -61,7 +61,8 @@ struct MessageKeys {
       }
     }
     let inPanels = ScreenKey.note(
-      scene.lesson == nil ? "z Enter" : "z", "That key works in the panels. Esc returns to them.")
+      scene.lesson == nil ? "z Enter" : "z",
+      "That key works in the panels. Press a panel's number first.")
     return ([move, next, subject, back("back"), inPanels, release] + requests + jumps)
       .map { $0.with(.helpOnly) }
   }
@@ -103,14 +104,13 @@ struct MessageKeys {
   }
 
   private func back(_ label: String) -> ScreenKey {
-    // A lesson that is played in this view has no level between it and the page that opened it.
-    if scene.state.isExample, scene.lesson?.instrument == .messages {
-      return ScreenKey("Esc", "back", .essential, help: "Return to the page.") {
+    if scene.lesson?.isPlayedInMessages == true, view.returnsTo.isEmpty {
+      return ScreenKey("Esc", "leave", .essential, help: "Leave the lesson. The menu resumes it.") {
         $1.perform(.lessonLeave)
       }
     }
     return ScreenKey("Esc", label, .essential, help: "Close the message view.") {
-      $1.closeMessages()
+      $1.leaveMessages()
     }
   }
 

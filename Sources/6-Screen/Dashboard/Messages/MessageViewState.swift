@@ -17,8 +17,6 @@ public struct MessageViewState: Equatable, Sendable {
   var returnsTo: [Overlay] = []
   /// Whether opening the view paused the run.
   var resumesRun = false
-  /// Whether `w` has said that it sends a write here.
-  var hasOfferedWrite = false
   /// How far the diagram is behind the clock, if it can't keep up with the run.
   public var lag: SimDuration?
 

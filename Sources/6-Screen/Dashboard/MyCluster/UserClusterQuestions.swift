@@ -13,7 +13,7 @@ struct UserClusterQuestions: Dialog {
 
   var title: String { "My own cluster" }
   var note: Phrase { .soft("no data leaves this computer") }
-  var subtitle: String { "answer five questions, or paste a status" }
+  var subtitle: String { "five questions, or a paste" }
   var isPage: Bool { true }
   var width: Int { .max }
   func height(width: Int) -> Int { .max }
@@ -338,6 +338,25 @@ struct UserClusterQuestions: Dialog {
 
 extension Overlay.Kind {
   /// The form that asks the user five questions about their own cluster.
-  public static let userCluster = Self("own") { _, scene, _ in UserClusterQuestions(scene.state.own)
+  public static let userCluster = Self("my own cluster") { _, scene, _ in
+    UserClusterQuestions(scene.state.own)
+  }
+}
+
+extension Key {
+  /// Whether the key is a paste that `clustertop new` recognizes, even if it finds an error in it.
+  public var isStatusTable: Bool {
+    guard case .paste(let text) = self else { return false }
+    do { return try PastedCluster.read(text) != nil } catch { return true }
+  }
+}
+
+extension AppReducer {
+  /// Opens the form, filled in from a pasted status table.
+  mutating func importCluster(_ text: String) {
+    if isRefused(.open) { return }
+    state.own.updatePreview()
+    state.own.paste(text)
+    state.overlays = [Overlay(.userCluster)]
   }
 }

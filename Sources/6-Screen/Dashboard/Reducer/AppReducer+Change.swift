@@ -194,6 +194,9 @@ extension AppReducer {
         return say(
           .note, "N can't exceed the number of nodes, \(scene.present). Press A to add one.")
       }
+      if field != .n, value > max(storage.n, field.value(in: storage)) {
+        return say(.note, "R and W can't exceed N, which is \(storage.n).")
+      }
       if let kind = SettingCatalog.find(field.path)?.kind, case .integer(let range) = kind.single,
         !range.contains(value)
       {

@@ -15,7 +15,7 @@ extension AppReducer {
       SystemPanel.move(move, &state, scene, in: size)
     case .move(let move): PanelCatalog.panel(state.focus).move(move, &state, scene)
     case .details: openDetails()
-    case .zoom: state.isZoomed.toggle()
+    case .zoom: toggleZoom()
     case .back: goBack()
     case .observer: toggleObserver()
     default: break
@@ -23,6 +23,7 @@ extension AppReducer {
   }
 
   private mutating func cyclePanel(_ by: Int) {
+    if state.isZoomed { return say(.note, "There is no other dial here. Esc leaves the zoom.") }
     let order = PanelCatalog.numbered.enumerated().filter {
       $1 == state.focus || Intent.panel($0 + 1).isOffered(simulation)
     }.map(\.element)
@@ -35,16 +36,25 @@ extension AppReducer {
     state.overlays.append(PanelCatalog.panel(state.focus).detail(scene))
   }
 
-  /// Goes back one level: out of the zoom, the filter, the focused panel, and then the lesson or
-  /// the example.
+  /// Leaving a zoom leaves its panel too, so that keys such as `+` have their usual meaning again.
+  private mutating func toggleZoom() {
+    guard state.focus != .lesson else {
+      return say(.note, "Press a panel's number first, and then z.")
+    }
+    state.isZoomed.toggle()
+    // The system diagram is a screen of its own, with or without the zoom.
+    if !state.isZoomed, state.focus != .path { state.focus = .home(of: context.lesson) }
+  }
+
+  /// Removes the last part of the status line: the filter, the panel, and then the lesson or the
+  /// example.
   private mutating func goBack() {
-    let home = PanelID.home(of: context.lesson)
-    if state.isZoomed {
-      state.isZoomed = false
-    } else if !state.nodeFilter.isEmpty {
+    if !state.nodeFilter.isEmpty {
       state.nodeFilter = ""
-    } else if state.focus != home {
-      state.focus = home
+    } else if state.isInPanel(context.lesson) {
+      state.isZoomed = false
+      state.focus = .home(of: context.lesson)
+      if context.lesson?.isPlayedInMessages == true { openLikelyMessages() }
     } else if hasLesson {
       performLesson(.lessonLeave)
     } else if state.isExample {

@@ -122,7 +122,8 @@ public struct AppReducer {
 
   private mutating func explainUnbound(_ key: Key) {
     switch key {
-    case .paste: say(.error, "Pasted text is ignored here. To import your cluster, press O first.")
+    case .paste(let text) where key.isStatusTable: importCluster(text)
+    case .paste: say(.error, "That paste isn't a database's status table, so it is ignored.")
     case .character: say(.error, "\(key) does nothing here; press ? for shortcuts")
     default: break
     }
@@ -209,13 +210,13 @@ extension AppReducer {
       guard state.hasOtherFork || intent == .compareForks && state.hasAlternativeFork else {
         guard !state.hasAlternativeFork else {
           return say(
-            .note, "The fork in V is only a what-if. Rewind ([) and act to make a real one.")
+            .note, "V only shows its what-if run. To make one of your own, rewind ([) and act.")
         }
         return say(
           .note,
           simulation.canFork
-            ? "No other fork yet. Rewind with [ and change something to create one."
-            : "This run is too large to fork automatically. Rewind ([) and make a change."
+            ? "No what-if run yet. Rewind with [ and change something to start one."
+            : "This run is too large for an automatic what-if. Rewind ([) and make a change."
         )
       }
       commands.append(intent == .switchFork ? .switchFork : .compareForks)

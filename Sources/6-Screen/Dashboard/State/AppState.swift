@@ -67,6 +67,9 @@ public struct AppState: Equatable, Sendable {
   /// The clusters that are open, this one among them, and the lessons that wait to be resumed. The
   /// main loop sets this.
   public var openClusters: [OpenCluster] = []
+  /// The name of this cluster or lesson, after the way that Esc leads back through others. The main
+  /// loop sets this.
+  public var trail: [String] = []
   /// The description of the open scenario. The main loop sets this.
   public var about = ""
   /// Whether this cluster or lesson was opened from a page, as an example. Esc then leads back to
@@ -100,13 +103,15 @@ public struct AppState: Equatable, Sendable {
   /// of one component.
   public var design: [Int] = []
   /// The estimate that the learner is typing.
-  var estimate = InputLine(limit: 20)
+  var estimate = InputLine(limit: 30)
   public var lessonEnding = LessonEnding()
 
   /// Closes other dialogs and opens the lesson menu, with the next lesson to play selected.
   public mutating func openLessons(_ lessons: [LessonEntry]) {
     let course = Course(lessons, userTopics: learn.userTopics)
-    overlays = [Overlay(.lessons, row: course.nextRow(on: learn.path, resuming: learn.lastLeft))]
+    var menu = Overlay(.lessons, state: LearnMenuState(course, userTopics: learn.userTopics))
+    menu.row = course.nextRow(on: learn.path, resuming: learn.lastLeft)
+    overlays = [menu]
   }
 
   /// Whether a dialog is open, possibly behind another one.

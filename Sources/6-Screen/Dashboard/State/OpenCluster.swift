@@ -10,16 +10,16 @@ public struct OpenCluster: Equatable, Sendable {
 
   /// Identifies it in `AppCommand.switchTo`.
   let id: Int
-  let name: String
   /// The name with the time at which it was left.
   let title: String
   let role: Role
   /// What it consists of, such as `8 nodes, 2 actions`.
   let summary: String
 
-  public init(id: Int, name: String, title: String, role: Role, summary: String) {
-    (self.id, self.name, self.title, self.role, self.summary) = (id, name, title, role, summary)
+  public init(id: Int, title: String, role: Role, summary: String) {
+    self.id = id
+    self.title = title
+    self.role = role
+    self.summary = summary
   }
-
-  var isLesson: Bool { if case .lesson = role { true } else { false } }
 }

@@ -34,6 +34,7 @@ public struct Overlay: Equatable, Sendable {
   /// Identifies a dialog. Most dialogs declare their `Kind` in their own file, and are opened by a
   /// shortcut in `Keymap`.
   public struct Kind: Hashable, Sendable {
+    /// What the status line calls the dialog. A colon begins a part that it leaves out.
     public let name: String
     /// For a details dialog, the item whose details it shows.
     private(set) var detail: Detail?

@@ -113,22 +113,21 @@ extension Command {
     // recording has its own seed.
     let seed = try arguments.seed() ?? (scenario.recording == nil ? preferences.seed : nil)
     if let name = arguments.text(.theme) { _ = try ThemeStore.source(of: name) }
-    var configuration = scenario.configuration
-    if let seed { configuration.seed = seed }
-    let simulation: Simulation
-    do { simulation = try Simulation(configuration) } catch {
-      throw Failure("\(scenario.name): \(error.message)")
-    }
+    var start = try DashboardStart(scenario, seed: seed)
+    start.lesson = lesson
+    start.showsMenu = menu
+    start.isPaused = arguments.has(.paused)
+    start.speed = speed
     let options = terminalOptions(arguments, preferences)
     // Check the output files now, so that an unwritable file is reported before the session begins.
-    if arguments.has(.record), configuration.trace != nil {
+    if arguments.has(.record), scenario.configuration.trace != nil {
       throw Failure(
         "--record can't be used with a trace file, because recordings don't include the trace")
     }
     try checkFile(.record, arguments)
     try checkFile(.film, arguments)
     if arguments.has(.plain) {
-      let session = PlainSession(simulation, scenario, seed: seed)
+      let session = PlainSession(start.simulation, scenario, seed: seed)
       session.recordingPath = arguments.text(.record)
       let outcome: Result<Int32, Failure>
       do throws(Failure) {
@@ -159,20 +158,12 @@ extension Command {
         try AsciicastTerminal(
           terminal, theme.theme, path: file, title: "clustertop \(scenario.name)")
       } else { nil }
-    let session = DashboardSession(
-      simulation, scenario, theme: theme, seed: seed, terminal: film ?? terminal)
+    let session = DashboardSession(start, theme: theme, terminal: film ?? terminal)
     terminal.isPaste = { [weak session] in session?.isPaste($0) ?? false }
     session.preloadsLessons = true
     session.recordingPath = arguments.text(.record)
-    session.state.speed = speed
-    session.state.isPaused = arguments.has(.paused)
     session.state.profile.isMouseOn = options.mouse
     (session.followsBackground, session.background) = (chosen == nil, background)
-    if menu { session.openLessonMenu() }
-    if let lesson {
-      session.startLesson(lesson)
-      session.state.isPaused = arguments.has(.paused)
-    }
     if let problem { session.state.message = Message(.error, problem) }
     let code = session.run()
     // Save the session recording and the asciinema screen recording independently, so that an error

@@ -34,25 +34,18 @@ extension Command {
     run: { arguments throws(Failure) in try takePicture(arguments) })
 
   private static func takePicture(_ arguments: Arguments) throws(Failure) -> Int32 {
-    let scenario = try ScenarioLoader.loadOrCommand(
-      arguments.operands.first ?? "default", arguments)
+    let name = arguments.operands.first ?? "default"
+    let scenario = try ScenarioLoader.loadOrCommand(name, arguments)
     let size = try size(arguments.text(.pictureSize) ?? "120x40")
     let at = try arguments.duration(.pictureTime, in: .zero...Scenario.maxDuration)
     let steps = try steps(arguments.text(.pictureKeys) ?? "", at: at ?? .seconds(30))
     let theme = try ThemeStore.find(arguments.text(.theme) ?? ThemeStore.bundledNames[0])
-    var configuration = scenario.configuration
-    if let seed = try arguments.seed() { configuration.seed = seed }
-    let simulation: Simulation
-    do { simulation = try Simulation(configuration) } catch {
-      throw Failure("\(scenario.name): \(error.message)")
-    }
-    var session = HeadlessDashboard(simulation, scenario, theme: theme, size: size)
+    // A lesson starts as it does with `clustertop lesson`, over the default cluster.
+    let cluster = scenario.lesson == nil ? scenario : try ScenarioLoader.load("default", arguments)
+    var start = try DashboardStart(cluster, seed: try arguments.seed())
+    if scenario.lesson != nil || Catalog.onCallShifts.contains(name) { start.lesson = name }
+    var session = HeadlessDashboard(start, theme: theme, size: size)
     if arguments.text(.pictureForm) == "text" { session.dropColor() }
-    if let id = arguments.operands.first,
-      scenario.lesson != nil || Catalog.onCallShifts.contains(id)
-    {
-      session.startLesson(id)
-    }
     let frame = try arguments.duration(
       .pictureFrames, in: .milliseconds(50)...SimDuration.seconds(60))
     if let frame {

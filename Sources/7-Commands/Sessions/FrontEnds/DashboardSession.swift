@@ -3,7 +3,6 @@ import ClusterSim
 import CommandSupport
 import Dashboard
 import Platform
-import Products
 import ScenarioFiles
 import Studies
 
@@ -195,7 +194,7 @@ package final class DashboardSession: Session {
   /// text stays keys, as scripts send them.
   package func isPaste(_ text: String) -> Bool {
     if text.contains(" "), AppReducer.awaitsPaste(state, timeline.simulation) { return true }
-    do { return try PastedCluster.read(text) != nil } catch { return true }
+    return Key.paste(text).isStatusTable
   }
 
   private func reduce(_ key: Key) -> [AppCommand] {

@@ -25,6 +25,11 @@ package struct HeadlessDashboard {
     shared.keepsProgress = false
   }
 
+  package init(_ start: DashboardStart, theme: ThemeStore.Entry, size: Size) {
+    terminal = HeadlessTerminal(size)
+    shared = DashboardSession(start, theme: theme, terminal: terminal, keepsProgress: false)
+  }
+
   /// The session, for changing it. Other copies of this value keep the old one.
   private var session: DashboardSession {
     mutating get {

@@ -20,7 +20,7 @@ enum PlainCommand: String, CaseIterable {
   private var meaning: String {
     switch self {
     case .run: "advance the simulation by TIME, such as 10s; an empty line advances it by 1s"
-    case .back: "rewind by TIME; making a change after rewinding forks the run"
+    case .back: "rewind by TIME; making a change after rewinding starts a what-if run"
     case .step: "process the next simulation event"
     case .messages: "list the recent messages about a key, about a node, or of an election"
     case .status: "show the state of the cluster"

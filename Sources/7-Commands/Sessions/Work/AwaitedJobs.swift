@@ -10,7 +10,7 @@ struct ForkSwitchJob: Job {
   }
 
   func status(_ session: Session) -> String? {
-    session.timeline.savedForks.first.map { "Advancing the other fork: " + $0.timeline.seekText }
+    session.timeline.savedForks.first.map { "Advancing the other run: " + $0.timeline.seekText }
   }
 }
 
@@ -30,7 +30,7 @@ struct ForkComparisonJob: Job {
   }
 
   func status(_ session: Session) -> String? {
-    lagging.map { "Running both forks to compare them: " + forks[$0].seekText }
+    lagging.map { "Advancing both runs to compare them: " + forks[$0].seekText }
   }
 }
 

@@ -1,0 +1,43 @@
+import ClusterSim
+import Formatting
+
+/// What the screen calls an open cluster: what was chosen when it opened, such as `Raft` or
+/// `Leaderless, 64 tokens`. Files and JSON use the scenario's name instead.
+public struct ClusterName: Equatable, Sendable {
+  /// Nil for the opening cluster, whose name says nothing.
+  private let scenario: String?
+  private var engine: Settings.Engine?
+  /// The paths of the settings that were chosen, each with the words for its value.
+  private var settings: [Choice] = []
+  /// Tells clusters of the same name apart. The first is 1.
+  public var number = 1
+
+  private struct Choice: Equatable, Sendable {
+    let path: String
+    let words: String
+  }
+
+  public init(_ simulation: Simulation, scenario: String? = nil) {
+    let name = scenario ?? simulation.configuration.name
+    self.scenario = name == "default" ? nil : name
+    engine = name == "default" ? simulation.settings.storage.engine : nil
+  }
+
+  public mutating func choose(_ engine: Settings.Engine) { self.engine = engine }
+
+  /// Adds a setting's value in `chosen`, in place of an earlier choice for that setting.
+  public mutating func choose(_ setting: SettingDefinition, in chosen: Settings) {
+    if setting.path == "storage.engine" { return choose(chosen.storage.engine) }
+    let words =
+      setting.path == "ring.vnodes"
+      ? counted(chosen.ring.vnodes, "token")
+      : "\(setting.standardPath.split(separator: ".").last ?? "") \(setting.text(in: chosen))"
+    settings.removeAll { $0.path == setting.path }
+    settings.append(Choice(path: setting.path, words: words))
+  }
+
+  public var text: String {
+    let parts = [scenario, engine?.title].compactMap(\.self) + settings.map(\.words)
+    return parts.joined(separator: ", ") + (number > 1 ? " (\(number))" : "")
+  }
+}
