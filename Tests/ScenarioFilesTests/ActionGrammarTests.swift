@@ -86,6 +86,7 @@ import Testing
     ("promote n2 group 3", .promote(node: "n2", group: 3)),
     ("transfer n3 group 2", .transfer(node: "n3", group: 2)),
     ("reshard", .reshard), ("release", .release), ("purge-queue", .tier(verb: "purge-queue")),
+    ("release 3", .releaseMessage(3)), ("drop 3", .dropMessage(3)),
     ("burst-queue", .tier(verb: "burst-queue")),
     ("purge-cdn", .tier(verb: "purge-cdn")), ("move-name", .tier(verb: "move-name")),
     ("split user:1", .split(key: "user:1", replicas: 8)),

@@ -77,6 +77,9 @@ import Testing
       ] { try? $0.set(path, to: value) }
     }
     tiered.run(until: .zero + .seconds(3))
+    // Orders are tried only without traffic.
+    var quiet = try self.simulation(rate: 0)
+    try quiet.inject(.write(key: "x", via: "n1"))
     for definition in MetricCatalog.all {
       let forms: [String] =
         switch definition.source {
@@ -92,7 +95,7 @@ import Testing
       for form in forms {
         let metric = try Metric.parse(definition.name + form, names: names)
         #expect(metric.text == definition.name + form)
-        let values = [simulation, sharded, tiered].map { metric.value(in: $0) }
+        let values = [simulation, sharded, tiered, quiet].map { metric.value(in: $0) }
         #expect(values.contains { $0?.isFinite == true }, "\(metric.text) is not measured")
       }
     }

@@ -76,6 +76,67 @@ import Testing
     #expect(cluster.outcome(write) == .info)
   }
 
+  @Test(arguments: ["w", "x", "y", "z"]) func heldMessages_areNumberedByNode(key: String) throws {
+    var cluster = try Cluster("storage.read_repair=false", "storage.r=1")
+    let write = try cluster.act("write \(key) via n1 holding n3 n2")
+    #expect(cluster.simulation.heldMessageNumbers == [1, 2])
+    try cluster.act("release 2")
+    #expect(cluster.outcome(write) == .ok)
+    #expect(try cluster.read("\(key) from n2") == 0 && cluster.read("\(key) from n3") == 1)
+    #expect(cluster.refusal("drop 2") == "message 2 is no longer held; 1 is")
+    #expect(cluster.refusal("release 7") == "message 7 is not held; 1 is")
+  }
+
+  @Test func droppedWrite_timesOut_andOnlyHoldingReplicasHoldsItsHints() throws {
+    for (held, hints) in [("n2 n3", [Int]()), ("replicas", [3, 4])] {
+      var cluster = try Cluster("storage.r=1")
+      let write = try cluster.act("write x via n1 holding \(held)")
+      try cluster.act("drop 1", wait: 3)
+      #expect(cluster.outcome(write) == .pending)
+      // A held hint is not sent again, however long it waits.
+      try cluster.act("drop 2", wait: 10)
+      #expect(cluster.outcome(write) == .info)
+      if hints.isEmpty {
+        #expect(try cluster.read("x from n3") == 1)
+        continue
+      }
+      #expect(cluster.simulation.heldMessageNumbers == hints)
+      #expect(try cluster.read("x from n3") == 0)
+      try cluster.act("drop 4")
+      #expect(cluster.simulation.heldMessageNumbers == [3, 5])
+      try cluster.act("release")
+      #expect(try cluster.read("x from n3") == 1 && cluster.simulation.hintsWaiting == 0)
+    }
+  }
+
+  @Test func holdingReplicas_holdsTheReadRepair() throws {
+    var cluster = try Cluster()
+    for action in ["write x via n1 holding replicas", "read x via n1 holding replicas"] {
+      try cluster.act(action)
+    }
+    for action in ["release 3", "release 4"] { try cluster.act(action) }
+    #expect(cluster.simulation.heldMessageNumbers == [1, 2, 5, 6])
+    try cluster.act("release 6")
+    let replicas = cluster.simulation.storageNodes
+    #expect(
+      replicas.map { cluster.simulation.versionTime(ofKey: "x", on: $0) != nil }
+        == [true, false, true])
+  }
+
+  @Test(arguments: ["primary-replica", "multi-primary"])
+  func heldLog_arrivesInOrder_andIsNeverDropped(engine: String) throws {
+    var cluster = try Cluster(
+      "storage.engine=\(engine)", "storage.shards=1", "replication.mode=async")
+    for _ in 1...2 { try cluster.act("write x via n1 holding n3") }
+    #expect(cluster.refusal("release 2") == "a log arrives in order; release message 1 first")
+    #expect(cluster.refusal("drop 1").contains("never dropped"))
+    try cluster.act("release 1", wait: 3)
+    #expect(try cluster.read("x from n3") == 1 && cluster.simulation.heldMessageNumbers == [2])
+    try cluster.act("release 2")
+    try cluster.act("write x via n1")
+    #expect(try cluster.read("x from n3") == 3 && cluster.simulation.heldMessageCount == 0)
+  }
+
   @Test func read_fromFewerThanR_fails() throws {
     var cluster = try Cluster()
     #expect(try cluster.read("x from n1") == nil)
@@ -160,7 +221,7 @@ import Testing
         == .read(key: "as", via: nil, script: .init(client: "via", replicas: ["n1", "holding"])))
     for text in [
       "read x as a via n1 from n1 n2 holding n3", "append holding as holding n1",
-      "join E in here at -8",
+      "join E in here at -8", "read x from n1 holding replicas c-here",
     ] {
       #expect(try ActionGrammar.parse(text).text == text)
     }

@@ -103,7 +103,7 @@ extension KeyTopic {
     return candidates.suffix(4).flatMap { number -> [MessageRow] in
       guard let request = requests[number], request.ended == nil,
         simulation.now - request.invoked >= Outcomes.stallAfter,
-        simulation.world.scripts[trace: number].map({ $0.hasHeld && !$0.held.isEmpty }) != true
+        simulation.world.scripts[trace: number]?.heldCount ?? 0 == 0
       else { return [] }
       let waited = (simulation.now - request.invoked).rounded
       var calls = silentCalls(surviving(request.calls, simulation))

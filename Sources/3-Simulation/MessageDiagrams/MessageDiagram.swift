@@ -27,7 +27,12 @@ public struct MessageDiagram: Sendable {
   /// The faults that are in effect at the end.
   public let faults: FaultSnapshot
 
+  /// The numbers of the messages that are held at the end.
+  public let heldNumbers: [Int]
+
   private var selection: RowSelection
+  /// An ID above those of all rows.
+  private let nextID: Int
 
   public init(_ recorder: MessageRecorder) {
     let (topic, simulation) = (recorder.topic, recorder.simulation)
@@ -38,12 +43,15 @@ public struct MessageDiagram: Sendable {
     faults = recorder.faults
     selection = recorder.settled
     selection.add(recorder.rows[...], topic.prominences(of: recorder.rows), topic, simulation)
+    selection.rows.removeAll(where: recorder.heldRows.isReplaced)
+    heldNumbers = simulation.heldMessageNumbers
     hidden = recorder.unrecorded + selection.hidden
     for (offset, var row) in topic.ongoingRows(in: simulation).enumerated() {
       (row.id, row.at, row.faults) = (recorder.nextID + offset, simulation.now, recorder.faults)
       row.isOngoing = true
       selection.rows.append(row)
     }
+    nextID = max(recorder.nextID, selection.rows.last.map { $0.id + 1 } ?? 0)
     dropUnrelatedRows(simulation)
     selection.rows.insert(contentsOf: Self.earlierFaults(recorder), at: 0)
     landmark = topic.landmark(in: rows)
@@ -55,6 +63,19 @@ public struct MessageDiagram: Sendable {
         selection.rows[index].count += topic.choice.repeats[number] ?? 0
       }
     }
+  }
+
+  /// The diagram with the messages that are still held below everything that has happened, as a list
+  /// to choose from.
+  public var withHeldMessagesLast: MessageDiagram {
+    var diagram = self
+    diagram.selection.rows.removeAll { $0.fate == .held }
+    for var row in rows where row.heldNumber.map(heldNumbers.contains) == true {
+      (row.id, row.faults, row.isOngoing) = (nextID + row.heldNumber!, faults, true)
+      row.detail = rows.last?.detail
+      diagram.selection.rows.append(row)
+    }
+    return diagram
   }
 
   /// The rows for the query's faults that began before the recording.

@@ -19,6 +19,8 @@ public final class MessageRecorder {
   private(set) var faults = FaultSnapshot()
   private(set) var initialFaults = FaultSnapshot()
 
+  private(set) var heldRows = HeldRows()
+
   /// Called for each message about the subject that reaches its receiver, even if it gets no row.
   var onDelivery: ((Message) -> Void)?
 
@@ -181,10 +183,7 @@ public final class MessageRecorder {
       loggedLines = simulation.log.total
       faults = FaultSnapshot(simulation)
     }
-    if let action = event.action, action.requestedKey == nil {
-      losses = []
-      append(row(for: action))
-    }
+    if let action = event.action, action.requestedKey == nil { note(action) }
 
     var changes = changes(of: watchedHosts(event))
     if let arrival {
@@ -192,39 +191,69 @@ public final class MessageRecorder {
       let isQueued =
         isWaiting && arrival.fate == .delivered && arrival.message.kind.takesEffectInWorker
       if let draft = arrival.draft, !isQueued {
-        append(draft, arrival.message, arrival.fate, origin, states: changes)
+        append(draft, arrival.message, arrival.handle, arrival.fate, origin, states: changes)
         changes = []
       }
       if !isQueued, !isWaiting || arrival.fate == .delivered { inFlight[arrival.handle] = nil }
     }
     for row in topic.rows(after: event, changes: changes, in: simulation) { append(row) }
-    for (draft, message, fate, thread) in stopped {
-      append(draft, message, fate, (simulation.now, thread), states: [])
+    for sent in stopped.sorted(by: { $0.heldNumber ?? 0 < $1.heldNumber ?? 0 }) {
+      let fate: MessageRow.Fate = sent.heldNumber == nil ? .dropped : .held
+      append(sent.draft, sent.message, sent.handle, fate, (simulation.now, sent.thread), states: [])
     }
+  }
+
+  private func note(_ action: Action) {
+    losses = []
+    switch action {
+    case .releaseMessage(let number): heldRows.release(number)
+    case .dropMessage(let number):
+      guard var row = heldRows.drop(number), let receiver = row.receiver else { break }
+      row.explanation = explanation(of: .dropped, from: row.sender ?? receiver, to: receiver)
+      append(row)
+    default: append(row(for: action))
+    }
+    revision += 1
+  }
+
+  /// A message that was just sent, and is held or was dropped by a lossy link.
+  private struct StoppedMessage {
+    let draft: MessageDraft
+    let message: Message
+    let handle: UInt64
+    let thread: UInt64?
+    var heldNumber: Int?
+  }
+
+  private func heldMessage(_ handle: UInt64) -> HeldMessage? {
+    simulation.world.scripts.heldMessages.first { $0.handle == handle }
   }
 
   /// Notes when the event's messages were sent, and returns those that are held or that a lossy
   /// link dropped.
   private func noteSent(
     _ event: inout TopicEvent, cause: UInt64?, hasPayloads: Bool = true
-  ) -> [(MessageDraft, Message, MessageRow.Fate, UInt64?)] {
+  ) -> [StoppedMessage] {
     guard simulation.world.sentMessages?.isEmpty == false else { return [] }
-    var stopped: [(MessageDraft, Message, MessageRow.Fate, UInt64?)] = []
+    var stopped: [StoppedMessage] = []
     for (handle, message) in simulation.world.sentMessages! where topic.concerns(message) {
       event.sent.append(message)
       let thread = topic.thread(of: message, cause: cause, in: simulation)
       if simulation.world.messages.contains(handle) {
         inFlight[handle] = (simulation.now, thread)
-        if simulation.world.scripts.heldMessages.contains(handle),
+        if let number = heldMessage(handle)?.number,
           let draft = topic.describe(message, thread: thread, in: simulation)
         {
-          stopped.append((draft, message, .held, thread))
+          stopped.append(
+            StoppedMessage(
+              draft: draft, message: message, handle: handle, thread: thread, heldNumber: number))
         }
       } else if hasPayloads && event.kind != nil || !message.kind.needsDeliveryTracking
         || message.kind.isWriteRequest,
         let draft = topic.describe(message, thread: thread, in: simulation)
       {
-        stopped.append((draft, message, .dropped, thread))
+        stopped.append(
+          StoppedMessage(draft: draft, message: message, handle: handle, thread: thread))
       }
     }
     simulation.world.sentMessages!.removeAll(keepingCapacity: true)
@@ -261,7 +290,7 @@ public final class MessageRecorder {
   // MARK: Rows
 
   private func append(
-    _ draft: MessageDraft, _ message: Message, _ fate: MessageRow.Fate,
+    _ draft: MessageDraft, _ message: Message, _ handle: UInt64, _ fate: MessageRow.Fate,
     _ origin: (sentAt: Instant, thread: UInt64?)?, states: [HostLabel]
   ) {
     let (from, to) = (NodeID(message.from), NodeID(message.to))
@@ -275,10 +304,20 @@ public final class MessageRecorder {
         row.explanation +=
           " The message took \((simulation.now - sentAt).rounded), because it was retransmitted."
       }
+      // The user who delivers a message sees it arrive, even if it changes nothing.
+      if row.purpose == .idle, heldRows.wasReleased(handle) { row.purpose = .step }
       if row.states.isEmpty, row.purpose == .idle || row.purpose == .unrelated {
         if row.purpose == .idle, from != to { unrecorded += 1 }
         return
       }
+    } else if fate == .held, let held = heldMessage(handle) {
+      guard row.purpose != .unrelated else { return }
+      (row.heldNumber, row.purpose, row.tone) = (held.number, .step, .plain)
+      row.explanation =
+        from == to
+        ? "\(simulation.opening(from)) does this only when message \(held.number) is released."
+        : "Message \(held.number) to \(simulation.speaker(to)) stays under way until it is released."
+      heldRows.add(row, held)
     } else {
       guard row.purpose != .unrelated else { return }
       let loss = Loss(from: message.from, to: message.to, label: row.label, thread: origin?.thread)
@@ -320,11 +359,6 @@ public final class MessageRecorder {
 
   private func explanation(of fate: MessageRow.Fate, from: NodeID, to: NodeID) -> String {
     let (sender, receiver) = (simulation.opening(from), simulation.speaker(to))
-    guard fate != .held else {
-      return from == to
-        ? "\(sender) does this only after the release."
-        : "This message stays under way until the release, and later messages overtake it."
-    }
     let reason =
       switch fate {
       case .blocked: "The partition keeps this message from \(receiver)."

@@ -47,6 +47,8 @@ public struct MessageRow: Sendable {
   public internal(set) var sentAt: Instant?
   public internal(set) var event = Event.note
   public internal(set) var fate = Fate.delivered
+  /// The number by which `release` and `drop` name a held message.
+  public internal(set) var heldNumber: Int?
   /// What the message carries, or what the host did, in a few words.
   public internal(set) var label: String {
     didSet { shortLabel = nil }
@@ -144,7 +146,7 @@ public struct MessageRow: Sendable {
   public func isBroadcast(with other: MessageRow) -> Bool {
     sender != nil && sender == other.sender && sentAt != nil && sentAt == other.sentAt
       && label == other.label && count == other.count && fate == other.fate
-      && operations == other.operations
+      && operations == other.operations && fate != .held
       && (operations.isEmpty || fate != .delivered)
   }
 

@@ -104,7 +104,9 @@ struct RowSelection: Sendable {
 
   /// The index of a recent row that has the same message for the same operations.
   private func original(of row: MessageRow) -> Int? {
-    guard row.sender != nil, !row.operations.isEmpty, row.states.isEmpty, row.outcome == nil else {
+    guard row.sender != nil, !row.operations.isEmpty, row.states.isEmpty, row.outcome == nil,
+      row.fate != .held
+    else {
       return nil
     }
     return rows.indices.suffix(Self.repeatReach).reversed().prefix { rows[$0].action == nil }.first

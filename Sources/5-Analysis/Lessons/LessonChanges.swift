@@ -50,7 +50,7 @@ struct LessonChanges {
       if splitCount > 1 { others.append(action) }
     case .read, .write, .append: requests.append(action)
     case .kill, .restart, .freeze, .thaw, .wipe, .fault, .recover, .partition, .outage, .heal,
-      .coldCache, .burst, .hotKey, .ramp, .set, .release:
+      .coldCache, .burst, .hotKey, .ramp, .set, .release, .releaseMessage, .dropMessage:
       break
     }
   }

@@ -16,13 +16,17 @@ extension Option {
     "fail", value: "ACTIONS", "try only this failure, such as \"kill n1, kill n2\"")
   static let sequences = Option(
     "sequences", "also search for series of faults that lose writes or make reads stale")
+  static let orders = Option(
+    "orders", "instead, try every order of the messages of the scenario's reads and writes")
 }
 
 extension Command {
   public static let risks = Command(
     "risks", operands: "[SCENARIO]", count: 0...1,
     "Shows how each single failure would affect clients, worst first",
-    options: [.failure, .sequences, .failureTime, .failureDuration, .seed, .set, .textOrJSON],
+    options: [
+      .failure, .sequences, .orders, .failureTime, .failureDuration, .seed, .set, .textOrJSON,
+    ],
     notes: """
       Each failure in the dashboard's fault menu (`x`) is injected into every node, zone, data
       center, cache and tier, each in a separate run. Failed requests, stale reads and lost writes
@@ -33,6 +37,7 @@ extension Command {
       but not of the JSON. The scenario's own actions run only if they are scheduled before --at.
       With --sequences, it also tries series of crashes and partitions, then series with one wiped
       disk or a power failure, and prints the shortest harmful one as a scenario.
+      With --orders, it counts the orders that are not linearizable, and prints the shortest.
       The exit code is 1 if any single failure makes the scenario miss an objective.
       """,
     run: { arguments throws(Failure) in
@@ -59,6 +64,9 @@ private struct RisksCommand {
   }
 
   func run() throws(Failure) -> Int32 {
+    if arguments.has(.orders) {
+      return try OrdersCommand(scenario: scenario, arguments: arguments).run()
+    }
     var tested = scenario
     tested.configuration.actions = plannedActions(before: true)
     StopSignal.watch()

@@ -223,7 +223,7 @@ import Testing
       .burst(factor: 5, length: .seconds(10)), .hotKey(share: 0.5, length: .seconds(10)),
       .join(node: "n9", location: nil, weight: 1), .decommission(node: "n1"),
       .set(path: "storage.r", value: "1"), .read(key: "k", via: nil), .write(key: "k", via: nil),
-      .append(key: "k", item: "milk", via: nil), .release,
+      .append(key: "k", item: "milk", via: nil), .release, .dropMessage(1),
       .reshard, .transfer(node: "n1", group: nil), .promote(node: "n1", group: nil),
       .split(key: "k", replicas: 2), .splitShard(shard: nil), .moveShard(shard: 2, group: 1),
       .add(.web), .remove(host: "web1"), .resize(host: "web1", size: .large),

@@ -291,7 +291,10 @@ public enum FaultCatalog {
       verb: "append", name: "append", summary: "read a key, and write back its items plus this one",
       target: .key, extraSyntax: "ITEM [as NAME] [via NODE] [holding HOST...]"),
     FaultDefinition(
-      verb: "release", name: "release", summary: "deliver the messages that requests are holding"),
+      verb: "release", name: "release", summary: "deliver one held message, or all of them",
+      extraSyntax: "[NUMBER]"),
+    FaultDefinition(
+      verb: "drop", name: "drop", summary: "lose one held message", extraSyntax: "NUMBER"),
   ]
 
   public static func find(_ verb: String) -> FaultDefinition? { all.first { $0.verb == verb } }

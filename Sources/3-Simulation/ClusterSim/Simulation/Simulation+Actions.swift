@@ -13,6 +13,15 @@ extension Simulation.State {
     world.hash.mix(UInt64(injected.actionLog.count))
   }
 
+  /// Applies an action in a fork that nobody looks at. It is no past action, because measuring the
+  /// cluster for that record would take most of an order search's time.
+  mutating func injectUnmeasured(_ action: Action) throws(ActionError) {
+    makeTablesUnique()
+    try perform(action, by: .you)
+    runDeferred()
+    injected.actionLog.append(TimedAction(at: world.now, action: action))
+  }
+
   /// Applies a planned action that is due. If that fails, the failure is logged and the run
   /// continues.
   mutating func performPlanned(_ index: Int) {
@@ -96,6 +105,8 @@ extension Simulation.State {
       guard Items.isName(item) else { throw ActionError("expected \(Items.nameRule)") }
       try sendByHand(.read, key, adding: item, via: via, script, action, source)
     case .release: try release(action, source)
+    case .releaseMessage(let number): try release(message: number, action, source)
+    case .dropMessage(let number): try drop(message: number, action, source)
     }
   }
 

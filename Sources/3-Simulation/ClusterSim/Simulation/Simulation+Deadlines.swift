@@ -9,10 +9,7 @@ extension Simulation.State {
       while let expired = world.operationDeadlines.next(
         line, of: world.operations, &world.queue, at: now)
       {
-        if world.operations[expired].holds,
-          let due = world.scripts[trace: world.operations[expired].trace]?
-            .postponedDeadline(world.settings.client.timeout, now: now.nanoseconds)
-        {
+        if let due = postponedDeadline(ofOperation: expired) {
           world.operationDeadlines.insert(due: due, handle: expired)
           continue
         }
@@ -25,6 +22,13 @@ extension Simulation.State {
       while let expired = caches.fetchDeadlines.next(
         line, of: caches.fetches, &world.queue, at: now)
       {
+        let fetch = caches.fetches[expired]
+        if world.clientHosts.contains(NodeID(fetch.client)),
+          let due = postponedDeadline(ofOperation: fetch.operation)
+        {
+          caches.fetchDeadlines.insert(due: due, handle: expired)
+          continue
+        }
         caches.abandonFetch(expired, &world)
       }
     case .forwards:
@@ -44,6 +48,13 @@ extension Simulation.State {
         line, of: world.coordinations, &world.queue, at: now)
       { coordinationTimedOut(expired) }
     }
+  }
+
+  /// The later deadline of an operation that has held a message, or nil if its timeout stands.
+  private mutating func postponedDeadline(ofOperation handle: UInt64) -> Int64? {
+    guard world.operations.contains(handle), world.operations[handle].holds else { return nil }
+    return world.scripts[trace: world.operations[handle].trace]?
+      .postponedDeadline(world.settings.client.timeout, now: world.now.nanoseconds)
   }
 
   private mutating func coordinationTimedOut(_ handle: UInt64) {

@@ -1,6 +1,6 @@
 import Formatting
 
-// The actions `read`, `write`, `append` and `release`.
+// The actions `read`, `write`, `append`, `release` and `drop`.
 extension Simulation.State {
   mutating func sendByHand(
     _ kind: Operation.Kind, _ key: String, adding item: String? = nil, via: String?,
@@ -29,9 +29,13 @@ extension Simulation.State {
     }
     let replicas = try chosenReplicas(script.replicas, of: key)
     let held = try heldHosts(script.held, of: key, via: coordinator)
+    if script.holdsReplicas, world.settings.storage.engine == .raft {
+      throw ActionError("Raft's messages serve every request, so one request can't hold them")
+    }
+    // With `holding replicas`, naming a cache is what sends a request through it.
     let isDirect =
-      coordinator != nil || !replicas.isEmpty
-      || held.contains { world.hosts[$0.index].kind == .storage }
+      !replicas.isEmpty || held.contains { world.hosts[$0.index].kind == .storage }
+      || (script.holdsReplicas ? held.isEmpty : coordinator != nil)
     if isPlainRead, isDirect, let cache = held.first(where: world.cacheServers.contains) {
       throw ActionError(
         "a read that names a node bypasses the cache, so there is no fill of \(world.name(cache)) "
@@ -43,19 +47,23 @@ extension Simulation.State {
     }
 
     let (number, trace) = (clients.internKey(key, &groups, &world), world.traces.count + 1)
-    if !replicas.isEmpty || !held.isEmpty {
+    if !replicas.isEmpty || script.holdsMessages {
       coordinator = coordinator ?? self.coordinator(of: key, replicas, held, in: location)
-      (sender.holds, sender.usesCache) = (!held.isEmpty, !isDirect)
+      (sender.holds, sender.usesCache) = (script.holdsMessages, !isDirect)
       forgetFinishedScripts()
+      let logs = script.holdsReplicas && world.hasGroups ? self.replicas(ofKey: key) : []
       world.scripts.add(
         ScriptedRequests.Request(
           number: trace, key: number, value: kind == .write ? clients.nextWrite + 1 : nil,
-          replicas: replicas, held: NodeSet(held), usesCache: !isDirect))
+          replicas: replicas, held: NodeSet(held),
+          holdsReplicas: script.holdsReplicas && !world.hasGroups, heldLogs: NodeSet(held + logs),
+          usesCache: !isDirect))
     }
     if !replicas.isEmpty, world.settings.storage.engine == .primaryReplica {
       injected.promiseRecord.incidents.insert(.replicaRead)
     }
     clients.userOperations.append(trace)
+    clients.requestsByHand.append((action, trace))
     world.log.append(LogEntry(at: world.now, kind: source, text: action.text, operation: trace))
     if sender.client == 0 { world.clients[location].offerReservedProcess() }
     if let item { world.items.appends.append(.init(name: item, via: coordinator, read: trace)) }
@@ -71,6 +79,40 @@ extension Simulation.State {
     }
     world.note(source, action.text)
     world.releaseHeldMessages()
+  }
+
+  mutating func release(message number: Int, _ action: Action, _ source: LogEntry.Kind)
+    throws(ActionError)
+  {
+    let message = try heldMessage(number)
+    if let earlier = world.scripts.predecessor(of: message) {
+      throw ActionError("a log arrives in order; release message \(earlier.number) first")
+    }
+    world.note(source, action.text)
+    world.release(message)
+  }
+
+  mutating func drop(message number: Int, _ action: Action, _ source: LogEntry.Kind)
+    throws(ActionError)
+  {
+    let message = try heldMessage(number)
+    guard message.shipment == nil else {
+      throw ActionError(
+        "message \(number) is part of a log, which can be late but is never dropped")
+    }
+    world.note(source, action.text)
+    world.drop(message)
+  }
+
+  private func heldMessage(_ number: Int) throws(ActionError) -> HeldMessage {
+    let held = world.scripts.heldMessages
+    if let message = held.first(where: { $0.number == number }) { return message }
+    let numbers = held.map(\.number).sorted().map(String.init)
+    let others =
+      numbers.isEmpty
+      ? "none is" : "\(numbers.listed(first: 8)) \(plural(numbers.count, "is", "are"))"
+    let adverb = number <= world.scripts.lastNumber ? "no longer" : "not"
+    throw ActionError("message \(number) is \(adverb) held; \(others)")
   }
 
   private mutating func forgetFinishedScripts() {
@@ -165,12 +207,4 @@ extension Simulation.State {
     return free.first { world.hosts[$0.index].state == .up && world.reachable(client, $0) }
       ?? free.first ?? preferred[0]
   }
-}
-
-extension Simulation {
-  /// The number of messages that stay under way until `release`.
-  public var heldMessageCount: Int { world.scripts.heldMessages.count }
-
-  /// Whether `release` has anything to end. A request may be holding before it has sent a message.
-  public var isHoldingMessages: Bool { world.scripts.isHolding }
 }

@@ -38,6 +38,7 @@ public struct Simulation {
     /// The number of writes that were lost because a node was killed before it synced them to disk.
     var unsyncedWritesLost = 0
     var steadyStart = SteadyPeriod()
+    let orderSearches = OrderSearches()
   }
 
   private final class Box {

@@ -29,36 +29,15 @@ extension World {
   }
 
   @inline(__always)
-  private mutating func count(sent handle: UInt64, from: NodeID) {
+  mutating func count(sent handle: UInt64, from: NodeID) {
     messageCount.sent += 1
     messageCount.inFlight += 1
     hosts[from.index].messagesOut += 1
     if sentMessages != nil { noteSent(handle) }
   }
 
-  @inline(never)
-  private mutating func holds(_ handle: UInt64) -> Bool {
-    scripts.holds(messages[handle], handle: handle)
-  }
-
-  /// Sends a message that stays under way until `releaseHeldMessages`.
-  mutating func hold(_ message: Message) {
-    let handle = messages.insert(message)
-    count(sent: handle, from: NodeID(message.from))
-    scripts.hold(shipment: handle)
-  }
-
-  /// Lets the held messages cross the network as it is now. Only now do they take a place in their
-  /// connections, so they have delayed no other message.
-  mutating func releaseHeldMessages() {
-    for handle in scripts.release(at: now.nanoseconds) {
-      let message = messages[handle]
-      transmit(handle, message.kind, from: NodeID(message.from), to: NodeID(message.to))
-    }
-  }
-
   @inline(__always)
-  private mutating func transmit(_ handle: UInt64, _ kind: MessageKind, from: NodeID, to: NodeID) {
+  mutating func transmit(_ handle: UInt64, _ kind: MessageKind, from: NodeID, to: NodeID) {
     if from == to {
       // If delays come from published measurements, even a message that a host sends to itself gets
       // a network delay. Those measurements follow the WARS model (write, ack, read, response), in

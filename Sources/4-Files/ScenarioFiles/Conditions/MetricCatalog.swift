@@ -295,6 +295,18 @@ public enum MetricCatalog {
         return contents.contains { $0.keys.contains(key) } ? 1 : 0
       }),
     ConditionMetric(
+      name: "orders.tried", unit: .count,
+      meaning: "orders of the messages of the requests by hand, as `risks --orders` counts them",
+      source: .cluster { $0.finishedOrderSearch.map { Double($0.tried) } }),
+    ConditionMetric(
+      name: "orders.violations", unit: .count,
+      meaning: "those that are not linearizable; unknown if an incomplete search finds none",
+      source: .cluster {
+        $0.finishedOrderSearch.flatMap {
+          $0.isComplete || $0.violations > 0 ? Double($0.violations) : nil
+        }
+      }),
+    ConditionMetric(
       name: "price", unit: .count, meaning: "price of all machines, in dollars per month",
       source: .cluster { Double($0.monthlyPrice) }),
     ConditionMetric(

@@ -17,7 +17,8 @@ struct PlanCheck {
   mutating func problem(with action: Action) -> String? {
     switch action {
     case .read(_, _, let script), .write(_, _, let script), .append(_, _, _, let script):
-      return knowsReplicas && !(script.replicas + script.held).isEmpty ? refusal(of: action) : nil
+      let namesHosts = !script.replicas.isEmpty || script.holdsMessages
+      return knowsReplicas && namesHosts ? refusal(of: action) : nil
     case .join(_, _, _, let position):
       knowsReplicas = false
       if knowsTokens, position != nil { return refusal(of: action) }

@@ -107,7 +107,8 @@ extension ActionGrammar {
         names.locations.map { ($0, "a client in this location") }
           + names.nodes.map { ($0, "send to this node, bypassing the cache") }
       case "from": targets(.node, names)
-      case "holding": targets(.host, names)
+      case "holding":
+        targets(.host, names) + [(RequestScript.replicasWord, "all others, with repairs and hints")]
       default: []
       }
     return choices.filter { !arguments.contains($0.text) }

@@ -13,7 +13,7 @@ public enum ActionGrammar {
     "revive": "restart", "start": "restart", "reboot": "restart", "up": "restart",
     "restore": "restart", "pause": "freeze", "resume": "thaw", "unfreeze": "thaw",
     "isolate": "partition isolate NODE", "cut": "partition", "disconnect": "partition",
-    "reconnect": "heal", "latency": "delay", "drop": "lossy", "spike": "burst",
+    "reconnect": "heal", "latency": "delay", "spike": "burst",
     "delete": "remove", "drain": "remove", "scale": "add", "upgrade": "resize",
   ]
 
@@ -101,7 +101,8 @@ extension ActionGrammar {
         return .moveShard(shard: try shardNumber(), group: try groupNumber())
       case "set": return try set()
       case "read", "write", "append": return try request()
-      case "release": return .release
+      case "release": return words.peek == nil ? .release : .releaseMessage(try messageNumber())
+      case "drop": return .dropMessage(try messageNumber())
       case let verb where record.isHostFault:
         let host = record.target == .node ? try node() : try host()
         var amounts: [Amount] = []
@@ -351,6 +352,15 @@ extension ActionGrammar {
       return number
     }
 
+    private mutating func messageNumber() throws(LineError) -> Int {
+      let word = try words.next("the number of a held message")
+      guard let number = Int(word.text), number > 0 else {
+        let advice = verb == "drop" ? "; to drop a host's packets, write `lossy`" : ""
+        throw unexpected(word, "the number of a held message (1 or higher)" + advice)
+      }
+      return number
+    }
+
     private mutating func groupNumber() throws(LineError) -> Int? {
       guard words.consume("group") else { return nil }
       return try number(try words.next("a replica group number"), 1...64, "a replica group number")
@@ -476,7 +486,14 @@ extension ActionGrammar {
         } while words.peek.map({ $0 != "holding" || hostNames.contains($0) }) == true
       }
       if words.consume("holding") {
-        repeat { try add("a host", among: names?.hosts, to: &script.held) } while words.peek != nil
+        repeat {
+          let word = RequestScript.replicasWord
+          if !script.holdsReplicas, !hostNames.contains(word), words.consume(word) {
+            script.holdsReplicas = true
+          } else {
+            try add("a host", among: names?.hosts, to: &script.held)
+          }
+        } while words.peek != nil
       }
       if let item { return .append(key: key, item: item, via: via, script: script) }
       return verb == "read"

@@ -97,7 +97,7 @@ public enum MessageText {
       case .delivered, .unanswered: break
       case .blocked: text += " (lost at the partition)"
       case .dropped: text += " (lost in the network)"
-      case .held: text += " (held)"
+      case .held: text += " (held as message \(row.heldNumber ?? 0))"
       case .unhandled: text += " (never handled)"
       }
       if !row.states.isEmpty { text += " [\(states(Array(row.states.prefix(12))))]" }

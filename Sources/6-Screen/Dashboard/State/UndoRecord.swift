@@ -57,10 +57,10 @@ public struct UndoRecord: Equatable, Sendable {
       guard let definition = SettingCatalog.find(path) else { return nil }
       strategy = .by([.set(path: path, value: definition.text(in: simulation.settings))])
     case .wipe, .decommission, .reshard, .transfer, .promote, .splitShard, .moveShard, .tier,
-      .write, .append, .release, .add, .remove, .resize:
+      .write, .append, .release, .releaseMessage, .dropMessage, .add, .remove, .resize:
       strategy = .rewind
     case .read(_, _, let script):
-      guard !script.held.isEmpty else { return nil }
+      guard script.holdsMessages else { return nil }
       strategy = .rewind
     }
   }

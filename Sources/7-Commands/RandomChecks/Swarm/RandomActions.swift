@@ -93,6 +93,10 @@ package struct RandomActions {
       lastKey = simulation.keyName(UInt32(stream.below(simulation.settings.workload.keys)))
       return lastKey
     case "NAME": return stream.pick(["alice", "bob"])
+    case "HOST..." where stream.chance(1, 3): return RequestScript.replicasWord
+    case "NUMBER"
+    where ["release", "drop"].contains(record.verb) && simulation.heldMessageCount > 0:
+      return "\(stream.pick(simulation.heldMessageNumbers))"
     case "NODE...", "HOST...":
       let caches = placeholder == "HOST..." && stream.chance(1, 4) ? simulation.cacheServers : []
       let hosts = caches.isEmpty ? simulation.replicas(ofKey: lastKey) : caches

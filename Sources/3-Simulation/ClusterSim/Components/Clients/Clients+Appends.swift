@@ -24,7 +24,7 @@ extension Clients {
     var sender = RequestSender(client: read.client, holds: read.holds)
     if read.holds, var script = world.scripts[trace: read.trace] {
       (script.number, script.value) = (world.traces.count + 1, nextWrite + 1)
-      (script.coordinations, script.hasHeld) = ([], false)
+      (script.coordinations, script.heldCount, script.releasedAt) = ([], 0, nil)
       sender.usesCache = script.usesCache
       world.scripts.add(script)
     }

@@ -26,6 +26,8 @@ struct Clients {
   var checker = LiveChecker()
   /// The trace numbers of the unfinished reads and writes that the user issued manually.
   var userOperations: [UInt64] = []
+  /// Every request by hand of the run, with its trace number.
+  var requestsByHand: [(action: Action, trace: UInt64)] = []
 
   init(_ configuration: ClusterConfiguration) {
     let seed = configuration.seed

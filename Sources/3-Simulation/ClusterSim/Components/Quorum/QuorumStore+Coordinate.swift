@@ -321,7 +321,7 @@ extension QuorumStore {
       world.send(
         Message(
           kind: .repairWrite, from: coordination.coordinator, to: coordination.targets[index],
-          key: coordination.key, entry: coordination.entry))
+          handle: coordination.trace, key: coordination.key, entry: coordination.entry))
     }
   }
 }

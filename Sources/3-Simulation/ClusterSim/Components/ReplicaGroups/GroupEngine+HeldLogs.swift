@@ -47,7 +47,8 @@ extension GroupEngine where Content: LogShipment {
         kind: kind, from: link.from.rawValue, to: link.to.rawValue, tag: payloads.insert(rest)
       ) {
         $0.logGroup = group
-      })
+      }, shipping: Array(values[free...]),
+      as: HeldMessage.Shipment(link: link, lastIndex: position + UInt64(values.count)))
     return true
   }
 }

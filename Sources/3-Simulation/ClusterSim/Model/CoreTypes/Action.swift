@@ -70,6 +70,9 @@ public enum Action: Hashable, Sendable {
   case append(key: String, item: String, via: String?, script: RequestScript = RequestScript())
   /// Delivers the messages that requests by hand are holding.
   case release
+  /// `releaseMessage` delivers the held message with this number, and `dropMessage` loses it.
+  case releaseMessage(Int)
+  case dropMessage(Int)
 
   public var text: String {
     switch self {
@@ -113,6 +116,8 @@ public enum Action: Hashable, Sendable {
     case .append(let key, let item, let via, let script):
       "append \(key) \(item)" + script.text(via: via)
     case .release: "release"
+    case .releaseMessage(let number): "release \(number)"
+    case .dropMessage(let number): "drop \(number)"
     }
   }
 
@@ -136,6 +141,21 @@ extension Action {
     }
   }
 
+  /// The node or location after a single request's `via`.
+  public var via: String? {
+    switch self {
+    case .read(_, let via, _), .write(_, let via, _), .append(_, _, let via, _): via
+    default: nil
+    }
+  }
+
+  public var script: RequestScript? {
+    switch self {
+    case .read(_, _, let script), .write(_, _, let script), .append(_, _, _, let script): script
+    default: nil
+    }
+  }
+
   public var isPartition: Bool { if case .partition = self { true } else { false } }
 
   public var endsFault: Bool {
@@ -149,7 +169,7 @@ extension Action {
   /// leaves all hosts and links unchanged.
   public var isSetting: Bool {
     switch self {
-    case .ramp, .set, .read, .write, .append, .release: true
+    case .ramp, .set, .read, .write, .append, .release, .releaseMessage, .dropMessage: true
     default: false
     }
   }
@@ -158,7 +178,7 @@ extension Action {
   /// the cluster.
   public var isOperation: Bool {
     switch self {
-    case .read, .write, .append, .release: true
+    case .read, .write, .append, .release, .releaseMessage, .dropMessage: true
     default: false
     }
   }

@@ -164,6 +164,13 @@ struct HintStore {
     return (sent.insert(entry), hint)
   }
 
+  /// Changes when a sent hint counts as lost, unless it has been requeued already.
+  mutating func setDeadline(of handle: UInt64, to due: Int64) {
+    guard sent.contains(handle) else { return }
+    sent[handle].due = due
+    firstDue = min(firstDue, due)
+  }
+
   /// Deletes a hint once its target has acknowledged it. Returns false for a late or duplicate
   /// acknowledgment.
   mutating func acknowledged(_ handle: UInt64, now: Int64) -> Bool {

@@ -5,7 +5,7 @@ struct VectorVersions {
   /// The causal context for each location and key. This is the set of siblings that the location's
   /// clients last read or wrote. All clients in a location share one context, because they share
   /// connections. Named clients have their own, at the index `Operation.contextOwner`.
-  private var contexts: ContiguousArray<ContiguousArray<UInt32>> = []
+  private(set) var contexts: ContiguousArray<ContiguousArray<UInt32>> = []
   /// For each location and key, whether a client is currently writing back a merge of concurrent
   /// versions.
   private var merging: ContiguousArray<ContiguousArray<Bool>> = []

@@ -1,0 +1,47 @@
+// The held messages, and the requests by hand that wait for them.
+extension Simulation {
+  /// The numbers of the messages that stay under way until `release` or `drop`, in ascending order.
+  public var heldMessageNumbers: [Int] { world.scripts.heldMessages.map(\.number).sorted() }
+
+  public var heldMessageCount: Int { world.scripts.heldMessages.count }
+
+  /// Whether `release` has anything to end. A request may be holding before it has sent a message.
+  public var isHoldingMessages: Bool { world.scripts.isHolding }
+
+  /// The run's reads, writes and appends by hand, in the order in which they began.
+  public var requestsByHand: [Action] { clients.requestsByHand.map(\.action) }
+
+  /// Whether the named client has a request without a result.
+  public func isWaiting(client name: String) -> Bool {
+    var isWaiting = false
+    world.operations.visit { _, operation in
+      isWaiting = isWaiting || world.namedClients.name(ofProcess: operation.process) == name
+    }
+    return isWaiting
+  }
+
+  /// Whether every message of a request has been handled or is held. Gossip, heartbeats and timers
+  /// go on.
+  public var isSettled: Bool { state.isSettled }
+}
+
+extension Simulation.State {
+  var isSettled: Bool {
+    var moving = 0
+    world.messages.visit { _, message in if message.kind.servesRequest { moving += 1 } }
+    return moving == world.scripts.heldMessages.count { $0.shipment == nil }
+  }
+}
+
+extension MessageKind {
+  fileprivate var servesRequest: Bool {
+    switch self {
+    case .clientRead, .clientWrite, .clientReply, .cacheGet, .cacheReply, .cacheInvalidate,
+      .cacheMiss, .cacheSet, .cachePut, .replicaRead, .replicaReadReply, .replicaWrite,
+      .replicaWriteAck, .replicaRefused, .repairWrite, .hintReplay, .hintAck, .logRead, .logWrite,
+      .groupReply, .groupRefused:
+      true
+    default: false
+    }
+  }
+}

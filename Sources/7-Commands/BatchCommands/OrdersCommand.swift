@@ -1,0 +1,98 @@
+import ClusterSim
+import CommandSupport
+import FileFormats
+import Formatting
+import Platform
+import ScenarioFiles
+
+/// `clustertop risks --orders`, which tries every order of a scenario's requests by hand.
+struct OrdersCommand {
+  let scenario: Scenario
+  let arguments: Arguments
+
+  func run() throws(Failure) -> Int32 {
+    for option in [Option.failure, .sequences, .failureTime, .failureDuration]
+    where arguments.has(option) {
+      throw Failure("--orders tries no failures, so it can't be combined with --\(option.name)")
+    }
+    StopSignal.watch()
+    let played = try playedRun()
+    let search: OrderSearch
+    do { search = try OrderSearch(OrderPlan(played)) } catch { throw failure(error.message) }
+    var bar = ProgressBar("orders of \(scenario.name)")
+    do {
+      defer { bar.clear() }
+      while search.advance(steps: 200) {
+        bar.show(search.progress)
+        try StopSignal.check()
+      }
+    }
+    let isJSON = arguments.text(.textOrJSON) == "json"
+    let lines = isJSON ? [json(search).text] : text(search)
+    try Descriptor.print(lines.map { $0 + "\n" }.joined())
+    return ExitCode.success
+  }
+
+  private func failure(_ reason: String) -> Failure { Failure("\(scenario.name): \(reason)") }
+
+  /// The scenario's own run, which decides each request's coordinator.
+  private func playedRun() throws(Failure) -> Simulation {
+    let configuration = scenario.configuration
+    var simulation: Simulation
+    do { simulation = try Simulation(configuration) } catch { throw failure(error.message) }
+    let end = (configuration.actions.last?.at ?? .zero) + configuration.settings.client.timeout
+    for moment in [.zero] + configuration.actions.map(\.at) + [end] {
+      while !simulation.run(until: moment, maxEvents: 100_000) { try StopSignal.check() }
+      if let reason = OrderPlan.refusal(of: simulation.settings) { throw failure(reason) }
+    }
+    let requests = configuration.actions.filter { $0.action.requestedKey != nil }.map(\.action.text)
+    if let refused = simulation.refusedActions.first(where: { requests.contains($0.action) }) {
+      throw failure("\(refused.action) at \(refused.at): \(refused.reason)")
+    }
+    return simulation
+  }
+
+  private func json(_ search: OrderSearch) -> JSONValue {
+    let orders: JSONValue = .object([
+      ("tried", .integer(search.tried)), ("violations", .integer(search.violations)),
+      ("complete", .bool(search.isComplete)), ("states", .integer(search.states)),
+      ("requests", .array(search.plan.requests.map { .string($0.text) })),
+      ("scenario", scenarioText(search).map(JSONValue.string) ?? .null),
+    ])
+    return .object([
+      ("scenario", .string(scenario.name)), ("seed", .unsigned(scenario.configuration.seed)),
+      ("orders", orders),
+    ])
+  }
+
+  private func text(_ search: OrderSearch) -> [String] {
+    let orders = search.isComplete ? "Every order" : "Some orders"
+    var lines = ["\(orders) of \(search.plan.coverage): \(search.summary)."]
+    if let gap = search.gap { lines.append("The search is incomplete: \(gap.text).") }
+    lines += [""] + search.plan.requests.map { "  " + $0.text } + [""]
+    lines += [
+      "An order is a sequence of starts and deliveries, up to the last result. Replies arrive at once.",
+      "Orders that reach the same state share a fork: \(counted(search.states, "state")), "
+        + "of at most \(NumberFormat.count(OrderSearch.maxStates)).",
+    ]
+    let changes = scenario.configuration.actions.map(\.action).filter { !$0.isOperation }
+    if !changes.isEmpty {
+      lines.append(
+        "Every order has the settings and nodes that the run ends with, and none includes "
+          + "\(changes.map(\.text).listed(first: 3)).")
+    }
+    guard let text = scenarioText(search) else { return lines }
+    return lines + [
+      "", "The shortest that fails. Save it as a file; `clustertop FILE` draws it.", "",
+    ]
+      + text.split(separator: "\n").map { "    \($0)" }
+  }
+
+  private func scenarioText(_ search: OrderSearch) -> String? {
+    guard let example = search.example else { return nil }
+    let text = try? RecordingText.text(
+      example.configuration, Recording(), end: example.end,
+      comment: "An order of messages that is not linearizable.")
+    return text.map { $0 + "opens: {screen: messages, at: \(example.end - Instant.zero)}\n" }
+  }
+}
