@@ -32,7 +32,10 @@ extension World {
   }
 
   private mutating func acceptsHint(for replica: NodeID, at holder: NodeID) -> Bool {
-    guard hosts[holder.index].hints.count < settings.storage.hintLimit else { return false }
+    guard hosts[holder.index].hints.count < settings.storage.hintLimit else {
+      hintsOverLimit += 1
+      return false
+    }
     guard settings.storage.hintWindowKeeps == .first, replica != holder,
       members[holder.index]?.table.belief(replica) == .dead
     else { return true }

@@ -124,6 +124,7 @@ struct World {
   var hintsStored = 0
   var hintsDelivered = 0
   var hintsDropped = 0
+  var hintsOverLimit = 0
   /// The number of hints that were lost. A hint is lost if its node loses the disk, or is killed
   /// before syncing the hint.
   var hintsLost = 0

@@ -31,6 +31,9 @@ extension Swarm {
     try? simulation.inject(.release)
     // This stands for the operator who restores the members that can't return by themselves.
     if !simulation.settings.raft.rejoinsAfterWipe { set(["raft.rejoin_after_wipe": "true"]) }
+    if !simulation.settings.replication.rejoinsDiverged {
+      set(["replication.rejoin_diverged": "true"])
+    }
     for fault in simulation.activeFaultTimelines {
       try? simulation.inject(.heal(fault: fault.number))
     }

@@ -15,7 +15,7 @@ struct LayoutPlanner {
     domains =
       switch countsPerDomain ? .location : world.settings.ring.spread {
       case .none: []
-      case .zone: world.failureDomains.map(\.zoneKey)
+      case .zone, .rack: world.failureDomains.map(\.zoneKey)
       case .location: world.failureDomains.map { Int($0.location) }
       }
     running = NodeSet(world.storageNodes.filter { world.hosts[$0.index].isRunning })

@@ -126,7 +126,9 @@ extension LeaderEngine {
     }
     // Remove the server only if the leader can reach a majority of the voters that would remain.
     guard staying.count > (known.voters.count - 1) / 2 else { return false }
-    guard server == leader else {
+    let transfers =
+      world.settings.storage.engine != .raft || world.settings.raft.transfersBeforeRemoval
+    guard server == leader, transfers else {
       let voters = known.voters.removing(servers[server].slot)
       change(to: voters, by: leader, &servers, &world)
       return false

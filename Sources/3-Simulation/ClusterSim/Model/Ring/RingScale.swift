@@ -3,11 +3,17 @@
 /// A ring with a `size` has the positions 0 to `size` - 1, evenly spaced. Without one, a position is
 /// a token written as a signed number, as Cassandra writes it.
 public struct RingScale: Equatable, Sendable {
+  public enum Hash: String, CaseIterable, Sendable { case sha1, murmur3 }
+
   /// The number of positions, or nil if every token is one.
   public let size: Int64?
+  private let hash: Hash
 
   /// - Parameter size: The value of `ring.size`, in which 0 stands for the whole range of tokens.
-  public init(size: Int = 0) { self.size = size > 0 ? Int64(size) : nil }
+  public init(size: Int = 0, hash: Hash = .sha1) {
+    self.size = size > 0 ? Int64(size) : nil
+    self.hash = hash
+  }
 
   /// Why `position` is not on the ring, or nil if it is.
   public func problem(with position: Int64) -> String? {
@@ -36,10 +42,11 @@ public struct RingScale: Equatable, Sendable {
   /// A key's token. On a ring with a size, a key that is one of the positions lies there, and any
   /// other key is hashed to a position.
   func token(ofKey key: String) -> UInt64 {
-    guard let size else { return RingToken.token(key) }
+    let hashed = hash == .sha1 ? RingToken.token(key) : Murmur3.token(key)
+    guard let size else { return hashed }
     let number = key.utf8.allSatisfy { (0x30...0x39).contains($0) } ? Int64(key) : nil
     if let number, number < size { return token(at: number) }
-    return token(at: position(of: RingToken.token(key)))
+    return token(at: position(of: hashed))
   }
 
   /// The token in the middle of the largest range between `tokens`, of which there must be at least

@@ -7,6 +7,9 @@ public enum Spread: String, CaseIterable, Sendable {
   /// Places a key's replicas in different locations where possible, and in different zones within
   /// each location.
   case location
+  /// Places one replica in each zone, and the spare ones on the next nodes in any zone, as Cassandra's
+  /// NetworkTopologyStrategy does. Five replicas in three racks can thus be split 3+1+1.
+  case rack
 }
 
 /// A node's location and zone. Nodes in the same failure domain can fail together.
@@ -23,9 +26,8 @@ extension Spread {
   /// The first `count` nodes, in the order in which they become replicas.
   ///
   /// Each step takes the first remaining node from the failure domains that have the fewest
-  /// replicas so far. Every domain therefore gets one replica before any gets a second. Cassandra's
-  /// NetworkTopologyStrategy does this for the racks of a data center, and Dynamo (section 4.6)
-  /// skips positions until the list spans data centers.
+  /// replicas so far. Every domain therefore gets one replica before any gets a second, as Dynamo
+  /// (section 4.6) skips positions until the list spans data centers.
   ///
   /// With `replicasPerLocation`, a node is skipped once its location has enough replicas, and zones
   /// are spread within each location, as in NetworkTopologyStrategy. If a location has too few
@@ -56,13 +58,13 @@ extension Spread {
       var best = (index: 0, use: Int.max)
       for index in remaining.indices {
         let domain = domains[Int(remaining[index])]
-        let inZone = zones[domain.zoneKey]
+        let inZone = self == .rack ? min(1, zones[domain.zoneKey]) : zones[domain.zoneKey]
         let here = locations[Int(domain.location)]
         let use =
           if !replicasPerLocation.isEmpty {
             (here < wanted[Int(domain.location)] ? 0 : 1 << 32) + inZone
           } else {
-            self == .zone ? inZone : here << 32 + inZone
+            self == .location ? here << 32 + inZone : inZone
           }
         if use < best.use { best = (index, use) }
         if use == 0 { break }

@@ -32,6 +32,8 @@ extension ClusterConfiguration {
 }
 
 extension Settings {
-  /// The positions of the database's ring. Replica groups have none, and ignore `ring.size`.
-  public var ringScale: RingScale { RingScale(size: storage.engine == .leaderless ? ring.size : 0) }
+  /// The positions of the database's ring. Replica groups have none, and ignore its settings.
+  public var ringScale: RingScale {
+    storage.engine == .leaderless ? RingScale(size: ring.size, hash: ring.hash) : RingScale()
+  }
 }

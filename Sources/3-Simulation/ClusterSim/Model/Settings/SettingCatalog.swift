@@ -182,7 +182,11 @@ public enum SettingCatalog {
       "a wiped member restarts as itself; if off, it stays down until it is replaced, as in etcd"),
     flag(
       "raft.strict_reconfig", \.raft.hasStrictReconfiguration,
-      "no member is added while another is down or isolated, as in etcd"),
+      "a member is added only if those that are connected are a majority of the enlarged group, "
+        + "as in etcd"),
+    flag(
+      "raft.transfer_before_removal", \.raft.transfersBeforeRemoval,
+      "a leader hands over before it is removed; if off, the others hold an election, as in etcd"),
   ]
 
   private static let cache: [SettingDefinition] = [
@@ -311,6 +315,9 @@ public enum SettingCatalog {
       "ring.size", \.ring.size, 0...4_294_967_296,
       "positions on the ring, where a key that is a number lies at that position; 0 for 64-bit tokens",
       live: false),
+    choice(
+      "ring.hash", \.ring.hash, "how a key is hashed to its token; murmur3 is Cassandra's",
+      live: false),
     integer(
       "ring.move_rate", \.ring.moveRate, 1...1_000_000,
       "keys copied per second when a node joins or leaves, N is raised, or a replica needs a snapshot"
@@ -319,7 +326,8 @@ public enum SettingCatalog {
       "ring.scheme", \.ring.scheme, "how keys are placed on nodes; changing it moves the data"),
     choice(
       "ring.spread", \.ring.spread,
-      "spread a key's replicas over different zones or locations, where possible"),
+      "spread a key's replicas evenly over zones or locations; rack: one in each zone, and the "
+        + "rest on the next nodes, as in Cassandra"),
     choice(
       "ring.ranges", \.ring.ranges,
       "with range placement: whether the keys start evenly divided, or all in one range",
@@ -678,6 +686,10 @@ extension SettingCatalog {
       "replication.rewind", \.replication.rewind,
       "a replica whose log has diverged or fallen behind gets only the keys that differ, "
         + "as in Kafka and MongoDB"),
+    flag(
+      "replication.rejoin_diverged", \.replication.rejoinsDiverged,
+      "a server drops the writes that the new primary lacks, and follows it; if off, it stays behind "
+        + "until it is wiped, as in Patroni without use_pg_rewind"),
     span(
       "replication.fetch_timeout", \.replication.fetchTimeout,
       "with failover voters: how long a replica waits for a silent primary before it follows "

@@ -83,7 +83,10 @@ extension SettingDefinition {
       ], .not("replication.decider", "replicas")
     ),
     (["replication.min_replicas"], .setting("replication.mode", ["async", "semi-sync"])),
-    (["replication.max_lag"], .setting("replication.decider", ["lease-store"])),
+    (
+      ["replication.max_lag", "replication.rejoin_diverged"],
+      .setting("replication.decider", ["lease-store"])
+    ),
     (
       ["replication.replica_validity", "replication.trust_empty_primary"],
       .setting("replication.decider", ["masters"])
@@ -198,7 +201,7 @@ extension Settings.Engine {
     "storage.tree_depth", "storage.versions", "storage.merge", "storage.vector_limit",
     "storage.fsync", "storage.sync_interval", "storage.page_cache", "ring.move_rate",
     "storage.blocking_read_repair", "storage.partial_quorum", "storage.client_timestamps",
-    "ring.size",
+    "ring.size", "ring.hash",
     "storage.fill_new_replicas", "storage.hint_window_keeps",
   ]
 }

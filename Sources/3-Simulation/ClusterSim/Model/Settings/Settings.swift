@@ -122,8 +122,10 @@ public struct Settings: Equatable, Sendable {
     /// Whether a client that can't reach the leader goes through a follower that can.
     public var forwards = false
     public var rejoinsAfterWipe = true
-    /// Whether a group refuses a new member while one of its members is down or isolated.
+    /// Whether a group refuses a new member unless the connected ones are a majority with it.
     public var hasStrictReconfiguration = false
+    /// Whether a leader transfers its leadership before it is removed.
+    public var transfersBeforeRemoval = true
   }
 
   public enum RaftReads: String, CaseIterable, Sendable {
@@ -241,6 +243,7 @@ public struct Settings: Equatable, Sendable {
     public var vnodes = 64
     /// The number of positions on the ring, or 0 for the whole range of 64-bit tokens.
     public var size = 0
+    public var hash = RingScale.Hash.sha1
     /// The rate at which keys are transferred while a node joins or leaves, in keys per second.
     /// Each replica of a key counts separately.
     public var moveRate = 400
@@ -471,6 +474,9 @@ extension Settings {
     public var logLimit = 1000
     /// Whether a replica that has data gets only the keys that differ, instead of a full snapshot.
     public var rewind = false
+    /// With a lease store, whether a server gives up the log entries that the primary lacks, so that
+    /// it can follow that primary.
+    public var rejoinsDiverged = true
     /// With failover voters, how long a replica waits for a silent primary before it fetches the log
     /// from that primary's successor. A crash closes the connection, and so ends the wait.
     public var fetchTimeout = SimDuration.zero

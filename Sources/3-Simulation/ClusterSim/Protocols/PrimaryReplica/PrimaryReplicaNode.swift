@@ -41,6 +41,8 @@ struct PrimaryReplicaNode {
     var restoredAt = Int64.min
     /// Whether the other server got a snapshot, and still needs the log that was written meanwhile.
     var isCatchingUp = false
+    /// Whether the other server has been refused, because its log has entries that this one lacks.
+    var wasRefused = false
   }
   /// An election in progress.
   struct PromotionVote {

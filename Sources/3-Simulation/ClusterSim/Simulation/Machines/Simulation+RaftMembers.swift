@@ -1,5 +1,5 @@
 // etcd's rules for members: one that has lost its disk can't return under its old identity, and none
-// is added while another is unhealthy.
+// is added that the group would need for its majority.
 extension Simulation.State {
   mutating func noteWipedMember(_ host: NodeID) {
     guard world.settings.storage.engine == .raft, world.hosts[host.index].kind == .storage else {
@@ -24,22 +24,26 @@ extension Simulation.State {
     beginFault(.wipe(host: name), .down(host))
   }
 
-  /// Throws if `layout` adds a member to a group in which one that stays is down or isolated.
+  /// Throws if `layout` adds a member to a group in which no member reaches a majority of the enlarged
+  /// group, as etcd does since 3.5.30. Four of five members are a majority of six, but three aren't.
+  /// A single member may always add a second.
   func checkMembersAreHealthy(toGrowTo layout: [[NodeID]]) throws(ActionError) {
     guard world.settings.storage.engine == .raft, world.settings.raft.hasStrictReconfiguration
     else { return }
     for (before, wanted) in zip(groups.servers.layout, layout)
     where !wanted.allSatisfy(before.contains) {
       let staying = before.filter(wanted.contains)
-      for node in staying {
-        let isIsolated =
-          staying.count > 1 && !staying.contains { $0 != node && world.reachable($0, node) }
-        guard isIsolated || world.hosts[node.index].lifecycle.isDown else { continue }
-        throw ActionError(
-          "unhealthy cluster: no member is added while \(world.name(node)) is "
-            + "\(isIsolated ? "unreachable" : "down"); recover it or `remove \(world.name(node))` first"
-        )
+      let running = staying.filter { !world.hosts[$0.index].lifecycle.isDown }
+      let views = running.map { asked in
+        running.filter { $0 == asked || world.reachable(asked, $0) }
       }
+      let connected = views.max { $0.count < $1.count } ?? []
+      guard 2 * connected.count <= staying.count + 1,
+        let absent = staying.first(where: { !connected.contains($0) }).map({ world.name($0) })
+      else { continue }
+      throw ActionError(
+        "unhealthy cluster: \(connected.count) connected of \(staying.count + 1) members would be no "
+          + "majority; recover \(absent) or `remove \(absent)` first")
     }
   }
 }

@@ -80,6 +80,8 @@ extension Simulation {
   public var hintsStored: Int { world.hintsStored }
   public var hintsDelivered: Int { world.hintsDelivered }
   public var hintsDropped: Int { world.hintsDropped }
+  /// How many of `hintsDropped` a node refused because it had `storage.hint_limit` already.
+  public var hintsOverLimit: Int { world.hintsOverLimit }
   /// The number of hints lost because their holder's disk was wiped, or because the holder was
   /// killed before it synced them.
   public var hintsLost: Int { world.hintsLost }

@@ -47,6 +47,26 @@ extension PrimaryReplicaEngine {
     return node.source != nil && waited <= validity.nanoseconds
   }
 
+  /// Whether a primary ignores the reply of a replica whose log has diverged from its own. That replica
+  /// keeps running with its old data, never joins the in-sync set, and may still be promoted.
+  mutating func refuses(
+    _ reply: PrimaryReplicaMessage, at server: Int, _ servers: GroupServers, _ world: inout World
+  ) -> Bool {
+    let slot = Int(reply.from)
+    guard !world.settings.replication.rejoinsDiverged,
+      world.settings.replication.decider == .leaseStore, nodes[server].role == .primary,
+      reply.timeline == nodes[server].disk.timeline, !reply.isBlank,
+      reply.sentAt >= nodes[server].progress[slot].restoredAt,
+      !nodes[server].disk.log.contains(reply.positionTimeline, reply.position)
+    else { return false }
+    if !nodes[server].progress[slot].wasRefused {
+      nodes[server].progress[slot].wasRefused = true
+      let name = world.name(servers.host(at: reply.from, of: servers[server].group))
+      world.note(.storage, "\(name) has diverged, and won't follow the primary until it is wiped")
+    }
+    return true
+  }
+
   /// How many replicas a majority or semi-synchronous write waits for, and the hosts that can't be
   /// among them because of their properties.
   func writeNeeds(of group: Int, _ servers: GroupServers) -> (count: Int, excluded: [NodeID]) {

@@ -297,6 +297,9 @@ extension PrimaryReplicaEngine {
     {
       return
     }
+    if payload.content.kind == .behind, refuses(payload.content, at: server, servers, &world) {
+      return
+    }
     if world.traces.ledger != nil {
       noteReplicatedWrites(payload.content, server, from: NodeID(message.from), &servers, &world)
     }
