@@ -110,6 +110,26 @@ import Testing
     #expect(try Self.reversals(answered, "kill n1") == [])
   }
 
+  @Test func assumedRouting_isTriedTheOtherWay() throws {
+    let cluster = try ProductFailure.cluster("--kind etcd --nodes 3")
+    let reversals = try Self.reversals(cluster, "partition peers n2")
+    #expect(reversals.count == 1 && reversals[0].contains("with round-robin"), "\(reversals)")
+  }
+
+  /// As on the dashboard, where the scenario describes the present cluster, but not its past.
+  @Test func assumedLackOfRewind_isTriedOnTheClusterThatHasDiverged() throws {
+    var scenario = try ProductFailure.scenario(
+      "--kind postgresql --nodes 2", overrides: ["replication.ship_delay=500ms"])
+    let origin = try Simulation(scenario.configuration).fork(applying: [], for: .seconds(5))
+      .fork(applying: [.kill(host: "n1")], for: .seconds(30))
+      .fork(applying: [.restart(host: "n1")], for: .seconds(30))
+    scenario.configuration = origin.presentConfiguration()
+    var study = FailureStudy(
+      RiskStudy(origin, actions: [.kill(host: "n2")]), on: origin, of: scenario, hasHistory: true)
+    while study.measure(events: .max) || study.tryAssumptions(events: .max) {}
+    #expect(study.results.reversals.map(\.assuming) == ["use_pg_rewind is off"])
+  }
+
   /// Each note holds in the file as it is written, and only a change of its own setting ends it.
   @Test(arguments: Product.all.map(\.id))
   func assumption_lastsUntilItsSettingChanges(_ id: String) throws {
@@ -189,6 +209,10 @@ import Testing
     ("bootstrap:\n  dcs:\n    ttl: 20\n    loop_wait: 5", "postgresql", "--failover-timeout 20s"),
     ("scyllaImage:\n  tag: 6\ndatacenter: east\nracks:\n- name: a", "scylladb", "Helm"),
     ("NAME READY STATUS RESTARTS\nkafka-0 1/1 Running 0", "kafka", "kubectl"),
+    (
+      "M: \(String(repeating: "a", count: 40)) 10.0.0.1:6379\n slots:[0-5460] (5461 slots) master",
+      "redis-cluster", "--cluster check"
+    ),
     ("| wsrep_cluster_size | 3 |", "etcd", "--nodes 3"),
   ])
   func otherText_isNamedWithItsOptions(_ text: String, _ product: String, _ words: String) {

@@ -1,6 +1,6 @@
-import ClusterSim
 import Testing
 
+@testable import ClusterSim
 @testable import Products
 @testable import Reports
 @testable import ScenarioFiles
@@ -53,38 +53,64 @@ import Testing
     var run = try ScenarioRun(trial.scenario)
     run.finish()
     #expect(run.holds == trial.agrees, "\(run.objectives[0].status.clauses.map(\.measured))")
-    let actions = trial.scenario.configuration.actions.map(\.action)
-    guard !trial.agrees, !actions.isEmpty else { return }
-    let start = try Self.start(trial.scenario)
-    #expect(Evidence(for: actions, in: start, product: trial.scenario.product)?.difference != nil)
+    guard !trial.agrees, !trial.scenario.configuration.actions.isEmpty else { return }
+    let evidence = Evidence.ofPastEvents(in: run.simulation, product: trial.scenario.product)
+    #expect(evidence.last?.difference != nil)
+  }
+
+  /// What a mark depends on.
+  private struct Situation: Equatable {
+    let product: String?
+    let events: [ClusterEvent]
+    let shape: ClusterShape
+    let routing: Settings.ClientRouting
+  }
+
+  private static func situation(_ simulation: Simulation, of product: String?) -> Situation {
+    Situation(
+      product: product, events: EventReader(simulation).events,
+      shape: ClusterShape(simulation.configuration), routing: simulation.settings.client.routing)
   }
 
   /// Other tests check that these trials agree.
-  private static func eventsOfAgreeingTrials() throws -> [String: [ClusterEvent]] {
-    var trials = try RealFailoverTests.rows().map { row in
+  private static let agreeingTrials = Result {
+    try RealFailoverTests.rows().map { row in
       let cells = row.split(separator: " | ").map(String.init)
-      let actions = try ProductFailure.actions(RealFailoverTests.actions(of: cells[1]))
-      return (try ProductFailure.cluster(cells[0]).scenario(), actions)
+      let scenario = try ProductFailure.cluster(cells[0]).scenario()
+      var simulation = try start(scenario)
+      for action in try ProductFailure.actions(RealFailoverTests.actions(of: cells[1])) {
+        try simulation.inject(action)
+      }
+      return situation(simulation, of: scenario.product)
     }
-    trials += try RealFailoverTests.rows(of: "observed").map(SingleTrial.init).filter(\.agrees).map
-    {
-      ($0.scenario, $0.scenario.configuration.actions.map(\.action))
-    }
-    return try trials.reduce(into: [:]) { events, trial in
-      var reader = EventReader(try start(trial.0))
-      events[trial.0.product!, default: []] += trial.1.flatMap { reader.read($0, at: .zero) }
-    }
+      + RealFailoverTests.rows(of: "observed").map(SingleTrial.init).filter(\.agrees).map { trial in
+        // An action that is refused, as it was by the real servers, is an event all the same.
+        var simulation = try start(trial.scenario)
+        var refused: [TimedAction] = []
+        for step in trial.scenario.configuration.actions {
+          simulation.run(until: step.at)
+          if (try? simulation.inject(step.action)) == nil { refused.append(step) }
+        }
+        var reader = EventReader(simulation)
+        for step in refused { reader.read(step.action, at: step.at) }
+        return Situation(
+          product: trial.scenario.product, events: reader.events,
+          shape: ClusterShape(simulation.configuration), routing: simulation.settings.client.routing
+        )
+      }
   }
 
   @Test func everyEntry_hasATrialThatAgrees_orASource() throws {
-    let tried = try Self.eventsOfAgreeingTrials()
+    let tried = try Self.agreeingTrials.get()
     for product in Product.all {
       for entry in product.knowledge {
         switch entry.source {
-        case .trial:
-          for kind in entry.events {
-            let isTried = tried[product.id]?.contains { $0.kind == kind && entry.covers($0) }
-            #expect(isTried == true, "\(product.id): \(kind)")
+        case .trial(_, let shape):
+          for events in entry.series {
+            let claim = Situation(
+              product: product.id, events: events, shape: shape, routing: entry.routing)
+            let isTried = tried.contains(claim)
+            #expect(isTried, "\(claim)")
           }
         case .document(let address):
           #expect(address.hasPrefix("https://") && !address.contains(" "), "\(product.id)")
@@ -95,26 +121,70 @@ import Testing
   }
 
   @Test(arguments: Product.all.map(\.id))
+  func drawnSeries_isMeasuredOnlyIfATrialHadIt(_ id: String) throws {
+    let tried = try Self.agreeingTrials.get()
+    let verbs = [
+      "kill", "kill", "wipe", "freeze", "restart", "restart", "thaw", "partition peers", "remove",
+    ]
+    var stream = SplitMix64(seed: 7)
+    func draw(_ count: Int) -> Int { Int(stream.next() % UInt64(count)) }
+    var judged = 0
+    for nodes in [2, 3, 6] {
+      let scenario = try ProductFailure.cluster("--kind \(id) --nodes \(nodes)").scenario()
+      let start = try Self.start(scenario)
+      for _ in 0..<12 {
+        var simulation = start
+        let length = 2 + draw(2)
+        while simulation.pastActions.count < length {
+          let text = draw(10) == 0 ? "heal" : "\(verbs[draw(verbs.count)]) n\(1 + draw(2))"
+          let action = try ActionGrammar.parse(text)
+          let evidence = Evidence(for: [action], in: simulation, product: id)
+          guard (try? simulation.inject(action)) != nil else { continue }
+          let isTried = tried.contains(Self.situation(simulation, of: id))
+          #expect(
+            evidence?.basis != .measured || isTried, "\(simulation.pastActions.map(\.action))")
+          judged += 1
+          simulation.run(until: simulation.now + .milliseconds(Int64(draw(3)) * 200))
+        }
+      }
+    }
+    #expect(judged >= 72)
+  }
+
+  @Test(arguments: Product.all.map(\.id))
   func newFile_hasEverySettingThatAnEntryNeeds(_ id: String) throws {
     let cluster = try ProductFailure.cluster("--kind \(id)")
-    let settings = try cluster.scenario().configuration.settings
-    for entry in cluster.product.knowledge {
-      let event = ClusterEvent(entry.events[0], entry.role)
-      #expect(cluster.product.evidence(for: event, settings).difference == entry.difference)
+    let (simulation, product) = (try Self.start(cluster.scenario()), cluster.product)
+    for entry in product.knowledge {
+      let evidence = Evidence(entry.series[0], from: 0, in: simulation, of: product)
+      #expect(evidence.difference?.contains("clustertop new") != true)
+      #expect(entry.difference.map(evidence.differences.contains) != false)
     }
     for kind in ClusterEvent.Kind.allCases {
-      let evidence = cluster.product.evidence(for: ClusterEvent(kind), settings)
+      let evidence = Evidence([ClusterEvent(kind)], from: 0, in: simulation, of: product)
       #expect(evidence.basis != .generic || evidence.sentence.count <= 78, "\(evidence.sentence)")
     }
   }
 
   @Test(arguments: [
     ("--kind etcd --nodes 3", "kill n1", Basis.measured),
-    ("--kind etcd --nodes 3", "freeze n1", .documented),
+    ("--kind etcd --nodes 7", "kill n1", .documented),
+    ("--kind etcd --nodes 3", "freeze n1", .generic),
+    ("--kind etcd --nodes 3", "partition peers n2", .documented),
+    ("--kind etcd --nodes 3", "partition bridge n2", .measured),
+    ("--kind etcd --nodes 3", "partition one-way", .generic),
+    ("--kind etcd --nodes 3", "partition majorities-ring", .generic),
+    ("--kind etcd --nodes 5", "kill n5,remove n2", .generic),
+    ("--kind consul --nodes 3", "kill n2,restart n2", .generic),
+    ("--kind postgresql --nodes 2", "freeze n1", .measured),
+    ("--kind postgresql --nodes 2", "freeze n2", .generic),
+    ("--kind postgresql --nodes 2 --voters 0", "kill n1", .documented),
+    ("--kind redis-cluster --nodes 6", "outage here", .generic),
+    ("--kind redis-cluster --nodes 6", "kill n1,restart n1", .generic),
     ("--kind etcd --nodes 3", "kill n2,gray n1", .generic),
     ("--kind etcd --nodes 3", "wipe n2,restart n2", .measured),
     ("--kind etcd --nodes 3", "wipe n1,restart n1", .generic),
-    ("--kind mysql --nodes 3", "kill n1", .measured),
+    ("--kind mysql --nodes 2", "kill n1", .measured),
     ("--kind mysql --nodes 3", "kill n1,kill n2", .generic),
     ("--kind mongodb --nodes 3", "lossy n1 100%", .measured),
     ("--kind mongodb --nodes 3", "lossy n1 20%", .generic),
@@ -122,7 +192,9 @@ import Testing
     ("--kind kafka --nodes 3", "move-shard", .generic),
     ("--kind multi-primary --nodes 3", "kill n1", .generic),
   ])
-  func failure_hasItsWeakestBasis(_ options: String, _ actions: String, _ basis: Basis) throws {
+  func failure_hasTheBasisOfItsSeriesAndShape(_ options: String, _ actions: String, _ basis: Basis)
+    throws
+  {
     #expect(try Self.evidence(options, actions).basis == basis)
   }
 
@@ -134,21 +206,39 @@ import Testing
     #expect(other.basis == .generic)
   }
 
-  @Test func earlierEvents_countWhileTheyMatter() throws {
+  @Test func otherRouting_countsOnlyWhereItWasTried() throws {
+    let (options, routing) = ("--kind etcd --nodes 3", ["client.routing=round-robin"])
+    #expect(try Self.evidence(options, "partition peers n2", routing).basis == .measured)
+    #expect(try Self.evidence(options, "kill n1", routing).basis == .generic)
+  }
+
+  @Test func earlierEvents_countEvenOnceTheyAreOver() throws {
     var simulation = try Self.start(ProductFailure.cluster("--kind mongodb --nodes 3").scenario())
     func basis() -> Basis? {
       Evidence(for: [.kill(host: "n1")], in: simulation, product: "mongodb")?.basis
     }
+    #expect(basis() == .measured)
     try simulation.inject(.slow(host: "n2", factor: 2))
     #expect(basis() == .generic)
     try simulation.inject(.recover(host: "n2"))
-    #expect(basis() == .measured)
-    for action in try ProductFailure.actions("wipe n3,restart n3,slow n2 x3,recover n2") {
-      try simulation.inject(action)
-    }
     #expect(basis() == .generic)
     #expect(Evidence.caveats(in: simulation, product: "mongodb").count == 2)
     #expect(Evidence(for: [.kill(host: "n1")], in: simulation, product: nil) == nil)
+  }
+
+  @Test func nodeThatStaysDead_isALongOutage() throws {
+    let scenario = try ProductFailure.cluster("--kind cockroachdb --nodes 3 --shards 1").scenario()
+    let later = try Self.start(scenario).fork(applying: [.kill(host: "n1")], for: .seconds(301))
+    let evidence = Evidence(for: [.kill(host: "n2")], in: later, product: scenario.product)
+    #expect(evidence?.basis == .generic && evidence?.difference?.contains("stays dead") == true)
+  }
+
+  @Test func hintsBeyondTheLimit_areReported() throws {
+    let later = try ProductFailure.simulation(
+      "--kind cassandra --nodes 3", overrides: ["storage.hint_limit=5"]
+    ).fork(applying: [.kill(host: "n3")], for: .seconds(10))
+    let caveats = Evidence.caveats(in: later, product: "cassandra")
+    #expect(caveats.count == 1 && caveats[0].contains("\(later.hintsDropped) hints"))
   }
 
   /// By counting, two of six nodes hold a quorum of a fifth of the keys on average.

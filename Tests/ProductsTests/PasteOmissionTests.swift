@@ -1,4 +1,5 @@
 import ClusterSim
+import Studies
 import Testing
 
 @testable import Products
@@ -42,8 +43,31 @@ import Testing
       let other = scenario.assumptions.compactMap {
         $0.doubt?.alternative(to: scenario.configuration)
       }
-      #expect(other.map { $0.actions.map(\.action.verb) } == [["kill"]])
+      #expect(other.flatMap { $0.actions.map(\.action.verb) } == ["kill"])
     }
+  }
+
+  @Test(arguments: [
+    ("etcd-status-plain", true), ("consul-members", true), ("patroni-pair", true),
+    ("redis-info-replication", true), ("postgres-async", true), ("etcd-one-silent", false),
+    ("etcd-member-list", false), ("nodetool-racks", false),
+  ])
+  func listThatLeavesOutDeadMembers_saysSoBesideTheVerdict(_ name: String, _ says: Bool) throws {
+    let scenario = try UserCluster(pasting: PastedClusterTests.text(name)).scenario()
+    let doubts = scenario.openDoubts(after: [.kill(host: "n1")]).map(\.assuming)
+    #expect(doubts.contains("no member is missing") == says)
+  }
+
+  @Test(arguments: ["|--$ docker exec db1 \\\n  patronictl list", "|-[me@db]-[~]", "| me $ ls"])
+  func promptThatBeginsWithABar_isNoRow(_ prompt: String) throws {
+    let text = try PastedClusterTests.text("patroni-pair")
+    #expect(try PastedCluster.read(prompt + "\n" + text) == PastedCluster.read(text))
+  }
+
+  @Test func nodeWithoutTokens_holdsNoData() throws {
+    let rows = [256, 256, 0].enumerated().map { "UN 10.0.0.\($0) 1.2 GiB \($1) ? id-\($0) r1\n" }
+    let cluster = try UserCluster(pasting: "Datacenter: dc1\n" + rows.joined())
+    #expect(cluster.nodeCount == 2 && cluster.remarksOnPaste.contains { $0.contains("tokens") })
   }
 
   @Test func damagedRowOfEtcd_isLeftOutWithANote() throws {
@@ -69,7 +93,7 @@ import Testing
         more: "slave1:ip=10.0.0.2,port=6379,state=bg_transfer,offset=0,lag=0,type=main-channel"),
       "{acknowledges: false, lag: 60s}"
     ),
-    (Paste.patroni("Replica | running | 2 | 0 |"), "{}"),
+    (Paste.patroni("Replica | running | 2 | 0 |"), "{acknowledges: false, lag: 60s}"),
     (
       Paste.replicaSet("stateStr: 'RECOVERING', optimeDate: ISODate('2026-03-01T00:00:05Z')"),
       "{} {promotable: false}"
@@ -102,6 +126,31 @@ import Testing
     #expect(try cluster.simulation().tokenCaveat(for: [.kill(host: "n1")]) == nil)
     try cluster.apply(nodes: "4")
     #expect(try !cluster.scenario().configuration.hasTokens && cluster.file.contains("invented"))
+  }
+
+  /// The tokens are those of cassandra-driver. The keys end within and after each half of a block.
+  @Test(
+    arguments: [
+      ("user:20", 7_163_857_271_664_344_666), ("12345678", 4_272_337_174_398_058_908),
+      ("123456789", 4_360_720_697_772_133_540), ("0123456789abcdef", 5_467_490_433_528_156_583),
+      ("a key that is longer than two blocks of it", -1_797_506_468_912_780_972),
+      ("café-ключ", 8_828_575_347_665_510_227), ("日本語のキー", -6_915_128_621_077_656_969),
+    ] as [(String, Int64)])
+  func keyOnAPastedRing_hasCassandrasToken(_ key: String, _ token: Int64) throws {
+    let simulation = try UserCluster(pasting: Self.ring).simulation()
+    #expect(simulation.token(ofKey: key) == UInt64(bitPattern: token))
+  }
+
+  /// The key's token is below the first, so the walk begins with the three nodes of rack a.
+  @Test func spareReplicas_goToTheNextNodesInAnyRack() throws {
+    let rows = ["a", "a", "a", "b", "b", "c", "c"].enumerated().map {
+      "10.0.0.\($0 + 1) \($1) Up Normal 1 GiB ? \($0 + 1)\n"
+    }
+    var cluster = try UserCluster(pasting: "Datacenter: dc1\n" + rows.joined())
+    try cluster.apply(replicas: "5")
+    let simulation = try cluster.simulation()
+    let names = simulation.replicas(ofKey: "a").map { simulation.host($0).name }
+    #expect(names.sorted() == ["n1", "n2", "n3", "n4", "n6"])
   }
 
   @Test(arguments: [

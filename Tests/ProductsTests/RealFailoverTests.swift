@@ -60,5 +60,9 @@ import Testing
     let text = String(decoding: page.bytes, as: UTF8.self)
       .split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(text.contains("All \(try Self.rows().count) agree"))
+    let single = try Self.rows(of: "observed")
+    let disagreeing = single.count { $0.hasSuffix("| no") }
+    #expect(text.contains("Of \(single.count) single trials"))
+    #expect(text.contains("\(disagreeing) disagree"))
   }
 }

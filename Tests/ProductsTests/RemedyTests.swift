@@ -34,6 +34,7 @@ import Testing
     ("--kind redis --nodes 3", "partition peers n1", "(min-replicas-to-write 1)"),
     ("--kind postgresql --nodes 2 --write sync", "kill n1", "Lower ttl to 20s"),
     ("--kind mysql --nodes 2", "kill n1", "only an operator"),
+    ("--kind postgresql --nodes 2", "kill v1,kill v2,kill v3", "could not renew its lease"),
     ("--kind redis --nodes 3", "gray n1", "n1 still answers heartbeats"),
   ])
   func failure_getsTheFixThatGivesUpLeast_orAReason(
@@ -41,6 +42,14 @@ import Testing
   ) throws {
     let answer = try Self.answer(ProductFailure.scenario(options), failure)
     #expect(answer.contains(expected), "\(answer)")
+  }
+
+  @Test(arguments: [0, 2])
+  func memberThatIsDead_isBroughtBackFirst(_ second: Int) throws {
+    var scenario = try ProductFailure.scenario("--kind etcd --nodes 3")
+    let time = Instant.zero + .seconds(Double(second))
+    scenario.configuration.actions = [TimedAction(at: time, action: .kill(host: "n3"))]
+    #expect(try Self.answer(scenario, "kill n2") == "Bring back n3")
   }
 
   /// Siblings would only hide this loss, and more replicas don't replace a load balancer.

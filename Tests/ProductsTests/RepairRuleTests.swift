@@ -66,6 +66,34 @@ import Testing
     #expect(try ProductFailure.settled(replaced, after: "kill n3").recoveryTime != nil)
   }
 
+  @Test(arguments: [
+    (5, "kill n5", true), (5, "partition isolate n5", true), (5, "partition nodes n4 n5", false),
+    (5, "kill n4,freeze n5", false), (4, "kill n4", true), (1, "", true),
+  ])
+  func etcd_addsAMemberIfAMajorityOfTheEnlargedClusterIsConnected(
+    _ nodes: Int, _ faults: String, _ isAdded: Bool
+  ) throws {
+    let start = try Self.play(
+      ProductFailure.simulation("--kind etcd --nodes \(nodes)"), (faults, 1))
+    #expect(((try? Self.play(start, ("add replica", 0))) != nil) == isAdded)
+  }
+
+  /// n1 dies with writes that n2 lacks, returns, and is promoted when n2 dies.
+  @Test(arguments: [
+    ("false", "restart n1", true), ("true", "restart n1", false),
+    ("false", "wipe n1,restart n1", false),
+  ])
+  func divergedPatroniPrimary_followsOnlyIfRewoundOrWiped(
+    _ rejoins: String, _ comeback: String, _ losesAll: Bool
+  ) throws {
+    let start = try ProductFailure.simulation(
+      "--kind postgresql --nodes 2",
+      overrides: ["replication.ship_delay=1s", "replication.rejoin_diverged=\(rejoins)"])
+    let returned = try Self.play(start, ("kill n1", 30), (comeback, 30))
+    let lost = try ProductFailure.settled(returned, after: "kill n2").outcome.lostWrites
+    #expect(losesAll ? lost > 200 : lost < 30, "\(lost)")
+  }
+
   @Test func etcdWithoutAnyDisk_startsAnew() throws {
     let start = try ProductFailure.simulation("--kind etcd --nodes 1")
     let simulation = try Self.play(start, ("wipe n1,restart n1", 5))

@@ -110,6 +110,47 @@ import Traces
       try Self.marks(["10.0.0.1,", "10.0.0.2,"].map { log("\($0) \(client)", "GET /") }) == "MH")
   }
 
+  /// In each line, `T` stands for the time and `R` for the request. A status is always 503.
+  @Test(arguments: [
+    (#"192.0.2.7 - jo.doe T R 503 200 "b.example" "Bot.example""#, false, true),
+    ("client.example - - T R 503 200", false, true),
+    ("Mar 1 10:00:00 lb.example nginx: 192.0.2.7 - - T R 503 200", false, true),
+    ("web-1  | 2001:db8::1 - - T R 503 200", false, true),
+    ("a.example client.example - - T R 503 200", true, true),
+    ("a.example 192.0.2.7, 192.0.2.1 - - T R 503 200", true, true),
+    (#""a.example" "192.0.2.7, 192.0.2.1" - - T R "503" 200"#, true, true),
+    ("192.0.2.7 a.example - T R 503 200", true, true),
+    ("192.0.2.7 - - T a.example R 503 200", true, true),
+    ("192.0.2.7 - - T R a.example 503 200", true, true),
+    ("192.0.2.7 - - T 503 R 200", false, true),
+    (#"192.0.2.7 - - T R 503 200 "-" "say \"hi\"" "a.example""#, true, true),
+    (#"192.0.2.7 - - T R 503 200 "-" "curl" rt=0.1 host="a.example""#, true, true),
+    (
+      "lb haproxy[1]: 192.0.2.7:80 T web app/s1 1/0/0/3/4 503 200 - - ---- 1/1/0/0/0 0/0 R", false,
+      true
+    ),
+    (
+      "192.0.2.7:80 T web app/s1 1/0/-1/-1/+4 503 200 - - ---- 1/1/0/0/0 0/0 {a.example|curl 8} R",
+      true, true
+    ),
+    (
+      #"http 2026-03-01T10:00:00Z app/lb 192.0.2.7:80 10.0.0.1:80 0.000 0.001 0.000 503 503 34 200 R "curl""#,
+      false, true
+    ),
+    ("192.0.2.7 - - T R", false, false),
+  ])
+  func accessLog_saysWhetherItFoundAHostAndAStatus(
+    _ format: String, _ hasHost: Bool, _ hasStatus: Bool
+  ) throws {
+    let line = format.replacing(" T", with: " [01/Mar/2026:10:00:00 +0000]")
+      .replacing(" R", with: #" "GET /a HTTP/1.1""#)
+    #expect(
+      try KeyLayout([Array(line.utf8)]).description
+        == "an access log with \(hasHost ? "a" : "no") host and \(hasStatus ? "a" : "no") status: "
+        + "keys such as \(hasHost ? "a.example" : "")/a")
+    #expect(try Self.marks([line, line]) == (hasStatus ? "MM" : "MH"))
+  }
+
   @Test func fieldsThatDecideHits_areUsed() throws {
     let envoy = ["a", "b", "a"].map {
       #"[2026-01-01T00:00:10.310Z] "GET / HTTP/1.1" 200 - 0 12 5 4 "-" "curl" "id" "\#($0)" "10.0.1.1:80""#

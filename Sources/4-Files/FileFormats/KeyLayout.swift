@@ -13,7 +13,7 @@ public struct KeyLayout: Sendable {
     case table(TraceColumns, separator: UInt8)
     case redisMonitor
     case redisReply
-    case accessLog
+    case accessLog(AccessLogSample)
     case json(TraceColumns)
     /// The trace format of the ARC cache paper, in which each line is a range of disk blocks:
     /// `first count 0 number`.
@@ -47,7 +47,7 @@ public struct KeyLayout: Sendable {
     case .table(let columns, _): "a table: \(columns.description("column"))"
     case .json(let columns): "JSON Lines: \(columns.description("field"))"
     case .redisMonitor: "the output of redis-cli monitor"
-    case .accessLog: "an access log: keys from the URL, with its virtual host if that is logged"
+    case .accessLog(let sample): sample.description
     case .blockRuns: "a block trace: every block of each run is a key"
     }
   }
@@ -180,7 +180,8 @@ extension KeyLayout {
     if 2 * records.count(where: { RedisCommand($0) != nil }) > records.count {
       return .redisMonitor
     }
-    if 2 * lines.count(where: { AccessLogLine($0) != nil }) > lines.count { return .accessLog }
+    let requests = lines.compactMap { AccessLogLine($0) }
+    if 2 * requests.count > lines.count { return .accessLog(AccessLogSample(requests)) }
     if isBlockTrace(lines) { return .blockRuns }
     let replies = lines.filter { !isRedisPrompt($0) }
     if !replies.isEmpty, replies.allSatisfy({ redisReply($0) != nil }) { return .redisReply }

@@ -14,6 +14,8 @@ public struct Product: Equatable, Sendable {
   /// Where the user can look up the replication factor in this product. Nil if every node stores
   /// all keys.
   private let replicasSource: String?
+  /// How a ring with racks places a key's replicas.
+  let rackSpread: Spread
   /// The product's name for its voters, and how many it has by default. Voters take part in
   /// failovers but store no data. Nil if the product has none.
   public let voters: Voters?
@@ -25,8 +27,8 @@ public struct Product: Equatable, Sendable {
   public private(set) var writes: [ConsistencyChoice] = []
   /// Where the product's defaults are documented.
   let sources: [String]
-  /// What we know of the real product. The first entry that covers an event counts, and an event
-  /// that none covers is generic.
+  /// What we know of the real product. The first entry that vouches for a series of events counts,
+  /// and a series for which none does is generic.
   let knowledge: [Knowledge]
   /// A description of how the real product differs from the simulator's model of it.
   public let differences: String
@@ -96,7 +98,7 @@ public struct Product: Equatable, Sendable {
   /// The version of the real product that the model was compared with. Nil if the model is based
   /// only on the documentation.
   var testedVersion: String? {
-    for case .trial(let version) in knowledge.compactMap(\.source) { return version }
+    for case .trial(let version, _) in knowledge.compactMap(\.source) { return version }
     return nil
   }
 
@@ -143,8 +145,8 @@ public struct Product: Equatable, Sendable {
     let fields = try reader.fields(
       entry.value, "a product",
       known: [
-        "name", "kind", "aliases", "nodes", "replicas", "voters", "timeout", "reads", "writes",
-        "sources", "known", "differs", "settings", "assumes", "terms",
+        "name", "kind", "aliases", "nodes", "replicas", "racks", "voters", "timeout", "reads",
+        "writes", "sources", "known", "differs", "settings", "assumes", "terms",
       ])
     func required(_ name: String) throws(ScenarioError) -> YAMLNode {
       guard let node = fields.node(name) else {
@@ -187,6 +189,7 @@ public struct Product: Equatable, Sendable {
     aliases = try fields.node("aliases").map(line)?[...].words.map(String.init) ?? []
     nodesFrom = try line(required("nodes"))
     replicasSource = try fields.node("replicas").map(line)
+    rackSpread = try fields.node("racks").map(line).flatMap(Spread.init(rawValue:)) ?? .zone
     voters = try fields.node("voters").map { node throws(ScenarioError) in
       let (count, name) = try halves(node, at: ", ")
       return Voters(name: name, defaultCount: Int(count) ?? 0)
@@ -215,7 +218,7 @@ public struct Product: Equatable, Sendable {
       var (note, doubt) = (entry.value, Doubt?.none)
       if case .mapping = note.content {
         let fields = try reader.fields(
-          note, "an assumption", known: ["note", "assuming", "otherwise", "after"])
+          note, "an assumption", known: ["note", "assuming", "otherwise", "try", "after"])
         (note, doubt) = (try reader.require(fields, "note"), try Doubt.read(fields, reader))
       }
       if entry.key == "cluster" { return Assumption(try line(note), doubt: doubt) }

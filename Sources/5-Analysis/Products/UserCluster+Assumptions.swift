@@ -153,10 +153,12 @@ extension UserCluster {
         .ping, "network.between", "a round trip between data centers is assumed to take \(ping)"))
     let inventsTokens = product.engine == .leaderless && !hasTokens && replicationFactor < nodeCount
     let tokens = "The tokens are invented, so which nodes share keys may differ."
-    let gaps = [inventsTokens ? tokens : nil, pasteOmission, product.differences]
+    let gaps = [
+      inventsTokens ? Assumption(tokens) : nil, pasteOmission, Assumption(product.differences),
+    ]
     return notes.compactMap { $0 }
       + (product.assumptions.filter { $0.setting.flatMap(setting)?.value == $0.value }
-      + gaps.compactMap { $0.map { Assumption($0) } }).map { Note(assumption: $0, isRoutine: true) }
+      + gaps.compactMap { $0 }).map { Note(assumption: $0, isRoutine: true) }
   }
 
   var voterAssumption: String? {

@@ -127,11 +127,13 @@ extension UserCluster {
   /// same setting, the later one wins.
   var lines: [Line] {
     let all =
-      [Line(path: "storage.engine", value: "leaderless", meaning: "any node accepts requests")]
+      [
+        Line(path: "storage.engine", value: "leaderless", meaning: "any node accepts requests"),
+        Line(path: "client.routing", value: "direct", meaning: "topology-aware drivers"),
+      ]
       + placementLines + product.settings + choiceLines + timeoutLines + overrides + voterLines
       + networkLines
       + [
-        Line(path: "client.routing", value: "direct", meaning: "topology-aware drivers"),
         Line(path: "host.coordinators", value: "50000", meaning: "limit on requests in flight"),
         Line(path: "cache.enabled", value: "false", meaning: "true adds a cache tier"),
         Line(path: "workload.rate", value: "600", meaning: "requests per second"),
@@ -166,7 +168,11 @@ extension UserCluster {
         Line(path: "raft.start_with_leader", value: "true", meaning: "skip the first election"))
     }
     if product.engine == .leaderless, nodes.contains(where: { $0.node.zone != nil }) {
-      lines.append(Line(path: "ring.spread", value: "zone", meaning: "replicas in different racks"))
+      let spread = product.rackSpread.rawValue
+      lines.append(Line(path: "ring.spread", value: spread, meaning: "replicas in different racks"))
+    }
+    if hasTokens {
+      lines.append(Line(path: "ring.hash", value: "murmur3", meaning: "Murmur3Partitioner"))
     }
     return lines
   }

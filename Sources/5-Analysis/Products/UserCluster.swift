@@ -66,7 +66,7 @@ public struct UserCluster: Equatable, Sendable {
   /// user has replaced.
   var pasteNotes: [Assumption] = []
   /// What the pasted command never shows.
-  var pasteOmission: String?
+  var pasteOmission: Assumption?
   /// The number of nodes in the pasted output, or nil if nothing was pasted.
   var pastedNodeCount: Int?
   /// Whether the user or the pasted output said which pasted node is in which data center.

@@ -31,9 +31,9 @@ extension Session {
   /// Says so if the last action is not known to go this way on the real product, once for each kind
   /// of event.
   private func noteGenericEvent() {
-    let latest = Evidence.ofPastActions(in: timeline.simulation, product: timeline.product).last
-    let new = latest?.first { $0.basis == .generic && !workspace.genericEvents.contains($0.event) }
-    guard let new else { return }
+    guard let new = Evidence.ofPastEvents(in: timeline.simulation, product: timeline.product).last,
+      new.basis == .generic, !workspace.genericEvents.contains(new.event)
+    else { return }
     workspace.genericEvents.append(new.event)
     state.message = Message(.note, new.sentence)
   }

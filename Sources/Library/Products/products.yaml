@@ -4,6 +4,7 @@
 #   aliases    other names that --kind accepts
 #   nodes      the command that shows its nodes
 #   replicas   where its replication factor is shown; without it, every node stores all keys
+#   racks      its `ring.spread` if the nodes have racks; by default `zone`
 #   voters     how many voters on hosts of their own are assumed, then what it calls one
 #   timeout    the timer that --failover-timeout sets: its name, default and least value, the
 #              settings that change by the same amount (shifts) or by half of it (half_shifts), and those that
@@ -11,18 +12,23 @@
 #   reads      its consistency levels, the default first: `id: meaning; path=value ...`, or only the
 #   writes       ids if they count replicas as in Cassandra
 #   sources    where its defaults and rules are documented, and which ones
-#   known      how we know that it behaves like the model, by kind of event (`ClusterEvent.Kind`). An event
-#              that no entry covers is generic, and the first entry that covers it counts:
-#                measured    the version with which a trial in Tests/RealSystems/failover agrees, or
-#                documented  a source. With neither, the event is generic
-#                role        limits the entry to a leader or a follower
-#                needs       the settings below without which the entry doesn't hold
-#                differs     a clause that follows each verdict on such an event
+#   known      how we know that it behaves like the model. The first entry whose source covers all
+#              that has happened since the cluster was healthy counts; without one, a verdict is generic:
+#                events      series, separated by commas. `>` leads to the next event, and `|` to another
+#                            kind. An event is a kind, a role and a form, as in `ClusterEvent`
+#                routing     the clients' routing, if it is not `direct`
+#                measured    the version with which trials in Tests/RealSystems/failover agree. They count
+#                            only for these very roles and forms, and for the shape that they had:
+#                  nodes, replicas  their numbers; by default, each node is a replica
+#                  with             `voters` on hosts of their own, `exceptions` among the members
+#                documented  a source. It counts for any shape, and for any role or form that is left out
+#                needs       the settings below without which a verdict on these events is generic
+#                differs     a clause that follows each verdict on these events, whatever else happened
 #   differs    how the real product differs from the model, whatever happens
 #   settings   what follows from its defaults: the value, then the product's name for it
 #   assumes    a sentence on some of those settings, which every report repeats. One on
 #              membership.detector makes `risks` say that detection is not modeled. With
-#              `assuming`, `otherwise` and `after`, it also follows the verdicts on those failures.
+#              `assuming`, `otherwise`, `try` and `after`, it also follows the verdicts that it decides.
 #              The key `cluster` is about no setting
 #   terms      its names for the settings that a fix may change, and for its levels (write.ID)
 #
@@ -34,6 +40,7 @@ cassandra:
   kind: leaderless
   nodes: nodetool status
   replicas: describe keyspace NAME
+  racks: rack
   reads: local_one local_quorum each_quorum quorum all one two three
   writes: local_one local_quorum each_quorum quorum all one two three
   sources:
@@ -42,10 +49,10 @@ cassandra:
     - https://cassandra.apache.org/doc/latest/operating/read_repair.html (blocking read repair)
     - https://github.com/apache/cassandra-java-driver (manual/core/load_balancing and idempotence)
   known:
-    - events: crash outage pause partition restart
+    - events: crash, outage, pause, partition, crash|outage > restart|crash, pause|partition > heal
       documented: https://github.com/apache/cassandra/blob/trunk/doc/modules/cassandra/pages/architecture/dynamo.adoc
       needs: membership.detector
-    - events: long-outage
+    - events: crash|outage > long-outage, crash|outage > long-outage > restart
       documented: https://docs.datastax.com/en/cassandra/3.0/cassandra/operations/opsRepairNodesHintedHandoff.html
       needs: storage.hint_window_keeps
     - events: replication-factor
@@ -71,6 +78,7 @@ cassandra:
     storage.blocking_read_repair: true, read_repair is BLOCKING, so quorum reads are monotonic
     storage.fill_new_replicas: false, a higher replication factor needs a repair
     storage.hint_window_keeps: first, no hints are stored after max_hint_window
+    storage.hint_limit: 1000000, the most that can be simulated; the product keeps its whole window
     client.timeout: 2s, basic.request.timeout of the Java driver
     client.attempt_timeout: 2s, one attempt may take the whole timeout
     client.retries: 1, the driver tries one more node
@@ -86,6 +94,7 @@ scylladb:
   aliases: scylla
   nodes: nodetool status
   replicas: describe keyspace NAME
+  racks: rack
   reads: local_one local_quorum each_quorum quorum all one two three
   writes: local_one local_quorum each_quorum quorum all one two three
   sources:
@@ -93,9 +102,9 @@ scylladb:
     - https://github.com/scylladb/scylladb/blob/master/db/config.cc (failure_detector_timeout_in_ms)
     - https://github.com/scylladb/scylladb/issues/16872 (a crash loses unsynced writes)
   known:
-    - events: crash outage pause partition restart
+    - events: crash, outage, pause, partition, crash|outage > restart|crash, pause|partition > heal
       documented: https://github.com/scylladb/scylladb/blob/master/docs/architecture/anti-entropy/hinted-handoff.rst
-    - events: long-outage
+    - events: crash|outage > long-outage, crash|outage > long-outage > restart
       documented: https://github.com/scylladb/scylladb/blob/master/docs/architecture/anti-entropy/hinted-handoff.rst
       needs: storage.hint_window_keeps
     - events: replication-factor
@@ -122,6 +131,7 @@ scylladb:
     storage.blocking_read_repair: true, as in Cassandra
     storage.fill_new_replicas: false, a higher replication factor needs a repair
     storage.hint_window_keeps: first, no hints are stored after max_hint_window_in_ms
+    storage.hint_limit: 1000000, the most that can be simulated; the product keeps its whole window
     client.timeout: 2s, as in Cassandra's Java driver
     client.attempt_timeout: 2s, one attempt may take the whole timeout
     client.retries: 1, the driver tries one more node
@@ -143,10 +153,10 @@ riak:
     - https://github.com/OpenRiak/riak_kv (allow_mult in priv/riak_kv.schema)
     - https://github.com/basho/bitcask (sync_strategy in ebin/bitcask.app)
   known:
-    - events: crash outage partition restart
+    - events: crash, outage, partition, crash|outage > restart, partition > heal
       documented: https://docs.riak.com/riak/kv/latest/learn/concepts/eventual-consistency/
       needs: storage.quorum
-    - events: empty-return replication-factor
+    - events: empty-return, replication-factor
       needs: storage.fill_new_replicas
       differs: real Riak's active anti-entropy also refills keys that nobody reads
   differs:
@@ -187,14 +197,27 @@ postgresql:
   sources:
     - https://patroni.readthedocs.io/en/latest/dynamic_configuration.html
   known:
-    - events: crash
-      role: leader
+    - events:
+        crash leader, crash follower, outage leader, outage voter, pause leader,
+        partition leader data-center, partition leader lossy, partition leader peers
       measured: Patroni 4.1 with PostgreSQL 18
-      differs: Patroni dies too; if only PostgreSQL does, it gets 300s to restart
-    - events: crash outage pause partition
+      nodes: 2
+      with: voters
+    - events: crash follower
       measured: Patroni 4.1 with PostgreSQL 18
-    - events: restart lagging-failover
+      nodes: 3
+      with: voters
+    - events: crash|outage|pause|partition leader, crash|outage follower, lagging-failover, crash follower > restart
       documented: https://github.com/patroni/patroni/blob/master/docs/replication_modes.rst
+    - events: crash leader > restart, crash leader > restart > crash leader
+      documented: https://github.com/patroni/patroni/blob/master/docs/replication_modes.rst
+      needs: replication.rejoin_diverged
+    - events: outage|pause|partition leader > restart|heal
+      needs: replication.rejoin_diverged
+    - events: crash leader
+      differs: Patroni dies too; if only PostgreSQL does, it gets 300s to restart
+    - events: outage voter
+      differs: without etcd a real primary still answers reads, and with failsafe_mode also writes
   differs:
     Without Patroni, choose Plain PostgreSQL. A real failover takes 20 to 30s.
     failsafe_mode is not modeled. A client that cancels a synchronous commit is told that it
@@ -206,9 +229,20 @@ postgresql:
     replication.step_down: 15s, the next loop, then retry_timeout of 10s
     replication.in_sync_timeout: 5s, a dead standby is replaced in the next loop
     replication.max_lag: 1048576, maximum_lag_on_failover
+    replication.rejoin_diverged: false, use_pg_rewind is off
     storage.timeout: 15s, assumed, since statement_timeout is off by default
     client.timeout: 15s, assumed, since statement_timeout is off by default
+    client.routing: direct, assumed, as behind HAProxy or with target_session_attrs
+  assumes:
+    client.routing: Clients are assumed to find the primary.
+    replication.rejoin_diverged:
+      note: use_pg_rewind is assumed to be off, so a former primary that has diverged never rejoins.
+      assuming: use_pg_rewind is off
+      otherwise: with it
+      try: [replication.rejoin_diverged=true]
+      after: [restart|recover|thaw|heal]
   terms:
+    replication.rejoin_diverged: use_pg_rewind
     write.async: synchronous_mode off
     write.sync: synchronous_mode
     write.strict: synchronous_mode_strict
@@ -230,8 +264,11 @@ mysql:
   sources:
     - https://dev.mysql.com/doc/refman/8.4/en/replication.html
   known:
-    - events: crash
+    - events: crash leader, crash follower
       measured: MySQL 9.6
+      nodes: 2
+    - events: crash
+      documented: https://dev.mysql.com/doc/refman/8.4/en/replication.html
   differs: A source and its replicas only. Group Replication, Galera and Orchestrator do fail over.
   settings:
     storage.engine: primary-replica, a source and its replicas
@@ -268,10 +305,23 @@ mongodb:
     - https://github.com/mongodb/mongo/blob/master/src/mongo/db/repl/oplog_fetcher.cpp (fetch timeouts)
     - https://github.com/mongodb/docs (footnote-two-primaries-edge-cases.rst)
   known:
-    - events: crash pause partition
+    - events:
+        crash leader, crash follower, pause leader, partition leader data-center,
+        partition leader lossy, partition leader peers
       measured: MongoDB 8.3
-    - events: outage
-      documented: https://github.com/mongodb/docs/blob/master/source/core/replica-set-elections.txt
+      nodes: 3
+    - events: crash leader, crash follower
+      measured: MongoDB 8.3
+      nodes: 2
+      with: voters
+    - events: crash follower
+      measured: MongoDB 8.3
+      nodes: 2
+    - events: partition leader data-center
+      measured: MongoDB 8.3
+      nodes: 4
+    - events: crash, outage, partition
+      documented: https://github.com/mongodb/docs/blob/master/content/manual/manual/source/core/replica-set-elections.txt
   differs:
     One replica set with equal priorities and journaled writes. No read concerns. A real deposed
     primary may briefly serve stale reads, and if it is silent, its successor may wait 10s more.
@@ -311,12 +361,11 @@ kafka:
     - https://github.com/apache/kafka (effectiveMinIsr in Partition.scala)
     - https://github.com/apache/kafka/pull/5436 (followers truncate their logs)
   known:
-    - events: crash outage pause partition restart lagging-failover
+    - events: crash, outage, pause, partition, lagging-failover, crash|outage > restart|crash
       documented: https://github.com/apache/kafka/blob/trunk/docs/design/design.md
-    - events: empty-return
-      role: follower
+    - events: crash follower > empty-return
       documented: https://github.com/apache/kafka/blob/trunk/docs/design/design.md
-    - events: member-change member-change-while-down
+    - events: member-change, member-change-while-down
       differs: a real broker gets or gives up partitions only when you reassign them
   differs:
     One topic, with broker.rack set. Producers give up after 30s, not 120s. acks=0 loses more than
@@ -363,16 +412,31 @@ redis:
     - https://github.com/redis/redis/blob/unstable/sentinel.conf
     - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
   known:
-    - events: crash outage pause partition
+    - events:
+        crash leader, crash follower, outage leader, outage follower, pause leader,
+        partition leader data-center, partition leader lossy, crash leader > empty-return leader
       measured: Redis 8.8
-    - events: empty-return
-      role: leader
+      nodes: 3
+    - events: crash leader
       measured: Redis 8.8
-    - events: lagging-failover
+      nodes: 2
+    - events: crash follower, outage leader
       measured: Redis 8.8
+      nodes: 2
+      with: voters
+    - events: lagging-failover leader
+      measured: Redis 7.0
+      nodes: 2
+      with: voters exceptions
       differs: a replica that is still on its first sync is promoted without any key
-    - events: restart long-outage empty-return
-      documented: https://github.com/redis/redis-doc/blob/master/docs/management/replication.md
+    - events: crash, outage leader, outage follower, outage voter, partition, pause leader
+      documented: https://github.com/redis/docs/blob/main/content/operate/oss_and_stack/management/sentinel.md
+    - events: crash > empty-return, crash follower > restart
+      documented: https://github.com/redis/docs/blob/main/content/operate/oss_and_stack/management/replication.md
+    - events: restart voter, outage|partition voter > heal
+      differs: real Sentinels promote no replica that lost its master over 10 times down-after-milliseconds before they noticed
+    - events: outage > restart follower, crash > crash > restart follower
+      differs: real Sentinels retry a failed failover only after twice failover-timeout, which is 6min by default
   differs:
     With Sentinel, whose quorum is taken to be a majority. WAIT is not modeled.
   settings:
@@ -386,7 +450,9 @@ redis:
     storage.page_cache: true, a crash loses nothing; a power failure loses the unsynced writes
     storage.timeout: 5s, assumed, since it depends on the client library
     client.timeout: 5s, assumed, since it depends on the client library
+    client.routing: direct, assumed, since clients ask a Sentinel for the master
   assumes:
+    client.routing: Clients are assumed to ask a Sentinel for the master.
     storage.page_cache:
       note: appendonly is assumed to be on; without it, a restart loses minutes of writes.
       assuming: appendonly
@@ -413,16 +479,23 @@ redis-cluster:
     - https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
     - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
   known:
-    - events: crash outage partition
+    - events: crash leader, crash follower, outage leader, outage follower, partition leader data-center
       measured: Redis 8.8
-    - events: empty-return
-      role: leader
+      nodes: 6
+      replicas: 2
+    - events: crash leader
+      measured: Redis 8.8
+      nodes: 3
+      replicas: 1
+    - events: crash leader > empty-return leader
       measured: Redis 7.0
+      nodes: 6
+      replicas: 2
       needs: replication.trust_empty_primary
       differs: a master that is back before its failover loses every key of its shard
-    - events: restart long-outage empty-return
-      documented: https://github.com/redis/redis-doc/blob/master/docs/management/replication.md
-    - events: member-change member-change-while-down
+    - events: crash, outage leader, outage follower, partition
+      documented: https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
+    - events: member-change, member-change-while-down
       differs: a real master gets or gives up slots only when you reshard
   differs: Replica migration and WAIT are not modeled.
   settings:
@@ -465,7 +538,7 @@ postgresql-plain:
     - https://postgresql.org/docs/13/warm-standby.html
     - https://postgresql.org/docs/15/runtime-config-replication.html (synchronous_standby_names)
   known:
-    - events: crash outage
+    - events: crash, outage
       documented: https://github.com/postgres/postgres/blob/master/doc/src/sgml/high-availability.sgml
     - events: empty-return
       differs: a real server that lost its data needs a new base backup
@@ -495,28 +568,44 @@ etcd:
   sources:
     - https://etcd.io/docs/latest/tuning/
   known:
-    - events: crash outage partition
+    - events: crash leader, crash follower, outage leader, partition leader data-center, member-change follower remove
       measured: etcd 3.4
+      nodes: 3
+    - events: outage leader, outage follower > crash leader
+      measured: etcd 3.4
+      nodes: 5
+    - events: partition follower peers
+      routing: round-robin
+      measured: etcd 3.4
+      nodes: 3
+    - events: partial-partition follower bridge
+      measured: etcd 3.4
+      nodes: 3
+    - events: crash follower > empty-return follower
+      measured: etcd 3.4
+      nodes: 3
+    - events: crash follower > member-change-while-down add
+      measured: etcd 3.4
+      nodes: 3
+    - events: member-change leader remove
+      measured: etcd 3.4
+      nodes: 3
+      needs: raft.transfer_before_removal
+    - events: crash, outage, partition, crash|outage > crash|restart, partition > heal
+      documented: https://etcd.io/docs/latest/op-guide/failures
+    - events: member-change, crash > member-change remove, crash > member-change remove > member-change add
+      documented: https://etcd.io/docs/latest/op-guide/runtime-configuration
     - events: partial-partition
-      measured: etcd 3.4
       needs: raft.forwarding
       differs: a client that stays on a member without a link to the leader fails
     - events: empty-return
-      role: follower
-      measured: etcd 3.4
       needs: raft.rejoin_after_wipe
-    - events: empty-return
-      needs: raft.rejoin_after_wipe
+    - events: crash leader > empty-return
       differs: a wiped leader was not tried; it stays down here, as a wiped follower does
-    - events: member-change-while-down
-      measured: etcd 3.4
+    - events: member-change-while-down add, partition > member-change add
       needs: raft.strict_reconfig
-    - events: pause restart
-      documented: https://github.com/etcd-io/website/blob/main/content/en/docs/v3.5/op-guide/failures.md
-    - events: member-change
-      documented: https://etcd.io/docs/latest/op-guide/runtime-configuration
-    - events: slow-node
-      role: leader
+      differs: before 3.5.30 and 3.6.11, etcd adds no member while any is down or unreachable
+    - events: slow-node leader
       differs: real etcd replaces a leader whose disk stalls, in about 3s
   differs: The slowest real elections take longer than here. Serializable reads are not modeled.
   settings:
@@ -528,11 +617,20 @@ etcd:
     raft.ticks: true, time is counted in heartbeats
     raft.forwarding: true, any member passes a request on to the leader
     raft.rejoin_after_wipe: false, a wiped member exits until it is removed and added again
-    raft.strict_reconfig: true, strict-reconfig-check
+    raft.strict_reconfig: true, strict-reconfig-check, as since 3.5.30
+    raft.transfer_before_removal: false, the others elect a leader once it is removed
     storage.timeout: 7s, 5s plus two election timeouts
     client.timeout: 7s, 5s plus two election timeouts
     client.attempt_timeout: 7s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leader
+    client.routing: direct, assumed; round-robin spreads requests over all members
+  assumes:
+    client.routing:
+      note: Clients are assumed to leave a member that can't serve them.
+      assuming: clients avoid a partitioned member
+      otherwise: with round-robin
+      try: [client.routing=round-robin]
+      after: [partition|lossy]
 
 consul:
   name: Consul
@@ -544,11 +642,10 @@ consul:
     - https://developer.hashicorp.com/consul/docs/reference/architecture/server
     - https://github.com/hashicorp/consul/blob/main/agent/config/default.go (pre-vote)
   known:
-    - events: outage
-      documented: https://github.com/hashicorp/consul/blob/main/website/content/docs/architecture/consensus.mdx
+    - events: crash, outage, partition, crash > crash
+      documented: https://developer.hashicorp.com/consul/docs/concept/consensus
+    - events: outage, crash > crash
       differs: Autopilot may remove dead servers one by one, and so shrink the quorum
-    - events: crash pause partition restart
-      documented: https://github.com/hashicorp/consul/blob/main/website/content/docs/architecture/consensus.mdx
     - events: partial-partition
       needs: raft.forwarding
   differs:
@@ -566,6 +663,14 @@ consul:
     client.timeout: 7s, rpc_hold_timeout
     client.attempt_timeout: 7s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leader
+    client.routing: direct, assumed; round-robin spreads requests over all servers
+  assumes:
+    client.routing:
+      note: Clients are assumed to leave a server that can't serve them.
+      assuming: clients avoid a partitioned server
+      otherwise: with round-robin
+      try: [client.routing=round-robin]
+      after: [partition|lossy]
 
 cockroachdb:
   name: CockroachDB
@@ -579,7 +684,7 @@ cockroachdb:
     - https://github.com/cockroachdb/cockroach/blob/master/pkg/base/config.go
     - https://github.com/cockroachdb/cockroach/pull/104042 (pre-vote)
   known:
-    - events: crash outage restart
+    - events: crash, outage, crash|outage > restart
       documented: https://cockroachlabs.com/docs/stable/architecture/replication-layer
     - events: empty-return
       needs: raft.rejoin_after_wipe
@@ -602,6 +707,14 @@ cockroachdb:
     client.timeout: 15s, assumed, since statement_timeout is off by default
     client.attempt_timeout: 15s, one attempt may take the whole timeout
     client.retries: 10, a request waits for a leaseholder
+    client.routing: direct, assumed; round-robin spreads requests over all nodes
+  assumes:
+    client.routing:
+      note: Clients are assumed to leave a node that can't serve them.
+      assuming: clients avoid a partitioned node
+      otherwise: with round-robin
+      try: [client.routing=round-robin]
+      after: [partition|lossy]
   terms:
     storage.n: num_replicas
 
@@ -616,13 +729,14 @@ couchdb:
   sources:
     - https://docs.couchdb.org/en/3.5.1/cluster/theory.html (serves with any two of three nodes down)
   known:
-    - events: crash restart
+    - events: crash, pause, crash > restart, crash > empty-return
       measured: CouchDB 3.3
+      nodes: 3
+    - events: crash
+      documented: https://docs.couchdb.org/en/3.5.1/cluster/theory.html
     - events: pause
-      measured: CouchDB 3.3
       differs: real peers give up on a silent node after about 65s, not 3s
     - events: empty-return
-      measured: CouchDB 3.3
       needs: storage.anti_entropy
       differs: a real empty node answers 404 for about 10s, even at r=2
     - events: outage

@@ -1,5 +1,3 @@
-import ClusterSim
-
 /// Something that happens to a cluster, in the terms in which we record what is known of a product.
 public struct ClusterEvent: Equatable, Sendable {
   /// The raw values are the words of `products.yaml`.
@@ -11,6 +9,8 @@ public struct ClusterEvent: Equatable, Sendable {
     case grayFailure = "gray-failure"
     case clockSkew = "clock-skew"
     case restart
+    /// The end of a fault, other than a restart.
+    case heal
     case longOutage = "long-outage"
     case emptyReturn = "empty-return"
     case laggingFailover = "lagging-failover"
@@ -19,6 +19,8 @@ public struct ClusterEvent: Equatable, Sendable {
     case memberChangeWhileDown = "member-change-while-down"
     case replicationFactor = "replication-factor"
     case load, other
+    /// Stands for several events in a row.
+    case series
 
     var noun: String {
       switch self {
@@ -32,7 +34,8 @@ public struct ClusterEvent: Equatable, Sendable {
       case .grayFailure: "a gray failure"
       case .clockSkew: "clock skew"
       case .restart: "a restart"
-      case .longOutage: "a return after a long outage"
+      case .heal: "the end of a fault"
+      case .longOutage: "a long outage"
       case .emptyReturn: "a return without data"
       case .laggingFailover: "a failover while a replica lags"
       case .switchover: "a change of leader by hand"
@@ -41,163 +44,41 @@ public struct ClusterEvent: Equatable, Sendable {
       case .replicationFactor: "a new replication factor"
       case .load: "overload"
       case .other: "this action"
+      case .series: "this series of events"
       }
     }
 
-    /// Whether later verdicts depend on the event even when no fault is left.
+    /// Whether a known difference in such an event also concerns the verdicts on later ones.
     var isLasting: Bool {
       [.longOutage, .emptyReturn, .memberChangeWhileDown, .replicationFactor].contains(self)
     }
   }
 
-  enum Role: String, Sendable { case leader, follower }
+  /// What the event's target was at that moment. Of several hosts, the first role here counts.
+  enum Role: String, Sendable {
+    /// Every node of the database.
+    case all
+    case leader, voter, follower
+  }
+
+  /// Tells apart the events of one kind that a product may handle differently.
+  enum Form: String, Sendable {
+    case peers, bridge, lossy, add, remove
+    case dataCenter = "data-center"
+  }
 
   let kind: Kind
-  /// What the host was when the event began. Nil if the event is not about one host.
+  /// Nil if the event has no target, or if the database has no leaders.
   let role: Role?
+  let form: Form?
 
-  init(_ kind: Kind, _ role: Role? = nil) { (self.kind, self.role) = (kind, role) }
-}
-
-/// Turns a series of actions into events. The same action can be different events: a `restart` after
-/// a `wipe` is a return without data.
-struct EventReader {
-  private struct Absence {
-    let host: NodeID
-    let since: Instant
-    let role: ClusterEvent.Role
-    /// The fault that stopped the host.
-    let cause: Action
-    var isWiped = false
+  init(_ kind: Kind, _ role: Role? = nil, _ form: Form? = nil) {
+    (self.kind, self.role, self.form) = (kind, role, form)
   }
 
-  private let simulation: Simulation
-  private var absences: [Absence] = []
-
-  /// After this long, products begin to give up on a node. Shorter hint windows count too.
-  private static let longOutage = SimDuration.seconds(300)
-
-  init(_ simulation: Simulation) { self.simulation = simulation }
-
-  /// Returns the events of each action that the simulation remembers.
-  mutating func readPast() -> [[ClusterEvent]] {
-    simulation.pastActions.map { read($0.action, at: $0.at) }
-  }
-
-  /// The events that an active fault stands for by itself.
-  func events(of fault: FaultTimeline) -> [ClusterEvent] {
-    var fresh = EventReader(simulation)
-    return fresh.read(fault.action, at: fault.at).filter { $0.kind != .laggingFailover }
-  }
-
-  mutating func read(_ written: Action, at time: Instant) -> [ClusterEvent] {
-    let action = (try? simulation.resolvingLeader(in: written)) ?? written
-    switch action {
-    case .kill(let name), .wipe(let name), .freeze(let name):
-      guard let host = databaseHost(name) else { return [ClusterEvent(.other)] }
-      let role = stop(host, by: action, at: time)
-      let kind: ClusterEvent.Kind = action == .freeze(host: name) ? .pause : .crash
-      return [ClusterEvent(kind, role)] + (absences.count > 1 ? [ClusterEvent(.outage)] : [])
-        + failover(of: [host], at: time)
-    case .outage(let place):
-      let hosts = simulation.storageNodes.filter {
-        let host = simulation.host($0)
-        return simulation.locationNames[host.location] == place
-          || host.zone.map { simulation.zoneNames[$0] } == place
-      }
-      for host in hosts { stop(host, by: action, at: time) }
-      return [ClusterEvent(.outage)] + failover(of: hosts, at: time)
-    case .restart(let name), .thaw(let name), .recover(let name):
-      let host = simulation.hostID(named: name)
-      return resume(at: time) { $0.host == host }
-    case .heal(let number):
-      let healed = simulation.faults.first { $0.number == number }?.action
-      return resume(at: time) { number == nil ? $0.cause.verb == "outage" : $0.cause == healed }
-    case .partition(.bridge), .partition(.majoritiesRing), .partition(.oneWay):
-      return [ClusterEvent(.partialPartition)]
-    case .partition: return [ClusterEvent(.partition)]
-    case .fault(let verb, let name, let amounts):
-      guard let host = databaseHost(name) else { return [ClusterEvent(.other)] }
-      return [ClusterEvent(Self.kind(ofFault: verb, amounts), role(of: host, at: time))]
-    case .burst, .hotKey: return [ClusterEvent(.load)]
-    case .transfer, .promote: return [ClusterEvent(.switchover)]
-    case .join, .add(.replica, _, _), .add(.shard, _, _), .add(.dataCenter, _, _):
-      return [ClusterEvent(absences.isEmpty ? .memberChange : .memberChangeWhileDown)]
-    case .decommission(let name), .remove(let name):
-      let host = databaseHost(name)
-      guard host != nil || [.replica, .shard].contains(MachineKind(rawValue: name)) else {
-        return [ClusterEvent(.other)]
-      }
-      // Removing the node that is down is how a product expects to be repaired.
-      absences.removeAll { $0.host == host }
-      return [ClusterEvent(absences.isEmpty ? .memberChange : .memberChangeWhileDown)]
-    case .set("storage.n", _): return [ClusterEvent(.replicationFactor)]
-    default: return action.isSetting ? [] : [ClusterEvent(.other)]
-    }
-  }
-
-  private static func kind(ofFault verb: String, _ amounts: [Amount]) -> ClusterEvent.Kind {
-    switch verb {
-    case "slow": .slowNode
-    case "gray": .grayFailure
-    case "skew": .clockSkew
-    case "lossy" where amounts == [.share(1)]: .partition
-    case "lossy", "delay", "duplicate", "reorder": .badLink
-    default: .other
-    }
-  }
-
-  private func databaseHost(_ name: String) -> NodeID? {
-    simulation.hostID(named: name).flatMap {
-      [.storage, .voter].contains(simulation.host($0).kind) ? $0 : nil
-    }
-  }
-
-  private func role(of host: NodeID, at time: Instant) -> ClusterEvent.Role {
-    let leads = simulation.leaderships.contains {
-      $0.host == host && $0.from <= time && time <= $0.until ?? time
-    }
-    return leads ? .leader : .follower
-  }
-
-  @discardableResult
-  private mutating func stop(_ host: NodeID, by action: Action, at time: Instant)
-    -> ClusterEvent.Role
-  {
-    if !absences.contains(where: { $0.host == host }) {
-      absences.append(
-        Absence(host: host, since: time, role: role(of: host, at: time), cause: action))
-    }
-    let index = absences.firstIndex { $0.host == host }!
-    if case .wipe = action { absences[index].isWiped = true }
-    return absences[index].role
-  }
-
-  private mutating func resume(at time: Instant, where isChosen: (Absence) -> Bool)
-    -> [ClusterEvent]
-  {
-    let storage = simulation.settings.storage
-    let limit = storage.engine == .leaderless ? min(storage.hintWindow, Self.longOutage) : nil
-    let returning = absences.filter(isChosen)
-    absences.removeAll(where: isChosen)
-    return returning.compactMap { absence in
-      if absence.isWiped { return ClusterEvent(.emptyReturn, absence.role) }
-      if time - absence.since > limit ?? Self.longOutage {
-        return ClusterEvent(.longOutage, absence.role)
-      }
-      return absence.cause.verb == "freeze" ? nil : ClusterEvent(.restart, absence.role)
-    }
-  }
-
-  /// A lagging failover, if one of these hosts leads and another node is far behind.
-  private func failover(of hosts: [NodeID], at time: Instant) -> [ClusterEvent] {
-    let (settings, names) = (simulation.settings, hosts.map { simulation.host($0).name })
-    let isLagging =
-      settings.storage.engine == .primaryReplica && settings.replication.failsOverByItself
-      && hosts.contains { role(of: $0, at: time) == .leader }
-      && simulation.configuration.nodes.contains {
-        $0.properties.lag > .zero && !names.contains($0.name)
-      }
-    return isLagging ? [ClusterEvent(.laggingFailover)] : []
+  /// Whether the event is of this kind, and has the role and the form, where `pattern` has them.
+  func matches(_ pattern: ClusterEvent) -> Bool {
+    kind == pattern.kind && (pattern.role == nil || role == pattern.role)
+      && (pattern.form == nil || form == pattern.form)
   }
 }

@@ -18,68 +18,75 @@ public enum Basis: String, CaseIterable, Comparable, Sendable {
 /// What a verdict on a product rests on.
 public struct Evidence: Equatable, Sendable {
   public let basis: Basis
-  /// The kind of event that has this basis.
+  /// The kind of event that has this basis, or `series`.
   public let event: ClusterEvent.Kind
   /// The basis in a word or two, such as `measured` or `generic Raft`.
   public let label: String
   /// A sentence that says where the basis comes from. If it is generic, it fits on one line.
   public let sentence: String
-  /// How the real product is known to differ, or what the file lacks, as a clause.
-  public private(set) var difference: String?
+  /// How the real product is known to differ, or what the file lacks, as clauses.
+  let differences: [String]
 
-  /// The weakest evidence for a failure, or nil if no product is named. What is still wrong with the
-  /// cluster, and what has changed it for good, count too.
+  public var difference: String? { differences.isEmpty ? nil : differences.joined(separator: "; ") }
+}
+
+extension Evidence {
+  /// The evidence for a failure and all that came before it, or nil if no product is named.
   ///
   /// - Parameter simulation: The cluster just before the failure.
   public init?(for actions: [Action], in simulation: Simulation, product id: String?) {
     guard let product = id.flatMap(Product.find) else { return nil }
     var reader = EventReader(simulation)
-    let lasting = reader.readPast().joined().filter(\.kind.isLasting)
-    let ongoing = simulation.activeFaultTimelines.flatMap { reader.events(of: $0) }
-    let own = actions.flatMap { reader.read($0, at: simulation.now) }
-    let all = ((own.isEmpty ? [ClusterEvent(.other)] : own) + ongoing + lasting).map {
-      product.evidence(for: $0, simulation.settings)
-    }
-    self = all.min { $0.basis < $1.basis }!
-    // A difference is about the failure itself, unless an earlier event has weakened the basis.
-    var differences = difference.map { [$0] } ?? []
-    for case let other? in all.prefix(own.count).map(\.difference)
-    where !differences.contains(other) {
-      differences.append(other)
-    }
-    difference = differences.isEmpty ? nil : differences.joined(separator: "; ")
+    let past = reader.events
+    for action in actions { reader.read(action, at: simulation.now) }
+    let events = reader.events == past ? past + [ClusterEvent(.other)] : reader.events
+    // The failure's first event may have merged with one of the same moment.
+    self.init(events, from: min(past.count, events.count - 1), in: simulation, of: product)
   }
 
   public init?(for actions: [Action], in simulation: Simulation, of scenario: Scenario) {
     self.init(for: actions, in: simulation, product: scenario.product)
   }
 
-  /// The evidence for the events of each of `simulation.pastActions`. Empty if no product is named.
-  public static func ofPastActions(in simulation: Simulation, product id: String?) -> [[Evidence]] {
+  /// The evidence for each event of a run, with those before it. Empty if no product is named.
+  public static func ofPastEvents(in simulation: Simulation, product id: String?) -> [Evidence] {
     guard let product = id.flatMap(Product.find) else { return [] }
-    var reader = EventReader(simulation)
-    return reader.readPast().map { $0.map { product.evidence(for: $0, simulation.settings) } }
-  }
-
-  /// One line for each kind of event in a run that is generic, or in which the product differs.
-  public static func caveats(in simulation: Simulation, product id: String?) -> [String] {
-    ofPastActions(in: simulation, product: id).joined().reduce(into: []) { lines, evidence in
-      let parts = [
-        evidence.basis == .generic ? evidence.sentence : nil,
-        evidence.difference.map { "Note that \($0)." },
-      ].compactMap { $0 }
-      let line = parts.joined(separator: " ")
-      if !line.isEmpty, !lines.contains(line) { lines.append(line) }
+    let events = EventReader(simulation).events
+    return events.indices.map {
+      Evidence(Array(events[...$0]), from: $0, in: simulation, of: product)
     }
   }
 
-  fileprivate init(
-    _ source: Product.Knowledge.Source?, _ event: ClusterEvent.Kind, of product: Product,
-    difference: String?
-  ) {
-    (self.event, self.difference) = (event, difference)
+  /// One line for each part of a run that is generic, or in which the product differs.
+  public static func caveats(in simulation: Simulation, product id: String?) -> [String] {
+    let evidence = ofPastEvents(in: simulation, product: id)
+    var differences = evidence.flatMap(\.differences)
+    if let product = id.flatMap(Product.find), product.setting("storage.hint_limit") != nil,
+      simulation.hintsOverLimit > 0
+    {
+      differences.append(
+        "the simulation dropped \(counted(simulation.hintsOverLimit, "hint")) at storage.hint_limit, "
+          + "which \(product.name) would keep")
+    }
+    return evidence.filter { $0.basis == .generic }.map(\.sentence).uniqued
+      + differences.uniqued.map { "Note that \($0)." }
+  }
+
+  /// - Parameter recent: The index of the first event that the verdict is about.
+  init(_ events: [ClusterEvent], from recent: Int, in simulation: Simulation, of product: Product) {
+    let entries = product.knowledge.filter { $0.concerns(events, from: recent) }
+    let needs = entries.flatMap { ["storage.engine", "replication.decider"] + $0.needs }
+    let lacking = needs.compactMap(product.setting).first {
+      SettingCatalog.find($0.path)?.text(in: simulation.settings) != $0.value
+    }
+    let isModeled = lacking == nil && simulation.settings.storage.engine == product.engine
+    differences =
+      lacking.map { ["this file lacks \($0.path) \($0.value), which `clustertop new` sets"] }
+      ?? (isModeled ? entries.compactMap(\.difference).uniqued : [])
+    event = events.count > 1 ? .series : events[0].kind
+    let source = entries.first { isModeled && $0.vouches(for: events, in: simulation) }?.source
     switch source {
-    case .trial(let version):
+    case .trial(let version, _):
       (basis, sentence) = (.measured, "Measured on real servers (\(version)): \(event.noun).")
     case .document(let address):
       (basis, sentence) = (.documented, "Documented, but not measured: \(event.noun) (\(address)).")
@@ -88,25 +95,5 @@ public struct Evidence: Equatable, Sendable {
       (basis, sentence) = (.generic, "Generic model, not \(owner)'s own: \(event.noun).")
     }
     label = basis == .generic && product.engine == .raft ? "generic Raft" : basis.rawValue
-  }
-}
-
-extension Product {
-  /// An entry counts only under the settings that it depends on.
-  func evidence(for event: ClusterEvent, _ current: Settings) -> Evidence {
-    guard let entry = knowledge.first(where: { $0.covers(event) }) else {
-      return Evidence(nil, event.kind, of: self, difference: nil)
-    }
-    let needs = (["storage.engine", "replication.decider"] + entry.needs).compactMap(setting)
-    let lacking = needs.first { SettingCatalog.find($0.path)?.text(in: current) != $0.value }
-    if let lacking {
-      return Evidence(
-        nil, event.kind, of: self,
-        difference: "this file lacks \(lacking.path) \(lacking.value); run `clustertop new` again")
-    }
-    guard current.storage.engine == engine else {
-      return Evidence(nil, event.kind, of: self, difference: nil)
-    }
-    return Evidence(entry.source, event.kind, of: self, difference: entry.difference)
   }
 }

@@ -1,56 +1,132 @@
+import ClusterSim
 import ScenarioFiles
 
+/// The properties of a cluster that must be those of a trial, for the trial to vouch for it.
+struct ClusterShape: Equatable, Sendable {
+  let nodes: Int
+  let replicationFactor: Int
+  let hasVoterHosts: Bool
+  /// Whether some member lags, has no vote or must not be promoted.
+  let hasExceptions: Bool
+}
+
+extension ClusterShape {
+  init(_ cluster: ClusterConfiguration) {
+    self.init(
+      nodes: cluster.nodes.count, replicationFactor: cluster.settings.storage.n,
+      hasVoterHosts: !cluster.voters.isEmpty,
+      hasExceptions: cluster.nodes.contains { !$0.properties.isOrdinary })
+  }
+}
+
 extension Product {
-  /// What we know of how a product handles some kinds of event.
+  /// What we know of how a product handles some series of events.
   struct Knowledge: Sendable {
     enum Source: Equatable, Sendable {
-      /// A trial in `Tests/RealSystems/failover`, with this version of the product.
-      case trial(version: String)
+      /// Trials in `Tests/RealSystems/failover`, with this version of the product.
+      case trial(version: String, ClusterShape)
       case document(address: String)
     }
 
-    let events: [ClusterEvent.Kind]
-    /// The role to which the entry is limited, if any.
-    let role: ClusterEvent.Role?
-    /// Nil if the entry only names a difference.
+    /// Each series begins on a healthy cluster. Most have one event.
+    let series: [[ClusterEvent]]
+    let routing: Settings.ClientRouting
+    /// Nil if the entry only names a difference, or a setting that is needed.
     let source: Source?
     /// The paths of the product's settings without which the entry doesn't hold.
     let needs: [String]
     let difference: String?
 
-    func covers(_ event: ClusterEvent) -> Bool {
-      events.contains(event.kind) && (role == nil || role == event.role)
+    /// Whether the source covers everything that has happened. A trial covers only what it tried,
+    /// whereas a document may leave the role, the form and the shape open.
+    func vouches(for events: [ClusterEvent], in simulation: Simulation) -> Bool {
+      guard routing == simulation.settings.client.routing else { return false }
+      return switch source {
+      case .trial(_, let shape):
+        shape == ClusterShape(simulation.configuration) && series.contains(events)
+      case .document: series.contains { events.elementsEqual($0) { $0.matches($1) } }
+      case nil: false
+      }
     }
 
-    init(_ node: YAMLNode, settings: [Setting], _ reader: FieldReader) throws(ScenarioError) {
-      let fields = try reader.fields(
-        node, "an entry of `known`",
-        known: ["events", "role", "measured", "documented", "needs", "differs"])
-      func text(_ name: String) throws(ScenarioError) -> String? {
-        try fields.node(name).map { node throws(ScenarioError) in
-          try reader.line(node, name, limit: 200)
+    /// Whether one of the entry's series is among `events`, with any others in between. It must end
+    /// with a lasting event, or with one from the index `recent` on.
+    func concerns(_ events: [ClusterEvent], from recent: Int) -> Bool {
+      series.contains { patterns in
+        var awaited = patterns.dropLast()
+        for (index, event) in events.enumerated() {
+          if let next = awaited.first {
+            if event.matches(next) { awaited.removeFirst() }
+          } else if event.matches(patterns.last!), index >= recent || event.kind.isLasting {
+            return true
+          }
         }
+        return false
       }
-      func unknown(_ noun: String, _ word: some StringProtocol) -> ScenarioError {
-        reader.fail(fields.position, "unknown \(noun) '\(word)'")
-      }
-      events = try (text("events") ?? "")[...].words.map { word throws(ScenarioError) in
-        guard let kind = ClusterEvent.Kind(rawValue: String(word)) else {
-          throw unknown("event", word)
-        }
-        return kind
-      }
-      role = try text("role").map { word throws(ScenarioError) in
-        guard let role = ClusterEvent.Role(rawValue: word) else { throw unknown("role", word) }
-        return role
-      }
-      needs = try (text("needs") ?? "")[...].words.map { path throws(ScenarioError) in
-        guard settings.contains(where: { $0.path == path }) else { throw unknown("setting", path) }
-        return String(path)
-      }
-      let (version, address) = (try text("measured"), try text("documented"))
-      source = version.map { .trial(version: $0) } ?? address.map { .document(address: $0) }
-      difference = try text("differs")
     }
+  }
+}
+
+extension Product.Knowledge {
+  init(_ node: YAMLNode, settings: [Product.Setting], _ reader: FieldReader) throws(ScenarioError) {
+    let fields = try reader.fields(
+      node, "an entry of `known`",
+      known: [
+        "events", "routing", "measured", "nodes", "replicas", "with", "documented", "needs",
+        "differs",
+      ])
+    func text(_ name: String) throws(ScenarioError) -> String? {
+      try fields.node(name).map { node throws(ScenarioError) in
+        try reader.line(node, name, limit: 300)
+      }
+    }
+    func invalid(_ name: String) -> ScenarioError {
+      reader.fail(
+        (fields.node(name)?.position ?? fields.position), "`\(name)` is missing or invalid")
+    }
+    guard let series = try text("events").flatMap(Self.series(in:)) else { throw invalid("events") }
+    self.series = series
+    guard let routing = Settings.ClientRouting(rawValue: try text("routing") ?? "direct") else {
+      throw invalid("routing")
+    }
+    self.routing = routing
+    needs = try (text("needs") ?? "")[...].words.map(String.init)
+    guard needs.allSatisfy(settings.map(\.path).contains) else { throw invalid("needs") }
+    difference = try text("differs")
+    guard let version = try text("measured") else {
+      source = try text("documented").map { .document(address: $0) }
+      return
+    }
+    guard let nodes = try text("nodes").flatMap({ Int($0) }) else { throw invalid("nodes") }
+    let extras = try (text("with") ?? "")[...].words
+    source = .trial(
+      version: version,
+      ClusterShape(
+        nodes: nodes, replicationFactor: try text("replicas").flatMap { Int($0) } ?? nodes,
+        hasVoterHosts: extras.contains("voters"), hasExceptions: extras.contains("exceptions")))
+  }
+
+  /// Reads a list such as `pause leader, crash|outage > restart`, which has three series. Returns nil
+  /// if a word is unknown.
+  private static func series(in text: String) -> [[ClusterEvent]]? {
+    var all: [[ClusterEvent]] = []
+    for item in text.split(separator: ",") {
+      var variants: [[ClusterEvent]] = [[]]
+      for step in item.split(separator: ">") {
+        let words = step.words.map(String.init)
+        let names = words.first?.split(separator: "|").map(String.init) ?? []
+        let kinds = names.compactMap(ClusterEvent.Kind.init(rawValue:))
+        let roles = words.compactMap(ClusterEvent.Role.init(rawValue:))
+        let forms = words.compactMap(ClusterEvent.Form.init(rawValue:))
+        guard kinds.count == names.count, 1 + roles.count + forms.count == words.count else {
+          return nil
+        }
+        variants = variants.flatMap { start in
+          kinds.map { start + [ClusterEvent($0, roles.first, forms.first)] }
+        }
+      }
+      all += variants
+    }
+    return all
   }
 }

@@ -101,7 +101,8 @@ public struct FailureStudy {
     var search =
       fixSearch.take().flatMap { $0.failure == risk.text ? $0.search : nil }
       ?? FixSearch(
-        results.product?.remedies(for: risk, cluster) ?? Remedy.candidates(for: risk, cluster),
+        Remedy.comeback(in: origin, cluster, before: start)
+          + (results.product?.remedies(for: risk, cluster) ?? Remedy.candidates(for: risk, cluster)),
         for: risk, on: origin, cluster: cluster, at: start, needsControl: hasHistory)
     if search.advance(events: events) {
       fixSearch = (risk.text, search)
@@ -118,7 +119,8 @@ public struct FailureStudy {
     if advanceNewRun(events) { return true }
     if assumptions == nil {
       assumptions = AssumptionStudy(
-        results.scenario, risks: results.failures.map(\.risk), at: start, for: span)
+        results.scenario, risks: results.failures.map(\.risk), at: start, for: span,
+        history: hasHistory ? origin : nil)
     }
     // With other leaders, a failure would have another outcome whatever is assumed.
     let isComparable = newRun?.leaderNames == origin.leaderNames

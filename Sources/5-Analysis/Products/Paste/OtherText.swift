@@ -58,6 +58,9 @@ struct OtherText {
       "the output of `redis-cli cluster info`", "redis-cluster", ["cluster_known_nodes:"],
       ["--nodes cluster_known_nodes", "--shards cluster_size"]),
     .init(
+      "the output of `redis-cli --cluster check`", "redis-cluster", ["slots) master"],
+      ["--shards each master with its replicas"]),
+    .init(
       "a Redis Cluster configuration", "redis-cluster",
       ["cluster-enabled yes", "cluster-node-timeout "],
       ["--failover-timeout cluster-node-timeout/ms", "--replicas a master and its replicas"]),

@@ -78,6 +78,10 @@ extension PastedCluster {
       cluster.doubtThatMembersAreUp(
         members.indices.filter { !members[$0].isLeader }, listedBy: "list-peers")
     }
+    if raft.rows.isEmpty {
+      cluster.omission = "`consul members` can forget a dead server that Raft still counts."
+      cluster.omitsDeadMembers = true
+    }
     cluster.note(agents.count, "client agent", "not part of Raft and not simulated")
     cluster.note(
       gossip.rows.count { $0.dataCenter != dataCenter && $0.member.isMember }, "server",

@@ -127,6 +127,8 @@ extension PastedCluster {
     }
     var cluster = PastedCluster(product: "etcd")
     cluster.note(statuses.note ?? listed.note)
+    // `endpoint status` names dead members only on standard error, which a pipe leaves out.
+    cluster.omitsDeadMembers = listed.rows.isEmpty && failures.isEmpty
     cluster.setGroup(
       members,
       showsLeader: members.contains(where: \.isLeader)

@@ -87,12 +87,7 @@ extension PastedCluster {
     case .catchingUp: doubtLag("neither counted for writes nor promoted")
     case .syncing: doubtLag("not counted for writes, but a failover to it can lose everything")
     case .olderTimeline:
-      assume(
-        "\(fact): promoted all the same, unless check_timeline is on",
-        Doubt(
-          assuming: "\(list) \(plural(count, "catches", "catch")) up",
-          otherwise: "if not, a failover also loses what the later timeline added", verbs: ["kill"])
-      )
+      doubtLag("it has probably diverged, and a failover to it loses all of the later timeline")
     case .mayStopWrites(let settings):
       assume(
         "\(fact): with \(settings), writes are down",
@@ -126,6 +121,15 @@ extension PastedCluster {
       Doubt(
         assuming: "all members are up", otherwise: "with \(last.name) down",
         changes: ["kill \(last.name)"]))
+  }
+
+  /// Under Raft a missing member still counts toward the majority, so it concerns more failures.
+  var doubtOfMissingMembers: Doubt? {
+    guard omitsDeadMembers else { return nil }
+    let isRaft = Product.find(product)!.engine == .raft
+    return Doubt(
+      assuming: "no member is missing", otherwise: "the paste can't show dead ones",
+      verbs: [isRaft ? "kill|wipe|freeze|outage|partition|remove" : "kill"])
   }
 
   /// Records an outage that the output shows and that the simulation doesn't reproduce. Every

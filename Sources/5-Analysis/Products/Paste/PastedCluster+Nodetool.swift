@@ -110,6 +110,10 @@ extension PastedCluster {
     if dataCenters.isEmpty { return nil }
     var cluster = PastedCluster(printedByNodetool: lines, kind: kind)
     cluster.note(dataCenters.count { $0.rows.isEmpty }, "data center", "without rows; left out")
+    cluster.note(
+      dataCenters.flatMap(\.rows).count { $0.tokens == 0 }, "node",
+      "without tokens, and so without data; left out")
+    for index in dataCenters.indices { dataCenters[index].rows.removeAll { $0.tokens == 0 } }
     dataCenters.removeAll { $0.rows.isEmpty }
     guard !dataCenters.isEmpty else {
       throw PasteError(

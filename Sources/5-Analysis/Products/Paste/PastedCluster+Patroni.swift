@@ -63,7 +63,12 @@ extension PastedCluster {
     let timeline = rows.first { Patroni.role[role($0)] == .leader }.flatMap { Int($0["tl"]) }
     var cluster = PastedCluster(product: "postgresql")
     if rows.count < own.count { cluster.notes.append(lastListingNote) }
-    cluster.setGroup(rows.map { patroniMember($0, leadersTimeline: timeline) })
+    let members = rows.map { patroniMember($0, leadersTimeline: timeline) }
+    cluster.setGroup(members)
+    if members.contains(where: { $0.has(.olderTimeline) && !$0.isDown }) {
+      cluster.settings.append(
+        .init(path: "replication.max_lag", value: "0", meaning: "a diverged replica shows no lag"))
+    }
     cluster.setPatroniWrite(
       synchronous: rows.contains { Patroni.role[role($0)] == .synchronous }
         ? max(1, rows.count { role($0) == "sync standby" }) : 0)

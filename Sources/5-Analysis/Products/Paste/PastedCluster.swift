@@ -23,6 +23,8 @@ public struct PastedCluster: Equatable, Sendable {
   public var notes: [String] = []
   /// A sentence that says what the command never shows.
   var omission: String?
+  /// Whether a dead member would simply be missing from the output.
+  var omitsDeadMembers = false
 
   /// The status commands whose output this parser understands.
   public static let commands = [
@@ -93,7 +95,8 @@ public struct PastedCluster: Equatable, Sendable {
     for source in Source.allCases {
       do {
         guard var cluster = try read(lines, from: source, kind: kind) else { continue }
-        cluster.omission = source.omission
+        cluster.omission = cluster.omission ?? source.omission
+        if [.patroni, .redisInfo, .postgresql].contains(source) { cluster.omitsDeadMembers = true }
         found.append(cluster)
       } catch { errors.append(error) }
     }
@@ -123,7 +126,7 @@ public struct PastedCluster: Equatable, Sendable {
     pasted.pasteNotes = assumptions.filter { $0.doubt?.concernsEverything == true }
     for note in notes { pasted.add(note: note) }
     pasted.pasteNotes += assumptions.filter { $0.doubt?.concernsEverything != true }
-    pasted.pasteOmission = omission
+    pasted.pasteOmission = omission.map { Assumption($0, doubt: doubtOfMissingMembers) }
     pasted.answeredQuestions = [.product, .nodes]
     cluster = pasted
   }

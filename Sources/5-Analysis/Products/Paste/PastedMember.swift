@@ -55,14 +55,14 @@ struct PastedMember {
       case .nonVoting: properties.votes = false
       case .neverPromoted, .barredByLag: properties.isPromotable = false
       case .neverSynchronous: properties.acknowledges = false
-      case .catchingUp, .syncing:
+      case .catchingUp, .syncing, .olderTimeline:
         if finding.sign == .catchingUp { properties.isPromotable = false }
         properties.acknowledges = false
         properties.lag = max(properties.lag, Sign.assumedLag)
       case .behind(let lag): properties.lag = max(properties.lag, lag)
       case .outOfSync(let lag): (properties.lag, properties.acknowledges) = (lag, false)
       case .harmless, .leader, .synchronous, .arbiter, .down, .suspect, .joining, .notAMember,
-        .olderTimeline, .stopsWrites, .mayStopWrites, .remark, .unknown:
+        .stopsWrites, .mayStopWrites, .remark, .unknown:
         break
       }
     }

@@ -26,7 +26,7 @@ struct PastedTable {
   init?(_ lines: PastedLines, with wanted: [String]) {
     let bars = Self.bars(lines)
     let records = lines.records(
-      { $0.first == "|" || $0.first == "+" || $0.first == "-" },
+      { Self.beginsRow($0) || $0.first == "+" || $0.first == "-" },
       isComplete: { row in
         row.first != "|" || row.last == "|" || bars > 0 && row.count { $0 == "|" } >= bars
       }
@@ -51,6 +51,13 @@ struct PastedTable {
     }
     guard repetition >= 0 else { return nil }
     (self.all, unreadableRows) = (all, unreadable)
+  }
+
+  /// A shell's prompt, such as `|--$`, may begin with a bar too. A row has more bars or, if it was
+  /// wrapped within its first cell, a space after the only one.
+  private static func beginsRow(_ line: Substring) -> Bool {
+    guard line.first == "|", !"$#".contains(line.words[0].last!) else { return false }
+    return line.dropFirst().contains("|") || line.words[0] == "|" && !line.contains("$ ")
   }
 
   /// Returns the number of `|` characters in a complete row, or 0 if unknown. It equals the number

@@ -45,7 +45,7 @@ enum Sign: Hashable, Sendable {
   /// Whether the sign passes once the member has caught up.
   var isLag: Bool {
     switch self {
-    case .catchingUp, .syncing, .barredByLag, .behind, .outOfSync: true
+    case .catchingUp, .syncing, .olderTimeline, .barredByLag, .behind, .outOfSync: true
     default: false
     }
   }

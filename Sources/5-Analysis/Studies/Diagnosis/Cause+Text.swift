@@ -63,7 +63,16 @@ extension Diagnosis.Finding {
   }
 
   /// Like `summary`, but says what keeps a group without a primary, if something does.
-  public func summary(_ simulation: Simulation) -> String { obstacle(simulation)?.text ?? summary }
+  public func summary(_ simulation: Simulation) -> String {
+    obstacle(simulation)?.text ?? lostLease(simulation.settings) ?? summary
+  }
+
+  /// With a lease store, the only quorum that a request can lack is that store's.
+  func lostLease(_ settings: Settings) -> String? {
+    kind == .noQuorum && settings.storage.engine == .primaryReplica
+      && settings.replication.decider == .leaseStore
+      ? "the primary reached no majority of the lease store, so it could not renew its lease" : nil
+  }
 
   /// What keeps a group from getting a new primary, if these requests failed for the lack of one.
   public func obstacle(_ simulation: Simulation) -> FailoverObstacle? {

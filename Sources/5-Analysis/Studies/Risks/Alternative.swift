@@ -69,6 +69,13 @@ struct Alternative {
     return all
   }
 
+  /// The running cluster with the alternative's settings, or nil if they can't be changed in a run.
+  func continuing(_ simulation: Simulation) -> Simulation? {
+    let changes = doubt.changes.map { $0.split(separator: "=", maxSplits: 1).map(String.init) }
+      .filter { $0.count == 2 }.map { Action.set(path: $0[0], value: $0[1]) }
+    return changes.isEmpty ? nil : try? Fork(simulation, applying: changes).simulation
+  }
+
   /// Whether the alternative changes a count of lost writes by an order of magnitude. The usual other
   /// settings are meant to change it, so they don't count.
   func reverses(lostWrites: Int, to other: Int) -> Bool {
@@ -76,12 +83,17 @@ struct Alternative {
   }
 }
 
+extension Doubt {
+  /// Whether the actions have each of the doubt's verbs. `kill|wipe` stands for either.
+  func concerns(_ actions: [Action]) -> Bool {
+    let done = actions.map { $0.verb[...] }
+    return verbs.allSatisfy { $0.split(separator: "|").contains(where: done.contains) }
+  }
+}
+
 extension Scenario {
   /// The doubts about these actions that no simulation can resolve.
   public func openDoubts(after actions: [Action]) -> [Doubt] {
-    let verbs = actions.map(\.verb)
-    return currentAssumptions.compactMap(\.doubt).filter {
-      $0.changes.isEmpty && $0.verbs.allSatisfy(verbs.contains)
-    }
+    currentAssumptions.compactMap(\.doubt).filter { $0.changes.isEmpty && $0.concerns(actions) }
   }
 }

@@ -18,8 +18,15 @@ public struct AssumptionStudy {
     public let assuming: String
   }
 
-  public private(set) var reversals: [Reversal] = []
+  /// The reversals that were measured come first.
+  public var reversals: [Reversal] { measured + untried }
+  private var measured: [Reversal] = []
+  private var untried: [Reversal] = []
   private let risks: [Risk]
+  /// The actions before the failures.
+  private let past: [Action]
+  /// The cluster that each alternative continues, if a new one would lack the past that they are about.
+  private let history: Simulation?
   private let start: Instant
   private let span: SimDuration
   private var pending: ArraySlice<Alternative>
@@ -30,7 +37,11 @@ public struct AssumptionStudy {
   /// - Parameters:
   ///   - risks: the failures as measured on the scenario.
   ///   - start: the time at which they were injected. Later planned actions are left out.
-  public init(_ scenario: Scenario, risks: [Risk], at start: Instant, for span: SimDuration) {
+  ///   - history: the cluster on which they were measured, if it is no plain run of the scenario.
+  public init(
+    _ scenario: Scenario, risks: [Risk], at start: Instant, for span: SimDuration,
+    history: Simulation? = nil
+  ) {
     var configuration = scenario.configuration
     configuration.actions.removeAll { $0.at >= start }
     self.risks = risks.filter { risk in
@@ -38,11 +49,19 @@ public struct AssumptionStudy {
         && (risks.count == 1
           || ["kill", "outage", "partition", "wipe", "freeze"].contains(risk.action.verb))
     }
-    (self.start, self.span) = (start, span)
-    pending = Alternative.all(of: scenario, configuration)[...]
+    let past = history?.pastActions.map(\.action) ?? configuration.actions.map(\.action)
+    let all = Alternative.all(of: scenario, configuration).filter { alternative in
+      risks.contains { alternative.doubt.concerns(past + $0.actions) }
+    }
+    let aboutPast = all.filter { !$0.doubt.verbs.isEmpty && $0.doubt.concerns(past) }
+    (self.past, self.span) = (past, span)
+    self.history = aboutPast.isEmpty ? nil : history
+    // A continued cluster gets as long to settle as a new one.
+    self.start = (self.history?.now ?? .zero) + (start - .zero)
+    pending = (self.history == nil ? all : aboutPast)[...]
     for risk in risks {
       let isReassuring = risk.cost?.recoveryTime != nil
-      reversals += scenario.openDoubts(after: risk.actions)
+      untried += scenario.openDoubts(after: risk.actions)
         .filter { isReassuring || !$0.concernsEverything }
         .map { Reversal(failure: risk.text, text: $0.text(), assuming: $0.assuming) }
     }
@@ -54,12 +73,15 @@ public struct AssumptionStudy {
     if study != nil {
       if !study!.advance(events: events) { finish(alternative) }
     } else if simulation == nil {
-      simulation = try? Simulation(alternative.configuration)
+      simulation =
+        if let history { alternative.continuing(history) } else {
+          try? Simulation(alternative.configuration)
+        }
       if simulation == nil { pending.removeFirst() }
     } else if simulation!.run(until: start, maxEvents: events) {
       let ready = simulation.take()!
       // Whatever the usual other settings do to a wipe or a pause, they also do to a crash.
-      let tried = risks.filter {
+      let tried = risks.filter { alternative.doubt.concerns(past + $0.actions) }.filter {
         risks.count == 1 || !alternative.doubt.changes.isEmpty
           || !["wipe", "freeze"].contains($0.action.verb)
       }
@@ -80,7 +102,7 @@ public struct AssumptionStudy {
       } else {
         continue
       }
-      reversals.append(
+      measured.append(
         Reversal(
           failure: other.text, text: alternative.doubt.text(outcome: outcome),
           assuming: alternative.doubt.assuming))

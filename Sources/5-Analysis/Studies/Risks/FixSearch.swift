@@ -226,6 +226,7 @@ extension Risk {
       return "requests depend on \(culprit.name), and no other server takes them over"
     }
     if finding.kind == .noLeader, let obstacle = cost.obstacle { return obstacle.text }
+    if let lostLease = finding.lostLease(settings) { return lostLease }
     let isCutOff =
       action.isPartition && (finding.kind.isRefusal || finding.kind == .unreachable)
     return isCutOff

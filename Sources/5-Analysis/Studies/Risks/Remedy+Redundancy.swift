@@ -161,7 +161,7 @@ extension Remedy {
       Remedy("Replicas spread evenly over \(zones.count) racks", price: price, cluster) {
         guard cluster.locations.count == 1 else { return }
         $0.spreadNodes(over: zones)
-        if $0.shards.isEmpty { $0.settings.ring.spread = .zone }
+        if $0.shards.isEmpty, $0.settings.ring.spread != .rack { $0.settings.ring.spread = .zone }
       },
     ]
   }

@@ -17,6 +17,8 @@ public struct Remedy: Equatable, Sendable {
   public private(set) var givesUpGuarantee = false
   /// The cluster's nodes and data centers, if the remedy changes them.
   public internal(set) var layout: Layout?
+  /// The cluster's planned actions, if the remedy changes them.
+  private var plan: [TimedAction]?
 
   public init(
     _ title: String, changes: [(path: String, value: String)], price: String,
@@ -48,7 +50,29 @@ public struct Remedy: Equatable, Sendable {
       (changed.locations, changed.nodes) = (layout.locations, layout.nodes)
       changed.shards = layout.shards
     }
+    if let plan { changed.actions = plan }
     return changed != cluster && changed.isValid ? changed : nil
+  }
+
+  /// The remedy of bringing back the hosts that are down in `origin`, if there are any. Those that
+  /// `cluster` starts without are simply up. The others return before the failure at `start`, because
+  /// what they have missed may matter.
+  public static func comeback(
+    in origin: Simulation, _ cluster: ClusterConfiguration, before start: Instant
+  ) -> [Remedy] {
+    let down = origin.everyServer.map(origin.host).filter { [.killed, .frozen].contains($0.state) }
+      .map(\.name)
+    guard !down.isEmpty else { return [] }
+    let initial = cluster.actions.filter { $0.at == .zero }.map(\.action)
+    let neverUp = down.filter { initial.contains(.kill(host: $0)) }
+    let stops = neverUp.map { TimedAction(at: .zero, action: .kill(host: $0)) }
+    let last = cluster.actions.last?.at ?? .zero
+    let returns = down.filter { !neverUp.contains($0) }.map {
+      TimedAction(at: last + (start - last) / 2, action: .recover(host: $0))
+    }
+    var remedy = Remedy("Bring back \(down.listed(first: 6))", changes: [], price: "")
+    remedy.plan = cluster.actions.filter { !stops.contains($0) } + returns
+    return [remedy]
   }
 
   /// The remedies that address the worst harm of a measured failure. Those that give up no guarantee
@@ -64,6 +88,12 @@ public struct Remedy: Equatable, Sendable {
       cost.isLasting
       ? againstOutages(cost, settings) + redundancy(against: risk.actions, cluster, voter: voter)
       : cost.lossCauses.flatMap { against($0, settings) }
+    if !settings.replication.rejoinsDiverged, cluster.actions.contains(where: \.action.endsFault) {
+      all.insert(
+        Remedy(
+          "A former primary rejoins", ["replication.rejoin_diverged": "true"],
+          price: "its unreplicated writes are erased"), at: 0)
+    }
     if cost.recoveryTime != .zero {
       all += [againstOverload(cost, cluster)] + againstPauses(settings)
     }

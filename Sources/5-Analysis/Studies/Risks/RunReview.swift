@@ -24,6 +24,7 @@ public struct RunReview {
     outageStudy = OutageStudy(finished)
     guard !actions.isEmpty || Self.failingShare(finished) != nil else { return }
     let alternatives = Alternative.all(of: scenario, scenario.withRecordingAsPlan.configuration)
+      .filter { $0.doubt.concerns(finished.pastActions.map(\.action)) }
     if finished.now - .zero <= Self.maxLength {
       pending = alternatives[...]
     } else {

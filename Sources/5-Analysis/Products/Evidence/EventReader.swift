@@ -1,0 +1,192 @@
+import ClusterSim
+
+/// Turns the actions of a run into a series of events. The same action can be different events: a
+/// `restart` after a `wipe` is a return without data, and two kills at one moment are one outage.
+struct EventReader {
+  private struct Absence {
+    let host: NodeID
+    let since: Instant
+    /// The fault that stopped the host.
+    let cause: Action
+    var isWiped = false
+    var isLong = false
+  }
+
+  private(set) var events: [ClusterEvent] = []
+  private let simulation: Simulation
+  private var absences: [Absence] = []
+  /// The moment and the hosts of the last event, to which more hosts of that moment may be added.
+  private var latest: (time: Instant, hosts: [NodeID])?
+
+  /// After this long, products begin to give up on a node. Shorter hint windows count too.
+  private static let longOutage = SimDuration.seconds(300)
+
+  /// Reads what has happened in the simulation until now.
+  init(_ simulation: Simulation) {
+    self.simulation = simulation
+    for past in simulation.pastActions { read(past.action, at: past.at) }
+    noteLongOutage(at: simulation.now)
+  }
+
+  mutating func read(_ written: Action, at time: Instant) {
+    noteLongOutage(at: time)
+    let action = (try? simulation.resolvingLeader(in: written)) ?? written
+    let change: ClusterEvent.Kind = absences.isEmpty ? .memberChange : .memberChangeWhileDown
+    switch action {
+    case .kill(let name), .wipe(let name): stop(hosts(named: [name]), .crash, by: action, at: time)
+    case .freeze(let name): stop(hosts(named: [name]), .pause, by: action, at: time)
+    case .outage(let place): stop(hosts(in: place), .outage, by: action, at: time)
+    case .restart(let name), .thaw(let name), .recover(let name):
+      let host = simulation.hostID(named: name)
+      resume(at: time) { $0.host == host }
+    case .heal(let number):
+      let healed = simulation.faults.first { $0.number == number }?.action
+      resume(at: time) { number == nil ? $0.cause.verb == "outage" : $0.cause == healed }
+    case .partition(let shape): add(partition: shape, at: time)
+    case .fault("lossy", let name, [.share(1)]):
+      add(.partition, .lossy, on: hosts(named: [name]), at: time)
+    case .fault(let verb, let name, _):
+      let targets = hosts(named: [name])
+      add(targets.isEmpty ? .other : Self.kind(ofFault: verb), on: targets, at: time)
+    case .burst, .hotKey: add(.load, at: time)
+    case .transfer, .promote: add(.switchover, at: time)
+    case .join, .add(.replica, _, _), .add(.shard, _, _), .add(.dataCenter, _, _):
+      add(change, .add, at: time)
+    case .decommission(let name), .remove(let name):
+      let targets = hosts(named: [name])
+      guard !targets.isEmpty || [.replica, .shard].contains(MachineKind(rawValue: name)) else {
+        return add(.other, at: time)
+      }
+      // Removing the node that is down is how a product expects to be repaired.
+      absences.removeAll { targets.contains($0.host) }
+      add(absences.isEmpty ? .memberChange : change, .remove, on: targets, at: time)
+    case .set("storage.n", _): add(.replicationFactor, at: time)
+    default: if !action.isSetting { add(.other, at: time) }
+    }
+  }
+
+  private static func kind(ofFault verb: String) -> ClusterEvent.Kind {
+    switch verb {
+    case "slow": .slowNode
+    case "gray": .grayFailure
+    case "skew": .clockSkew
+    case "lossy", "delay", "duplicate", "reorder": .badLink
+    default: .other
+    }
+  }
+
+  // MARK: Events
+
+  private mutating func add(
+    _ kind: ClusterEvent.Kind, _ form: ClusterEvent.Form? = nil, on hosts: [NodeID] = [],
+    at time: Instant
+  ) {
+    events.append(ClusterEvent(kind, role(of: hosts, at: time), form))
+    latest = (time, hosts)
+  }
+
+  private mutating func add(partition shape: PartitionShape, at time: Instant) {
+    switch shape {
+    case .peers(let name): add(.partition, .peers, on: hosts(named: [name]), at: time)
+    case .isolate(let name): add(.partition, on: hosts(named: [name]), at: time)
+    case .nodes(let names): add(.partition, on: hosts(named: names), at: time)
+    case .dataCenter(let place): add(.partition, .dataCenter, on: hosts(in: place), at: time)
+    case .halves, .majorityMinority: add(.partition, at: time)
+    case .bridge(let name): add(.partialPartition, .bridge, on: hosts(named: [name]), at: time)
+    case .majoritiesRing, .oneWay: add(.partialPartition, at: time)
+    }
+  }
+
+  /// Removes the last event if it is of one of these kinds and of this moment, and returns its hosts.
+  private mutating func takeSimultaneous(_ kinds: [ClusterEvent.Kind], at time: Instant) -> [NodeID]
+  {
+    guard let latest, latest.time == time, kinds.contains(events.last!.kind) else { return [] }
+    events.removeLast()
+    return latest.hosts
+  }
+
+  private mutating func stop(
+    _ hosts: [NodeID], _ kind: ClusterEvent.Kind, by action: Action, at time: Instant
+  ) {
+    guard !hosts.isEmpty else { return add(.other, at: time) }
+    for host in hosts {
+      if !absences.contains(where: { $0.host == host }) {
+        absences.append(Absence(host: host, since: time, cause: action))
+      }
+      if case .wipe = action { absences[absences.firstIndex { $0.host == host }!].isWiped = true }
+    }
+    guard kind != .pause else { return add(.pause, on: hosts, at: time) }
+    let earlier = takeSimultaneous([.crash, .outage, .laggingFailover], at: time)
+    let all = earlier + hosts.filter { !earlier.contains($0) }
+    let usual = all.count > 1 ? .outage : kind
+    add(failsOverWithLag(without: all, at: time) ? .laggingFailover : usual, on: all, at: time)
+  }
+
+  private mutating func resume(at time: Instant, where isChosen: (Absence) -> Bool) {
+    let returning = absences.filter(isChosen)
+    absences.removeAll(where: isChosen)
+    let kind: ClusterEvent.Kind =
+      if returning.contains(where: \.isWiped) {
+        .emptyReturn
+      } else if returning.allSatisfy({ $0.cause.verb == "freeze" }) {
+        .heal
+      } else {
+        .restart
+      }
+    add(kind, on: takeSimultaneous([kind], at: time) + returning.map(\.host), at: time)
+  }
+
+  private mutating func noteLongOutage(at time: Instant) {
+    let storage = simulation.settings.storage
+    let limit =
+      storage.engine == .leaderless ? min(storage.hintWindow, Self.longOutage) : Self.longOutage
+    let overdue = absences.indices.filter {
+      !absences[$0].isLong && time - absences[$0].since > limit
+    }
+    guard !overdue.isEmpty else { return }
+    for index in overdue { absences[index].isLong = true }
+    add(.longOutage, on: overdue.map { absences[$0].host }, at: time)
+  }
+
+  // MARK: Hosts
+
+  private func isOfDatabase(_ host: NodeID) -> Bool {
+    [.storage, .voter].contains(simulation.host(host).kind)
+  }
+
+  private func hosts(named names: [String]) -> [NodeID] {
+    names.compactMap { simulation.hostID(named: $0) }.filter(isOfDatabase)
+  }
+
+  private func hosts(in place: String) -> [NodeID] {
+    simulation.everyServer.filter(isOfDatabase).filter {
+      let host = simulation.host($0)
+      return simulation.locationNames[host.location] == place
+        || host.zone.map { simulation.zoneNames[$0] } == place
+    }
+  }
+
+  /// A leader that is down keeps its role until another has taken over, so a host that returns as
+  /// `leader` was not replaced.
+  private func role(of hosts: [NodeID], at time: Instant) -> ClusterEvent.Role? {
+    if hosts.count > 1, simulation.storageNodes.allSatisfy(hosts.contains) { return .all }
+    guard !hosts.isEmpty, [.raft, .primaryReplica].contains(simulation.settings.storage.engine)
+    else { return nil }
+    let begun = simulation.leaderships.filter { $0.from <= time }
+    let leads = begun.contains { led in
+      hosts.contains(led.host) && begun.last { $0.group == led.group }?.host == led.host
+    }
+    if leads { return .leader }
+    return hosts.contains { simulation.host($0).kind == .voter } ? .voter : .follower
+  }
+
+  /// Whether one of these hosts leads, and another node is far behind.
+  private func failsOverWithLag(without hosts: [NodeID], at time: Instant) -> Bool {
+    let (settings, names) = (simulation.settings, hosts.map { simulation.host($0).name })
+    return settings.storage.engine == .primaryReplica && settings.replication.failsOverByItself
+      && role(of: hosts, at: time) == .leader
+      && simulation.configuration.nodes.contains {
+        $0.properties.lag > .zero && !names.contains($0.name)
+      }
+  }
+}
