@@ -2,7 +2,9 @@ import Testing
 
 /// Tests that files written by every release keep working, since users still have them.
 struct CompatibilityTests {
-  private static let versions = ["800ab40", "ec6d929", "c007e67", "844bc33", "f87d2ca", "936e86a"]
+  private static let versions = [
+    "800ab40", "ec6d929", "c007e67", "844bc33", "f87d2ca", "936e86a", "42d6293",
+  ]
 
   /// Runs lines of `bash` in the folder of a version's files.
   private static func shell(_ version: String, _ lines: String) -> Program.Outcome {
@@ -44,6 +46,7 @@ struct CompatibilityTests {
       ("844bc33/themes/theme.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("f87d2ca/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
       ("936e86a/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
+      ("42d6293/themes/mine.yaml", ["afc69a", "ebcb8b", "dfb0b5"]),
     ] {
       let outcome = Self.shell(".", "\"$CT\" --theme \(file) --print-theme")
       #expect(outcome.code == 0, "\(outcome)")
@@ -74,9 +77,10 @@ struct CompatibilityTests {
       """)
     #expect(outcome.code == 0 && outcome.errors.isEmpty, "\(outcome)")
     // Only these configurations name no theme, so the last one that was chosen applies.
-    let theme = ["f87d2ca", "936e86a"].contains(version) ? "Clustertop Light" : "Clustertop Dark"
+    let theme =
+      ["f87d2ca", "936e86a", "42d6293"].contains(version) ? "Clustertop Light" : "Clustertop Dark"
     #expect(outcome.output.contains(theme), "\(outcome)")
-    let progress = version == "844bc33" ? /\b2 of 10 steps done/ : /\b1 of \d steps done/
+    let progress = version == "844bc33" ? /\b2 of 10 steps done/ : /\b1 of \d+ steps done/
     #expect(outcome.output.contains(progress), "\(outcome)")
   }
 
@@ -127,6 +131,66 @@ struct CompatibilityTests {
     #expect(outcome.code == 0, "\(outcome)")
   }
 
+  @Test(
+    arguments: [
+      "cassandra-tokens-from-paste", "etcd-learner-from-paste", "mongodb-members",
+      "redis-from-paste",
+    ].map { "run scenarios/\($0).yaml --for 2s" } + [
+      "run scenarios/given-ring.yaml", "run state/my-cluster.yaml --for 2s",
+      "replay --plain state/recording-stale-set-0m08s.yaml", "verify-lessons ./lesson.yaml",
+      "lesson ./interview.yaml --plain", "cache trace.txt",
+    ])
+  func storedFiles_ofFormat6_stillSucceed(command: String) {
+    let outcome = Self.shell("42d6293", "\"$CT\" \(command)")
+    #expect(outcome.code == 0 && !outcome.output.contains("is read as"), "\(outcome)")
+  }
+
+  /// A new recording repeats all that was read from the file.
+  @Test(arguments: [
+    ("scenarios/given-ring", ["tokens: [0, 40]", "size: 64", "holding B C", "join: E at 8"]),
+    ("recordings/given-ring", ["as alice from A B", "as Zoë via A holding E", "join: F at 50"]),
+    ("recordings/log-still-held", ["holding"]),
+    ("state/recording-stale-set-0m08s", ["k as dora holding c-here"]),
+    ("scenarios/cassandra-tokens-from-paste", ["-9223372036854775808"]),
+    ("scenarios/etcd-learner-from-paste", ["n4: {votes: false", "rejoin_after_wipe: "]),
+    ("scenarios/mongodb-members", ["n4: {", "n5: {votes: false", "to be no arbiter"]),
+    ("scenarios/redis-from-paste", ["decider: sentinels", "One Sentinel is assumed"]),
+  ])
+  func clusters_ofFormat6_areWhole(file: String, parts: [String]) {
+    let outcome = Self.shell(
+      "42d6293", "\"$CT\" \(file).yaml --plain --record ~/again > /dev/null; cat ~/again")
+    for part in parts { #expect(outcome.output.contains(part), "\(part): \(outcome)") }
+  }
+
+  /// Saving the progress of another lesson keeps every line.
+  @Test func progress_ofFormat6_isWhole() {
+    let outcome = Self.shell(
+      "42d6293",
+      """
+      mkdir -p ~/.local/state; cp -r state ~/.local/state/clustertop
+      "$CT" lessons --notes interview; "$CT" lessons | grep where-is-my-milk
+      echo 'answer 1' | "$CT" lesson a-million-people --plain > /dev/null
+      diff -r state ~/.local/state/clustertop | grep '^<' >&2
+      """)
+    #expect(outcome.errors.isEmpty, "\(outcome.errors)")
+    for part in [
+      "How long must a link last? | the same | right |", "| 1,000 req/s | 1,042 req/s | right |",
+      "| 40 GB | 2.7 TB | wrong |", "| 5 servers | 7 servers | close |", " min, done\n",
+    ] {
+      #expect(outcome.output.contains(part), "\(part): \(outcome.output)")
+    }
+  }
+
+  @Test func progress_inAUsersLesson_countsInAnyFolder() {
+    let outcome = Self.shell(
+      "c007e67",
+      """
+      mkdir -p ~/.local/state ~/course; cp -r state ~/.local/state/clustertop
+      cp lesson.yaml ~/course/own-lesson.yaml; "$CT" lessons ~/course | grep own-lesson
+      """)
+    #expect(outcome.output.hasSuffix(", done\n"), "\(outcome)")
+  }
+
   /// Each released name in other words has a standard name that does the same.
   @Test(arguments: [
     ("run bigger-server --for 2s --set path.services.NAME=4", "processors", "cpus"),
@@ -155,6 +219,8 @@ struct CompatibilityTests {
       """)
     let lines = outcome.output.split(separator: "\n").map(String.init)
     let codes = lines.filter { $0.count == 1 }
-    #expect(codes == ["0", "0"] && outcome.errors.isEmpty, "\(outcome)")
+    // The history of this version is not linearizable.
+    let expected = [version == "42d6293" ? "1" : "0", "0"]
+    #expect(codes == expected && outcome.errors.isEmpty, "\(outcome)")
   }
 }
