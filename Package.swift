@@ -253,7 +253,7 @@ let package = Package(
       name: "DevToolsTests",
       dependencies: [
         "ClusterSim", "Consistency", "DevTools", "Platform", "RandomChecks", "Reports",
-        "ScenarioFiles",
+        "ScenarioFiles", "Sessions",
       ],
       exclude: ["Cases", "failing-seeds.txt"], swiftSettings: tests),
     .testTarget(
@@ -311,7 +311,7 @@ let package = Package(
       swiftSettings: tests),
     .testTarget(
       name: "EndToEndTests", dependencies: ["CLI", "CellUI", "Platform", "ScenarioFiles"],
-      exclude: ["Released", "Stored"], swiftSettings: tests),
+      exclude: ["Cases", "Released", "Stored"], swiftSettings: tests),
   ]
 )
 

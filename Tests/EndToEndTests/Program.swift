@@ -21,6 +21,9 @@ enum Program {
   /// The package's root folder, which contains `.build`.
   static let package: String = String(path[..<path.range(of: "/.build/").lowerBound])
 
+  /// The folder of the scenarios and lessons that once gave a wrong result.
+  static let cases = "\(package)/Tests/EndToEndTests/Cases"
+
   struct Outcome {
     var output: String
     var errors: String

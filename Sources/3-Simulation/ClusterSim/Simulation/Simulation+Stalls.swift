@@ -9,11 +9,12 @@ extension Simulation.State {
     let limit = now - Outcomes.stallAfter.nanoseconds
     var (due, oldest) = ([UInt64](), now)
     world.operations.visit { handle, operation in
-      guard !operation.isStalled, !operation.holds else { return }
-      if operation.invoked <= limit {
+      guard !operation.isStalled else { return }
+      let start = world.waitStart(of: operation)
+      if start <= limit {
         due.append(handle)
       } else {
-        oldest = min(oldest, operation.invoked)
+        oldest = min(oldest, start)
       }
     }
     world.metrics.nextStall = oldest + Outcomes.stallAfter.nanoseconds
@@ -36,11 +37,23 @@ extension Simulation.State {
   }
 }
 
+extension World {
+  /// When a request began to wait, in nanoseconds. As for its timeout, the time for which its
+  /// messages were held doesn't count.
+  @inline(__always)
+  fileprivate func waitStart(of operation: Operation) -> Int64 {
+    guard operation.holds, let script = scripts[trace: operation.trace], script.hasHeld else {
+      return operation.invoked
+    }
+    return max(operation.invoked, script.releasedAt ?? now.nanoseconds)
+  }
+}
+
 extension Simulation {
   /// How long the oldest stalled request has been waiting, or nil if no request is stalled.
   public var longestStall: SimDuration? {
     var oldest = Int64.max
-    world.operations.visit { if $1.isStalled { oldest = min(oldest, $1.invoked) } }
+    world.operations.visit { if $1.isStalled { oldest = min(oldest, world.waitStart(of: $1)) } }
     return oldest == .max ? nil : SimDuration(nanoseconds: world.now.nanoseconds - oldest)
   }
 }

@@ -27,6 +27,12 @@ extension World {
     return scale.token(at: position)
   }
 
+  /// The share of the keys' possible places that a node owns.
+  func ringShare(of node: NodeID) -> Double {
+    guard placement.scheme == .ring else { return placement.share(of: node) }
+    return settings.ringScale.share(of: node, in: placement.ring) ?? placement.share(of: node)
+  }
+
   /// A node that joins during the run, as a member of the ring.
   func ringMember(_ node: NodeID) -> HashRing.Member {
     let host = hosts[node.index]

@@ -102,7 +102,7 @@ struct LoadTest {
   /// Simulates about `events` more events. Returns the result once it is known.
   mutating func advance(events: Int) -> Result? {
     guard let first = readings.first else {
-      if fork.run(until: start, events: events) { readings = [LoadReading(fork.simulation)] }
+      if fork.run(until: start, events: events) { beginMeasuring() }
       return nil
     }
     guard fork.run(until: checks.first!, events: events) else { return nil }
@@ -112,6 +112,16 @@ struct LoadTest {
     let isClear =
       result.isClearMiss || (result.verdict.strain < 0.6 && result.window.failedShare == 0)
     return checks.isEmpty || isClear ? result : nil
+  }
+
+  private mutating func beginMeasuring() {
+    readings = [LoadReading(fork.simulation)]
+    // With truncated version vectors, a busy key can gain a sibling with nearly every write. Each
+    // request handles all of them, so a test that is ten times as long costs a hundred times as much.
+    let siblings = fork.simulation.siblingMetrics
+    if goal.burst == nil, siblings.truncations > 0, siblings.maxSiblings > 100 {
+      checks = [min(checks[checks.startIndex], start + .seconds(5))]
+    }
   }
 
   /// Checks the burst test after each simulated second. Returns nil if the test should continue.

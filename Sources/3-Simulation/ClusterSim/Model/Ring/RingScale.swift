@@ -49,6 +49,20 @@ public struct RingScale: Equatable, Sendable {
     return token(at: position(of: hashed))
   }
 
+  /// The share of the positions that a node owns, or nil if every token is a position. A hashed
+  /// token lies between two positions, so its arc may hold none: with 4 positions, the arc from 1.2
+  /// to 1.9 is 18% of the circle, and gets no key.
+  func share(of node: NodeID, in ring: HashRing) -> Double? {
+    guard let size, let last = ring.tokens.last else { return nil }
+    var previous = position(of: last) - size
+    var count: Int64 = 0
+    for (token, owner) in zip(ring.tokens, ring.owners) {
+      if owner == node.rawValue { count += position(of: token) - previous }
+      previous = position(of: token)
+    }
+    return Double(count) / Double(size)
+  }
+
   /// The token in the middle of the largest range between `tokens`, of which there must be at least
   /// one. Of equal ranges, that with the lowest end wins. Nil if every position is taken.
   func middleOfLargestRange(between tokens: [UInt64]) -> UInt64? {

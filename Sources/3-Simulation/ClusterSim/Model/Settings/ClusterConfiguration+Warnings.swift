@@ -39,6 +39,14 @@ extension ClusterConfiguration {
             + "\(node.properties.lag.roughly); give it `acknowledges: false`"
         ))
     }
+    if let size = settings.ringScale.size, size < nodes.count {
+      warnings.append(
+        (
+          ["ring.size"],
+          "ring.size is \(size), but there are \(nodes.count) nodes: some own no position; set it to "
+            + "at least \(nodes.count)"
+        ))
+    }
     if hasTokens, !hasGivenRing {
       warnings.append(
         (["storage.engine"], "storage.engine \(storage.engine.rawValue) ignores the nodes' tokens"))

@@ -24,7 +24,7 @@ public struct ServerKind: Sendable {
       .init(
         "ring_share", .share, metric: "ring_share_ratio",
         "share of the hash ring that the node owns; for a set of nodes, the largest share"
-      ) { $0.hosts.map($0.simulation.placement.share).max() },
+      ) { $0.hosts.map($0.simulation.world.ringShare).max() },
       .count("messages_in", metric: "messages{direction=in}", "messages received") {
         $0.nodes.sum(\.messagesIn)
       },

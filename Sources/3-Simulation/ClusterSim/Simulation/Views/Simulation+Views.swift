@@ -55,7 +55,7 @@ extension Simulation {
       clockAhead: SimDuration(
         nanoseconds: host.clock.read(at: world.now.nanoseconds) - world.now.nanoseconds),
       ringRole: host.ringRole, zone: host.zone == 0 ? nil : Int(host.zone) - 1, weight: host.weight,
-      ringShare: world.placement.share(of: id), keys: keysHeld, hintsHeld: host.hints.count,
+      ringShare: world.ringShare(of: id), keys: keysHeld, hintsHeld: host.hints.count,
       hintsAwaited: hintsAwaited,
       queue: host.workers.waiting.count + host.coordinators.waiting.count,
       busy: host.workers.busy, utilization: host.utilization,
