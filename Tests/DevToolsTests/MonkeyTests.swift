@@ -1,4 +1,6 @@
 import RandomChecks
+import ScenarioFiles
+import Sessions
 import Testing
 
 @testable import DevTools
@@ -9,6 +11,21 @@ import Testing
     Child.useEmptyHome()
     for seed in 1...8 as ClosedRange<UInt64> {
       #expect(KeyTrial.play(Monkey(seed: seed, presses: 60)) == nil, "Trials keys \(seed)")
+    }
+  }
+
+  @Test(arguments: Catalog.lessonNames)
+  func goingBack_inAnyStep_neitherBreaksNorStopsTheLesson(id: String) throws {
+    Child.useEmptyHome()
+    let monkeys = LessonStep.all.filter { $0.lesson == id }.map { step in
+      let seed = id.utf8.reduce(UInt64(step.index)) { $0 &* 31 &+ UInt64($1) }
+      return Monkey(in: step, seed: seed, presses: 3 * KeyTrial.round)
+    }
+    var dashboard = try #require(monkeys.first.flatMap(KeyTrial.open))
+    for monkey in monkeys {
+      try #require(dashboard.lesson?.stepIndex == monkey.step)
+      #expect(KeyTrial.play(monkey, from: dashboard) == nil, "\(monkey.presses)")
+      dashboard.skipStep()
     }
   }
 

@@ -72,6 +72,67 @@ import Testing
     #expect(size.parse("2") == nil)
   }
 
+  @Test func typedFigures_mayHaveOtherSeparatorsAndWords() throws {
+    let (rate, size, servers) = try (estimates()[0], estimates()[1], estimates()[2])
+    for text in [
+      "1 000", "1'000", "about 1000", "≈1000", "1e+3", "10^3", "1x10^3", "1kRPS", "1000 tps",
+      "1000 ops/s", "1000 requests per sec", "0,001M", "one thousand", "around a thousand",
+    ] {
+      #expect(rate.parse(text) == 1000, "\(text)")
+    }
+    for text in ["3 trillion bytes", "0,003 PB", "3k GB", "3.000.000 MB"] {
+      #expect(size.parse(text) == 3e12, "\(text)")
+    }
+    #expect(servers.parse("7 instances") == 7 && size.parse("2.125 TB") == 2.125e12)
+  }
+
+  @Test func ambiguousFigure_isAskedAgain() throws {
+    let (rate, size) = try (estimates()[0], estimates()[1])
+    for text in ["1.000", "1.500k", "1234,567", "2B", "10 20", "1000-2000"] {
+      #expect(rate.parse(text) == nil, "\(text)")
+    }
+    #expect(size.parse("2.700 GB") == nil && size.parse("2.7B") == nil)
+    #expect(size.request(after: "2.700 GB") == "Is that 2.7 GB or 2.7 TB? Type one of them.")
+  }
+
+  @Test(arguments: [
+    "1M users × 20 a day ÷ 100,000s", "1M×20÷100k", "10^6 users * 20 / 1e5", "100 req/s at p99 * 2",
+    "2 B each * 100",
+  ])
+  func clearCalculation_needsNoWarning(text: String) throws {
+    let calculation = try Calculation(text, isSize: false)
+    #expect(calculation.result == 200)
+    #expect(calculation.doubts == [])
+  }
+
+  @Test(arguments: [
+    ("1M users*20/86400", "1,000,000"), ("1M users x 20", "1,000,000"), ("2B users", "2"),
+    ("4 100 GB disks", "4,100,000,000,000"), ("86.400 seconds", "86.4"), ("9 - 1 spare", "9"),
+    ("3 dozen", "3"), ("10× the users", "10"), ("5 a minute/60", "5"), ("200ms", "200"),
+  ])
+  func doubtfulCalculation_saysHowItWasRead(text: String, value: String) throws {
+    #expect(try Calculation(text, isSize: false).doubts == ["'\(text)' is read as \(value)"])
+  }
+
+  @Test func builtInLessons_haveNoDoubtfulCalculation() throws {
+    for lesson in try Catalog.lessons().compactMap(\.scenario.lesson) {
+      for play in 0..<max(1, lesson.draws.count) {
+        #expect(lesson.drawn(forPlay: play).calculationDoubts == [])
+      }
+    }
+  }
+
+  @Test func stepMetric_beforeTheStep_isEmpty() throws {
+    var configuration = try Self.scenario().configuration
+    configuration.settings.workload.rate = 100
+    let earlier = try Lesson.begin(configuration)
+    var start = earlier
+    start.run(until: earlier.now + .seconds(1))
+    let metric = Metric.measured(name: "availability", of: .part(nil, .step))
+    #expect(metric.value(in: start, since: earlier) == 1)
+    #expect(metric.value(in: earlier, since: start) == nil)
+  }
+
   @Test func grade_dependsOnTheFactor_inBothDirections() throws {
     let rate = try estimates()[0]
     let grades = [24, 25, 50, 200, 400, 401].map { rate.score(.number($0)).grade }

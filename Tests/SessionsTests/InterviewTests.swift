@@ -71,6 +71,46 @@ import Testing
       try notes("interview", live.session.progress).contains("| 300 req/s | 926 req/s | close |"))
   }
 
+  private func entry(_ id: String, _ live: LiveDashboard) throws -> LessonEntry {
+    try #require(LessonStore.entries(live.session.progress).first { $0.id == id })
+  }
+
+  @Test(arguments: [("5 Enter", ["5 req/s"]), ("", [])])
+  func estimate_afterARestart_doesNotCount_butOneInANewPlayDoes(keys: String, first: [String])
+    throws
+  {
+    var live = try start("a-million-people")
+    live.play(keys)
+    if first.isEmpty { live.session.perform([.lesson(.skip)]) }
+    live.session.finishPendingWork { true }
+    live.play("R 9 2 6 Enter")
+    #expect(live.session.activeLesson?.runner.results.first?.score?.grade == .right)
+    #expect(try entry("a-million-people", live).predictions.map(\.predicted) == first)
+
+    var second = try LiveDashboard()
+    second.session.progress = live.session.progress
+    second.session.resumesLessons = false
+    second.session.startLesson("a-million-people")
+    second.play("7 Enter")
+    #expect(try entry("a-million-people", second).predictions.map(\.predicted) == ["7 req/s"])
+  }
+
+  @Test func prediction_restartedBeforeItsResult_stillCounts() throws {
+    var live = try start("nobody-noticed")
+    live.play("Home Enter R End Enter")
+    live.command("kill n1")
+    live.play("+20")
+    #expect(live.session.activeLesson?.runner.results.first?.score?.guessed == "100%")
+    #expect(try entry("nobody-noticed", live).predictions.map(\.predicted) == ["0%"])
+  }
+
+  @Test func notes_hideWhatAPuzzleTeaches_untilItIsSolved() throws {
+    var puzzle = try #require(LessonStore.entries(.init()).first { $0.isPuzzle && $0.card != nil })
+    #expect(puzzle.shownTakeaway == nil)
+    puzzle.stepsDone = puzzle.steps
+    #expect(puzzle.shownTakeaway != nil)
+  }
+
   @Test func menu_countsThePath_andFindsTheCheatSheet() throws {
     var live = try LiveDashboard(width: 80, height: 24)
     live.play("t")

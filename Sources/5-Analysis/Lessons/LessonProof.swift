@@ -89,6 +89,7 @@ public struct LessonProof: Equatable, Sendable {
   public init?(_ scenario: Scenario, seeds: [UInt64] = seeds) throws(ActionError) {
     guard let lesson = scenario.lesson else { return nil }
     self.init(unplayed: lesson)
+    doubts = lesson.calculationDoubts
     if let proof = lesson.proof {
       try play(scenario, lesson, proof, seeds: seeds)
       return

@@ -64,6 +64,10 @@ public struct LessonRunner {
   public private(set) var results: [StepResult] = []
   /// The learner's prediction for the current step.
   public private(set) var answer: PredictionAnswer?
+  /// The learner's first answer in each step, and its score, by step index. Restarting a step keeps
+  /// both, because the learner may have seen the result by then.
+  private var firstAnswers: [Int: PredictionAnswer] = [:]
+  public private(set) var firstScores: [Int: PredictionScore] = [:]
   public private(set) var goals: [GoalStatus] = []
   /// The cluster as it was when the step began.
   public private(set) var start: Simulation
@@ -159,10 +163,18 @@ public struct LessonRunner {
   /// Call this before each of the learner's actions. Each call resets the step's metrics. Once the
   /// learner has taken an action that the step asks for, further calls do nothing.
   public mutating func willAct(in simulation: Simulation) {
+    followRewind(to: simulation)
     guard stage == .acting, let step, step.design == nil, step.growth == nil, step.puzzle == nil,
       !step.isBegun(LessonChanges(from: start, to: simulation), in: simulation)
     else { return }
     since = simulation
+  }
+
+  /// If the run continues from before `since` or `start`, that state is no longer part of the run,
+  /// and nothing may be measured from it. Only a finished lesson can be rewound to before `start`.
+  private mutating func followRewind(to simulation: Simulation) {
+    if start.isAhead(of: simulation) { start = simulation }
+    if since.isAhead(of: simulation) { since = start }
   }
 
   /// Returns the load increases that the lesson step has scheduled between the previous call and
@@ -222,7 +234,19 @@ public struct LessonRunner {
     }
     if let twinRuns { return conclude(with: answer, score: twinRuns.score(answer)) }
     self.answer = answer
+    if firstAnswers[stepIndex] == nil { firstAnswers[stepIndex] = answer }
     stage = step?.growth == nil ? .acting : .watching
+  }
+
+  /// Scores the step's prediction, and also the first one if that has no score yet.
+  private mutating func scorePrediction(in simulation: Simulation, since: Simulation)
+    -> PredictionScore?
+  {
+    guard let predict = step?.predict else { return nil }
+    if firstScores[stepIndex] == nil, let first = firstAnswers[stepIndex] {
+      firstScores[stepIndex] = predict.score(first, in: simulation, since: since)
+    }
+    return predict.score(answer ?? .skipped, in: simulation, since: since)
   }
 
   /// Takes an estimate or a question for the interviewer, and ends the step once it is complete.
@@ -246,6 +270,11 @@ public struct LessonRunner {
   private mutating func conclude(with answer: PredictionAnswer, score: PredictionScore?) {
     guard let step else { return }
     self.answer = answer
+    let score = step.estimate?.score(answer) ?? step.scope.score(asked: asked)
+    if firstAnswers[stepIndex] == nil {
+      firstAnswers[stepIndex] = answer
+      firstScores[stepIndex] = score
+    }
     results.append(
       StepResult(at: start.now, conclusion: text(step.conclude, in: start), score: score))
     stage = .concluding
@@ -305,19 +334,17 @@ public struct LessonRunner {
 
   /// Checks the simulation against the current step's goals, and ends the step if they are met.
   public mutating func update(_ simulation: Simulation) {
+    followRewind(to: simulation)
     trace.addSample(simulation)
     if stage != .done { timeline.addSample(simulation) }
     if stage == .watching, simulation.now >= actingStart {
-      earlyScore = step?.predict?.score(answer ?? .skipped, in: simulation, since: start)
+      earlyScore = scorePrediction(in: simulation, since: start)
       since = simulation
       stage = .acting
     }
     guard stage == .acting, let step else { return }
     if step.growth != nil { return checkGrowth(step, simulation) }
     forks?.run(until: simulation.now)
-    // If the learner has rewound to before their first action, measure from the start of the step
-    // again.
-    if since.now > simulation.now { since = start }
     // Accept any action by default. The check below is skipped for lessons in the legacy format,
     // which doesn't list the actions for each step.
     var isOnTrack = true
@@ -346,10 +373,10 @@ public struct LessonRunner {
     let isDue = hasHeld(allHold, for: step.holdDuration, at: simulation.now)
     wait = isDue ? wait(for: step, in: simulation) : nil
     guard isDue, wait == nil else { return }
+    let score = scorePrediction(in: simulation, since: since)
     results.append(
       StepResult(
-        at: simulation.now, conclusion: conclusion(step, simulation),
-        score: step.predict.map { $0.score(answer ?? .skipped, in: simulation, since: since) },
+        at: simulation.now, conclusion: conclusion(step, simulation), score: score,
         replays: step.replays.compactMap { ReplayResult($0, of: simulation) },
         ownFigure: step.published?.ownFigure(in: simulation, since: since)))
     stage = .concluding

@@ -18,8 +18,9 @@ void ct_signals_install(const char *restore, size_t length);
 void ct_signals_remove(void);
 /// The read end of the pipe that handlers write to.
 int ct_signals_pipe(void);
-/// Puts TSTP back to its default and stops the process; returns when it continues.
-void ct_signals_stop(void);
+/// Stops the process until it continues in the foreground. Returns false if a termination signal
+/// has arrived instead.
+bool ct_signals_stop(void);
 /// stderr goes to a file in memory until `ct_stderr_release` prints it.
 void ct_stderr_catch(void);
 void ct_stderr_release(void);

@@ -260,8 +260,13 @@ void ct_suspend(void) {
   send_modes(false);
   curs_set(1);
   endwin();
-  ct_signals_stop();
-  ct_resume();
+  if (ct_signals_stop()) {
+    ct_resume();
+  } else {
+    // The terminal is restored already, and touching it from the background would stop us again.
+    is_open = false;
+    ct_stderr_release();
+  }
 }
 
 void ct_resume(void) {

@@ -31,7 +31,9 @@ static bool is_termination_signal(int number) {
 }
 
 static int (*stop_policy)(int);
+static void (*crash_notice)(void);
 static volatile sig_atomic_t flags;
+static volatile sig_atomic_t is_terminating;
 static volatile sig_atomic_t installed;
 static int wake[2] = {-1, -1};
 
@@ -106,11 +108,14 @@ static void print_caught(void) {
   }
 }
 
-/// Restores the terminal with async-signal-safe calls only, then dies of `number`.
-static void die(int number) {
+/// Restores the terminal with async-signal-safe calls only.
+static void restore_terminal(void) {
   write_at_once(hung_output >= 0 ? hung_output : STDOUT_FILENO, restore, restore_length);
   if (line_saved) tcsetattr(STDIN_FILENO, TCSANOW, &saved_line);
   print_caught();
+}
+
+static void die(int number) {
   signal(number, SIG_DFL);
   sigset_t only;
   sigemptyset(&only);
@@ -119,7 +124,11 @@ static void die(int number) {
   sigprocmask(SIG_UNBLOCK, &only, NULL);
 }
 
-static void on_fatal(int number) { die(number); }
+static void on_fatal(int number) {
+  restore_terminal();
+  if (crash_notice != NULL) crash_notice();
+  die(number);
+}
 
 static void on_signal(int number) {
   int kept = errno;
@@ -129,7 +138,11 @@ static void on_signal(int number) {
     case SIGCONT: flags |= CT_CONTINUED; break;
     default: {
       int ending = stop_policy == NULL ? number : stop_policy(number);
-      if (ending != 0) die(ending);
+      is_terminating = 1;
+      if (ending != 0) {
+        restore_terminal();
+        die(ending);
+      }
       // The policy's alarm fires if the program has not exited, as when the terminal blocks it.
       if (number == SIGALRM && is_writing && hung_output < 0) drop_output();
     }
@@ -202,20 +215,32 @@ void ct_signals_remove(void) {
 
 int ct_signals_pipe(void) { return wake[0]; }
 
-void ct_signals_stop(void) {
+static bool is_in_background(void) {
+  pid_t foreground = tcgetpgrp(STDIN_FILENO);
+  return foreground > 0 && foreground != getpgrp();
+}
+
+bool ct_signals_stop(void) {
   struct sigaction kept;
   struct sigaction standard;
   memset(&standard, 0, sizeof standard);
   standard.sa_handler = SIG_DFL;
   sigemptyset(&standard.sa_mask);
   sigaction(SIGTSTP, &standard, &kept);
-  raise(SIGTSTP);
+  // After `bg`, stop again here: ncurses would be stopped where no signal can end its wait. An
+  // orphaned process can't be stopped, so it gets no SIGCONT and leaves the loop.
+  do {
+    flags &= ~CT_CONTINUED;
+    raise(SIGTSTP);
+  } while ((flags & CT_CONTINUED) && !is_terminating && is_in_background());
   sigaction(SIGTSTP, &kept, NULL);
   // No second redraw for the SIGCONT that ended this stop.
   flags &= ~(CT_CONTINUED | CT_STOP);
+  return !is_terminating;
 }
 
 void ct_set_stop_policy(int (*policy)(int)) { stop_policy = policy; }
+void ct_set_crash_notice(void (*notice)(void)) { crash_notice = notice; }
 
 int ct_take_flags(void) {
   if (flags == 0) return 0;

@@ -132,7 +132,7 @@ public enum PlainText {
     } else if lesson.stage == .asking, let design = step.design {
       lines += step.goals.map { "Goal: \($0.text.plain)." }
       lines += design.parts.map { part in
-        let price = part.price > 0 ? ", at \(MetricUnit.count.words(part.price)) each" : ""
+        let price = part.price > 0 ? ", at \(NumberFormat.trimmed(part.price, 6)) each" : ""
         return "\(part.what): \(part.values.listed(with: "or"))\(price)."
       }
       if let budget = design.budget { lines.append("Budget: \(MetricUnit.count.words(budget)).") }

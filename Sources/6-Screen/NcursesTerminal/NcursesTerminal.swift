@@ -43,6 +43,7 @@ public final class NcursesTerminal: Terminal {
     glyphs = environment.glyphs
     depth = environment.depth
     ct_set_stop_policy { StopSignal.record($0) }
+    ct_set_crash_notice { CrashNotice.print() }
     let opened = ct_open(environment.entry, depth != .mono, environment.hasXtermModes)
     guard opened else {
       throw TerminalError(

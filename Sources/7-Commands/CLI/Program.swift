@@ -23,6 +23,8 @@ package enum Program {
 
   package static func run(_ words: some Collection<String>) -> Int32 {
     StopSignal.configure()
+    Build.prepareCrashNotice()
+    CrashNotice.install()
     PeakMemory.available.map(ForkMemory.setAvailable)
     do throws(Failure) {
       let (command, rest) = command(words, among: unlisted + commands)

@@ -45,6 +45,7 @@ extension Session {
     case .seek(let span):
       workspace.awaitedJob = nil
       timeline.startSeek(by: span)
+      stopRewindingAtStepStart()
     case .seekLive:
       workspace.awaitedJob = nil
       timeline.startSeekToLive()

@@ -4,10 +4,17 @@ import Dashboard
 
 // Saves recordings.
 extension Session {
+  /// With `--record`, writes down the open cluster's actions so far.
+  func draftRecording() {
+    if let recordingPath { drafts.write(workspace, recordingPath: recordingPath) }
+  }
+
   /// Writes the file of `--record`: the first cluster if the user acted in it, or else the open one.
   /// Other clusters in which they acted go to the state folder, and into `savedClusterNotes`.
   package func saveRecordings() throws(Failure) {
     guard let recordingPath else { return }
+    drafts.remove()
+    Build.prepareCrashNotice()
     let first = leftWorkspaces.firstCluster ?? workspace
     // The first cluster can always be recorded, but one that was opened later may use a trace.
     let canRecordOpen = timeline.simulation.configuration.trace == nil
@@ -52,7 +59,7 @@ extension Workspace {
       .filter { $0 != "/" }
   }
 
-  fileprivate var recordingName: String {
+  var recordingName: String {
     StateFolder.uniqueName("recording-\(fileStem)", ".yaml") + ".yaml"
   }
 

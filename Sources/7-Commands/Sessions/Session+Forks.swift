@@ -26,6 +26,7 @@ extension Session {
       workspace.hasUserActed = true
       warnOfClosing()
     }
+    draftRecording()
   }
 
   /// Says so if the last action is not known to go this way on the real product, once for each kind
@@ -55,6 +56,7 @@ extension Session {
       state.hasOtherFork = false
       state.message = Message(.done, "Undone: \(record.action.label(timeline.simulation))")
     }
+    draftRecording()
     updateLesson()
   }
 

@@ -17,6 +17,9 @@ struct StageSolution: Equatable {
 /// cluster.
 struct ActiveLesson {
   let id: String
+  let identity: LessonIdentity
+  /// What this play had achieved when it was last added to the learner's progress.
+  var recorded: PlayRecord?
   var runner: LessonRunner
   /// The cluster as it was when the step began.
   var start: Timeline
@@ -56,6 +59,7 @@ struct ActiveLesson {
     do {
       let simulation = try Lesson.begin(configuration)
       self.id = entry.id
+      identity = entry.identity
       start = Timeline(simulation)
       runner = LessonRunner(entry.lesson.drawn(forPlay: play), in: simulation)
     } catch { throw Failure("\(id): \(error.message)") }
@@ -73,6 +77,8 @@ struct ActiveLesson {
       let fresh = try runner.next(in: timeline.simulation, hasDiagram: closingReplay != nil)
       if let fresh { timeline = Timeline(fresh) }
     } catch { preconditionFailure("a lesson's cluster cannot be built: \(error.message)") }
+    // A fork from an earlier step doesn't pass through the start of this one.
+    timeline.savedForks = []
     start = timeline
     if runner.stage == .done, runner.lesson.isGrowth {
       weakestPointStudy = Architecture(timeline.simulation).riskStudy(of: timeline.simulation)
@@ -252,6 +258,9 @@ extension Session {
       if activeLesson == nil { leftWorkspaces.push(workspace) } else { leave(workspace) }
       (next.state.overlays, next.state.isPaused) = ([], false)
       show(next)
+      if let doubt = next.lesson?.runner.lesson.calculationDoubts.first {
+        state.message = Message(.note, "warning: \(doubt)")
+      }
       if !isBusy { updateLesson() }
     } catch {
       state.message = Message(.error, error.message)
@@ -270,16 +279,17 @@ extension Session {
   private func newWorkspace(_ id: String) throws(Failure) -> Workspace {
     var lesson = try ActiveLesson(id, seed: seed)
     let count = lesson.runner.lesson.steps.count
-    let done = progress.stepsDone(of: lesson.id, outOf: count)
+    let key = progress.key(of: lesson.identity)
+    let done = progress.stepsDone(of: key, outOf: count)
     let resumes = resumesLessons && done > 0 && done < count
-    let play = progress.plays(of: lesson.id) - (resumes ? 1 : 0)
+    let play = progress.plays(of: key) - (resumes ? 1 : 0)
     if play > 0 { lesson = try ActiveLesson(id, seed: seed, play: play) }
     let workspace = Workspace(lesson)
     number(workspace)
     // To resume a lesson from an earlier session, replay the completed steps, which rebuilds the
     // same cluster.
     guard resumes else { return workspace }
-    workspace.lesson?.changes = progress.changes(in: lesson.id).filter { $0.key < done }
+    workspace.lesson?.changes = progress.changes(in: key).filter { $0.key < done }
     if workspace.lesson?.startSolution(&workspace.timeline) == true {
       workspace.awaitedJob = SolutionJob(steps: done)
     }
@@ -340,6 +350,16 @@ extension Session {
     }
   }
 
+  /// Ends a seek at the start of the lesson's step. The step is measured from there, so the run must
+  /// not fork any earlier.
+  func stopRewindingAtStepStart() {
+    guard let runner = activeLesson?.runner, runner.stage != .done,
+      let destination = timeline.destination, destination < runner.start.now
+    else { return }
+    timeline.startSeek(to: (runner.start.now, .max))
+    state.message = Message(.note, "The step begins here.")
+  }
+
   /// Checks the lesson's goals against the cluster. Does nothing while the user has rewound to an
   /// earlier time.
   func updateLesson() {
@@ -353,9 +373,12 @@ extension Session {
   }
 
   private func recordProgress() {
-    guard let activeLesson, progress.record(activeLesson) else {
-      return
-    }
+    guard let activeLesson else { return }
+    let play = PlayRecord(activeLesson)
+    guard play != activeLesson.recorded else { return }
+    self.activeLesson?.recorded = play
+    let news = play.news(since: activeLesson.recorded ?? PlayRecord())
+    guard progress.record(news, of: activeLesson.identity) else { return }
     menu.invalidate()
     guard keepsProgress else { return }
     do throws(Failure) { try progress.save() } catch {

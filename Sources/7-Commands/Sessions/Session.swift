@@ -34,6 +34,7 @@ package class Session {
   let seed: UInt64?
   /// The value of `--record`.
   package var recordingPath: String?
+  var drafts = RecordingDrafts()
   /// What became of each cluster that was saved to the state folder on closing.
   package var savedClusterNotes: [String] = []
   /// Says that a cluster had to close. It replaces the message of the command that closed it.

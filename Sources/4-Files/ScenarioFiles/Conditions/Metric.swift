@@ -33,6 +33,8 @@ public enum Metric: Equatable, Sendable {
     guard case .measured(let name, let subject) = self,
       let definition = MetricCatalog.find(name)
     else { return nil }
+    // A window that would begin after its end is empty, as it is while the run is rewound.
+    let start = start?.isAhead(of: simulation) == true ? simulation : start
     switch (definition.source, subject) {
     case (.clients(let measure, let recent), .part(let location, let window)):
       return Self.clients(measure, recent, location, window, simulation, start)
@@ -116,6 +118,15 @@ public enum Metric: Equatable, Sendable {
 
   /// The number of half-second samples in the three-second `recent` window.
   static let recentSamples = 6
+}
+
+extension Simulation {
+  /// Whether this state of a run comes after `other`. Many events and actions can share an instant.
+  public func isAhead(of other: Simulation) -> Bool {
+    (now, eventsProcessed, actionLog.count) > (
+      other.now, other.eventsProcessed, other.actionLog.count
+    )
+  }
 }
 
 extension MetricUnit {

@@ -22,6 +22,9 @@ public struct Estimate: Equatable, Sendable {
   public let tolerance: Double
   /// The setting that has the answer as its value in later designs.
   let setting: String?
+  /// Says how the calculation was read and where it stands, if its author may have meant something
+  /// else.
+  let doubt: String?
 
   /// No estimate is larger than this, so that it can be formatted as a whole number.
   static let limit = 1e18
@@ -63,29 +66,72 @@ public struct Estimate: Equatable, Sendable {
     unit == .bytes ? Quantity.text(bytes: value) : NumberFormat.count(Int(value.rounded()))
   }
 
-  /// Reads a typed estimate. Returns nil unless it is a positive amount of this estimate's unit.
-  public func parse(_ text: String) -> Double? {
-    guard let quantity = Quantity(text), quantity.value > 0, quantity.value < Self.limit,
-      !text.contains("%")
-    else { return nil }
-    let nouns: [String] =
-      switch unit {
-      case .rate:
-        ["rps", "qps", "req", "requests"]
-          + ["", "r", "req", "reqs", "requests", "reads"].flatMap { noun in
-            ["/s", "/sec", "/second", "persecond", "asecond"].map { noun + $0 }
-          }
-      case .bytes: []
-      case .servers: ["server", "servers", "node", "nodes", "machine", "machines", "webservers"]
-      }
-    let noun = quantity.rest.filter { $0 != " " }
-    // A size without a unit is more likely a forgotten unit than a number of bytes.
-    let hasRightUnit =
-      unit == .bytes
-      ? quantity.isBytes || quantity.isScaled || quantity.value >= 1e6 : !quantity.isBytes
-    guard hasRightUnit, noun.isEmpty || nouns.contains(noun) else { return nil }
-    return unit == .servers ? quantity.value.rounded(.up) : quantity.value
+  /// What to tell a learner whose text is not an answer.
+  public func request(after text: String) -> String {
+    guard let typed = quantity(text), let other = typed.otherReading else {
+      return "Type \(example)."
+    }
+    return "Is that \(words(typed.value)) or \(words(other))? Type one of them."
   }
+
+  /// Reads a typed estimate. Returns nil unless it is an unambiguous, positive amount of this
+  /// estimate's unit.
+  public func parse(_ text: String) -> Double? {
+    guard let typed = quantity(text), typed.otherReading == nil else { return nil }
+    return unit == .servers ? typed.value.rounded(.up) : typed.value
+  }
+
+  private static let hedges: Set<Substring> = [
+    "about", "around", "roughly", "approximately", "approx", "approx.", "ca.", "circa", "maybe",
+  ]
+  private static let numberWords: [Substring] = [
+    "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
+  ]
+
+  private func quantity(_ text: String) -> Quantity? {
+    var words = Array(
+      text.lowercased().drop(while: " ≈=".contains).split(whereSeparator: \.isWhitespace)
+        .drop(while: Self.hedges.contains))
+    if let index = words.first.flatMap(Self.numberWords.firstIndex) { words[0] = "\(index + 1)" }
+    if words.first == "a", words.count > 1 { words[0] = "1" }
+    guard let typed = Quantity(words.joined(separator: " ")), typed.value > 0,
+      max(typed.value, typed.otherReading ?? 0) < Self.limit, !text.contains("%")
+    else { return nil }
+    // A size without a unit is more likely a forgotten unit than a number of bytes, and the B of
+    // `2.7B` means billions.
+    let hasRightUnit =
+      switch typed.unit {
+      case nil: unit != .bytes || typed.isScaled || typed.value >= 1e6
+      case "b": unit == .bytes && typed.value == typed.value.rounded()
+      default: unit == .bytes
+      }
+    let noun = typed.rest.filter { $0 != " " && $0 != "." }
+    return hasRightUnit && (noun.isEmpty || unit.nouns.contains(noun)) ? typed : nil
+  }
+}
+
+extension Estimate.Unit {
+  /// What may follow a typed number, without spaces.
+  fileprivate var nouns: [String] {
+    switch self {
+    case .rate:
+      let things = [
+        "", "r", "req", "reqs", "request", "requests", "reads", "writes", "ops", "operations",
+        "queries", "transactions", "calls", "messages",
+      ]
+      let periods = ["/", "per", "a"].flatMap { [$0 + "s", $0 + "sec", $0 + "second"] }
+      return ["rps", "qps", "tps"] + things + things.flatMap { thing in periods.map { thing + $0 } }
+    case .bytes: return []
+    case .servers:
+      return ["server", "node", "machine", "instance", "host", "vm", "webserver", "appserver"]
+        .flatMap { [$0, $0 + "s"] }
+    }
+  }
+}
+
+extension Lesson {
+  /// How each calculation was read whose author may have meant something else.
+  public var calculationDoubts: [String] { steps.compactMap { $0.estimate?.doubt } }
 }
 
 extension LessonReader {
@@ -108,14 +154,19 @@ extension LessonReader {
     let fields = try reader.fields(node, Self.estimateFields)
     _ = try reader.require(fields, "unit")
     let unit = try reader.choice(fields, "unit").flatMap(Estimate.Unit.init) ?? .rate
-    let (operands, exact) = try calculation(try reader.require(fields, "is"))
+    let source = try reader.require(fields, "is")
+    let calculation = try calculation(source, isSize: unit == .bytes)
+    let doubt =
+      "\(calculation.doubts.listed) (\(reader.file):\(source.position.line)); "
+      + "write one plain number per operand, with spaces around `*`, `/` and `+`"
     var setting: String?
     if let node = fields.node("set") { setting = try reader.line(node, "set", limit: 80) }
     let estimate = Estimate(
       name: try numberName(try reader.require(fields, "name")),
       ask: try reader.line(try reader.require(fields, "ask"), "ask", limit: 120), unit: unit,
-      operands: operands, exact: exact, tolerance: try reader.number(fields, "within") ?? 2,
-      setting: setting)
+      operands: calculation.operands, exact: calculation.result,
+      tolerance: try reader.number(fields, "within") ?? 2, setting: setting,
+      doubt: calculation.doubts.isEmpty ? nil : doubt)
     if let setting, let node = fields.node("set") {
       var settings = Settings()
       do { try settings.set(setting, to: estimate.settingValue) } catch {
@@ -125,36 +176,17 @@ extension LessonReader {
     return estimate
   }
 
-  /// Reads a sum of products, such as `926 req/s / 425 per server / 75% busy + 1 spare`. The
-  /// learner is shown the very text that is calculated.
-  private func calculation(_ node: YAMLNode) throws(ScenarioError) -> ([String], Double) {
-    let signs: [Substring: String] = ["*": "×", "/": "÷", "+": "+"]
-    var terms: [(sign: String, words: [Substring])] = [("", [])]
-    for word in try reader.line(node, "is", limit: 300).split(separator: " ") {
-      if let sign = signs[word] {
-        terms.append((sign, []))
-      } else {
-        terms[terms.count - 1].words.append(word)
-      }
+  private func calculation(_ node: YAMLNode, isSize: Bool) throws(ScenarioError) -> Calculation {
+    let text = try reader.line(node, "is", limit: 300)
+    let calculation: Calculation
+    do { calculation = try Calculation(text, isSize: isSize) } catch {
+      throw reader.fail(
+        node.position, "'\(error.text)' must begin with a number, as in `1M users * 20 requests`")
     }
-    var (sum, product, operands) = (0.0, 0.0, [String]())
-    for (sign, words) in terms {
-      let text = words.joined(separator: " ")
-      guard let value = Quantity(text)?.value else {
-        throw reader.fail(
-          node.position, "'\(text)' must begin with a number, as in `1M users * 20 requests`")
-      }
-      switch sign {
-      case "×": product *= value
-      case "÷": product /= value
-      default: (sum, product) = (sum + product, value)
-      }
-      operands.append(sign.isEmpty ? text : "\(sign) \(text)")
-    }
-    guard sum + product > 0, sum + product < Estimate.limit else {
+    guard calculation.result > 0, calculation.result < Estimate.limit else {
       throw reader.fail(node.position, "the result must be above 0 and below 1e18")
     }
-    return (operands, sum + product)
+    return calculation
   }
 }
 

@@ -75,9 +75,10 @@ extension Recording {
     }
 
     /// Returns the moment at which a recording ends. The real end may be up to 1ms before `time`,
-    /// because a zero-length session is saved as 1ms long.
+    /// because a zero-length session is saved as 1ms long. The margin includes that instant, whose
+    /// events may not have run.
     public static func end(_ time: Instant, after events: Int) -> Moment {
-      Moment(time, after: events, precision: .milliseconds(1))
+      Moment(time, after: events, precision: .milliseconds(1) + SimDuration(nanoseconds: 1))
     }
 
     public func hasPassed(_ simulation: Simulation) -> Bool {

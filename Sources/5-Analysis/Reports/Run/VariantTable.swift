@@ -241,13 +241,12 @@ public struct VariantTable {
 
   /// The table in Markdown, with the title above it.
   public var markdown: String {
-    func line(_ cells: [String]) -> String {
-      "| " + cells.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |\n"
-    }
-    let all = common.isEmpty ? "" : "; all with `\(common.joined(separator: " "))`"
-    var text = "\(title)\(all)\n\n" + line([""] + names.map { "`\($0)`" })
+    func line(_ cells: [String]) -> String { "| " + cells.joined(separator: " | ") + " |\n" }
+    let all = common.isEmpty ? "" : "; all with " + Markdown.code(common.joined(separator: " "))
+    let heads = names.map { Markdown.code($0).replacing("|", with: "\\|") }
+    var text = "\(Markdown.paragraph(title))\(all)\n\n" + line([""] + heads)
     text += "|---|" + String(repeating: "--:|", count: runs.count) + "\n"
-    for row in rows { text += line([row.label] + row.cells) }
+    for row in rows { text += line(([row.label] + row.cells).map(Markdown.inline)) }
     return text
   }
 

@@ -52,7 +52,8 @@ bool ct_resize(void);
 /// as input.
 bool ct_query_background(void);
 void ct_mouse(bool on);
-/// Stops the process as ^Z does; returns when it has continued and the screen is ours again.
+/// Stops the process as ^Z does; returns when it has continued and the screen is ours again. After
+/// a termination signal, as from `kill %1`, it returns at once and leaves the screen to the shell.
 void ct_suspend(void);
 /// Takes over the screen again after the process was stopped from outside.
 void ct_resume(void);
@@ -72,6 +73,8 @@ bool ct_wait(int milliseconds);
 /// Sets the function that handles termination signals (such as INT, TERM, HUP or QUIT) while the
 /// screen is open. It returns the signal that must end the process at once, or 0.
 void ct_set_stop_policy(int (*policy)(int));
+/// Sets the function that a crash calls once the terminal is restored.
+void ct_set_crash_notice(void (*notice)(void));
 /// Returns the flags set since the last call, and clears them.
 int ct_take_flags(void);
 

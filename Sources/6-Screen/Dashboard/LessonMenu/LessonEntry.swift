@@ -18,6 +18,9 @@ public struct LessonEntry: Equatable, Sendable {
   public var card: LessonCard?
   /// Whether the learner must diagnose the fault unaided.
   public var isDrill = false
+  var isPuzzle = false
+  /// The lesson's file, if it lies in a folder from the command line, where its ID doesn't find it.
+  public var coursePath: String?
   /// Whether this entry starts an on-call exercise. The exercise is different every time, so it
   /// doesn't count toward the number of lessons.
   public var isOnCallShift = false
@@ -43,8 +46,10 @@ public struct LessonEntry: Equatable, Sendable {
   /// unfinished diagnosis exercise.
   var hidesTerm: Bool { isDrill && !isDone }
   public var shownTerm: String { hidesTerm ? "On call" : term }
-  /// The lesson's main point, unless it would give away an unsolved incident.
-  var shownTakeaway: String? { hidesTerm ? nil : card?.takeaway ?? lastConclusion }
+  /// The lesson's main point, unless it would give away an unsolved incident or puzzle.
+  var shownTakeaway: String? {
+    (isDrill || isPuzzle) && !isDone ? nil : card?.takeaway ?? lastConclusion
+  }
   /// The IDs of the built-in learning paths that the lesson is on.
   public var paths: [String] {
     Catalog.review.filter { $0.lessonIDs.contains(id) }.compactMap(\.path)
@@ -73,6 +78,7 @@ extension LessonEntry {
       minutes: lesson.minutes, steps: lesson.steps.count)
     self.card = card
     isDrill = lesson.steps.contains(where: \.isUnguided)
+    isPuzzle = lesson.steps.contains { $0.puzzle != nil }
     if let ask = lesson.steps.first?.predict?.ask, ask.metrics.isEmpty {
       firstPrediction = ask.words
     }

@@ -1,3 +1,4 @@
+import FileFormats
 import Formatting
 import Lessons
 import ScenarioFiles
@@ -17,17 +18,18 @@ public struct PathNotes {
   public var markdown: String {
     let grades = lessons.flatMap(\.predictions).map(\.grade)
     var blocks = [
-      "# \(Self.escaped(path.name)): cheat sheet",
+      "# \(Markdown.inline(path.name)): cheat sheet",
       "Finished: \(lessons.progressText)."
         + (grades.isEmpty ? "" : " Predictions: \(grades.summary)."),
     ]
     if !path.summary.isEmpty {
       blocks += [
-        "## What to remember", path.summary.map { "- " + Self.escaped($0) }.joined(separator: "\n"),
+        "## What to remember",
+        path.summary.map { "- " + Markdown.paragraph($0) }.joined(separator: "\n"),
       ]
     }
     for (index, lesson) in lessons.enumerated() {
-      blocks.append("## \(index + 1). \(Self.escaped(lesson.title))")
+      blocks.append("## \(index + 1). \(Markdown.inline(lesson.title))")
       blocks += self.blocks(about: lesson)
     }
     return blocks.joined(separator: "\n\n") + "\n"
@@ -36,13 +38,13 @@ public struct PathNotes {
   private func blocks(about lesson: LessonEntry) -> [String] {
     var blocks: [String] = []
     if let takeaway = lesson.shownTakeaway {
-      let term = lesson.card.map { "**\(Self.escaped($0.term)).** " } ?? ""
-      let advice = lesson.card?.advice.map { " " + Self.escaped($0) } ?? ""
-      blocks.append(term + Self.escaped(takeaway) + advice)
+      let term = lesson.card.map { "**\(Markdown.inline($0.term)).** " } ?? ""
+      let advice = lesson.card?.advice.map { " " + Markdown.inline($0) } ?? ""
+      blocks.append(term + Markdown.paragraph(takeaway) + advice)
     }
     if !lesson.predictions.isEmpty {
       let rows = lesson.predictions.map { record in
-        let cells = [record.question, record.predicted, record.measured].map(Self.escaped)
+        let cells = [record.question, record.predicted, record.measured].map(Markdown.inline)
         return "| \(cells.joined(separator: " | ")) | \(record.grade.word) |"
       }
       blocks.append(
@@ -53,12 +55,14 @@ public struct PathNotes {
       let state =
         lesson.stepsDone == 0
         ? "Not played yet" : "\(lesson.stepsDone) of \(lesson.steps) steps done"
-      blocks.append("\(state): `clustertop lesson \(lesson.id)`")
+      let operand = Self.shellWord(lesson.coursePath ?? lesson.id)
+      blocks.append("\(state): " + Markdown.code("clustertop lesson \(operand)"))
     }
     return blocks
   }
 
-  private static func escaped(_ text: String) -> String {
-    text.trimmed.map { "\\|*`<[".contains($0) ? "\\\($0)" : "\($0)" }.joined()
+  private static func shellWord(_ text: String) -> String {
+    let isPlain = text.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
+    return isPlain ? text : "'\(Sanitized.line(text).replacing("'", with: #"'\''"#))'"
   }
 }

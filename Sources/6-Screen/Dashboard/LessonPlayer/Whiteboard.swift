@@ -76,7 +76,7 @@ extension LessonLines {
       scene.state.keyInEstimate?.word.map { "Press Enter for \"\($0)\", or keep typing." }
       ?? estimate.parse(typed).map { "= " + estimate.words($0) }
     return lines("Estimate", Self.emphasis) + [blank] + lines(estimate.ask, .text)
-      + [blank, Line(text: field)] + lines(reading ?? "Type \(estimate.example).", .soft)
+      + [blank, Line(text: field)] + lines(reading ?? estimate.request(after: typed), .soft)
       + keys([("Enter", "answer")])
   }
 
@@ -101,7 +101,7 @@ extension AppReducer {
   mutating func submit(_ estimate: Estimate) {
     let text = state.estimate.text
     guard let value = estimate.parse(text) else {
-      return say(text.isEmpty ? .note : .error, "Type \(estimate.example).")
+      return say(text.isEmpty ? .note : .error, estimate.request(after: text))
     }
     commands.append(.lesson(.predict(.number(value))))
   }

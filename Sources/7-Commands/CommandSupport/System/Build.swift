@@ -1,3 +1,4 @@
+import FileFormats
 import Platform
 
 /// The version and build ID of the running program.
@@ -12,4 +13,10 @@ public enum Build {
     }
     return digits.map { "\(version)+\($0.joined())" } ?? version
   }()
+
+  /// Prepares the line that a crash prints. `recording` is the file that has the actions so far.
+  public static func prepareCrashNotice(recording: String? = nil) {
+    let saved = recording.map { "; the actions so far are recorded in \(Sanitized.line($0))" }
+    CrashNotice.prepare("clustertop \(id) crashed\(saved ?? "")")
+  }
 }

@@ -23,9 +23,15 @@ public enum StateFolder {
     return all.first { !FileSystem.exists("\(path)/\($0)\(ending)") } ?? name
   }
 
-  /// Writes a file in the folder and returns its path. Throws `Failure` if that fails.
-  @discardableResult
-  public static func write(_ name: String, _ text: String) throws(Failure) -> String {
+  /// Runs `body` while no other instance does, so that it can read files and write them back.
+  public static func update(_ body: () throws(Failure) -> Void) throws(Failure) {
+    let lock = FolderLock(try create())
+    try body()
+    _ = consume lock
+  }
+
+  /// Creates the folder if it is missing, and returns its path.
+  private static func create() throws(Failure) -> String {
     guard let path else {
       throw Failure("can't save: neither XDG_STATE_HOME nor HOME is set")
     }
@@ -37,7 +43,13 @@ public enum StateFolder {
       throw Failure("can't save: the home folder \(home) does not exist")
     }
     do { try FileSystem.makeFolder(path) } catch { throw Failure("can't save in \(path)", error) }
-    let file = "\(path)/\(name)"
+    return path
+  }
+
+  /// Writes a file in the folder and returns its path. Throws `Failure` if that fails.
+  @discardableResult
+  public static func write(_ name: String, _ text: String) throws(Failure) -> String {
+    let file = "\(try create())/\(name)"
     // Write only to a regular file. Writing to a pipe would block until another process opened the
     // pipe for reading.
     guard case .regular = try OutputTarget(file).kind else {
@@ -46,5 +58,4 @@ public enum StateFolder {
     try OutputFile.replace(file, with: text)
     return file
   }
-
 }

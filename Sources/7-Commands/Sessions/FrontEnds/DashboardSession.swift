@@ -55,6 +55,7 @@ package final class DashboardSession: Session {
   package func run() -> Int32 {
     _ = pacer.target(wall: Clock.wall, now: timeline.simulation.now, speed: speed)
     draw()
+    draftRecording()
     while exitCode == nil {
       let key = nextKey()
       if let number = terminal.pendingSignal { return 128 + number }
@@ -67,6 +68,7 @@ package final class DashboardSession: Session {
       } else if !isTimeStopped, frames.isDue(at: Clock.wall) {
         runFrame()
       }
+      if let number = terminal.pendingSignal { return 128 + number }
       guard exitCode == nil else { break }
       draw()
     }

@@ -40,6 +40,19 @@ package struct HeadlessDashboard {
 
   package mutating func startLesson(_ id: String) { session.startLesson(id) }
 
+  /// Plays the solution of the lesson's step, and begins the next step.
+  package mutating func skipStep() {
+    for command in [LessonCommand.skip, .next] {
+      session.perform([.lesson(command)])
+      session.finishPendingWork { true }
+    }
+  }
+
+  /// Skips the step's prediction, if it has one, so that the cluster can be changed.
+  package mutating func skipPrediction() {
+    if lesson?.step?.predict != nil { session.perform([.lesson(.predict(.skipped))]) }
+  }
+
   /// Opens a built-in scenario and applies `changes`, each of the form `PATH=VALUE`. Throws if a
   /// change is invalid.
   package init(_ name: String, _ changes: [String], size: Size) throws {

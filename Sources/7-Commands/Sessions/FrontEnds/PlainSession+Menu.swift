@@ -140,7 +140,8 @@ extension PlainSession {
       return try printLines(["There is no question to answer."])
     }
     guard let prediction = step.answer(from: text) else {
-      return try printLines(["That is not a valid answer."] + PlainText.lesson(runner))
+      let request = step.estimate.map { " " + $0.request(after: text) } ?? ""
+      return try printLines(["That is not a valid answer.\(request)"] + PlainText.lesson(runner))
     }
     try predict(prediction)
   }

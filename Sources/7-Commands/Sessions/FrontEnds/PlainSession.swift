@@ -43,6 +43,7 @@ package final class PlainSession: Session {
     }
     try printLines(["Type help to list the commands, or press Enter to advance one second."])
     if listsLessons { try openLessons() }
+    draftRecording()
     var typed = TypedLines()
     while true {
       if isTyped { try Descriptor.print("> ") }
@@ -91,6 +92,7 @@ package final class PlainSession: Session {
         try send(.seek(-span), meaning: .seek(-1))
       else { return }
       printedEventCount = timeline.simulation.log.total
+      try printMessage()
       try printLines([PlainText.brief(scene())])
     case .step:
       let position = lessonPosition

@@ -6,6 +6,9 @@ import Lessons
 import ScenarioFiles
 
 /// The learner's progress in each lesson, stored in the state folder.
+///
+/// A built-in lesson is stored under its ID. A user's lesson has a key that serves as its ID here:
+/// `homework.yaml` for the first file of that name, and `homework.yaml#2` for the next.
 package struct LessonProgress {
   /// The highest number of steps completed in each lesson, by lesson ID. The file stores one line
   /// of the form `ID STEPS` for each lesson.
@@ -13,7 +16,7 @@ package struct LessonProgress {
   /// The lessons that were played to the end. A lesson stays finished even if a step is added to it
   /// later.
   private var finished: Set<String> = []
-  /// The learner's latest answer to each "predict what happens" question, by lesson ID and step
+  /// The answer to each question from the latest play that answered it, by lesson ID and step
   /// number. The answers are stored as lines of tab-separated fields.
   private var predictions: [String: [Int: PredictionRecord]] = [:]
   /// The learner's changes in each step of a growth lesson, by lesson ID and step number. A line has
@@ -23,15 +26,29 @@ package struct LessonProgress {
 
   /// How often each lesson with several sets of numbers was begun, stored like `steps`.
   private var plays: [String: Int] = [:]
+  /// The user's lesson that each key belongs to. A line has the key, the path, the title and the
+  /// fingerprint. A key that isn't listed was stored by an earlier release.
+  private var files: [String: LessonFile] = [:]
+  /// What this instance has recorded since it last saved.
+  private var unsaved: [(play: PlayRecord, lesson: LessonIdentity)] = []
 
-  private enum File: String { case progress, finished, predictions, designs, plays }
+  private enum File: String {
+    case progress, finished, predictions, designs, plays
+    case files = "lesson-files"
+
+    var text: String { StateFolder.read(rawValue, limit: 16 << 20) ?? "" }
+  }
 
   /// Loads the saved progress; lines that cannot be read are ignored.
   package static func load() -> LessonProgress {
-    func lines(_ file: File) -> [Substring] {
-      (StateFolder.read(file.rawValue) ?? "").split(separator: "\n")
-    }
+    func lines(_ file: File) -> [Substring] { file.text.split(separator: "\n") }
     var progress = LessonProgress()
+    for line in lines(.files) {
+      let fields = line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
+      guard fields.count == 4 else { continue }
+      progress.files[fields[0]] = LessonFile(
+        path: fields[1], title: fields[2], fingerprint: fields[3])
+    }
     for (id, count) in lines(.plays).compactMap(count) where (0...1_000_000).contains(count) {
       progress.plays[id] = count
     }
@@ -87,19 +104,23 @@ package struct LessonProgress {
   /// The changes with which the learner solved the steps of a growth lesson, by step index.
   func changes(in id: String) -> [Int: StageSolution] { designs[id] ?? [:] }
 
-  /// Saves the progress, merged with any progress that another session has saved in the meantime.
+  /// Adds what this instance has recorded to the stored progress, which another instance may have
+  /// changed in the meantime.
   mutating func save() throws(Failure) {
-    let saved = Self.load()
-    steps.merge(saved.steps, uniquingKeysWith: max)
-    plays.merge(saved.plays, uniquingKeysWith: max)
-    finished.formUnion(saved.finished)
-    predictions.merge(saved.predictions) { own, saved in saved.merging(own) { $1 } }
-    designs.merge(saved.designs) { own, saved in own.count < saved.count ? saved : own }
-    func write(_ file: File, _ lines: [String]) throws(Failure) {
-      if !lines.isEmpty {
-        try StateFolder.write(file.rawValue, lines.sorted().map { $0 + "\n" }.joined())
-      }
+    try StateFolder.update { () throws(Failure) in
+      var stored = Self.load()
+      for (play, lesson) in unsaved { stored.add(play, of: lesson) }
+      try stored.write()
+      self = stored
     }
+  }
+
+  private func write() throws(Failure) {
+    func write(_ file: File, _ lines: [String]) throws(Failure) {
+      let text = lines.sorted().map { $0 + "\n" }.joined()
+      if !lines.isEmpty, text != file.text { try StateFolder.write(file.rawValue, text) }
+    }
+    try write(.files, files.map { "\($0)\t\($1.path)\t\($1.title)\t\($1.fingerprint)" })
     try write(.plays, plays.map { "\($0) \($1)" })
     try write(.progress, steps.map { "\($0) \($1)" })
     try write(.finished, Array(finished))
@@ -132,37 +153,73 @@ package struct LessonProgress {
   }
 
   /// Returns the lesson's menu entry with the learner's progress and predictions filled in.
-  func applied(to entry: LessonEntry) -> LessonEntry {
+  func applied(to entry: LessonEntry, _ lesson: LessonIdentity) -> LessonEntry {
+    let id = key(of: lesson)
     var entry = entry
-    entry.stepsDone = stepsDone(of: entry.id, outOf: entry.steps)
-    entry.predictions = predictions[entry.id]?.sorted { $0.key < $1.key }.map(\.value) ?? []
+    entry.stepsDone = stepsDone(of: id, outOf: entry.steps)
+    entry.predictions = predictions[id]?.sorted { $0.key < $1.key }.map(\.value) ?? []
     return entry
   }
 
-  /// Records the steps completed so far in a running lesson. Returns whether the stored progress
-  /// changed.
+  /// The key under which a lesson is stored, or will be.
+  func key(of lesson: LessonIdentity) -> String {
+    switch lesson {
+    case .builtIn(let id): id
+    case .file(let file): ownKey(of: file) ?? unclaimedKey(for: file) ?? newKey(for: file)
+    }
+  }
+
+  private func ownKey(of file: LessonFile) -> String? {
+    let known = files.sorted { $0.key < $1.key }
+    let own =
+      known.first { $0.value.path == file.path } ?? known.first { file.wasMoved(from: $0.value) }
+    return own?.key
+  }
+
+  /// The key of an earlier release's record that could be this file's, and that no other file has
+  /// been played with. Of several, the furthest counts, and then the one with more of the path.
+  private func unclaimedKey(for file: LessonFile) -> String? {
+    func rank(_ key: String) -> (Int, Int, String) {
+      (stepsDone(of: key, outOf: .max), key.count, key)
+    }
+    return finished.union(steps.keys).filter { files[$0] == nil && file.hadKey($0) }
+      .max { rank($0) < rank($1) }
+  }
+
+  private func newKey(for file: LessonFile) -> String {
+    // A name without an extension could be the ID of a built-in lesson.
+    let first = file.name.contains(".") ? file.name : "./\(file.name)"
+    var key = first
+    var number = 1
+    while files[key] != nil {
+      number += 1
+      key = "\(first)#\(number)"
+    }
+    return key
+  }
+
+  /// Records what is new in a play. Returns whether there is anything to save.
+  mutating func record(_ play: PlayRecord, of lesson: LessonIdentity) -> Bool {
+    guard add(play, of: lesson) else { return false }
+    unsaved.append((play, lesson))
+    return true
+  }
+
   @discardableResult
-  mutating func record(_ lesson: ActiveLesson) -> Bool {
-    let (runner, id) = (lesson.runner, lesson.id)
-    guard runner.stepsDone > 0, !id.contains("\n") else { return false }
-    var isNew = runner.stepsDone > steps[id] ?? 0
-    record(runner.stepsDone, of: id)
-    if !runner.lesson.draws.isEmpty, plays(of: id) <= lesson.play {
-      (plays[id], isNew) = (lesson.play + 1, true)
+  private mutating func add(_ play: PlayRecord, of lesson: LessonIdentity) -> Bool {
+    let id = key(of: lesson)
+    var isNew = play != PlayRecord()
+    // Merely opening a file claims an earlier release's record, or notes where the file has moved.
+    if case .file(let file) = lesson, isNew || steps[id] != nil && files[id] != file {
+      files[id] = file
+      isNew = true
     }
-    if runner.isComplete, finished.insert(id).inserted { isNew = true }
+    record(play.steps, of: id)
+    if play.isFinished { finished.insert(id) }
+    if play.plays > plays(of: id) { plays[id] = play.plays }
     // The steps of one design build on each other, so it replaces another only as a whole.
-    let design = changes(in: id)
-    if lesson.changes.count >= design.count, lesson.changes != design {
-      (designs[id], isNew) = (lesson.changes, true)
-    }
-    for (step, result) in runner.results.enumerated() {
-      guard let score = result.score, let grade = score.grade else { continue }
-      let record = PredictionRecord(
-        question: score.question, predicted: score.guessed, measured: score.measured,
-        grade: grade)
-      if predictions[id, default: [:]].updateValue(record, forKey: step) != record { isNew = true }
-    }
+    if play.design.count >= max(1, changes(in: id).count) { designs[id] = play.design }
+    for (step, record) in play.predictions { predictions[id, default: [:]][step] = record }
     return isNew
   }
 

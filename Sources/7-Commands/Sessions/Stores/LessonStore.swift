@@ -12,6 +12,12 @@ package enum LessonStore {
     package let id: String
     package let scenario: Scenario
     package let lesson: Lesson
+    /// The file of a user's lesson.
+    var path: String?
+
+    var identity: LessonIdentity {
+      path.map { .file(LessonFile(lesson, at: $0)) } ?? .builtIn(id: id)
+    }
   }
 
   /// The built-in lessons, in catalog order.
@@ -94,7 +100,8 @@ package enum LessonStore {
       throw Failure(
         Nearest.message("lesson", id, among: Catalog.review.compactMap(\.path) + all.map(\.id)))
     }
-    return try load(id, as: id)
+    let listed = userFiles().first { FileSystem.resolved($0.path) == FileSystem.resolved(id) }
+    return try load(id, as: listed?.name ?? id)
   }
 
   /// Finds an on-call exercise by its ID. The ID `night` picks a random exercise,
@@ -130,7 +137,7 @@ package enum LessonStore {
     guard let lesson = scenario.lesson else {
       throw Failure("\(path)\(Failure.noLesson); `clustertop \(path)` opens it")
     }
-    return Entry(id: id, scenario: scenario, lesson: lesson)
+    return Entry(id: id, scenario: scenario, lesson: lesson, path: path)
   }
 
   /// Returns the review topics in the configuration folder. Unreadable files are skipped silently,
@@ -148,15 +155,19 @@ package enum LessonStore {
     func card(_ id: String) -> LessonCard? {
       cards.first { [$0.id, $0.id + ".yaml"].contains(id) }
     }
-    let own = userLessons().compactMap { id, lesson in
+    let coursePaths = courseFolder.withLock { $0 }.map(files(in:))?.map(\.path) ?? []
+    let own = userLessons().compactMap { id, lesson -> LessonEntry? in
       switch lesson {
       case .success(let entry):
-        LessonEntry(id, entry.scenario, topic: entry.lesson.topic, card: card(id))
+        var row = LessonEntry(id, entry.scenario, topic: entry.lesson.topic, card: card(id))
+        row?.coursePath = coursePaths.first { $0 == entry.path }
+        return row.map { progress.applied(to: $0, entry.identity) }
       case .failure(let problem):
-        LessonEntry(id: id, title: id, topic: "Your own", about: problem.message)
+        return LessonEntry(id: id, title: id, topic: "Your own", about: problem.message)
       }
     }
-    return (builtInEntries + [.onCallShift] + own).map(progress.applied)
+    return (builtInEntries + [.onCallShift]).map { progress.applied(to: $0, .builtIn(id: $0.id)) }
+      + own
   }
 
   /// Returns the ID of the next lesson to play on the learning path `name`. Returns nil if there is

@@ -15,10 +15,27 @@ enum KeyTrial {
   ///
   /// - Parameter pressIndices: indices of the presses to play; nil for all.
   static func play(_ monkey: Monkey, only pressIndices: [Int]? = nil) -> String? {
-    guard var session = open(monkey) else { return "\(monkey.scenario) does not begin" }
+    guard let start = open(monkey) else { return "\(monkey.scenario) does not begin" }
+    return play(monkey, from: start, only: pressIndices)
+  }
+
+  /// The number of presses after which the input returns to the start of a lesson's step. Random
+  /// keys soon leave the step, or get lost in a dialog.
+  static let round = 12
+
+  static func play(
+    _ monkey: Monkey, from start: HeadlessDashboard, only pressIndices: [Int]? = nil
+  ) -> String? {
+    var start = start
+    start.skipPrediction()
+    start.maxChunks = 30
+    var session = start
+    var previous = 0
     for index in pressIndices ?? Array(monkey.presses.indices) {
-      // The random input has closed the session, by clicking Quit or pressing ^C, so open another.
-      if !session.isOpen, let another = open(monkey) { session = another }
+      // Random input may also close the session, by clicking Quit or pressing ^C.
+      let isNewRound = monkey.step != nil && index / round != previous / round
+      if isNewRound || !session.isOpen { session = start }
+      previous = index
       let press = monkey.presses[index]
       let begin = cpuTime
       switch press {
@@ -40,14 +57,16 @@ enum KeyTrial {
     return nil
   }
 
-  private static func open(_ monkey: Monkey) -> HeadlessDashboard? {
+  static func open(_ monkey: Monkey) -> HeadlessDashboard? {
     let size = Size(width: 80, height: 24)
     // Opening the session may fail, because not every scenario works with every engine.
     var session =
       (try? HeadlessDashboard(monkey.scenario, monkey.changes, size: size))
       ?? (try? HeadlessDashboard(monkey.scenario, [], size: size))
-    session?.maxChunks = 30
-    return session
+    guard let step = monkey.step else { return session }
+    session?.startLesson(monkey.scenario)
+    for _ in 0..<step { session?.skipStep() }
+    return session?.lesson?.stepIndex == step ? session : nil
   }
 
   /// The reason why a terminal would display the frame incorrectly, or nil if it would display it
@@ -78,11 +97,19 @@ enum KeyTrial {
 extension Trial {
   private static let keyCount = 2000
 
+  /// The odd seeds begin in each step of each lesson in turn.
+  private static func keyMonkey(_ seed: UInt64) -> Monkey {
+    guard seed % 2 == 1 else { return Monkey(seed: seed, presses: keyCount) }
+    let step = LessonStep.all[Int(seed / 2 % UInt64(LessonStep.all.count))]
+    return Monkey(in: step, seed: seed, presses: keyCount)
+  }
+
   /// Each seed runs in its own process, so that a crash in one seed doesn't stop the others.
   static let keys: Trial = Trial(
-    name: "keys", about: "random keys, mouse, pastes and sizes against the dashboard", seeds: 500
+    name: "keys", about: "random keys, mouse, pastes and sizes against the dashboard",
+    seeds: UInt64(max(500, 2 * LessonStep.all.count))
   ) { seed in
-    let monkey = Monkey(seed: seed, presses: keyCount)
+    let monkey = keyMonkey(seed)
     var outcome = Outcome(counts: [("keys", monkey.presses.count)])
     guard let problem = Child.play(keys.name, seed, nil) else { return outcome }
     let few = shortest(Array(monkey.presses.indices)) { Child.play(keys.name, seed, $0) != nil }
@@ -94,15 +121,15 @@ extension Trial {
   /// Runs `Trials keys SEED INDICES` in this process. Returns the exit code.
   static func playKeys(_ seed: UInt64, _ pressIndices: String) -> Int32 {
     Child.useEmptyHome()
-    let problem = KeyTrial.play(
-      Monkey(seed: seed, presses: keyCount), only: Child.pressIndices(pressIndices))
+    let problem = KeyTrial.play(keyMonkey(seed), only: Child.pressIndices(pressIndices))
     if let problem { print(problem) }
     return problem == nil ? 0 : 1
   }
 
   static func story(_ monkey: Monkey, _ pressIndices: [Int]) -> [String] {
     [
-      ([monkey.scenario] + monkey.changes.map { "--set \($0)" }).joined(separator: " "),
+      ([monkey.scenario] + monkey.changes.map { "--set \($0)" }).joined(separator: " ")
+        + (monkey.step.map { ", step \($0 + 1)" } ?? ""),
       pressIndices.map { monkey.presses[$0].description }.joined(separator: " "),
     ]
   }

@@ -25,12 +25,24 @@ extension Press: CustomStringConvertible {
   }
 }
 
+/// A step of a built-in lesson.
+struct LessonStep {
+  let lesson: String
+  let index: Int
+
+  static let all: [LessonStep] = ((try? Catalog.lessons()) ?? []).flatMap { id, scenario in
+    (scenario.lesson?.steps ?? []).indices.map { LessonStep(lesson: id, index: $0) }
+  }
+}
+
 /// A monkey tester, which picks a scenario and generates random input for it from one seed. The
 /// input doesn't depend on how the program reacts, so any subset of the input can be replayed.
 struct Monkey {
   let scenario: String
+  /// The index of the lesson's step in which the input begins, if the scenario is played as a lesson.
+  private(set) var step: Int?
   /// Setting overrides in the syntax of `--set`.
-  let changes: [String]
+  private(set) var changes: [String] = []
   private(set) var presses: [Press] = []
   private var stream: RandomStream
 
@@ -43,6 +55,22 @@ struct Monkey {
     let engines = Settings.Engine.allCases.map { ["storage.engine=\($0.rawValue)"] }
     changes = stream.below(2) == 0 ? [] : engines[stream.below(engines.count)]
     while presses.count < count { add() }
+  }
+
+  /// A learner who goes back, by rewinding, undo or retry, as often as they inject a fault.
+  init(in step: LessonStep, seed: UInt64, presses count: Int) {
+    stream = RandomStream(seed: seed, purpose: 1902)
+    scenario = step.lesson
+    self.step = step.index
+    while presses.count < count {
+      switch stream.below(10) {
+      case 0..<3: presses.append(.key(.character(one(of: ["[", "{", "{", "u", "R"]))))
+      case 3..<6: presses.append(.key(.character(one(of: ["K", "K", "P", "a", "r", "w", "U"]))))
+      case 6: presses.append(.key(one(of: [.enter, .end, .character("]"), .character(" ")])))
+      case 7, 8: presses.append(.wait(milliseconds: 100 << stream.below(5)))
+      default: add()
+      }
+    }
   }
 
   private mutating func one<T>(of list: [T]) -> T { list[stream.below(list.count)] }

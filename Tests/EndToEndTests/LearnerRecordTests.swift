@@ -1,0 +1,104 @@
+import Testing
+
+/// What a learner hands in belongs to the right lesson, and holds their first answers.
+struct LearnerRecordTests {
+  /// Runs a script beside the folders `week5` and `week6`, which both have a `homework.yaml`.
+  /// `play LESSON LINE…` types the lines, and `rows FOLDER` prints the answers in the notes.
+  private static func output(_ lines: String) -> String {
+    let outcome = Program.shell(
+      """
+      cp -r '\(Program.cases)'/two-weeks/* .
+      state=.local/state/clustertop; mkdir -p $state
+      play() { printf '%s\\n' "${@:2}" | "$CT" lesson "$1" --plain > /dev/null; }
+      rows() { "$CT" lessons --notes "$1" | grep -E 'req/s \\||Not played'; }
+      \(lines)
+      """)
+    #expect(outcome.errors.isEmpty, "\(outcome)")
+    return outcome.output
+  }
+
+  private static let week5 = "| The question of week 5? | 500 req/s | 500 req/s | right |\n"
+  private static let week6 = "| The question of week 6? | 7 req/s | 600 req/s | wrong |\n"
+  private static let unplayed = "Not played yet: `clustertop lesson week6/homework.yaml`\n"
+
+  @Test(arguments: ["week5", "week5/homework.yaml", "./week6/../week5/homework.yaml"])
+  func lesson_howeverOpened_hasItsOwnRecord(operand: String) {
+    let output = Self.output(
+      """
+      play \(operand) 'answer 500'; rows week6; play week6 'answer 7'; rows week5; rows week6
+      "$CT" lessons week6 --format json | grep -o '"id": "[^"]*"'
+      """)
+    #expect(output == Self.unplayed + Self.week5 + Self.week6 + "\"id\": \"homework.yaml\"\n")
+  }
+
+  @Test func movedOrEditedLesson_keepsItsRecord_butACopyDoesNot() {
+    let output = Self.output(
+      """
+      play week5 'answer 500'; mv week5 old; rows old; rows week6
+      mkdir term; mv old term/week5; sed -i 's/Done/Finished/' term/week5/homework.yaml
+      rows term/week5; play term/week5; rm -r week6; cp -r term/week5 week6; rows week6
+      """)
+    #expect(output == Self.week5 + Self.unplayed + Self.week5 + Self.unplayed)
+  }
+
+  @Test(arguments: ["homework.yaml", "./homework.yaml", "week5/homework.yaml"])
+  func recordOfAnEarlierRelease_countsForTheFirstFolderThatPlaysIt(key: String) {
+    let output = Self.output(
+      """
+      echo '\(key) 1' > $state/progress
+      printf '\(key)\\t0\\ttrue\\tThe question of week 5?\\t500 req/s\\t500 req/s\\n' > $state/predictions
+      rows week5; play week5; rows week6; play week6 'answer 7'; rows week5
+      """)
+    #expect(output == Self.week5 + Self.unplayed + Self.week5)
+  }
+
+  @Test func openInstance_writesOnlyWhatItChanged() {
+    let output = Self.output(
+      """
+      play week5 'answer 1'
+      mkfifo in; "$CT" lesson week6 --plain < in > said & exec 3> in
+      for i in {1..500}; do grep -q 'Type help' said && break; sleep 0.02; done
+      play week5 'answer 500'
+      echo 'answer 7' >&3; exec 3>&-; wait; rows week5; rows week6
+      """)
+    #expect(output == Self.week5 + Self.week6)
+  }
+
+  @Test func calculation_withTheSignsThatAreShown_gradesTheRightAnswer() {
+    let outcome = Program.shell(
+      "echo 'answer 231' | \"$CT\" lesson '\(Program.cases)/estimate-misread.yaml' --plain")
+    #expect(outcome.output.contains("Right: 231 req/s."), "\(outcome)")
+    #expect(!outcome.output.contains("is read as"))
+  }
+
+  @Test func doubtfulCalculation_warnsTheAuthorAndTheLearner() {
+    let outcome = Program.shell(
+      """
+      sed 's/ × /*/' '\(Program.cases)/estimate-misread.yaml' > l.yaml
+      "$CT" lesson l.yaml --plain && "$CT" verify-lessons l.yaml
+      """)
+    let warning = "'1M users*20 a day' is read as 1,000,000 (l.yaml:9)"
+    #expect(outcome.code == 0 && outcome.output.ranges(of: warning).count == 2, "\(outcome)")
+  }
+
+  @Test func notes_keepTheAuthorsTextAsText() {
+    let lines = Program.run("lessons --notes '\(Program.cases)/markdown-notes'").output
+      .split(separator: "\n")
+    for line: Substring in [
+      #"- \> 99% needs two replicas"#, #"- Keys begin with \_\_meta\_\_"#,
+      "- \\# of replicas matters", #"- Write \&lt; in HTML"#,
+      "\\# of requests, divided by seconds, is the load.",
+    ] {
+      #expect(lines.contains(line), "\(lines)")
+    }
+  }
+
+  @Test func comparison_keepsTheScenariosNameAsText() {
+    let outcome = Program.shell(
+      """
+      echo '{name: "1. <i>a_b</i>", nodes: 3, workload: {rate: 0}}' > s.yaml
+      "$CT" compare s.yaml --vary storage.r=1,2 --for 1s --format md
+      """)
+    #expect(outcome.output.hasPrefix(#"1\. \<i>a_b\</i>, seed 1"#), "\(outcome)")
+  }
+}
