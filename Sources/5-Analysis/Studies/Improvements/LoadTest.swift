@@ -61,6 +61,7 @@ struct LoadTest {
   /// The length of an evaluation window, in seconds. During a burst, the goal must hold in every
   /// such window. Lessons check their goals over windows of the same length.
   private static let burstWindow = 3
+  private static let siblingInterval = SimDuration.seconds(5)
 
   private(set) var fork: Fork
   private let rate: Double
@@ -69,6 +70,8 @@ struct LoadTest {
   /// The remaining times at which to evaluate the test. The test can end at any of them if its
   /// result is already clear.
   private var checks: ArraySlice<Instant>
+  /// When to look next whether siblings have piled up.
+  private var siblingCheck: Instant
   /// Snapshots of the load counters. The first is taken when the measurement starts. During a
   /// burst, another is taken every second.
   private var readings: [LoadReading] = []
@@ -87,6 +90,7 @@ struct LoadTest {
     fork.setRate(rate)
     let start = simulation.now + (goal.burst == nil ? leadIn ?? Self.leadIn(at: rate) : .zero)
     self.start = start
+    siblingCheck = start + Self.siblingInterval
     guard let burst = goal.burst else {
       let full = Self.length(at: rate)
       checks = length.map { [start + $0] } ?? [start + full / 3, start + full]
@@ -102,8 +106,14 @@ struct LoadTest {
   /// Simulates about `events` more events. Returns the result once it is known.
   mutating func advance(events: Int) -> Result? {
     guard let first = readings.first else {
-      if fork.run(until: start, events: events) { beginMeasuring() }
+      if fork.run(until: start, events: events) { readings = [LoadReading(fork.simulation)] }
       return nil
+    }
+    if goal.burst == nil, siblingCheck < checks.first! {
+      guard fork.run(until: siblingCheck, events: events) else { return nil }
+      siblingCheck = siblingCheck + Self.siblingInterval
+      return hasPiledUpSiblings
+        ? Result(fork.simulation, since: first, rate: rate, goal: goal) : nil
     }
     guard fork.run(until: checks.first!, events: events) else { return nil }
     checks.removeFirst()
@@ -114,14 +124,11 @@ struct LoadTest {
     return checks.isEmpty || isClear ? result : nil
   }
 
-  private mutating func beginMeasuring() {
-    readings = [LoadReading(fork.simulation)]
-    // With truncated version vectors, a busy key can gain a sibling with nearly every write. Each
-    // request handles all of them, so a test that is ten times as long costs a hundred times as much.
+  /// Whether truncated version vectors have left a key with so many siblings that the test should
+  /// end. Each request handles all of them, so ten times the length costs a hundred times as much.
+  private var hasPiledUpSiblings: Bool {
     let siblings = fork.simulation.siblingMetrics
-    if goal.burst == nil, siblings.truncations > 0, siblings.maxSiblings > 100 {
-      checks = [min(checks[checks.startIndex], start + .seconds(5))]
-    }
+    return siblings.truncations > 0 && siblings.maxSiblings > 100
   }
 
   /// Checks the burst test after each simulated second. Returns nil if the test should continue.
