@@ -270,7 +270,6 @@ public struct LessonRunner {
   private mutating func conclude(with answer: PredictionAnswer, score: PredictionScore?) {
     guard let step else { return }
     self.answer = answer
-    let score = step.estimate?.score(answer) ?? step.scope.score(asked: asked)
     if firstAnswers[stepIndex] == nil {
       firstAnswers[stepIndex] = answer
       firstScores[stepIndex] = score
