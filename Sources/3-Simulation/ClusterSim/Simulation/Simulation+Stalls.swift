@@ -42,10 +42,10 @@ extension World {
   /// messages were held doesn't count.
   @inline(__always)
   fileprivate func waitStart(of operation: Operation) -> Int64 {
-    guard operation.holds, let script = scripts[trace: operation.trace], script.hasHeld else {
-      return operation.invoked
-    }
-    return max(operation.invoked, script.releasedAt ?? now.nanoseconds)
+    guard operation.holds,
+      let release = scripts[trace: operation.trace]?.heldUntil(now: now.nanoseconds)
+    else { return operation.invoked }
+    return max(operation.invoked, release)
   }
 }
 

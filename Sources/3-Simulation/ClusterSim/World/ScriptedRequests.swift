@@ -187,10 +187,13 @@ struct ScriptedRequests {
 }
 
 extension ScriptedRequests.Request {
+  /// The latest time at which one of its messages was held, or nil if none ever was.
+  func heldUntil(now: Int64) -> Int64? { heldCount > 0 ? now : releasedAt }
+
   /// The new deadline of a timeout that has expired, or nil if it stands. A request that has held a
   /// message gets its whole timeout after the last one is released or dropped.
   func postponedDeadline(_ timeout: SimDuration, now: Int64) -> Int64? {
-    guard let start = heldCount > 0 ? now : releasedAt else { return nil }
+    guard let start = heldUntil(now: now) else { return nil }
     return start + timeout.nanoseconds > now ? start + timeout.nanoseconds : nil
   }
 }
