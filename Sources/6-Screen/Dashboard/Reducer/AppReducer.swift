@@ -123,7 +123,8 @@ public struct AppReducer {
   private mutating func explainUnbound(_ key: Key) {
     switch key {
     case .paste(let text) where key.isStatusTable: importCluster(text)
-    case .paste: say(.error, "That paste isn't a database's status table, so it is ignored.")
+    case .paste:
+      say(.error, "That isn't a status table. To describe your cluster, press O and Enter.")
     case .character: say(.error, "\(key) does nothing here; press ? for shortcuts")
     default: break
     }

@@ -18,7 +18,7 @@ extension AppState {
       if isInPanel(lesson) { steps.append(focus.title(in: simulation)) }
       if !nodeFilter.isEmpty { steps.append("Filter \(nodeFilter)") }
     }
-    func names(_ pages: [Overlay]) -> [String] { pages.flatMap { $0.steps(self, simulation) } }
+    func names(_ pages: [Overlay]) -> [String] { pages.flatMap { $0.steps(simulation, lesson) } }
     if let view = messageView, !isPlayedInMessages || !view.returnsTo.isEmpty {
       steps += names(view.returnsTo) + ["Messages"]
     }
@@ -38,9 +38,9 @@ extension LessonRunner {
 
 extension Overlay {
   /// The page's name, and that of the part of it that Esc leaves first.
-  fileprivate func steps(_ state: AppState, _ simulation: Simulation) -> [String] {
+  fileprivate func steps(_ simulation: Simulation, _ lesson: LessonRunner?) -> [String] {
     let name = String(kind.name.prefix { $0 != ":" }).capitalizedFirst
-    if kind == .faults, isList, state.lessonID == nil, simulation.canFork {
+    if kind == .faults, isList, lesson == nil || lesson?.stage == .done, simulation.canFork {
       return [name, "All faults"]
     }
     guard kind == .lessons else { return [name] }
