@@ -47,7 +47,7 @@ struct ScriptedScreen {
   mutating func text(after keys: String) -> String {
     let named: [Substring: Key] = [
       "Left": .left, "Down": .down, "Up": .up, "Enter": .enter, "Esc": .escape,
-      "Space": .character(" "), "Tab": .tab,
+      "Space": .character(" "), "Tab": .tab, "Right": .right, "Del": .delete,
     ]
     for word in keys.split(separator: " ") {
       if word.hasPrefix("+"), let seconds = Double(word) {

@@ -1,3 +1,5 @@
+import Consistency
+
 @testable import ClusterSim
 
 /// The rows that tell one subject's story, in the order in which they happened.
@@ -30,6 +32,11 @@ public struct MessageDiagram: Sendable {
   /// The numbers of the messages that are held at the end.
   public let heldNumbers: [Int]
 
+  /// Whether the key's history is linearizable so far. Nil under traffic, and without the checker.
+  public private(set) var linearizable: Answer?
+  /// If it isn't, the ID of one row for each request that proves it.
+  public private(set) var provingRows: Set<Int> = []
+
   private var selection: RowSelection
   /// An ID above those of all rows.
   private let nextID: Int
@@ -56,11 +63,23 @@ public struct MessageDiagram: Sendable {
     selection.rows.insert(contentsOf: Self.earlierFaults(recorder), at: 0)
     landmark = topic.landmark(in: rows)
     guard let topic = topic as? KeyTopic else { return }
+    if !topic.hasTraffic, simulation.settings.observe.verdict { judge(topic.key, simulation) }
     for index in rows.indices {
       guard let number = selection.rows[index].operations.first else { continue }
       clients[number] = topic.requests[number]?.client
       if selection.rows[index].outcome != nil {
         selection.rows[index].count += topic.choice.repeats[number] ?? 0
+      }
+    }
+  }
+
+  private mutating func judge(_ key: UInt32, _ simulation: Simulation) {
+    let checker = simulation.checker.concluded()
+    linearizable = checker.problem(ofKey: key)?.answer ?? .yes
+    for operation in checker.violations.first(where: { $0.key == key })?.tags ?? [] {
+      let own = rows.filter { $0.operations.first == TraceRing.number(operation) }
+      if let row = own.last(where: { $0.outcome != nil }) ?? own.first {
+        provingRows.insert(row.id)
       }
     }
   }

@@ -365,6 +365,8 @@ extension Session {
   func updateLesson() {
     guard !timeline.isBehind else { return }
     let wasWatching = activeLesson?.runner.stage == .watching
+    // A goal that asks for an order search must not hold up somebody's keys.
+    timeline.simulation.orderSearches.runsInBackground = preloadsLessons
     workspace.lesson?.update(&workspace.timeline)
     if wasWatching, activeLesson?.runner.stage == .acting {
       AppReducer.loadHasRisen(&workspace.state, workspace.timeline.simulation)

@@ -116,14 +116,3 @@ public struct OrderPlan: Equatable, Sendable {
     return targets == .quorum && storage.requiredResponses(kind).map { $0 < storage.n } == true
   }
 }
-
-extension Action {
-  fileprivate func sent(via node: String, _ script: RequestScript) -> Action {
-    switch self {
-    case .read(let key, _, _): .read(key: key, via: node, script: script)
-    case .write(let key, _, _): .write(key: key, via: node, script: script)
-    case .append(let key, let item, _, _): .append(key: key, item: item, via: node, script: script)
-    default: self
-    }
-  }
-}

@@ -11,6 +11,9 @@ extension AppReducer {
   mutating func openMessages(_ query: MessageQuery, pauses: Bool = false) {
     if isRefused(.messages) { return }
     var view = state.messageView ?? MessageViewState(query)
+    if state.messageView == nil {
+      view.isNetwork = simulation.requestsByHand.last?.script?.holdsReplicas == true
+    }
     // Requests begin at the clients, whichever node another subject had marked.
     switch view.query.subject {
     case .key: break
@@ -28,7 +31,7 @@ extension AppReducer {
     } else if isStill, view.resumesRun {
       (state.isPaused, view.resumesRun) = (false, false)
     }
-    let sides = Self.sides(of: query.subject, simulation, context.lesson)
+    let sides = Self.sides(of: view, simulation, context.lesson)
     if view.side.map(sides.contains) != true {
       view.side = sides.first
       if case .election = query.subject {
@@ -138,20 +141,22 @@ extension AppReducer {
 
   /// The hosts that ← and → go through, from left to right. A request comes from a data center's
   /// clients. The nodes count too if there is only one data center, or if a lesson is about them.
-  static func sides(of subject: MessageSubject, _ simulation: Simulation, _ lesson: LessonRunner?)
+  static func sides(of view: MessageViewState, _ simulation: Simulation, _ lesson: LessonRunner?)
     -> [NodeID]
   {
-    switch subject {
+    switch view.query.subject {
     case .gossip: return simulation.storageNodes.filter { simulation.host($0).state != .left }
     case .election(let group): return simulation.hosts(ofGroup: group).sorted()
     case .key(let key):
       let hasNodes =
-        simulation.clientHosts.count == 1 || lesson?.actsOnNodes(in: simulation) == true
+        view.isNetwork || simulation.clientHosts.count == 1
+        || lesson?.actsOnNodes(in: simulation) == true
       let replicas = hasNodes ? simulation.replicas(ofKey: key) : []
       return simulation.clientHosts.enumerated().flatMap { location, clients in
         let nodes = replicas.filter { simulation.host($0).location == location }.sorted()
         return location == 0 ? [clients] + nodes : nodes + [clients]
       }
+      .filter { !view.isNetwork || simulation.sendsHeldRequests(from: $0) }
     }
   }
 
@@ -241,7 +246,8 @@ extension AppReducer {
     }
     guard let side = state.messageView?.side else { return }
     let before = commands.count
-    inject(request(key, Self.name(ofSide: side, simulation)))
+    let action = request(key, Self.name(ofSide: side, simulation))
+    inject(view.isNetwork ? simulation.holdingMessages(of: action, from: side) : action)
     guard commands.count > before else { return }
     state.message = nil
     if state.isPaused { commands.append(.runToResponse) }

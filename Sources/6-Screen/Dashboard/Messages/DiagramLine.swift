@@ -51,7 +51,7 @@ struct DiagramLine {
       {
         return .offset(elapsed)
       }
-      origin = line.first.at
+      if line.first.heldNumber == nil { origin = line.first.at }
       return .clock(line.first.at)
     }
   }

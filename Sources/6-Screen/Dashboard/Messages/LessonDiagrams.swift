@@ -28,6 +28,10 @@ extension AppReducer {
     var reducer = AppReducer(
       state: state, simulation: simulation,
       context: ReducerContext(size: .init(width: 0, height: 0), lesson: lesson))
+    reducer.state.messageView = state.messageView ?? MessageViewState(query)
+    reducer.state.messageView?.isNetwork =
+      lesson.step?.act.contains { $0.action.script?.holdsMessages == true } == true
+    reducer.state.messageView?.showsOrders = false
     reducer.openMessages(query)
     reducer.state.overlays = state.overlays
     reducer.state.messageView?.returnsTo = []

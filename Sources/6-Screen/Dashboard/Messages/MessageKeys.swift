@@ -11,7 +11,10 @@ struct MessageKeys {
 
   static func rows(_ view: MessageViewState, _ scene: Scene) -> [ScreenKey] {
     let keys = MessageKeys(view: view, scene: scene)
-    guard let lesson = scene.lesson, scene.isInLesson else { return keys.free + keys.own }
+    guard !view.showsExample else { return [keys.move] + keys.network.leading + [.help] + keys.own }
+    guard let lesson = scene.lesson, scene.isInLesson else {
+      return keys.network.leading + keys.free + keys.own
+    }
     let step = LessonKeys.own(lesson, scene)
     let end = [LessonKeys.leave, ScreenKey.help.with(.low)]
     let (hint, retry, skip) = (LessonKeys.hint, LessonKeys.retry, LessonKeys.skip)
@@ -29,13 +32,15 @@ struct MessageKeys {
     case _ where lesson.instrument == .messages:
       // A puzzle's actions leave little room, and its hint matters more than scrolling.
       let move = keys.move.with(lesson.step?.puzzle == nil ? .normal : .helpOnly)
-      return keys.requests + step + LessonKeys.actions(lesson, scene)
+      return keys.network.leading + keys.requests + step + LessonKeys.actions(lesson, scene)
         + [move, hint, retry.with(.low), skip.with(.low), LessonKeys.leave.with(.normal), end[1]]
         + keys.own
     default:
       return [keys.move, keys.next, keys.subject, keys.back("back")] + end + keys.own + step
     }
   }
+
+  private var network: NetworkKeys { NetworkKeys(view: view, simulation: scene.simulation) }
 
   private var free: [ScreenKey] {
     let around = [subject, back("back"), ScreenKey.help.with(.normal)]
@@ -47,7 +52,14 @@ struct MessageKeys {
     guard case .key = view.query.subject else {
       return [move, next, side("node")] + faults + around
     }
-    return [move, next, release] + requests + [ScreenKey(.follow, "key", .low)] + faults + around
+    guard !view.isNetwork else {
+      return [move.with(.high)] + requests + [
+        network.orders, release.with(.normal), network.toggle,
+      ]
+        + [subject.with(.low)] + around.dropFirst()
+    }
+    return [move, next, release] + requests + [network.toggle, network.orders]
+      + [ScreenKey(.follow, "key", .low)] + faults + around
   }
 
   /// Every key that has a meaning of its own in the view, whether or not the footer offers it.
@@ -63,7 +75,9 @@ struct MessageKeys {
     let inPanels = ScreenKey.note(
       scene.lesson == nil ? "z Enter" : "z",
       "That key works in the panels. Press a panel's number first.")
-    return ([move, next, subject, back("back"), inPanels, release] + requests + jumps)
+    return
+      ([move, next, subject, back("back"), inPanels, release] + requests
+      + [network.toggle, network.orders] + jumps)
       .map { $0.with(.helpOnly) }
   }
 
@@ -115,7 +129,7 @@ struct MessageKeys {
   }
 
   private func side(_ label: String) -> ScreenKey {
-    let sides = AppReducer.sides(of: view.query.subject, scene.simulation, scene.lesson)
+    let sides = AppReducer.sides(of: view, scene.simulation, scene.lesson)
     return ScreenKey(
       "←→", label, .high, help: "Choose the node, or from where reads and writes are sent.",
       refusal: view.query.isFocused || sides.count < 2 ? "" : nil
@@ -150,7 +164,7 @@ struct MessageKeys {
       "e", count > 0 ? "release \(count) held" : "release", .essential,
       help: "Deliver the messages that requests are holding.",
       refusal: scene.simulation.isHoldingMessages
-        ? nil : "No message is held. To hold one, type :write KEY holding NODE."
+        ? nil : "No message is held."
     ) { $1.inject(.release) }
   }
 

@@ -9,6 +9,8 @@ struct MessageView {
 
   private var simulation: Simulation { scene.simulation }
 
+  private var showsOrders: Bool { view.showsOrders && !view.showsExample }
+
   func draw(_ canvas: inout Canvas) {
     let (status, below) = canvas.bounds.splitTop(1)
     var (page, footer) = below.splitBottom(1)
@@ -23,7 +25,7 @@ struct MessageView {
     canvas.inside(footer) { keys.drawFooter(scene, &$0) }
 
     let isRoomy = page.height >= 18 || canvas.width < 70
-    let captionRows = page.height < 8 ? 0 : isRoomy ? 3 : 2
+    let captionRows = page.height < 8 ? 0 : showsOrders ? 4 : isRoomy ? 3 : 2
     let hasRule = page.height >= 18
     let (diagram, caption) = page.splitBottom(captionRows + (hasRule ? 1 : 0))
     canvas.inside(diagram) { part in
@@ -41,12 +43,15 @@ struct MessageView {
   private func drawTitle(_ canvas: inout Canvas) {
     canvas.hline(0, 0, canvas.width)
     var title = Phrase.strong(" Messages ") + Phrase("── ", Style(.rule))
-    for subject in AppReducer.subjects(around: view.query.subject, scene.state, simulation) {
+    let role = view.showsExample ? "shortest failing order" : view.isNetwork ? "you deliver" : nil
+    for subject in AppReducer.subjects(around: view.query.subject, scene.state, simulation)
+    where role == nil || subject == view.query.subject && !view.showsExample {
       let name = MessageText.name(of: subject, simulation)
       title +=
         subject == view.query.subject
         ? Phrase(" \(name) ", Style(.text, .bold, on: .chip)) + " " : .soft(" \(name)  ")
     }
+    if let role { title += .strong(view.showsExample ? "\(role) " : " \(role) ") }
     let end = canvas.phrase(1, 0, title)
     guard let content = view.content, let selection = view.selection else { return }
     let position =
@@ -55,6 +60,9 @@ struct MessageView {
     var notes: [Phrase] = [.soft(" \(position) ")]
     if content.diagram.hidden > 0, !view.query.isFocused {
       notes.insert(.soft(" \(position); \(others) left out "), at: 0)
+    }
+    if let scores = MessageScore(content.diagram, scene)?.phrases {
+      notes = [notes[notes.count - 1] + Phrase("──", Style(.rule)) + scores[0]] + scores
     }
     if let lag = view.lag {
       let behind = NumberFormat.duration(seconds: lag.seconds) + " behind"
@@ -99,10 +107,15 @@ struct MessageView {
       }
       let isSelected = index == view.selection
       let time = times[index - visible.lowerBound].text
-      if time != previousTime {
+      if let number = line.first.heldNumber {
+        canvas.textRight(DiagramColumns.margin - 1, y, "#\(number)", .strong)
+      } else if time != previousTime {
         canvas.textRight(DiagramColumns.margin - 1, y, time, isSelected ? .text : .soft)
       }
-      previousTime = time
+      previousTime = line.first.heldNumber == nil ? time : ""
+      if content.diagram.provingRows.contains(line.first.id) {
+        canvas.put(DiagramColumns.margin - 1, y, "!", Style(.stale, .bold))
+      }
       painter.draw(line, y, &canvas)
       canvas.clickable(y: y, .row(index))
       if isSelected {
@@ -200,6 +213,7 @@ struct MessageView {
   // MARK: The caption
 
   private func drawCaption(_ canvas: inout Canvas) {
+    if showsOrders, scene.state.message == nil { return OrdersPanel(simulation).draw(&canvas) }
     var (text, style) = (emptyCaption, Style.text)
     if let message = scene.state.message {
       (text, style) = (message.text, message.kind == .error ? Style(.failed, .bold) : .strong)

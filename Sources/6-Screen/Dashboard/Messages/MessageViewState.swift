@@ -6,7 +6,13 @@ public struct MessageViewState: Equatable, Sendable {
   public let id = PageID()
   public private(set) var query: MessageQuery
   /// Nil until the run has been replayed for this query.
-  public private(set) var content: MessageContent?
+  public var content: MessageContent? { example ?? run }
+  private var run: MessageContent?
+  /// A failing order, which is shown instead of the run.
+  private var example: MessageContent?
+  /// Whether requests by hand hold their messages, for the user to deliver or drop.
+  var isNetwork = false
+  public var showsOrders = false
   /// The ID of the selected row. If nil, the selection is the diagram's landmark or its last line.
   var selected: Int?
   /// The row that was selected when the reader first moved. The pages are laid out around it.
@@ -24,13 +30,20 @@ public struct MessageViewState: Equatable, Sendable {
 
   /// Turns to another query, and forgets the place in the old one.
   public mutating func show(_ query: MessageQuery) {
-    (self.query, content, selected, anchor) = (query, nil, nil, nil)
+    (self.query, run, example, selected, anchor) = (query, nil, nil, nil, nil)
     lag = nil
   }
 
   public mutating func show(_ diagram: MessageDiagram) {
-    content = MessageContent(diagram)
+    run = MessageContent(isNetwork ? diagram.withHeldMessagesLast : diagram)
   }
+
+  mutating func show(example diagram: MessageDiagram) {
+    followRun()
+    example = MessageContent(diagram)
+  }
+
+  var showsExample: Bool { example != nil }
 
   /// Selects the first line after the row with this ID. Returns false if there is none yet.
   public mutating func selectLine(after id: Int?) -> Bool {
@@ -41,7 +54,7 @@ public struct MessageViewState: Equatable, Sendable {
   }
 
   /// Moves the selection to the latest news, and keeps it there.
-  mutating func followRun() { (selected, anchor) = (nil, nil) }
+  mutating func followRun() { (selected, anchor, example) = (nil, nil, nil) }
 
   /// The index of the selected line.
   var selection: Int? { content?.line(of: selected) }

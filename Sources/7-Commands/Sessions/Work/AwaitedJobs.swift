@@ -53,6 +53,11 @@ struct SolutionJob: Job {
   var steps: Int?
 
   mutating func advance(_ session: Session) -> JobProgress {
+    let searches = session.timeline.simulation.orderSearches
+    guard !searches.isSearching else {
+      searches.advance(steps: OrderJob.steps)
+      return .worked
+    }
     var frames = 0
     let isDone = session.playSolutions(until: &steps) {
       frames += 1

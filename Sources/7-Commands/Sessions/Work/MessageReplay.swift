@@ -172,7 +172,7 @@ struct MessageSearchJob: Job {
     let isFound =
       switch goal {
       case .message(let last): session.state.messageView?.selectLine(after: last) ?? true
-      case .response: session.state.pendingOperation == nil
+      case .response: hasResponse(session)
       }
     if isFound { return .finished }
     let now = session.timeline.simulation.now
@@ -187,6 +187,15 @@ struct MessageSearchJob: Job {
       to: min(end, now + max(.milliseconds(10), min(elapsed / 4, .seconds(1)))))
     session.refresh()
     return .worked
+  }
+
+  /// Whether the user's request has its result, or can get no further without a held message.
+  private func hasResponse(_ session: Session) -> Bool {
+    let (simulation, isOver) = (session.timeline.simulation, session.state.pendingOperation == nil)
+    guard simulation.isHoldingMessages else { return isOver }
+    // A log is shipped on a timer, a little after its write.
+    return simulation.now >= end - Self.span + .milliseconds(100) && simulation.isSettled
+      && (isOver || simulation.heldMessageCount > 0)
   }
 
   func status(_ session: Session) -> String? {

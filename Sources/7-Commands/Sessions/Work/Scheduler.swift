@@ -47,7 +47,7 @@ struct Scheduler {
   /// All jobs, most urgent first.
   fileprivate static var jobs: [any BackgroundJob.Type] {
     [
-      MessageJob.self, ProposalJob.self, StatementJob.self,
+      MessageJob.self, OrderJob.self, ProposalJob.self, StatementJob.self,
       LessonEndJob.self,
       FailureJob.self, ImprovementJob.self, EngineJob.self, RunAnalysisJob.self, PreloadJob.self,
     ]

@@ -54,7 +54,7 @@ struct CacheServer {
 
 extension Settings.CacheMode {
   /// Whether clients send their writes to the cache server.
-  var acceptsWrites: Bool {
+  public var acceptsWrites: Bool {
     switch self {
     case .readThrough, .cacheAside: false
     case .writeThrough, .writeBack: true

@@ -156,6 +156,16 @@ extension Action {
     }
   }
 
+  /// The same single request with another `via` and script.
+  public func sent(via: String?, _ script: RequestScript) -> Action {
+    switch self {
+    case .read(let key, _, _): .read(key: key, via: via, script: script)
+    case .write(let key, _, _): .write(key: key, via: via, script: script)
+    case .append(let key, let item, _, _): .append(key: key, item: item, via: via, script: script)
+    default: self
+    }
+  }
+
   public var isPartition: Bool { if case .partition = self { true } else { false } }
 
   public var endsFault: Bool {

@@ -5,6 +5,11 @@ extension Simulation {
 
   public var heldMessageCount: Int { world.scripts.heldMessages.count }
 
+  /// Whether a held message ships part of a log, and so can't be dropped.
+  public func isLogShipment(heldMessage number: Int) -> Bool {
+    world.scripts.heldMessages.contains { $0.number == number && $0.shipment != nil }
+  }
+
   /// Whether `release` has anything to end. A request may be holding before it has sent a message.
   public var isHoldingMessages: Bool { world.scripts.isHolding }
 

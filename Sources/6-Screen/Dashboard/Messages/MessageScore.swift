@@ -1,0 +1,28 @@
+import CellUI
+import ClusterSim
+import Consistency
+import MessageDiagrams
+
+/// What the message view's title says where there is no traffic: the quorum sizes, and whether the
+/// key's history is linearizable so far.
+struct MessageScore {
+  /// The score in two lengths, the longer first.
+  let phrases: [Phrase]
+
+  init?(_ diagram: MessageDiagram, _ scene: Scene) {
+    guard let answer = diagram.linearizable, scene.simulation.isQuiet, !diagram.query.isFocused
+    else { return nil }
+    let word: Phrase =
+      switch answer {
+      case .yes: .bold("yes ", .fresh)
+      case .no: .bold("no ", .stale)
+      case .unknown: .soft("- ")
+      }
+    let (verdict, settings) = (Phrase.soft(" linearizable: ") + word, scene.simulation.settings)
+    guard settings.storage.engine == .leaderless else {
+      phrases = [verdict]
+      return
+    }
+    phrases = [Phrase(" \(PromiseText.sizes(scene.promises, settings))  ") + verdict, verdict]
+  }
+}

@@ -1,0 +1,87 @@
+import CellUI
+import ClusterSim
+import Formatting
+
+/// The keys with which the user is the network in the message view, and tries every order.
+struct NetworkKeys {
+  let view: MessageViewState
+  let simulation: Simulation
+
+  /// The keys that come before the view's usual ones, because they depend on what it shows.
+  var leading: [ScreenKey] {
+    guard case .key = view.query.subject else { return [] }
+    if view.showsExample {
+      return [
+        ScreenKey("Esc", "back", .essential, help: "Return to your own run.") {
+          $1.state.messageView?.followRun()
+        }
+      ]
+    }
+    guard view.showsOrders else { return view.isNetwork || selectedNumber != nil ? held : [] }
+    let example = OrdersPanel(simulation).example
+    return [
+      ScreenKey(
+        "Enter", "shortest", .essential, help: "Show the shortest order that fails.",
+        refusal: example == nil ? "" : nil
+      ) { _, reducer in if let example { reducer.show(example) } },
+      ScreenKey("Esc", "close", .essential, also: [.character("o")], help: "Close the search.") {
+        $1.state.messageView?.showsOrders = false
+      },
+    ]
+  }
+
+  var toggle: ScreenKey {
+    var refusal: String? = "Only a key's messages can be held. Tab shows a key."
+    if case .key = view.query.subject { refusal = nil }
+    if !simulation.allowsHolding {
+      refusal = "Raft's messages serve every request, and can't be held."
+    }
+    return ScreenKey(
+      "N", view.isNetwork ? "stop holding" : "be the network",
+      view.isNetwork || !simulation.isQuiet ? .low : .high,
+      help: "Be the network, or stop: requests hold their messages until you deliver or drop them.",
+      refusal: refusal
+    ) { $1.toggleNetwork(view) }
+  }
+
+  var orders: ScreenKey {
+    var refusal: String?
+    do { _ = try OrderPlan(simulation) } catch { refusal = error.message.asSentence }
+    return ScreenKey(
+      "o", "orders", view.isNetwork ? .high : .low,
+      help: "Try every order of the messages of the requests by hand.", refusal: refusal
+    ) { $1.state.messageView?.showsOrders = true }
+  }
+
+  /// The number of the selected message, if that is still held.
+  private var selectedNumber: Int? {
+    guard let selection = view.selection,
+      let number = view.content?.lines[selection].first.heldNumber
+    else { return nil }
+    return simulation.heldMessageNumbers.contains(number) ? number : nil
+  }
+
+  private var held: [ScreenKey] {
+    guard let number = selectedNumber else {
+      let advice =
+        simulation.heldMessageCount > 0
+        ? "Select a held message first, with ↑ and ↓." : "No message is held. w writes and r reads."
+      return [.note("Enter Del Backspace", advice)]
+    }
+    let isLog = simulation.isLogShipment(heldMessage: number)
+    return [
+      ScreenKey("Enter", "deliver", .essential, help: "Deliver the selected message.") {
+        $1.resolve(.releaseMessage(number))
+      },
+      ScreenKey(
+        "Del", "drop", .essential, also: [.backspace], help: "Lose the selected message.",
+        refusal: isLog ? "A log can be late, but is never dropped." : nil
+      ) { $1.resolve(.dropMessage(number)) },
+    ]
+  }
+}
+
+extension String {
+  /// An error's message as a sentence of the screen.
+  var asSentence: String { capitalizedFirst + "." }
+}

@@ -1,0 +1,29 @@
+import ClusterSim
+import Dashboard
+
+/// Continues the order search that the message view or a lesson's goal is waiting for.
+struct OrderJob: BackgroundJob {
+  /// About a millisecond of work.
+  static let steps = 8
+
+  static func owner(in state: AppState) -> PageID? { state.mayAwaitOrders ? .dashboard : nil }
+
+  init(_ session: Session) {}
+
+  mutating func advance(_ session: Session) -> JobProgress {
+    let simulation = session.timeline.simulation
+    if session.state.messageView?.showsOrders == true,
+      let plan = OrdersPanel(simulation).awaitedPlan
+    {
+      do { try simulation.orderSearches.request(plan) } catch {
+        session.state.messageView?.showsOrders = false
+        session.state.message = Message(.error, error.message)
+        return .worked
+      }
+    }
+    guard simulation.orderSearches.isSearching else { return .idle }
+    simulation.orderSearches.advance(steps: Self.steps)
+    if !simulation.orderSearches.isSearching { session.refresh() }
+    return .worked
+  }
+}
