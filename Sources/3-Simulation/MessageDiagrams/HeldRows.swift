@@ -20,7 +20,8 @@ struct HeldRows {
   mutating func drop(_ number: Int) -> MessageRow? {
     resolvedNumbers.insert(number)
     guard var row = waiting.removeValue(forKey: number)?.row else { return nil }
-    (row.fate, row.heldNumber) = (.dropped, nil)
+    // Without its time of sending, the loss shares no line with that of another receiver.
+    (row.fate, row.heldNumber, row.sentAt) = (.dropped, nil, nil)
     return row
   }
 

@@ -94,7 +94,8 @@ struct DiagramPainter {
     let sender = names(line.rows.prefix(1).compactMap(\.sender))
     let receivers = names(line.rows.compactMap(\.receiver))
     return (sender.isEmpty ? "" : sender + ": ") + label
-      + (receivers.isEmpty ? "" : " → " + receivers) + (line.first.fate == .held ? ", held" : "")
+      + (receivers.isEmpty ? "" : " → " + receivers)
+      + (line.first.fate == .held && !line.first.isOngoing ? ", held" : "")
       + (line.rows.count > 1 && line.first.fate == .blocked ? " ×\(line.rows.count)" : "")
   }
 

@@ -53,8 +53,9 @@ struct MessageKeys {
       return [move, next, side("node")] + faults + around
     }
     guard !view.isNetwork else {
+      let release = release.with(scene.simulation.heldMessageCount > 0 ? .normal : .helpOnly)
       return [move.with(.high)] + requests + [
-        network.orders, release.with(.normal), network.toggle,
+        network.orders, release, network.toggle,
       ]
         + [subject.with(.low)] + around.dropFirst()
     }

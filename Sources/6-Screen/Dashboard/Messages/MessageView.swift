@@ -53,7 +53,13 @@ struct MessageView {
     }
     if let role { title += .strong(view.showsExample ? "\(role) " : " \(role) ") }
     let end = canvas.phrase(1, 0, title)
-    guard let content = view.content, let selection = view.selection else { return }
+    guard let content = view.content else { return }
+    let scores = MessageScore(content.diagram, scene)?.phrases ?? []
+    guard let selection = view.selection else {
+      guard !scores.isEmpty else { return }
+      canvas.phraseRight(canvas.width - 1, 0, .longest(scores, within: canvas.width - end - 2))
+      return
+    }
     let position =
       "row \(NumberFormat.count(selection + 1)) of \(NumberFormat.count(content.lines.count))"
     let others = counted(content.diagram.hidden, "other message")
@@ -61,7 +67,7 @@ struct MessageView {
     if content.diagram.hidden > 0, !view.query.isFocused {
       notes.insert(.soft(" \(position); \(others) left out "), at: 0)
     }
-    if let scores = MessageScore(content.diagram, scene)?.phrases {
+    if !scores.isEmpty {
       notes = [notes[notes.count - 1] + Phrase("──", Style(.rule)) + scores[0]] + scores
     }
     if let lag = view.lag {

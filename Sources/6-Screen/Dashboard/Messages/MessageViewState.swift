@@ -41,6 +41,10 @@ public struct MessageViewState: Equatable, Sendable {
   mutating func show(example diagram: MessageDiagram) {
     followRun()
     example = MessageContent(diagram)
+    selected =
+      diagram.rows.last { row in
+        diagram.provingRows.contains(row.id) && diagram.clients[row.operations[0]]?.isRead == true
+      }?.id
   }
 
   var showsExample: Bool { example != nil }

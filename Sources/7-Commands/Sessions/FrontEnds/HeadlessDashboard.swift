@@ -118,7 +118,7 @@ package struct HeadlessDashboard {
   package mutating func pressAndWait(_ key: Key) {
     session.workspace.updateMessageView(slices: .max)
     press(key)
-    if showsDialog { settle() }
+    if showsDialog || state.messageView?.showsOrders == true { settle() }
   }
 
   package mutating func resize(_ size: Size) {
