@@ -119,7 +119,7 @@ import Testing
     try cluster.act("release 6")
     let replicas = cluster.simulation.storageNodes
     #expect(
-      replicas.map { cluster.simulation.versionTime(ofKey: "x", on: $0) != nil }
+      replicas.map { cluster.simulation.versionTime(ofKey: "x", on: $0) ?? .zero > .zero }
         == [true, false, true])
   }
 

@@ -37,6 +37,7 @@ extension ActionGrammar {
       else { return [] }
       return targets(form.target, names).filter { !words.contains($0.text) }
     case ("burst", 1): return [("x5", "default"), ("x2", ""), ("x20", "")]
+    case ("drop", 1): return [("1", "the number of a held message")]
     case ("ramp", 1): return [("1000", "requests per second")]
     case ("hot-key", 1): return [("50%", "default"), ("20%", ""), ("90%", "")]
     case ("burst", 2), ("hot-key", 2), ("ramp", 2): return [("10s", "default"), ("30s", "")]

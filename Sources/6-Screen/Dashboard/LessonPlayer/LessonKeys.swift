@@ -88,7 +88,7 @@ enum LessonKeys {
     if let puzzle = step.puzzle {
       return puzzle.allowed.compactMap { verb in
         switch verb {
-        case "read", "write", "append": nil
+        case "read", "write", "append", "release", "drop": nil
         case "set": step.control == nil ? PanelKeys.quorum(scene, .high) : nil
         case "partition": ScreenKey(.fault(verb), verb, .high)
         case "heal": heal

@@ -36,7 +36,8 @@ struct MessageKeys {
         + [move, hint, retry.with(.low), skip.with(.low), LessonKeys.leave.with(.normal), end[1]]
         + keys.own
     default:
-      return [keys.move, keys.next, keys.subject, keys.back("back")] + end + keys.own + step
+      return keys.network.leading + [keys.move, keys.next, keys.subject, keys.back("back")] + end
+        + keys.own + step
     }
   }
 

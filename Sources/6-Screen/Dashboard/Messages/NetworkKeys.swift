@@ -50,7 +50,7 @@ struct NetworkKeys {
     return ScreenKey(
       "o", "orders", view.isNetwork ? .high : .low,
       help: "Try every order of the messages of the requests by hand.", refusal: refusal
-    ) { $1.state.messageView?.showsOrders = true }
+    ) { $1.state.messageView?.showsOrders.toggle() }
   }
 
   /// The number of the selected message, if that is still held.
