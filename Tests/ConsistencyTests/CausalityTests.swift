@@ -107,6 +107,9 @@ import Testing
       #expect(found.causal == checked.causal, "seed \(seed)")
       #expect(found.causalUnknownReason == checked.causalUnknownReason, "seed \(seed)")
       #expect(found.causalViolation == checked.causalViolation, "seed \(seed)")
+      if let violation = checked.causalViolation, violation.pattern.hasPrefix("read of") {
+        #expect(violation.isChain, "seed \(seed)")
+      }
       // By the definition, from the transitive closure of the order.
       if checked.linearizable != .yes {
         let isCausal = ClosedOrder(try HistoryBuilder.history(records)).holds

@@ -215,6 +215,22 @@ struct SessionTests {
     return false
   }
 
+  @Test func causalViolation_listsTheOperationsThatConnectItsEnds() throws {
+    // Process 2 reads a question and answers it. Process 3 sees the answer, but not the question.
+    let verdict = try Verdict.check(records: records("x1w1 z4w9 x2r1 y2w2 z3r9 y3r2 x3r-"))
+    let violation = try #require(verdict.causalViolation)
+    #expect(
+      violation.operations.map { "\($0.key)\($0.operation.process)" } == [
+        "x1", "x2", "y2", "y3", "x3",
+      ])
+  }
+
+  @Test func causalBesideABrokenSessionGuarantee_namesTheDefinitions() throws {
+    let verdict = try Verdict.check(records: records("x1w1 x2w2 x3r1 x3r2 x4r2 x4r1"))
+    #expect(verdict.causal == .yes && verdict.monotonicReads == .no)
+    #expect(VerdictText.text(verdict, keys: 1).contains("weak causal consistency"))
+  }
+
   @Test func causal_badPatterns_areFound() throws {
     func pattern(_ text: String) throws -> String? {
       let verdict = try Verdict.check(records: records(text))

@@ -109,7 +109,8 @@ final class GossipTopic: MessageTopic {
         row.explanation =
           isFirstHand
           ? "Every \(simulation.settings.membership.gossipInterval.rounded), \(name) raises its "
-            + "heartbeat counter and gossips it to a few random nodes."
+            + "heartbeat counter and gossips it to "
+            + counted(simulation.settings.membership.fanout, "random node") + "."
           : "\(sender) passes on the highest counter that it has heard of \(name), which is news "
             + "to \(simulation.speaker(to))."
       } else {

@@ -17,15 +17,17 @@ public struct MessageDiagram: Sendable {
   public let query: MessageQuery
   public var rows: [MessageRow] { selection.rows }
   /// The hosts that belong in the diagram even if no row involves them.
-  public let hosts: [NodeID]
+  public private(set) var hosts: [NodeID]
   /// The hosts' states before the first row.
   public var initial: [NodeID: HostLabel] { selection.initial }
   /// The number of messages about the subject that have no row of their own.
-  public let hidden: Int
+  public private(set) var hidden: Int
   /// The ID of the row that the diagram is mainly about, if it isn't simply the last one.
   public private(set) var landmark: Int?
   /// The client of each operation that has a row, by trace number.
   public private(set) var clients: [UInt64: Client] = [:]
+  /// The keys, if the diagram has two.
+  public private(set) var keys: [String] = []
   /// The faults that are in effect at the end.
   public let faults: FaultSnapshot
 
@@ -39,7 +41,7 @@ public struct MessageDiagram: Sendable {
 
   private var selection: RowSelection
   /// An ID above those of all rows.
-  private let nextID: Int
+  private var nextID: Int
 
   public init(_ recorder: MessageRecorder) {
     let (topic, simulation) = (recorder.topic, recorder.simulation)
@@ -64,6 +66,7 @@ public struct MessageDiagram: Sendable {
     landmark = topic.landmark(in: rows)
     guard let topic = topic as? KeyTopic else { return }
     if !topic.hasTraffic, simulation.settings.observe.verdict { judge(topic.key, simulation) }
+    topic.addTimestamps(to: &selection.rows, in: simulation)
     for index in rows.indices {
       guard let number = selection.rows[index].operations.first else { continue }
       clients[number] = topic.requests[number]?.client
@@ -117,6 +120,31 @@ public struct MessageDiagram: Sendable {
       row.action?.concerns(involved, simulation) == false
         || !row.states.isEmpty && !row.states.contains { involved.contains($0.host) }
     }
+  }
+
+  /// Adds the rows of another key's diagram of the same part of the run.
+  public mutating func merge(_ other: MessageDiagram) {
+    guard case .key(let key) = query.subject, case .key(let otherKey) = other.query.subject,
+      other.rows.contains(where: { $0.action == nil })
+    else { return }
+    let latest = [self, other].compactMap { diagram in
+      diagram.rows.first { $0.id == diagram.landmark } ?? diagram.rows.last
+    }.max { $0.at < $1.at }
+    let proof = [self, other].flatMap { diagram in
+      diagram.rows.filter { diagram.provingRows.contains($0.id) }
+    }
+    selection = RowSelection(merging: [(key, selection), (otherKey, other.selection)])
+    func newID(of row: MessageRow) -> Int? {
+      rows.last { $0.at == row.at && $0.event == row.event && $0.operations == row.operations }?.id
+    }
+    let ids = (landmark: latest.flatMap(newID), proof: Set(proof.compactMap(newID)))
+    (landmark, provingRows) = ids
+    nextID = rows.count
+    if linearizable != .no, other.linearizable != .yes { linearizable = other.linearizable }
+    keys = [key, otherKey]
+    hosts += other.hosts.filter { !hosts.contains($0) }
+    hidden += other.hidden
+    clients.merge(other.clients) { own, _ in own }
   }
 
   /// The hosts' states just before the row at `index`.

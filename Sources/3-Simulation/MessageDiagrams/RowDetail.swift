@@ -76,7 +76,12 @@ extension KeyTopic {
         versions: siblings.map { sibling in
           var clock = sibling.past
           clock.add(sibling.node, sibling.counter, at: 0)
-          return .init(text: text(sibling.write.value, simulation), clock: clock)
+          let value = sibling.write.value
+          // A lifeline has room only for the latest items.
+          let items = simulation.world.items.list([value], limit: 13)
+          let isWhole = simulation.hasItems(key: name) && (1...12).contains(items.count)
+          return .init(
+            text: isWhole ? items.joined(separator: " ") : text(value, simulation), clock: clock)
         })
     }
     return replicas.allSatisfy(\.versions.isEmpty) ? nil : .versions(replicas)

@@ -63,9 +63,13 @@ static const unsigned char figures[] = {
 #embed "../../Library/Figures/ddia-5-4.yaml" suffix(, 0,)
 #embed "../../Library/Figures/ddia-5-7.yaml" suffix(, 0,)
 #embed "../../Library/Figures/ddia-5-10.yaml" suffix(, 0,)
+#embed "../../Library/Figures/ddia-8-3.yaml" suffix(, 0,)
+#embed "../../Library/Figures/ddia-9-1.yaml" suffix(, 0,)
 #embed "../../Library/Figures/ddia-9-6.yaml" suffix(, 0,)
+#embed "../../Library/Figures/ddia-9-7.yaml" suffix(, 0,)
 #embed "../../Library/Figures/gifford-quorums.yaml" suffix(, 0,)
 #embed "../../Library/Figures/gossip-merge.yaml" suffix(, 0,)
+#embed "../../Library/Figures/swim-probe.yaml" suffix(, 0,)
 #embed "../../Library/Figures/stale-set.yaml" suffix(, 0,)
 #embed "../../Library/Figures/belady-anomaly.yaml" suffix(, 0,)
 };

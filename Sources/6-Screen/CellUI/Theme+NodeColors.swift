@@ -18,7 +18,7 @@ extension Theme {
   /// Returns a color from the family of a location's color.
   ///
   /// The family is chosen among lighter, darker and turned variants that can be read on the page,
-  /// and whose hue stays much nearer to this location's than to another's.
+  /// and whose hue stays much nearer to this location's than to another's, or to an outcome's.
   /// Each member is the variant that lies farthest from the earlier members and from the colors
   /// that mean something else. The first is the location's own color, if that is far enough.
   func nodeColor(_ role: Role, _ number: Int) -> RGB {
@@ -30,6 +30,7 @@ extension Theme {
       let drift = lab.hueDistance(to: own.lab)
       return color.contrast(with: page) >= 4.5
         && otherLocations.allSatisfy { $0.isGray || drift <= 0.15 * lab.hueDistance(to: $0) }
+        && reserved.allSatisfy { $0.isGray || drift <= 0.35 * lab.hueDistance(to: $0) }
     }
     var candidates = ([own] + variants).map { color in
       let lab = color.lab
@@ -38,7 +39,7 @@ extension Theme {
         reserved.map { lab.distance(to: $0) * 0.6 } + otherLocations.map { lab.distance(to: $0) }
       return (color: color, lab: lab, room: distances.min() ?? 0)
     }
-    let isOwnFree = reserved.allSatisfy { own.lab.distance(to: $0) >= 0.01 }
+    let isOwnFree = reserved.allSatisfy { own.lab.distance(to: $0) >= 0.005 }
     var chosen = candidates[0]
     for member in 0...number {
       if member > 0 || !isOwnFree { chosen = candidates.max { $0.room < $1.room } ?? chosen }

@@ -33,11 +33,15 @@ struct Layout: Equatable {
     var isGrowth = false
     /// Whether the learner is choosing a number of servers. If so, only that design is shown.
     var isDesigning = false
+    /// The height of a figure's header.
+    var headerRows = 0
   }
 
   private typealias Tiles = [(panel: PanelID, frame: Rect)]
 
   let status: Rect
+  /// The header of a figure, below the status line.
+  let header: Rect
   let footer: Rect
   /// The area between the status line and the footer, excluding the lesson panel.
   let area: Rect
@@ -54,7 +58,8 @@ struct Layout: Equatable {
         hasCachePanel: CachePanel.hasContent(simulation), hasWebTier: simulation.hasWebTier,
         hasSubject: SubjectHosts.isShown(lesson, simulation),
         hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements,
-        isGrowth: lesson?.lesson.isGrowth == true, isDesigning: DesignPicture.hidesCluster(lesson)))
+        isGrowth: lesson?.lesson.isGrowth == true, isDesigning: DesignPicture.hidesCluster(lesson),
+        headerRows: StoryHeader.rows(state, size)))
   }
 
   init(
@@ -62,8 +67,10 @@ struct Layout: Equatable {
   ) {
     let (status, below) = Rect(size).splitTop(min(1, size.height))
     let isTiny = size.width < 40 || size.height < 8
-    let (rest, footer) = below.splitBottom(isTiny ? 0 : 1)
+    let (header, page) = below.splitTop(isTiny ? 0 : content.headerRows)
+    let (rest, footer) = page.splitBottom(isTiny ? 0 : 1)
     self.status = status
+    self.header = header
     self.footer = footer
     guard !isTiny else {
       (area, lesson) = (rest, .zero)

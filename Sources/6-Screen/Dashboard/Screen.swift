@@ -29,6 +29,7 @@ public enum Screen {
         keys.drawFooter(scene, &$0)
       }
       if layout.visibleTiles.isEmpty { SmallScreen.draw(scene, layout.area, &canvas) }
+      canvas.inside(layout.header) { StoryHeader(scene)?.draw(&$0) }
       if !layout.lesson.isEmpty { drawLesson(scene, layout.lesson, &canvas) }
       drawMessage(scene, layout, &canvas)
     }

@@ -55,6 +55,7 @@ extension Session {
     case .lesson(let command): perform(command)
     case .listClusters: listClusters()
     case .open(let name): open(name)
+    case .switchVariant: switchVariant()
     case .openEngine(let engine): open(engine)
     case .openWith(let changes): open(with: changes)
     case .openCluster(let cluster, let name):

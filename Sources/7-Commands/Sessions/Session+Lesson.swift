@@ -182,7 +182,7 @@ struct LessonEndJob: BackgroundJob {
         return .worked
       }
       var view = MessageViewState(replay.recorder.query)
-      view.show(MessageDiagram(replay.recorder))
+      view.show(replay.diagram)
       session.state.lessonEnding.diagram = view
       return .worked
     }

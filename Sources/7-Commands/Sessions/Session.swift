@@ -95,6 +95,11 @@ extension Session {
   @discardableResult
   func advance(to end: Instant, while mayContinue: () -> Bool = { true }) -> Bool {
     defer { showNews() }
+    if let stop = storyStop(before: end) {
+      guard timeline.advance(to: stop, while: mayContinue) else { return false }
+      state.isPaused = true
+      return true
+    }
     guard activeLesson != nil else { return timeline.advance(to: end, while: mayContinue) }
     let interval = LessonProof.frame.nanoseconds
     while activeLesson?.runner.isPaused == false, timeline.simulation.now < end {

@@ -48,6 +48,11 @@ final class Workspace {
     timeline.seek(by: opening.after)
     state.open(on: opening.screen, of: timeline.simulation)
     state.isPaused = opening.isPaused
+    state.story = scenario.story.map {
+      StagedStory(
+        $0, source: scenario.source?.text, screen: opening.screen, on: timeline.simulation,
+        subject: state.messageView?.query.subject)
+    }
   }
 
   /// Returns a workspace that continues independently. It measures afresh what the panels show.

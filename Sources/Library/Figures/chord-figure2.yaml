@@ -16,3 +16,16 @@ workload: {rate: 0, keys: 40}
 actions:
   - {at: 1s, write: 6}
   - {at: 3s, join: n7 at 7}
+story:
+  title: A key belongs to its successor
+  settings: N={settings.storage.n}
+  ask: Key 6 belongs to the first node at or after position 6, clockwise. A node is about to join at 7. Which keys will move?
+  until: 4s
+  expect: nodes.ring_share(n7) = 50%
+  conclude: n7 took the positions 4 to 7 from n0, and key 6 with them. The keys of n1 and n3 stayed where they were.
+  variant:
+    with: two replicas
+    setup: {storage: {n: 2}}
+    until: 4s
+    expect: nodes.ring_share(n7) = 50%
+    conclude: The second replica is on the next node clockwise. So n0 kept key 6 when n7 became its owner.

@@ -2,8 +2,8 @@ name: ddia-5-3
 figure: DDIA, figure 5-3
 about: >
   No read-your-writes. The primary, n1, acknowledges a comment at once. Its author then reads from
-  n3, whose log is late, and finds nothing. Release the log, and read again.
-opens: {screen: messages, at: 3s}
+  n3, whose log is late, and finds nothing.
+opens: {screen: messages, at: 1500ms, paused: true}
 for: 10s
 cluster:
   nodes: 3
@@ -15,3 +15,17 @@ workload: {rate: 0}
 actions:
   - {at: 1s, write: comment as author via n1 holding n3}
   - {at: 2s, read: comment as author from n3}
+story:
+  title: Reading your own write
+  alias: DDIA, second edition, figure 6-3
+  settings: "{settings.replication.mode} replication"
+  ask: The author's comment is written to the primary, n1, but the log to n3 is late. The author now reads from n3. Is the comment there?
+  until: 2500ms
+  expect: not read_your_writes
+  conclude: No. The write was acknowledged, but n3 didn't have it yet, so its own author found nothing.
+  variant:
+    with: the log on time
+    actions: [{at: 1500ms, release: true}]
+    until: 2500ms
+    expect: read_your_writes
+    conclude: The log beat the read, by luck. Reading your own writes from the primary would make it certain.

@@ -4,7 +4,7 @@ about: >
   Sx coordinates D1 and D2. Then Sy and Sz each extend D2 without hearing of the other, so neither
   version vector covers the other, and D3 and D4 are siblings. When the run continues, a client
   reads both, and writes D5, which replaces them.
-opens: {screen: messages, at: 6s, paused: true}
+opens: {screen: messages, at: 4500ms, paused: true}
 for: 10s
 nodes: [{name: Sx}, {name: Sy}, {name: Sz}]
 storage: {n: 3, r: 1, w: 1, versions: vector, merge: union, read_repair: false}
@@ -17,3 +17,16 @@ actions:
   - {at: 4s, append: D D4 as bob via Sz holding Sx Sy}
   - {at: 5s, release: true}
   - {at: 7s, append: D D5 as alice via Sx}
+story:
+  title: Siblings and their merge
+  settings: "versions: {settings.storage.versions}"
+  ask: alice added D3 through Sy, and bob added D4 through Sz. Neither node has heard of the other's write. Which one will survive?
+  until: 6s
+  expect: lost_items = 0
+  conclude: Both. Neither version vector includes the other, so D3 and D4 became siblings, which the next write merges.
+  variant:
+    with: last write wins
+    setup: {storage: {versions: last-write-wins}}
+    until: 6s
+    expect: lost_items = 1
+    conclude: Timestamps can't show that two writes were concurrent. D4 was later, so the acknowledged D3 was lost.

@@ -4,7 +4,7 @@ about: >
   The stale set. A reader misses, and gets 1 from the database. Before it fills the cache, a writer
   stores 2, and invalidates an entry that isn't there yet. The late fill then caches 1 until the TTL
   ends. The paper's fix, a lease, is not simulated.
-opens: {screen: messages, at: 6s}
+opens: {screen: messages, at: 3500ms, paused: true}
 for: 10s
 nodes: 1
 storage: {n: 1, r: 1, w: 1}
@@ -16,3 +16,16 @@ actions:
   - {at: 3s, write: k as writer}
   - {at: 4s, release: true}
   - {at: 5s, read: k as reader}
+story:
+  title: The stale set
+  settings: "{settings.cache.mode}"
+  ask: The reader missed and read 1, but its fill of the cache is late. Meanwhile, the writer stored 2. What will the next read get?
+  until: 5500ms
+  expect: stale_reads.cache > 0
+  conclude: The stale 1. The invalidation found nothing to drop, and the late fill then cached 1 until its TTL ends.
+  variant:
+    with: write-through
+    setup: {cache: {mode: write-through}}
+    until: 5500ms
+    expect: stale_reads = 0
+    conclude: Each write passed through the cache, so no reader had to fill it. The paper's own cure is a lease.

@@ -45,6 +45,15 @@ struct CausalOrder: Sendable {
     var pending: Int32 = -1
     /// A vector clock of the writes that causally precede the session's next operation.
     var clock: ContiguousArray<Int32> = []
+    /// The index of the session's latest link, or -1 if it has none.
+    var lastLink: Int32 = -1
+  }
+
+  /// A read through which a session came to know a write. The links of a session form a list.
+  private struct Link: Sendable {
+    var read: Int32
+    var write: Int32
+    var previous: Int32
   }
 
   private struct Write: Sendable {
@@ -62,6 +71,8 @@ struct CausalOrder: Sendable {
     /// A vector clock of the writes that causally precede this write. The write itself is not
     /// included.
     var clock: ClockLog.Handle
+    /// The latest link of the write's session when the write began.
+    var lastLink: Int32
   }
 
   /// One key's writes that have been acknowledged or that a read has returned. They are grouped by
@@ -74,6 +85,8 @@ struct CausalOrder: Sendable {
   /// The memory, in 4-byte words, that each write or session needs in addition to its vector clock.
   /// This includes the caller's bookkeeping.
   private static let overhead = 40
+  /// The most links that are kept. A violation that needs a later one is shown by its ends alone.
+  private static let maxLinks = 1 << 16
 
   private(set) var finding = Finding.holds
   private let wordLimit: Int
@@ -84,6 +97,7 @@ struct CausalOrder: Sendable {
   private var freeSessions: ContiguousArray<Int32> = []
   private var writes = GrowingLog<Write>()
   private var clocks = ClockLog()
+  private var links = GrowingLog<Link>()
   private var keys: ContiguousArray<KeyWrites> = []
 
   /// - Parameters:
@@ -128,7 +142,7 @@ struct CausalOrder: Sendable {
     writes.append(
       Write(
         name: name, session: session, key: key, slot: own.slot, index: own.writes + 1,
-        clock: clocks.append(own.clock)))
+        clock: clocks.append(own.clock), lastLink: own.lastLink))
     sessions[Int(session)].pending = write
     return write
   }
@@ -152,11 +166,14 @@ struct CausalOrder: Sendable {
     if writes[Int(write)].reader >= 0 { stop(.thinAirRead, [writes[Int(write)].reader]) }
   }
 
-  /// Whether the caller must remember the next read of this write's value. This is true while the
-  /// write is in progress and has no reader yet. If the write then fails, that read is reported as
-  /// a violation.
-  func wantsReader(_ write: Int32) -> Bool {
-    !isFinished && write >= 0 && writes[Int(write)].isPending && writes[Int(write)].reader < 0
+  /// Whether the caller must remember a session's read of this write's value, because it may become
+  /// part of a violation. That is a read that links the session to the write, and the first read of
+  /// a write in progress, which may yet fail.
+  func wantsRead(by session: Int32, of write: Int32) -> Bool {
+    guard !isFinished, write >= 0, case let source = writes[Int(write)] else { return false }
+    return source.isPending && source.reader < 0
+      || links.count < Self.maxLinks
+        && (source.slot < 0 || !knows(session, source.slot, source.index))
   }
 
   /// Records that a read or compare-and-set observed the value written by `write`. Pass -1 if it
@@ -165,7 +182,7 @@ struct CausalOrder: Sendable {
     if isFinished { return }
     guard write >= 0 else {
       if let before = newestKnown(session, key, where: { _ in true }) {
-        stop(.writeBeforeInitialRead, [writes[Int(before)].name, name])
+        stop(.writeBeforeInitialRead, path(from: before, to: sessions[Int(session)]) + [name])
       }
       return
     }
@@ -176,6 +193,9 @@ struct CausalOrder: Sendable {
       lengthen(session, to: max(source.clock.length, source.slot + 1))
       clocks.merge(source.clock, into: &sessions[Int(session)].clock)
       know(session, source.slot, source.index)
+      guard links.count < Self.maxLinks else { return }
+      links.append(Link(read: name, write: write, previous: sessions[Int(session)].lastLink))
+      sessions[Int(session)].lastLink = Int32(links.count - 1)
       return
     }
     // The session has already seen this write, so the read is stale only if the session has also
@@ -185,13 +205,51 @@ struct CausalOrder: Sendable {
     let other = newestKnown(session, key) { other in
       other != write && clocks.entry(writes[Int(other)].clock, source.slot) >= source.index
     }
-    if let other { stop(.overwrittenRead, [source.name, writes[Int(other)].name, name]) }
+    guard let other else { return }
+    let overwrite = writes[Int(other)]
+    stop(
+      .overwrittenRead,
+      path(from: write, slot: overwrite.slot, link: overwrite.lastLink)
+        + path(from: other, to: sessions[Int(session)]) + [name])
   }
 
   /// Records a violation in which a read returned a value that nobody wrote.
   mutating func readThinAir(name: Int32) { if !isFinished { stop(.thinAirRead, [name]) } }
 
   mutating func foundCycle(_ names: [Int32]) { if !isFinished { stop(.cyclicOrder, names) } }
+
+  // MARK: Evidence
+
+  private func path(from write: Int32, to session: Session) -> [Int32] {
+    path(from: write, slot: session.slot, link: session.lastLink)
+  }
+
+  /// Returns a write, and the operations through which a session came to know it, in causal order.
+  ///
+  /// Say that A writes a question, B reads it and writes an answer, and C reads the answer. Going
+  /// back from C, the first link that knows of the question is C's read, which leads to B's write.
+  /// B's first such link is its read of the question itself. So the path has those four operations.
+  private func path(from write: Int32, slot: Int32, link: Int32) -> [Int32] {
+    let origin = writes[Int(write)]
+    func knowsOrigin(_ other: Write) -> Bool {
+      (other.slot == origin.slot ? other.index : clocks.entry(other.clock, origin.slot))
+        >= origin.index
+    }
+    var (slot, link, backward) = (slot, link, [Int32]())
+    while slot != origin.slot {
+      var first: Link?
+      while link >= 0 {
+        let candidate = links[Int(link)]
+        if knowsOrigin(writes[Int(candidate.write)]) { first = candidate }
+        link = candidate.previous
+      }
+      guard let first else { return [origin.name] }
+      let source = writes[Int(first.write)]
+      backward += [first.read, source.name]
+      (slot, link) = (source.slot, source.lastLink)
+    }
+    return [origin.name] + backward.reversed()
+  }
 
   // MARK: Clocks
 
@@ -263,7 +321,11 @@ struct CausalOrder: Sendable {
     if words > wordLimit || slotCount > writerLimit, !isFinished { end(.tooLong) }
   }
 
-  private mutating func stop(_ pattern: Pattern, _ names: [Int32]) { end(.broken(pattern, names)) }
+  /// An operation that ends one step of a path and begins the next is listed once.
+  private mutating func stop(_ pattern: Pattern, _ names: [Int32]) {
+    let distinct = names.indices.filter { $0 == 0 || names[$0] != names[$0 - 1] }.map { names[$0] }
+    end(.broken(pattern, distinct))
+  }
 
   /// Stops checking and frees the memory.
   private mutating func end(_ finding: Finding) {
@@ -272,6 +334,7 @@ struct CausalOrder: Sendable {
     freeSessions = []
     writes = GrowingLog()
     clocks = ClockLog()
+    links = GrowingLog()
     keys = []
   }
 }

@@ -125,7 +125,7 @@ struct LiveCausality: Sendable {
     let value = Int(found) < writes.count ? writes[Int(found)] : Value()
     let write = value.key == operation.key ? value.write : -1
     var name: Int32 = -1
-    if order.wantsReader(write) {
+    if order.wantsRead(by: session, of: write) {
       name = Int32(observations.count)
       observations.append(reader)
     }

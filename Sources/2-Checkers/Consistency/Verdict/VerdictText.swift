@@ -14,6 +14,9 @@ public enum VerdictText {
     for (name, answer, note) in rows {
       text += name.leftAligned(21) + answer.rawValue.leftAligned(note.isEmpty ? 0 : 9) + note + "\n"
     }
+    if verdict.causal == .yes, SessionGuarantee.allCases.contains(where: { verdict[$0] == .no }) {
+      text += "\n" + definitions
+    }
     if let initial = verdict.initialThatExplains { text += "\n" + hint(initial) }
     for violation in verdict.violations.prefix(violationLimit) { text += "\n" + lines(violation) }
     if verdict.keysViolated > min(violationLimit, verdict.violations.count) {
@@ -24,6 +27,14 @@ public enum VerdictText {
     if let causal = verdict.causalViolation { text += "\n" + lines(causal) }
     return text
   }
+
+  /// Textbooks say that causal consistency implies the session guarantees. These definitions don't.
+  private static let definitions = """
+    The definitions differ. Causal is weak causal consistency (CC in Bouajjani et al.,
+    2017): each read may order concurrent writes in its own way. The session guarantees
+    (Terry et al., 1994) need one order of each key's writes for all processes.
+
+    """
 
   private static func linearizableNote(_ verdict: Verdict, _ keys: Int) -> String {
     let unknown = max(0, verdict.keysUnknown.count - verdict.keysWithSiblings)
@@ -76,9 +87,16 @@ public enum VerdictText {
 
   private static func lines(_ violation: CausalViolation) -> String {
     var text = "Causal consistency is violated: \(violation.pattern):\n"
-    for (key, operation) in violation.operations.prefix(20) {
-      text += "  \(line(operation))\(key.isEmpty ? "" : ", key \(OverlapChart.visible(key))")\n"
+    var rows = violation.operations.map { key, operation in
+      line(operation) + (key.isEmpty ? "" : ", key \(OverlapChart.visible(key))")
     }
+    if rows.count > 40 {
+      rows.replaceSubrange(20..<rows.count - 19, with: ["and \(rows.count - 39) more, then"])
+    }
+    if violation.isChain {
+      rows.append("Each follows the one above it, in the same process or by reading its value.")
+    }
+    for row in rows { text += "  \(row)\n" }
     return text
   }
 

@@ -45,9 +45,21 @@ public struct SessionViolation: Equatable, Sendable {
 /// Operations that together violate causal consistency.
 public struct CausalViolation: Equatable, Sendable {
   public var pattern: String
-  /// The operations involved in the violation. Each is paired with its key, because a violation may
+  /// The operations involved, with those that connect its ends, in causal order. Each is paired with its key, because a violation may
   /// span several keys.
   public var operations: [(key: String, operation: Violation.Operation)]
+
+  /// Whether each operation follows the one before it, in one process or by reading its value.
+  public var isChain: Bool {
+    operations.count > 1
+      && zip(operations, operations.dropFirst()).allSatisfy { earlier, later in
+        let (first, second) = (earlier.operation, later.operation)
+        let found = second.function == .cas ? second.from : second.value
+        return first.process == second.process && first.begin < second.begin
+          || earlier.key == later.key && first.function != .read && second.function != .write
+            && found == first.value
+      }
+  }
 
   public static func == (left: CausalViolation, right: CausalViolation) -> Bool {
     left.pattern == right.pattern

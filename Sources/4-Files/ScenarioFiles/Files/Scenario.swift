@@ -28,6 +28,7 @@ public struct Scenario: Equatable, Sendable {
   public var product: String?
   public var source: Source?
   public var opening: Opening?
+  public var story: Story?
   /// Everything that the file lists as assumed, including what no longer applies.
   var assumptions: [Assumption] = []
 

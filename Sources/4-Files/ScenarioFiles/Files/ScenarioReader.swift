@@ -56,6 +56,7 @@ public struct ScenarioReader {
       Field("figure", .text, "the figure or exercise that it stages, such as `DDIA, figure 9-6`"),
       Field("published", .text, "the published result that it replays"),
       Field("opens", .record(Scenario.Opening.fields), "where the dashboard opens it"),
+      Field("story", .record(Story.fields), "the header of a figure: its question and its result"),
       Field("seed", .seed, "the random seed"),
       Field("for", .duration, "how long `run` simulates (default 60s)", aliases: ["duration"]),
     ] + clusterFields + [
@@ -128,12 +129,10 @@ public struct ScenarioReader {
     // them.
     let names = ActionListReader.names(start, after: cluster.actions + recorded.map(\.done))
     var lesson: Lesson?
-    if let node = fields.node("lesson") {
-      let lessons = LessonReader(reader: reader, names: start) { changes throws(ScenarioError) in
-        try self.cluster(fields, with: [changes])
-      }
-      lesson = try lessons.lesson(node)
+    let lessons = LessonReader(reader: reader, names: start) { changes throws(ScenarioError) in
+      try self.cluster(fields, with: [changes])
     }
+    if let node = fields.node("lesson") { lesson = try lessons.lesson(node) }
     var review: ReviewTopic?
     if let node = fields.node("review") {
       let topics = ReviewReader(reader: reader, name: cluster.name, about: about) {
@@ -159,7 +158,28 @@ public struct ScenarioReader {
       opening: try fields.node("opens").map { node throws(ScenarioError) in
         try Scenario.Opening(node, reader)
       },
+      story: try story(fields, of: cluster, lessons),
       assumptions: try Assumption.list(fields.node("assumptions"), reader))
+  }
+
+  private func story(
+    _ root: FieldReader.Fields, of own: ClusterConfiguration, _ lessons: LessonReader
+  ) throws(ScenarioError) -> Story? {
+    guard let node = root.node("story"), knowsNames, knowsEngine else { return nil }
+    let stories = StoryReader(lessons: lessons) { setup, added throws(ScenarioError) in
+      var variant = try cluster(root, with: setup.map { [$0] } ?? [])
+      var items: [YAMLNode] = []
+      for list in [root.node("actions"), added].compactMap({ $0 }) {
+        items += try reader.list(list, "actions", limit: ActionListReader.actionLimit)
+      }
+      let start = ActionNames(of: variant)
+      var actions = ActionListReader(reader: reader, hosts: start.hosts)
+      actions.cluster = variant
+      let all = YAMLNode(position: node.position, content: .sequence(items))
+      variant.actions = try actions.actions(all, start).planned
+      return variant
+    }
+    return try stories.story(node, of: own)
   }
 
   private func source(_ fields: FieldReader.Fields) throws(ScenarioError) -> Scenario.Source? {

@@ -86,12 +86,13 @@ enum OpenMenu {
     func add(
       _ group: String, _ name: String, _ text: String, _ command: AppCommand,
       about: String? = nil, metrics: [Phrase] = [], isHiddenUntilSearch: Bool = false,
-      id: String = ""
+      id: String = "", alias: String? = nil
     ) {
       rows.append(
         ListRow(
           group: group, name: name, text: text, values: metrics,
-          isHiddenUntilSearch: isHiddenUntilSearch, keywords: about ?? "", id: id))
+          isHiddenUntilSearch: isHiddenUntilSearch,
+          keywords: [about, alias].compactMap { $0 }.joined(separator: " "), id: id))
       descriptions.append(about ?? text)
       commands.append(command)
     }
@@ -132,7 +133,8 @@ enum OpenMenu {
       let isFigure = if case .figure = source { true } else { false }
       add(
         isFigure ? "Textbook figures" : "Published results", scenario.name, source.text,
-        .open(scenario.name), about: scenario.about, isHiddenUntilSearch: !isFigure)
+        .open(scenario.name), about: scenario.about, isHiddenUntilSearch: !isFigure,
+        alias: scenario.story?.alias)
     }
     for (design, entry) in clusters where !featured.contains(where: { $0.file == entry.name }) {
       add(design, entry.name, "", .open(entry.name), about: entry.about, isHiddenUntilSearch: true)

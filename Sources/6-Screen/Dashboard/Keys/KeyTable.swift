@@ -82,6 +82,7 @@ extension KeyTable {
         title: state.focus != .clients || state.isZoomed ? "In this panel" : nil,
         rows: PanelKeys.rows(scene, size: size), contexts: contexts)
     }
+    rows.insert(contentsOf: StoryHeader(scene)?.keys ?? [], at: 0)
   }
 
   /// The dialog's own keys, followed by those that every dialog has.

@@ -57,7 +57,9 @@ extension LearnMenuState.Search {
     let name = query.trimmed.lowercased()
     let words = name.split(separator: " ")
     let figures = Catalog.figureNames.filter { id in
-      let text = "figures \(id) \(Scenario.figure(id)?.source?.text ?? "")".lowercased()
+      let figure = Scenario.figure(id)
+      let text = "figures \(id) \(figure?.source?.text ?? "") \(figure?.story?.alias ?? "")"
+        .lowercased()
       return name.count > 2 && words.allSatisfy { text.contains($0) }
     }
     let named =

@@ -6,43 +6,75 @@ import MessageDiagrams
 /// Words the state that is too large for a lifeline: siblings with their version vectors, or the
 /// heartbeat tables of a merge.
 enum DetailLines {
-  static func lines(_ detail: RowDetail, _ simulation: Simulation) -> [Phrase] {
+  static func lines(_ detail: RowDetail, _ simulation: Simulation, width: Int = .max) -> [Phrase] {
     switch detail {
-    case .versions(let replicas): lines(replicas, simulation)
+    case .versions(let replicas):
+      lines(replicas, simulation, width: width) + legend(replicas, simulation)
     case .merge(let merge): lines(merge, simulation)
     }
   }
 
-  /// The most lines that a detail of this kind has.
+  /// The lines that a detail of this kind usually needs.
   static func maxCount(like detail: RowDetail) -> Int {
     switch detail {
-    case .versions(let replicas): min(3, replicas.count)
+    case .versions(let replicas): min(3, replicas.count) + 1
     case .merge: 4
     }
   }
 
-  /// One line for all replicas that have the same versions.
-  private static func lines(_ replicas: [ReplicaVersions], _ simulation: Simulation) -> [Phrase] {
-    replicas.compactMap { replica in
+  /// One line for all replicas that have the same versions. Siblings that don't fit get more lines.
+  private static func lines(_ replicas: [ReplicaVersions], _ simulation: Simulation, width: Int)
+    -> [Phrase]
+  {
+    replicas.flatMap { replica -> [Phrase] in
       let alike = replicas.filter { $0.versions == replica.versions }
-      guard alike[0].host == replica.host else { return nil }
+      guard alike[0].host == replica.host else { return [] }
       let names = alike.map { simulation.host($0.host).name }
       let versions = replica.versions.map {
-        Phrase.strong($0.text) + Phrase(" (\(text($0.clock, simulation)))")
+        Phrase.strong($0.text) + Phrase(" " + text($0.clock, simulation))
       }
-      let list = versions.dropFirst().reduce(versions.first ?? "nothing") {
-        $0 + .soft(" and ") + $1
+      var lines = [
+        .bold(names.joined(separator: " "), .location(simulation.host(replica.host).location))
+          + .soft(" \(plural(names.count, "has", "have")) ") + (versions.first ?? "nothing")
+      ]
+      for version in versions.dropFirst() {
+        if lines[lines.count - 1].columns + 5 + version.columns > width { lines.append(" ") }
+        lines[lines.count - 1] += .soft(" and ") + version
       }
-      return .bold(names.joined(separator: " "), .location(simulation.host(replica.host).location))
-        + .soft(" \(plural(names.count, "has", "have")) ") + list
+      return lines
     }
   }
 
-  /// A version vector, as in `Sx 2, Sy 1`. A write that follows a gap is listed by itself, as `Sx #4`.
+  /// For each node in a version vector, the numbers of its writes that the version includes.
+  private static func writes(_ clock: VectorClock, _ simulation: Simulation)
+    -> [(node: String, numbers: [String])]
+  {
+    Set(clock.entries.map(\.node) + clock.dots.map(\.node)).sorted().map { node in
+      let run = clock.entries.filter { $0.node == node }.map {
+        $0.counter == 1 ? "1" : "1-\($0.counter)"
+      }
+      let later = clock.dots.filter { $0.node == node }.map { "\($0.counter)" }
+      return (simulation.host(node).name, run + later)
+    }
+  }
+
+  /// A version vector, as in `[Sx:1-2 Sy:1]`, or `[n1:1,3,5]` if it has gaps.
   private static func text(_ clock: VectorClock, _ simulation: Simulation) -> String {
-    let entries = clock.entries.map { "\(simulation.host($0.node).name) \($0.counter)" }
-    let dots = clock.dots.map { "\(simulation.host($0.node).name) #\($0.counter)" }
-    return (entries + dots).joined(separator: ", ")
+    let entries = writes(clock, simulation).map { "\($0):\($1.joined(separator: ","))" }
+    return "[\(entries.joined(separator: " "))]"
+  }
+
+  /// Reads one entry of a version vector aloud.
+  private static func legend(_ replicas: [ReplicaVersions], _ simulation: Simulation) -> [Phrase] {
+    guard let clock = replicas.flatMap(\.versions).last?.clock,
+      let (node, numbers) = writes(clock, simulation).first
+    else { return [] }
+    let noun = numbers.count > 1 || numbers[0].contains("-") ? "writes" : "write"
+    return [
+      .soft(
+        "In a version vector, \(node):\(numbers.joined(separator: ",")) means that it includes "
+          + "\(node)'s \(noun) \(numbers.map { $0.replacing("-", with: " to ") }.listed).")
+    ]
   }
 
   private static func lines(_ merge: HeartbeatMerge, _ simulation: Simulation) -> [Phrase] {

@@ -23,6 +23,7 @@ struct DiagramColumns {
   private(set) var columns: [Column] = []
   /// The distance between neighboring lifelines.
   private(set) var pitch = 0
+  let width: Int
   private let names: PartyNames
 
   /// The width of the times to the left of the diagram.
@@ -36,7 +37,7 @@ struct DiagramColumns {
   /// Lays out `wanted`, which is in order of importance. If they don't all fit, the rest share a
   /// column.
   init(_ wanted: [Party], _ names: PartyNames, width: Int) {
-    self.names = names
+    (self.names, self.width) = (names, width)
     let room = Self.room(in: width)
     let kept = wanted.count > room ? Array(wanted.prefix(room - 1)) : wanted
     let pitch = (width - Self.margin) / max(1, min(room, wanted.count))

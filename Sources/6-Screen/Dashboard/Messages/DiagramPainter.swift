@@ -32,7 +32,7 @@ struct DiagramPainter {
     for column in columns.columns {
       guard let state = column.party.flatMap({ states[$0.host] }) else { continue }
       let role = state.tone == .fresh ? .strong : state.tone.role(plain: .text)
-      drawChip(state, role, at: column.x, y, &canvas)
+      drawChip(state, role, at: column.x, isAlone: false, y, &canvas)
     }
   }
 
@@ -47,7 +47,7 @@ struct DiagramPainter {
         return (state, column.x)
       }
     }
-    var taken = chips.map { extent(of: $0.state, at: $0.x) }
+    var taken = chips.map { extent(of: $0.state, at: $0.x, isAlone: chips.count == 1) }
     var label = line.first.counting(line.first.label)
     var shortLabel: String?
     var anchor: Int?
@@ -137,6 +137,10 @@ struct DiagramPainter {
     if line.first.fate == .held {
       canvas.fill(Rect(x: low, y: y, width: high - low, height: 1), "╌", shaft)
     }
+    // A held message has not passed a partition.
+    for wall in walls where line.first.fate == .held && (low...high).contains(wall) {
+      heads.append((wall, "╱", Style(.failed)))
+    }
     for head in heads { canvas.put(head.x, y, head.glyph, head.style) }
     canvas.put(source.x, y, canvas.glyphs.alive, Style(source.role, .bold))
 
@@ -201,26 +205,34 @@ struct DiagramPainter {
 
   // MARK: States and actions
 
-  private func text(of state: HostLabel) -> String {
+  /// A state that is alone on its line may reach past the neighboring lifelines.
+  private func text(of state: HostLabel, isAlone: Bool) -> String {
     let room = columns.columns.count > 1 ? columns.pitch - 1 : Int.max
     let text = state.text.columns + 2 <= room ? state.text : state.short
-    return text.columns + 2 <= room ? " \(text) " : String(text.prefix(max(1, room)))
+    if text.columns + 2 <= room { return " \(text) " }
+    let limit = isAlone ? max(room, 2 * room - 4) : max(2, room)
+    return text.columns <= limit ? text : text.prefix(limit - 1) + "…"
   }
 
-  private func extent(of state: HostLabel, at x: Int) -> Range<Int> {
-    let width = text(of: state).columns
-    return x - width / 2..<x - width / 2 + width
+  /// A state is centered on its lifeline, unless it would then reach past the diagram's edge.
+  private func extent(of state: HostLabel, at x: Int, isAlone: Bool) -> Range<Int> {
+    let width = text(of: state, isAlone: isAlone).columns
+    let start = max(DiagramColumns.margin, min(x - width / 2, columns.width - width))
+    return start..<start + width
   }
 
   private func drawChips(_ chips: [(state: HostLabel, x: Int)], _ y: Int, _ canvas: inout Canvas) {
-    for (state, x) in chips { drawChip(state, state.tone.role(plain: .text), at: x, y, &canvas) }
+    for (state, x) in chips {
+      drawChip(state, state.tone.role(plain: .text), at: x, isAlone: chips.count == 1, y, &canvas)
+    }
   }
 
   private func drawChip(
-    _ state: HostLabel, _ role: Role, at x: Int, _ y: Int, _ canvas: inout Canvas
+    _ state: HostLabel, _ role: Role, at x: Int, isAlone: Bool, _ y: Int, _ canvas: inout Canvas
   ) {
     canvas.text(
-      extent(of: state, at: x).lowerBound, y, text(of: state), Style(role, .bold, on: .chip))
+      extent(of: state, at: x, isAlone: isAlone).lowerBound, y, text(of: state, isAlone: isAlone),
+      Style(role, .bold, on: .chip))
   }
 
   private func drawActions(_ line: DiagramLine, _ y: Int, _ canvas: inout Canvas) {

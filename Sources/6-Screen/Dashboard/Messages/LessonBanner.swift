@@ -2,12 +2,16 @@ import CellUI
 import Formatting
 import Lessons
 
-/// A lesson's text above the message view, in as few rows as possible.
+/// A lesson's text above the message view, in as few rows as possible, or a figure's header.
 struct LessonBanner {
   private var title: Phrase
   private var lines: [LessonLines.Line] = []
 
   var rows: Int { 1 + lines.count }
+
+  init(title: Phrase, lines: [Phrase]) {
+    (self.title, self.lines) = (title, lines.map { LessonLines.Line(text: $0) })
+  }
 
   init(_ scene: Scene, width: Int, maxRows: Int) {
     title = .strong(LessonPanel.title(scene)) + .soft("  " + LessonPanel.note(scene))

@@ -59,6 +59,11 @@ public enum MessageText {
     }
   }
 
+  static func name(of diagram: MessageDiagram, _ simulation: Simulation) -> String {
+    guard !diagram.keys.isEmpty else { return name(of: diagram.query.subject, simulation) }
+    return "keys " + diagram.keys.map { $0.count > 12 ? $0.prefix(11) + "…" : $0 }.listed
+  }
+
   /// What stands beside the row of states above the first message.
   static func statesLabel(of subject: MessageSubject) -> String {
     switch subject {
@@ -80,7 +85,7 @@ public enum MessageText {
     let skipped = max(0, diagram.rows.count - maxRows)
     let before = diagram.states(before: skipped).values.sorted { $0.host < $1.host }
     var lines = [
-      "Messages: \(name(of: diagram.query.subject, simulation)). At first, "
+      "Messages: \(name(of: diagram, simulation)). At first, "
         + states(Array(before.prefix(12))) + (before.count > 12 ? ", and more." : ".")
     ]
     for row in diagram.rows.dropFirst(skipped) {

@@ -21,7 +21,12 @@ struct MessageView {
       canvas.inside(top) { banner.draw(&$0) }
       page = rest
     }
-    let keys = KeyTable(rows: scene.state.top == nil ? MessageKeys.rows(view, scene) : [])
+    let header = page.splitTop(StoryHeader.rows(scene.state, canvas.bounds.size))
+    canvas.inside(header.0) { StoryHeader(scene)?.draw(&$0) }
+    page = header.1
+    let keys =
+      scene.state.top == nil
+      ? KeyTable(dashboard: scene, size: canvas.bounds.size) : KeyTable(rows: [])
     canvas.inside(footer) { keys.drawFooter(scene, &$0) }
 
     let isRoomy = page.height >= 18 || canvas.width < 70
@@ -30,7 +35,8 @@ struct MessageView {
     let (diagram, caption) = page.splitBottom(captionRows + (hasRule ? 1 : 0))
     canvas.inside(diagram) { part in
       drawTitle(&part)
-      let (lines, detail) = part.bounds.inset(top: 1).splitBottom(detailRows(of: part.height - 1))
+      let (lines, detail) = part.bounds.inset(top: 1).splitBottom(
+        detailRows(in: part.bounds.inset(top: 1).size))
       part.inside(lines) { drawDiagram(&$0) }
       part.inside(detail.inset(left: 1, right: 1)) { drawDetail(&$0) }
     }
@@ -44,9 +50,13 @@ struct MessageView {
     canvas.hline(0, 0, canvas.width)
     var title = Phrase.strong(" Messages ") + Phrase("── ", Style(.rule))
     let role = view.showsExample ? "shortest failing order" : view.isNetwork ? "you deliver" : nil
+    // The names of two keys leave no room for the other subjects.
+    let twoKeys = view.content.flatMap { $0.diagram.keys.isEmpty ? nil : $0.diagram }
     for subject in AppReducer.subjects(around: view.query.subject, scene.state, simulation)
-    where role == nil || subject == view.query.subject && !view.showsExample {
-      let name = MessageText.name(of: subject, simulation)
+    where role == nil && twoKeys == nil || subject == view.query.subject && !view.showsExample {
+      let name =
+        twoKeys.map { MessageText.name(of: $0, simulation) }
+        ?? MessageText.name(of: subject, simulation)
       title +=
         subject == view.query.subject
         ? Phrase(" \(name) ", Style(.text, .bold, on: .chip)) + " " : .soft(" \(name)  ")
@@ -84,7 +94,10 @@ struct MessageView {
       canvas.text(1, 1, "Replaying the run…", .soft)
       return
     }
-    let visible = visibleLines(content, rows: canvas.height - 2)
+    let changes = view.showsExample ? nil : DiagramChanges(content.diagram, scene)
+    let formerStates = changes?.formerStates ?? [:]
+    let room = canvas.height - (formerStates.isEmpty ? 2 : 3)
+    let visible = visibleLines(content, rows: room)
     let names = PartyNames(content.diagram, simulation)
     let columns = DiagramColumns(
       parties(content, visible, names, canvas.width), names, width: canvas.width)
@@ -102,7 +115,7 @@ struct MessageView {
       times[$0 - visible.lowerBound].isClock && content.lines[$0].first.action == nil
         && content.lines[$0 - 1].first.action == nil
     }
-    let isSpaced = visible.count + breaks.count <= canvas.height - 2
+    let isSpaced = visible.count + breaks.count <= room
     var y = 2
     var previousTime = ""
     for index in visible {
@@ -123,6 +136,9 @@ struct MessageView {
         canvas.put(DiagramColumns.margin - 1, y, "!", Style(.stale, .bold))
       }
       painter.draw(line, y, &canvas)
+      if let changes, line.rows.contains(where: { changes.newRows.contains($0.id) }) {
+        canvas.phrase(DiagramColumns.margin - 1, y, .changeMark)
+      }
       canvas.clickable(y: y, .row(index))
       if isSelected {
         canvas.put(0, y, "▸", .strong)
@@ -137,6 +153,9 @@ struct MessageView {
     for row in y..<max(y, canvas.height) {
       painter.drawLifelines(faults ?? content.diagram.faults, row, &canvas)
     }
+    guard !formerStates.isEmpty, visible.upperBound == content.lines.count else { return }
+    canvas.phrase(0, y, .soft("original") + .changeMark)
+    painter.drawStates(formerStates, y, &canvas)
   }
 
   /// The lines on screen. They don't scroll: the diagram turns a page when the selection leaves it.
@@ -201,18 +220,20 @@ struct MessageView {
 
   /// How many of the diagram's rows go to the state that lifelines can't show. Under traffic, it gets
   /// only those that the messages leave over.
-  private func detailRows(of height: Int) -> Int {
+  private func detailRows(in size: Size) -> Int {
     guard let lines = view.content?.lines,
       let detail = lines.last(where: { $0.last.detail != nil })?.last.detail
     else { return 0 }
-    let rows = DetailLines.maxCount(like: detail)
-    return height - 2 - rows >= (simulation.isQuiet ? 8 : lines.count) ? rows : 0
+    let needed = DetailLines.maxCount(like: detail)
+    let spare = size.height - 2 - (simulation.isQuiet ? 7 : lines.count)
+    let wanted = max(needed, DetailLines.lines(detail, simulation, width: size.width - 2).count)
+    return spare >= needed ? min(spare, wanted) : 0
   }
 
   private func drawDetail(_ canvas: inout Canvas) {
     guard let selection = view.selection, let detail = view.content?.lines[selection].last.detail
     else { return }
-    let lines = DetailLines.lines(detail, simulation).prefix(canvas.height)
+    let lines = DetailLines.lines(detail, simulation, width: canvas.width).prefix(canvas.height)
     for (y, line) in zip((canvas.height - lines.count)..., lines) { canvas.phrase(0, y, line) }
   }
 

@@ -101,7 +101,27 @@ struct CacheTable {
         canvas.text(x, 2 + row, key.leftAligned(pitch - 1), style, width: pitch - 1)
       }
     }
-    return 2 + rows
+    let changes = formerEvents.suffix(shown.count)
+    guard changes.contains(where: { $0 != nil }) else { return 2 + rows }
+    if margin > 0 { canvas.text(0, 2 + rows, "original", .soft) }
+    for case (let column, let event?) in changes.enumerated() {
+      let (word, sign, style) = Self.label(event)
+      canvas.phrase(
+        margin + column * pitch - 1, 2 + rows, .changeMark + Phrase(hasWords ? word : sign, style))
+    }
+    return 3 + rows
+  }
+
+  /// For each step of a figure's variant, what happened in the figure's own run, if that differs.
+  private var formerEvents: [CacheJournal.Event?] {
+    guard let former = scene.state.story?.baseline?.cacheSteps.dropFirst(server).first else {
+      return []
+    }
+    return steps.enumerated().map { index, step in
+      guard index < former.count, former[index].key == step.key else { return nil }
+      let event = former[index].event
+      return Self.label(event).sign == Self.label(step.event).sign ? nil : event
+    }
   }
 
   private static func label(_ event: CacheJournal.Event) -> (String, sign: String, Style) {

@@ -8,7 +8,7 @@ import Plots
 struct KeysInUse {
   private let scene: Scene
   private let marks: RingMarks
-  /// The keys in the order of their first use. The followed key is always among them.
+  /// The keys in the order of their first use. The followed key is among them, even if unused.
   let keys: [String]
 
   /// Returns nil under traffic.
@@ -17,7 +17,8 @@ struct KeysInUse {
     (self.scene, self.marks) = (scene, marks)
     var seen: Set<String> = []
     let used = scene.simulation.pastActions.compactMap(\.action.requestedKey)
-    keys = (used + [scene.state.followedKey]).filter { seen.insert($0).inserted }
+    let followed = scene.hidesFollowedKey ? [] : [scene.state.followedKey]
+    keys = (used + followed).filter { seen.insert($0).inserted }
   }
 
   /// Draws a title row, and the list below it.
@@ -30,6 +31,10 @@ struct KeysInUse {
 
   /// Draws as many keys as fit around the followed one.
   func draw(_ canvas: inout Canvas) {
+    guard !keys.isEmpty else {
+      canvas.text(2, 0, "none yet", .soft)
+      return
+    }
     let followed = keys.firstIndex(of: scene.state.followedKey) ?? 0
     let shown = keys[DialView.window(canvas.height, of: keys.count, around: followed)]
     let names = shown.map { RingPositions(scene, marks)?.name(ofKey: $0) ?? $0 }
@@ -41,8 +46,18 @@ struct KeysInUse {
       let line = scene.standIns(ofKey: key).reduce(RingPanel.replicas(scene, marks, of: key)) {
         $0 + "  " + marks.label($1.node) + .soft(" for " + marks.name($1.replica))
       }
-      canvas.phrase(width + 4, y, line)
+      let wordings = marksOfChange(of: key).map { line + "  " + $0 }
+      let marked = Phrase.longest(wordings, within: canvas.width - width - 4)
+      canvas.phrase(width + 4, y, marked.isEmpty ? line : marked)
     }
+  }
+
+  /// If a figure's variant has put the key elsewhere, says so in wordings from long to short.
+  private func marksOfChange(of key: String) -> [Phrase] {
+    guard let story = scene.state.story, scene.now >= story.run.end,
+      let former = story.baseline?.holders[key], former != scene.simulation.holders(ofKey: key)
+    else { return [] }
+    return [.changeMark + .soft(" was " + former.joined(separator: " ")), .changeMark]
   }
 }
 

@@ -85,7 +85,8 @@ struct RingFigure {
   }
 
   private var keyPosition: Double? {
-    scene.simulation.position(ofKey: scene.state.followedKey, in: model.current)
+    guard !scene.hidesFollowedKey else { return nil }
+    return scene.simulation.position(ofKey: scene.state.followedKey, in: model.current)
   }
 
   func draw(_ canvas: inout Canvas) {

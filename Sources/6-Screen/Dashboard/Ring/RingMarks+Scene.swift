@@ -6,7 +6,7 @@ extension RingMarks {
   init(_ scene: Scene) {
     let model = scene.pictures.ring.model(scene)
     let key =
-      scene.state.marksKey
+      scene.state.marksKey && !scene.hidesFollowedKey
       ? scene.simulation.position(ofKey: scene.state.followedKey, in: model.current) : nil
     self.init(
       model, scene.simulation, nodes: scene.nodes,

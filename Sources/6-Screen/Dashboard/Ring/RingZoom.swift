@@ -31,8 +31,8 @@ struct RingZoom {
     }
     if hasBands { add(.bands, 3) }
     if RingModel.rebalance(scene.simulation) != nil { add(.streaming, 2) }
-    if let keys { add(.keysInUse, 1 + min(keys.keys.count, 3)) }
-    if marks.model.current.form == .ring {
+    if let keys { add(.keysInUse, 1 + min(max(1, keys.keys.count), 3)) }
+    if marks.model.current.form == .ring, !scene.hidesFollowedKey {
       add(.key, KeyWalk.rows)
     } else if keys == nil {
       add(.key, 2)

@@ -50,6 +50,8 @@ public enum AppCommand: Equatable, Sendable {
   case openEngine(Settings.Engine)
   /// Reopen this cluster with other settings, each given as `PATH=VALUE`.
   case openWith([String])
+  /// Run the open figure again, with its variant or without.
+  case switchVariant
   /// Open a new cluster with this configuration.
   case openCluster(ClusterConfiguration, name: String)
   /// Open a new cluster and run it until `after` has elapsed. Then show the latest request that

@@ -72,6 +72,8 @@ public struct AppState: Equatable, Sendable {
   public var trail: [String] = []
   /// The description of the open scenario. The main loop sets this.
   public var about = ""
+  /// The figure that the open scenario stages. The main loop sets this.
+  public var story: StagedStory?
   /// Whether this cluster or lesson was opened from a page, as an example. Esc then leads back to
   /// that page. The main loop sets this.
   public var isExample = false

@@ -175,7 +175,7 @@ extension PlainSession {
   func messages(_ query: MessageQuery) -> [String] {
     var replay = MessageReplay(query, of: timeline)
     while StopSignal.pending == nil, !replay.advance(along: timeline) {}
-    return MessageText.lines(MessageDiagram(replay.recorder), timeline.simulation)
+    return MessageText.lines(replay.diagram, timeline.simulation)
       .map(Sanitized.line)
   }
 

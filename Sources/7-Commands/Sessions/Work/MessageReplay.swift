@@ -8,8 +8,10 @@ struct MessageReplay {
   let recorder: MessageRecorder
   /// The number of the timeline's actions that the recorder has repeated.
   private var position: Int
-  /// The recorder's revision when its diagram was last taken.
+  /// The sum of the recorders' revisions when the diagram was last taken.
   private var shownRevision: Int?
+  /// The replay of a second key that shares the diagram, if there is one.
+  private var companions: [MessageReplay] = []
 
   /// How much is replayed at once after a key or before a frame. The rest is background work.
   static let slicesPerKey = 8
@@ -31,6 +33,18 @@ struct MessageReplay {
   /// Replays one slice. Returns true once the recorder has reached the timeline's present, or the
   /// end of its query.
   mutating func advance(along timeline: Timeline) -> Bool {
+    let query = recorder.query
+    if companions.isEmpty, case .key(let key) = query.subject, !query.isFocused,
+      let other = timeline.simulation.secondKey(besides: key)
+    {
+      let second = MessageQuery(.key(other), from: query.from, until: query.until)
+      companions = [MessageReplay(second, of: timeline)]
+    }
+    return advanceOwn(along: timeline)
+      && companions.indices.allSatisfy { companions[$0].advanceOwn(along: timeline) }
+  }
+
+  private mutating func advanceOwn(along timeline: Timeline) -> Bool {
     let present = Recording.Moment(
       timeline.simulation.now, after: timeline.simulation.eventsProcessed)
     if let end = recorder.query.until, recorder.simulation.now > end { return true }
@@ -50,11 +64,16 @@ struct MessageReplay {
 
   /// The diagram, if it has changed since the last call.
   mutating func takeDiagram() -> MessageDiagram? {
-    guard shownRevision != recorder.revision else { return nil }
+    let revision = companions.reduce(recorder.revision) { $0 + $1.recorder.revision }
+    guard shownRevision != revision else { return nil }
     // Only the first diagram is made from all rows. Later ones add to what it has settled.
     if shownRevision != nil { recorder.settle() }
-    shownRevision = recorder.revision
-    return MessageDiagram(recorder)
+    shownRevision = revision
+    return diagram
+  }
+
+  var diagram: MessageDiagram {
+    companions.reduce(into: MessageDiagram(recorder)) { $0.merge($1.diagram) }
   }
 }
 
@@ -104,7 +123,7 @@ struct MessageJob: BackgroundJob {
     view.lag = nil
     let diagram = replay!.takeDiagram()
     guard diagram != nil || view.content == nil else { return .current }
-    view.show(diagram ?? MessageDiagram(replay!.recorder))
+    view.show(diagram ?? replay!.diagram)
     return .updated
   }
 
@@ -120,7 +139,7 @@ struct MessageJob: BackgroundJob {
       replay = MessageReplay(skippingTo: present, of: timeline)
       view.show(present)
       _ = replay!.advance(along: timeline)
-      view.show(MessageDiagram(replay!.recorder))
+      view.show(replay!.diagram)
       return
     }
     let shown = SimDuration.seconds(lag.seconds.rounded())

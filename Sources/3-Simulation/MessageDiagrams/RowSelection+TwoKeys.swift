@@ -1,0 +1,50 @@
+@testable import ClusterSim
+
+extension Simulation {
+  /// The other key, if there is no traffic and the requests so far have used exactly one other.
+  public func secondKey(besides key: String) -> String? {
+    let others = Set(pastActions.compactMap(\.action.requestedKey)).subtracting([key])
+    let hasTraffic = settings.workload.rate > 0 || settings.workload.greedyRate > 0
+    return !hasTraffic && others.count == 1 ? others.first : nil
+  }
+}
+
+extension RowSelection {
+  /// Merges the rows of several keys in the order of time, and numbers them anew. A host's state then
+  /// names each key that it has, as in `x=1 y=2`.
+  init(merging parts: [(key: String, selection: RowSelection)]) {
+    self.init()
+    let keys = parts.map(\.key)
+    let hasDistinctInitials = Set(keys.map(\.first)).count == keys.count
+    let shortKeys = hasDistinctInitials ? keys.map { String($0.prefix(1)) } : keys
+    var states = parts.map(\.selection.initial)
+    /// The short form leaves out the keys other than `changed`.
+    func label(_ host: NodeID, changed: Int) -> HostLabel? {
+      guard let own = states[changed][host] else { return nil }
+      let shown = keys.indices.filter { $0 == changed || states[$0][host]?.tone == .fresh }
+      let text = shown.map { "\(keys[$0])=\(states[$0][host]?.text ?? "")" }.joined(separator: " ")
+      return HostLabel(host, text, short: "\(shortKeys[changed])=\(own.short)", own.tone)
+    }
+    for part in parts.indices.reversed() {
+      for (host, state) in states[part] where state.tone != .plain || initial[host] == nil {
+        initial[host] = state.tone == .plain ? state : label(host, changed: part)
+      }
+    }
+    let all = parts.indices.flatMap { part in parts[part].selection.rows.map { (part, $0) } }
+    for (part, original) in all.sorted(by: { $0.1.at < $1.1.at }) {
+      var row = original
+      let isRepeated =
+        row.action != nil && part > 0
+        && parts[0].selection.rows.contains { $0.at == row.at && $0.action == row.action }
+      guard !isRepeated else { continue }
+      for state in row.states { states[part][state.host] = state }
+      row.states = row.states.compactMap { label($0.host, changed: part) }
+      if row.label.hasPrefix(keys[part]) {
+        // A request names its key, however short its arrow is.
+        row.shortLabel = shortKeys[part] + row.label.dropFirst(keys[part].count)
+      }
+      row.id = rows.count
+      rows.append(row)
+    }
+  }
+}

@@ -1,0 +1,84 @@
+import ClusterSim
+import MessageDiagrams
+import ScenarioFiles
+
+/// The figure that the open cluster stages. While its variant runs, this also holds the figure's own
+/// run, so that the instruments can mark what has changed.
+public final class StagedStory: Equatable, Sendable {
+  /// What the instruments showed at the end of the figure's own run.
+  struct Baseline {
+    /// Nil unless the figure is a message diagram without traffic. Under traffic, two runs differ in
+    /// nearly every message.
+    let diagram: MessageDiagram?
+    /// The steps of each cache server.
+    let cacheSteps: [[CacheJournal.Step]]
+    /// The nodes that hold each key in use.
+    let holders: [String: [String]]
+
+    init(_ start: Simulation, until end: Instant, subject: MessageSubject?) {
+      diagram = (start.isQuiet ? subject : nil).map {
+        MessageDiagram(of: $0, from: start, until: end)
+      }
+      var run = start
+      run.run(until: end)
+      cacheSteps = run.cacheServers.indices.map { run.cacheJournal($0).steps }
+      let keys = Set(run.pastActions.compactMap(\.action.requestedKey))
+      holders = Dictionary(uniqueKeysWithValues: keys.map { ($0, run.holders(ofKey: $0)) })
+    }
+  }
+
+  public let story: Story
+  public let screen: Instrument
+  let source: String?
+  /// Nil unless the cluster is the variant.
+  let baseline: Baseline?
+
+  /// - Parameter subject: What the message view shows, if the figure opens on it.
+  public init(
+    _ story: Story, source: String?, screen: Instrument, on simulation: Simulation,
+    subject: MessageSubject?
+  ) {
+    (self.story, self.source, self.screen) = (story, source, screen)
+    var cluster = story.run.cluster
+    cluster.seed = simulation.configuration.seed
+    let isVariant = story.variant?.run.isStart(of: simulation) == true
+    baseline = (isVariant ? try? Simulation(cluster) : nil).map {
+      Baseline($0, until: story.run.end, subject: subject)
+    }
+  }
+
+  /// The same figure on another cluster, such as that of its variant.
+  public func staged(on simulation: Simulation, subject: MessageSubject?) -> StagedStory {
+    StagedStory(story, source: source, screen: screen, on: simulation, subject: subject)
+  }
+
+  public var isVariant: Bool { baseline != nil }
+
+  /// Whether the run pauses at the figure's end. Gossip never rests, so its diagram would move on.
+  public var stopsAtEnd: Bool { screen == .gossip }
+
+  /// The run that the cluster is, or was before someone changed it.
+  public var run: Story.Run { (isVariant ? story.variant?.run : nil) ?? story.run }
+
+  /// The run to which the figure's key switches.
+  public var otherRun: Story.Run? { isVariant ? story.run : story.variant?.run }
+
+  public static func == (one: StagedStory, other: StagedStory) -> Bool { one === other }
+}
+
+extension Simulation {
+  /// The names of a key's replicas, and of the stand-ins that the first running node would choose.
+  func holders(ofKey key: String) -> [String] {
+    let coordinator = storageNodes.first { host($0).state == .up }
+    let standIns = coordinator.map { self.standIns(ofKey: key, chosenBy: $0) } ?? []
+    return (replicas(ofKey: key) + standIns.map(\.node)).map { host($0).name }
+  }
+}
+
+extension Scene {
+  /// Whether a figure's question is open, and the followed key's place would give away the answer.
+  var hidesFollowedKey: Bool {
+    guard let story = state.story, now < story.run.end else { return false }
+    return simulation.lastRequestedKey == nil
+  }
+}

@@ -1,0 +1,98 @@
+import CellUI
+import ClusterSim
+import Formatting
+import ScenarioFiles
+
+/// The header and the keys of a figure, on the screen that shows its point.
+struct StoryHeader {
+  private let staged: StagedStory
+  private let scene: Scene
+  private var story: Story { staged.story }
+
+  private static let key = "s"
+
+  /// Returns nil unless a figure is open, on the message view or in a zoom.
+  init?(_ scene: Scene) {
+    guard let staged = scene.state.shownStory else { return nil }
+    (self.staged, self.scene) = (staged, scene)
+  }
+
+  /// The header's height. It doesn't depend on the text, so the picture below it stays in place.
+  static func rows(_ state: AppState, _ size: Size) -> Int {
+    state.shownStory == nil || size.height < 14
+      ? 0 : size.width >= 80 ? 3 : size.width >= 56 ? 4 : 5
+  }
+
+  /// Whether the decisive moment is still to come.
+  private var isAsking: Bool { scene.now < staged.run.end }
+
+  func draw(_ canvas: inout Canvas) {
+    guard canvas.height > 0 else { return }
+    let settings = story.settings.map { "  " + $0.text(in: scene.simulation) } ?? ""
+    let title = Phrase.strong(story.title) + .soft(settings)
+    let source = Phrase.longest(
+      [.soft(staged.source ?? "")], within: canvas.width - title.columns - 4)
+    let gap = String(
+      repeating: " ", count: max(0, canvas.width - 2 - title.columns - source.columns))
+    let lines = lines(width: max(1, canvas.width - 2), rows: canvas.height - 1)
+    LessonBanner(title: title + gap + source, lines: lines).draw(&canvas)
+  }
+
+  private func lines(width: Int, rows: Int) -> [Phrase] {
+    let simulation = scene.simulation
+    let (text, style): (String, Style) =
+      if isAsking {
+        (story.question.text(in: simulation), .strong)
+      } else if staged.run.describes(simulation) {
+        (staged.run.conclusion.text(in: simulation), .text)
+      } else {
+        ("This run differs from the figure, so its conclusion is left out.", .text)
+      }
+    let wrapped = TextWrap.lines(text, width: width)
+    var lines = wrapped.prefix(rows - 1).map { Phrase($0, style) }
+    if wrapped.count >= rows {
+      lines.append(Phrase(wrapped[(rows - 1)...].joined(separator: " "), style))
+    }
+    guard !isAsking else { return lines }
+    for offer in offers {
+      if lines.count < rows {
+        lines.append(offer)
+      } else if let last = lines.last, last.columns + 2 + offer.columns <= width {
+        lines[lines.count - 1] += "  " + offer
+      }
+    }
+    return lines
+  }
+
+  /// What to try next or, in the variant, how to read its marks.
+  private var offers: [Phrase] {
+    guard !staged.isVariant else { return [.changeMark + .soft(" marks what changed")] }
+    let variant = story.variant.map { Phrase.key(Self.key) + " again with " + $0.name }
+    return [story.suggestion.map { Phrase($0.text(in: scene.simulation)) }, variant].compactMap {
+      $0
+    }
+  }
+
+  /// The keys that come before the screen's own.
+  var keys: [ScreenKey] {
+    let play = isAsking && scene.state.isPaused ? [ScreenKey.pause("play", .essential)] : []
+    guard let variant = story.variant else { return play }
+    // Once the header names the variant, the footer needn't.
+    let label = staged.isVariant ? "original" : isAsking ? "with " + variant.name : "variant"
+    let help = "Run the figure's requests with its variant, or as they were."
+    return play + [
+      ScreenKey(Self.key, label, isAsking ? .normal : .high, help: help) {
+        $1.commands.append(.switchVariant)
+      }
+    ]
+  }
+}
+
+extension AppState {
+  fileprivate var shownStory: StagedStory? { messageView != nil || isZoomed ? story : nil }
+}
+
+extension Phrase {
+  /// Marks what a figure's variant has changed.
+  static let changeMark = Phrase.strong("≠")
+}

@@ -1,0 +1,32 @@
+name: ddia-9-1
+figure: DDIA, figure 9-1
+about: >
+  Not linearizable. The referee writes the final score, and alice reads it from n2. bob reads after her
+  from n3, whose log is late, and finds no score.
+opens: {screen: messages, at: 2500ms, paused: true}
+for: 10s
+cluster:
+  nodes: 3
+  shards: [[n1, n2, n3]]
+storage: {engine: primary-replica, n: 3}
+replication: {mode: async, reads: any}
+cache: {enabled: false}
+workload: {rate: 0}
+actions:
+  - {at: 1s, write: score as referee via n1 holding n3}
+  - {at: 2s, read: score as alice from n2}
+  - {at: 3s, read: score as bob from n3}
+story:
+  title: The final score
+  alias: DDIA, second edition, figure 10-1
+  settings: "{settings.replication.mode} replication"
+  ask: alice has read the final score from n2, and tells bob. He reloads, and his request goes to n3, whose log is late. What will he see?
+  until: 3500ms
+  expect: not linearizable
+  conclude: No score, although he asked after alice had seen it. One copy could never do that, so it is not linearizable.
+  variant:
+    with: the log on time
+    actions: [{at: 2500ms, release: true}]
+    until: 3500ms
+    expect: linearizable
+    conclude: Both saw the score, so this run is linearizable. Nothing guarantees it while any replica may answer.
