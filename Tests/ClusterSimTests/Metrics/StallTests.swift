@@ -55,7 +55,7 @@ import Testing
     #expect((thaws ? after.late : after.failed) == before.stalled)
     #expect(record.causes(in: slices).allSatisfy { !$0.cause.traits.contains(.stalled) })
     #expect(record.finished(in: slices).finished == 0)
-    #expect(after.expired == (thaws ? 0 : before.stalled))
+    #expect(after[.write].late == (thaws ? before.stalledWrites : 0))
   }
 
   @Test func slices_holdTheRequestsThatBeganInThem_asInTheHistory() throws {

@@ -311,7 +311,8 @@ extension Clients {
       return false
     }
     world.traces.stale(read.trace, by: read.invoked - since, versions: count)
-    world.metrics.wasStale(read, source: .queue, by: read.invoked - since, versions: count)
+    world.metrics.wasStale(
+      read, source: .queue, by: read.invoked - since, versions: count, at: world.now)
     world.report(.missedQueuedWrite(since: since), of: read)
     return true
   }
@@ -332,7 +333,7 @@ extension Clients {
     let isFromCache = isCausedByCache(operation, message, &world)
     world.metrics.wasStale(
       operation, source: isFromCache ? .cache : .database, by: operation.invoked - since,
-      versions: behind)
+      versions: behind, at: world.now)
     let read = StaleRead(
       returned: message.entry, writer: NodeID(operation.frontier.node), since: since,
       isFromCache: isFromCache, isOvertaken: isOvertaken)

@@ -13,7 +13,7 @@ extension Clients {
     if let since = missing.compactMap(\.acknowledged).min() {
       world.metrics.wasStale(
         operation, source: message.isCacheHit ? .cache : .database, by: operation.invoked - since,
-        versions: missing.count)
+        versions: missing.count, at: world.now)
       let read = StaleRead(
         returned: message.entry, writer: NodeID(missing[0].write.version.node), since: since,
         isFromCache: message.isCacheHit)

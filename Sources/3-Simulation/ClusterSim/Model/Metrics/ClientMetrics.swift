@@ -92,7 +92,7 @@ public struct ClientMetrics: Equatable, Sendable {
   public var availability: Double? {
     operations == 0 ? nil : Double(ok) / Double(operations)
   }
-  /// These operations, counted by what their clients got. Slow, late and expired ones are not told
+  /// These operations, counted by what their clients got. Slow and late ones are not told
   /// apart.
   public var outcomes: Outcomes {
     var outcomes = Outcomes()

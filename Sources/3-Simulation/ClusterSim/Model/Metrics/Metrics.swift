@@ -273,11 +273,13 @@ public struct Metrics: Sendable {
 
   enum StaleSource { case cache, queue, database }
 
-  mutating func wasStale(_ operation: Operation, source: StaleSource, by time: Int64, versions: Int)
-  {
+  mutating func wasStale(
+    _ operation: Operation, source: StaleSource, by time: Int64, versions: Int, at now: Instant
+  ) {
     let isBeyondGrace = time > Outcomes.grace.nanoseconds
     outcomes.markStale(
-      Int(operation.location), invoked: operation.invoked, isBeyondGrace: isBeyondGrace)
+      Int(operation.location), invoked: operation.invoked, isBeyondGrace: isBeyondGrace,
+      at: now.nanoseconds)
     count(operation) { metrics in
       if isBeyondGrace { metrics.staleBeyondGrace += 1 }
       switch source {

@@ -19,7 +19,8 @@ public struct OutcomeRecord: Equatable, Sendable {
     var reads: UInt16 = 0
     var slow: UInt16 = 0
     var late: UInt16 = 0
-    var expired: UInt16 = 0
+    var lateWrites: UInt16 = 0
+    var lateStale: UInt16 = 0
     var staleBeyondGrace: UInt16 = 0
     var retries: UInt16 = 0
 
@@ -33,7 +34,8 @@ public struct OutcomeRecord: Equatable, Sendable {
       sum.reads += Int(reads)
       sum.slow += Int(slow)
       sum.late += Int(late)
-      sum.expired += Int(expired)
+      sum.lateWrites += Int(lateWrites)
+      sum.lateStale += Int(lateStale)
       sum.staleBeyondGrace += Int(staleBeyondGrace)
       sum.retries += Int(retries)
     }
@@ -187,12 +189,14 @@ public struct OutcomeRecord: Equatable, Sendable {
     if isRead { totals[location].reads += 1 }
     if isSlow { totals[location].slow += 1 }
     if isLate { totals[location].late += 1 }
+    if isLate, !isRead { totals[location].lateWrites += 1 }
     advance(to: now)
     finish(location, invoked: now - latency) { counts in
       Self.count(&counts.fresh)
       if isRead { Self.count(&counts.reads) }
       if isSlow { Self.count(&counts.slow) }
       if isLate { Self.count(&counts.late) }
+      if isLate, !isRead { Self.count(&counts.lateWrites) }
     }
     // Each latency bucket is twice as wide as the previous one.
     let halves = UInt64(max(0, latency - 1)) / 500_000
@@ -201,27 +205,27 @@ public struct OutcomeRecord: Equatable, Sendable {
   }
 
   /// Reclassifies a read that has just succeeded as stale.
-  mutating func markStale(_ location: Int, invoked: Int64, isBeyondGrace: Bool) {
+  mutating func markStale(_ location: Int, invoked: Int64, isBeyondGrace: Bool, at now: Int64) {
+    let isLate = now - invoked >= Outcomes.stallAfter.nanoseconds
+    if isLate { totals[location].lateStale += 1 }
     totals[location].fresh -= 1
     totals[location].stale += 1
     if isBeyondGrace { totals[location].staleBeyondGrace += 1 }
     finish(location, invoked: invoked) { counts in
       if counts.fresh > 0 { counts.fresh -= 1 }
       Self.count(&counts.stale)
+      if isLate { Self.count(&counts.lateStale) }
       if isBeyondGrace { Self.count(&counts.staleBeyondGrace) }
     }
   }
 
   mutating func failed(_ location: Int, isRead: Bool, invoked: Int64, at now: Int64) {
-    let isExpired = now - invoked > Outcomes.stallAfter.nanoseconds
     totals[location].failed += 1
     if !isRead { totals[location].failedWrites += 1 }
-    if isExpired { totals[location].expired += 1 }
     advance(to: now)
     finish(location, invoked: invoked) { counts in
       Self.count(&counts.failed)
       if !isRead { Self.count(&counts.failedWrites) }
-      if isExpired { Self.count(&counts.expired) }
     }
   }
 

@@ -21,8 +21,9 @@ public struct Outcomes: Equatable, Sendable {
   public internal(set) var slow = 0
   /// Successful operations that had stalled first. They also count as `slow`.
   public internal(set) var late = 0
-  /// Failed operations that had waited for longer than `stallAfter`.
-  public internal(set) var expired = 0
+  /// Those of the `late` operations that are writes, and those that are stale reads.
+  public internal(set) var lateWrites = 0
+  public internal(set) var lateStale = 0
   /// The number of retries. Every attempt after an operation's first attempt is a retry.
   public internal(set) var retries = 0
 
@@ -48,44 +49,37 @@ public struct Outcomes: Equatable, Sendable {
   /// The share of successful reads that were fresh; nil if no read succeeded.
   public var freshShare: Double? { reads == 0 ? nil : 1 - Double(stale) / Double(reads) }
 
-  public static func + (one: Outcomes, two: Outcomes) -> Outcomes {
-    var sum = one
-    sum.fresh += two.fresh
-    sum.stale += two.stale
-    sum.failed += two.failed
-    sum.stalled += two.stalled
-    sum.failedWrites += two.failedWrites
-    sum.stalledWrites += two.stalledWrites
-    sum.late += two.late
-    sum.expired += two.expired
-    sum.reads += two.reads
-    sum.slow += two.slow
-    sum.staleBeyondGrace += two.staleBeyondGrace
-    sum.retries += two.retries
-    return sum
+  public static func + (one: Outcomes, two: Outcomes) -> Outcomes { one.combined(with: two, +) }
+
+  public static func - (one: Outcomes, two: Outcomes) -> Outcomes { one.combined(with: two, -) }
+
+  /// The same outcomes, with each operation counted `weight` times.
+  public static func * (outcomes: Outcomes, weight: Int) -> Outcomes {
+    outcomes.combined(with: outcomes) { count, _ in count * weight }
   }
 
-  public static func - (one: Outcomes, two: Outcomes) -> Outcomes {
-    var rest = one
-    rest.fresh -= two.fresh
-    rest.stale -= two.stale
-    rest.failed -= two.failed
-    rest.stalled -= two.stalled
-    rest.failedWrites -= two.failedWrites
-    rest.stalledWrites -= two.stalledWrites
-    rest.late -= two.late
-    rest.expired -= two.expired
-    rest.reads -= two.reads
-    rest.slow -= two.slow
-    rest.staleBeyondGrace -= two.staleBeyondGrace
-    rest.retries -= two.retries
-    return rest
+  private func combined(with other: Outcomes, _ combine: (Int, Int) -> Int) -> Outcomes {
+    var result = self
+    result.fresh = combine(fresh, other.fresh)
+    result.stale = combine(stale, other.stale)
+    result.staleBeyondGrace = combine(staleBeyondGrace, other.staleBeyondGrace)
+    result.failed = combine(failed, other.failed)
+    result.stalled = combine(stalled, other.stalled)
+    result.failedWrites = combine(failedWrites, other.failedWrites)
+    result.stalledWrites = combine(stalledWrites, other.stalledWrites)
+    result.reads = combine(reads, other.reads)
+    result.slow = combine(slow, other.slow)
+    result.late = combine(late, other.late)
+    result.lateWrites = combine(lateWrites, other.lateWrites)
+    result.lateStale = combine(lateStale, other.lateStale)
+    result.retries = combine(retries, other.retries)
+    return result
   }
 }
 
 extension Outcomes {
-  /// The outcomes of the reads alone, or of the writes alone. Slow, late and expired operations and
-  /// retries are not counted by kind, so those counts are 0.
+  /// The outcomes of the reads alone, or of the writes alone. Slow operations and retries are not
+  /// counted by kind, so those counts are 0.
   public subscript(kind: RequestKind) -> Outcomes {
     var part = Outcomes()
     switch kind {
@@ -93,10 +87,12 @@ extension Outcomes {
       (part.reads, part.fresh, part.stale) = (reads, reads - stale, stale)
       part.staleBeyondGrace = staleBeyondGrace
       (part.failed, part.stalled) = (failed - failedWrites, stalled - stalledWrites)
+      (part.late, part.lateStale) = (late - lateWrites, lateStale)
     case .write:
       part.fresh = succeeded - reads
       (part.failed, part.failedWrites) = (failedWrites, failedWrites)
       (part.stalled, part.stalledWrites) = (stalledWrites, stalledWrites)
+      (part.late, part.lateWrites) = (lateWrites, lateWrites)
     }
     return part
   }
@@ -106,12 +102,14 @@ extension Outcomes {
   ///
   /// The shares that failed or stalled must differ by 20 points or by a factor of three, and by more
   /// than three standard errors.
-  public var worseKind: RequestKind? {
-    let kind: RequestKind =
-      self[.write].share(\.unserved) > self[.read].share(\.unserved) ? .write : .read
+  public var worseKind: RequestKind? { worseKind(in: \.unserved) }
+
+  /// Like `worseKind`, for any harm that is counted by kind.
+  public func worseKind(in harm: KeyPath<Outcomes, Int>) -> RequestKind? {
+    let kind: RequestKind = self[.write].share(harm) > self[.read].share(harm) ? .write : .read
     let (worse, better) = (self[kind], self[kind.other])
-    guard worse.unserved >= 3, worse.total > 0, better.total > 0 else { return nil }
-    let (high, low, pooled) = (worse.share(\.unserved), better.share(\.unserved), share(\.unserved))
+    guard worse[keyPath: harm] >= 3, worse.total > 0, better.total > 0 else { return nil }
+    let (high, low, pooled) = (worse.share(harm), better.share(harm), share(harm))
     let variance = pooled * (1 - pooled) * (1 / Double(worse.total) + 1 / Double(better.total))
     let isLarge = high >= 0.01 && (high - low >= 0.2 || high >= 3 * low)
     return isLarge && (high - low) * (high - low) > 9 * variance ? kind : nil
@@ -122,6 +120,7 @@ extension Outcomes {
     var outcomes = self
     outcomes.stale = min(stale, count)
     outcomes.fresh = succeeded - outcomes.stale
+    outcomes.lateStale = min(lateStale, outcomes.stale)
     return outcomes
   }
 

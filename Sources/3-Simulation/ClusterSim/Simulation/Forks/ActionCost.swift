@@ -17,6 +17,11 @@ public struct ActionCost: Sendable {
   /// run, and `baselineLoss` in the fork without the action.
   public private(set) var actualLoss = Loss()
   public private(set) var baselineLoss = Loss()
+  /// What clients got over the same period, in the real run and in the fork.
+  public internal(set) var actualOutcomes = Outcomes()
+  public internal(set) var baselineOutcomes = Outcomes()
+  /// The switches and modes that the action changed on the side, each as `path=value`.
+  public internal(set) var sideEffects: [String] = []
   /// Whether there is a baseline (a fork without the action) to compare the run with. False if the
   /// cluster is too large to fork.
   public let isCompared: Bool

@@ -11,6 +11,7 @@ public struct Counterfactuals {
     var baseline: Fork?
     /// The cumulative harm to clients in the main run, recorded just before the action was applied.
     let lossBefore: Loss
+    let outcomesBefore: Outcomes
     let latenciesBefore: LatencyHistogram
     /// True for a setting change, and for any action that is taken during a fault but is not itself
     /// a fault. Adjustments are also applied to the latest fault's baseline (the fork without that
@@ -19,7 +20,7 @@ public struct Counterfactuals {
     /// Samples of the main run's total harm to clients. The baseline (the fork without the action)
     /// may lag behind the main run, so each sample waits here until the baseline reaches the
     /// sample's time.
-    var pending: [(at: Instant, loss: Loss, latencies: LatencyHistogram)] = []
+    var pending: [(at: Instant, loss: Loss, outcomes: Outcomes, latencies: LatencyHistogram)] = []
   }
 
   private var entries: [Entry] = []
@@ -128,11 +129,12 @@ public struct Counterfactuals {
       return
     }
     freezeLatestCost(at: now, before)
+    var cost = ActionCost(action, at: now, isCompared: fits)
+    if !action.isSetting { cost.sideEffects = after.settings.modes(unlike: before.settings) }
     entries.append(
       Entry(
-        cost: ActionCost(action, at: now, isCompared: fits),
-        baseline: fits ? fork(applying: earlier) : nil, lossBefore: before.loss,
-        latenciesBefore: before.latencies,
+        cost: cost, baseline: fits ? fork(applying: earlier) : nil, lossBefore: before.loss,
+        outcomesBefore: before.metrics.outcomes.total, latenciesBefore: before.latencies,
         isAdjustment: isAdjustment))
     if entries.count > Self.maxEntries { entries.removeFirst() }
     dropFinishedBaselines()
@@ -158,7 +160,8 @@ public struct Counterfactuals {
     guard let entry = entries.last, entry.baseline != nil,
       now >= entry.pending.last?.at ?? entry.cost.comparedUntil
     else { return }
-    entries[entries.count - 1].pending.append((now, simulation.loss, simulation.latencies))
+    entries[entries.count - 1].pending.append(
+      (now, simulation.loss, simulation.metrics.outcomes.total, simulation.latencies))
   }
 
   /// Performs the once-a-second updates if the main run has entered a new second.
@@ -223,6 +226,9 @@ public struct Counterfactuals {
     let (baseline, before) = (entries[index].baseline!.simulation, entries[index].lossBefore)
     entries[index].cost.extend(
       to: next.at, actual: next.loss.since(before), baseline: baseline.loss.since(before))
+    let served = entries[index].outcomesBefore
+    entries[index].cost.actualOutcomes = next.outcomes.since(served)
+    entries[index].cost.baselineOutcomes = baseline.metrics.outcomes.total.since(served)
     let earlier = entries[index].latenciesBefore
     entries[index].cost.latency = LatencyChange(
       baseline: baseline.latencies.since(earlier), actual: next.latencies.since(earlier))
@@ -240,6 +246,29 @@ public struct Counterfactuals {
     for index in entries.indices.dropLast()
     where entries[index].pending.isEmpty && index != latestFault {
       entries[index].baseline = nil
+    }
+  }
+}
+
+extension Outcomes {
+  /// The outcomes since an earlier moment of the run. A request that was stalled then and still is
+  /// counts too.
+  fileprivate func since(_ earlier: Outcomes) -> Outcomes {
+    var outcomes = self - earlier
+    (outcomes.stalled, outcomes.stalledWrites) = (stalled, stalledWrites)
+    return outcomes
+  }
+}
+
+extension Settings {
+  /// The switches and modes that differ from `other`, each as `path=value`. Counts and the switch
+  /// of a whole tier are left out, because they only repeat that machines were added or removed.
+  fileprivate func modes(unlike other: Settings) -> [String] {
+    guard self != other else { return [] }
+    return SettingCatalog.all.compactMap { setting in
+      let value = setting.text(in: self)
+      let isMode = value.first?.isLetter == true && !setting.path.hasSuffix(".enabled")
+      return isMode && value != setting.text(in: other) ? "\(setting.path)=\(value)" : nil
     }
   }
 }
