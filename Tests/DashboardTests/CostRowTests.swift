@@ -24,11 +24,8 @@ import Testing
     return ActionRows.rows(scene, limit: 64)
   }
 
-  /// The numbers in a text that are followed by `noun`, except those of a loss that was prevented.
-  private static func counts(of noun: Substring, in phrase: Phrase?) -> [Int] {
-    let words = (phrase?.text ?? "").filter { $0 != "," }.split(separator: " ")
-      .filter { $0 != "more" }
-    return zip(words, words.dropFirst()).compactMap { $1 == noun ? Int($0) : nil }
+  private static func text(_ row: ActionRows.Row) -> String {
+    row.costs.map(\.text).joined(separator: "  ")
   }
 
   @Test(arguments: 1...24 as ClosedRange<UInt64>)
@@ -49,17 +46,16 @@ import Testing
     }
     bench.run(until: time + 3)
 
-    let (rows, loss) = (Self.rows(bench), bench.simulation.loss)
-    #expect(rows.flatMap { Self.counts(of: "failed", in: $0.cost) }.reduce(0, +) <= loss.failed)
-    #expect(rows.flatMap { Self.counts(of: "stale", in: $0.cost) }.reduce(0, +) <= loss.stale)
-    for row in rows {
-      // "With" and "without" are totals of one metric, and the cost is their difference.
-      guard let comparison = row.comparison else { continue }
-      let numbers = comparison.text.filter { $0 != "," }.split(separator: " ").compactMap {
-        Int($0)
-      }
-      try #require(numbers.count == 2)
-      #expect(row.cost?.text.contains(NumberFormat.count(abs(numbers[0] - numbers[1]))) == true)
+    // An average is that of the run's own requests between two actions.
+    let past = bench.simulation.pastActions
+    for row in Self.rows(bench) {
+      guard let shown = Self.text(row).firstMatch(of: /average: failed [\d.]+% → ([\d.]+%)/),
+        let end = bench.counterfactuals.costs.last(where: { $0.at == row.at })?.frozenAt,
+        past.count(where: { $0.at == row.at }) == 1
+      else { continue }
+      let (before, after) = (past.first { $0.at == row.at }!.before, past.first { $0.at == end }!.before)
+      let failed = Double(after.failed - before.failed)
+      #expect(shown.1 == NumberFormat.percent(failed / Double(after.total - before.finished)))
     }
   }
 
@@ -68,12 +64,11 @@ import Testing
     bench.run(until: 2)
     bench.press("P", .enter)
     bench.run(until: 6.5)
-    let failed = bench.simulation.loss.failed
+    let served = bench.simulation.metrics.outcomes.total - bench.simulation.pastActions[0].before
     bench.press("K")
     bench.run(until: 12)
-    let cost = Self.rows(bench)[1].cost
-    #expect(Self.counts(of: "failed", in: cost) == [failed])
-    #expect(cost?.text.hasSuffix("until 00:06") == true)
+    let failed = NumberFormat.percent(served.share(\.failed))
+    #expect(Self.rows(bench)[1].costs.first?.text == "4.5s average: failed 0% → \(failed)")
   }
 
   /// `a` trades failed requests for stale reads. Its row must report both effects or neither.
@@ -84,19 +79,20 @@ import Testing
     bench.run(until: 8)
     bench.press("a")
     var cost = ""
-    for second in 9...19 {
+    for second in 10...19 {
       bench.run(until: Double(second))
-      cost = Self.rows(bench)[0].cost?.text ?? ""
+      cost = Self.text(Self.rows(bench)[0])
       #expect(cost.contains("stale") == cost.contains("failed"), "\(second): \(cost)")
     }
-    #expect(cost.contains("fewer failed"))
+    let failed = try #require(cost.firstMatch(of: /failed (\d+)% → (\d+)%/))
+    #expect(Int(failed.1)! > 2 * Int(failed.2)!)
     #expect(Self.rows(bench)[0].label.text == "R=1 W=1")
     bench.press("U")
     let before = bench.simulation.lostWrites.count
     bench.run(until: 25)
     let lost = bench.simulation.lostWrites.count - before
     #expect(lost > 1)
-    #expect(Self.rows(bench)[0].cost?.text == "\(lost) writes lost")
+    #expect(Losses.wordings(bench.simulation)[0].text.hasPrefix("\(lost) lost at the heal"))
   }
 
   /// Restarting one of two dead nodes leaves the other one's replicas behind.

@@ -37,7 +37,7 @@ import Testing
   @Test func healthyCluster_isCalm_andNamesTheCacheAsTheSourceOfItsStaleReads() throws {
     let scene = try Self.scene(until: 8)
     #expect(scene.diagnosis.outcomes.stale > 0 && !scene.diagnosis.affectsClients)
-    #expect(scene.diagnosis.staleSource == "cache")
+    #expect(scene.diagnosis.staleReads.first?.kind.source == "cache")
     #expect(Headline(scene).phrase().text == "Healthy. No requests are failing.")
   }
 
@@ -46,7 +46,7 @@ import Testing
     #expect(scene.diagnosis.mainFailures.map(\.kind) == [.noQuorum])
     #expect(scene.diagnosis.mainStaleReads.map(\.kind) == [.cache])
     #expect(scene.diagnosis.tradeoff == .cp)
-    #expect(Headline(scene).phrase().text.hasPrefix("Network partitioned."))
+    #expect(Headline(scene).phrase().text.hasPrefix("Partitioned."))
     #expect(Self.why(scene).contains("invalidations can't cross the partition"))
   }
 
@@ -102,9 +102,9 @@ import Testing
   @Test func partitionBehindAWebTier_hasNoBottleneck() throws {
     let scene = try Self.scene(
       "web-shop", ["path.cdn.static=0%"], [(2, .partition(.halves))], until: 8)
-    #expect(scene.diagnosis.isFailing)
+    #expect(scene.diagnosis.isDisrupted)
     #expect(scene.bottleneck == nil)
-    #expect(scene.diagnosis.staleSource == "CDN")
+    #expect(scene.diagnosis.staleReads.first?.kind.source == "CDN")
   }
 
   @Test func deadPrimary_isNamedUntilItIsReplaced() throws {
@@ -136,18 +136,16 @@ import Testing
       Headline(scene).phrase().text.hasPrefix("n1 has a gray failure, and n2 and n3 are down."))
   }
 
-  @Test func narrowHeadline_keepsTheMostCostlyFault() throws {
+  @Test func narrowHeadline_countsTheFaults() throws {
     let actions = [
       (1, Action.gray(host: "n1")), (1, .lossy(host: "n2", share: 0.2)),
       (1, .outage(location: "west")),
     ]
-    let simulation = try Self.scene("dc-outage", [], actions, until: 2).simulation
+    let headline = Headline(try Self.scene("dc-outage", [], actions, until: 5))
     #expect(
-      FaultText.states(of: simulation.faults.reversed(), simulation) == [
-        "n1 has a gray failure, n2 loses 20% of its messages, and west is down",
-        "n2 loses 20% of its messages and west is down, with 1 other fault",
-        "west is down, with 2 other faults",
-      ])
+      headline.phrase().text.hasPrefix(
+        "n1 has a gray failure, n2 loses 20% of its messages, and west is down. "))
+    #expect(headline.phrase(width: 64).text.hasPrefix("3 faults. "))
   }
 
   @Test func coldCachesDuringAPartition_areNamedWithIt() throws {
@@ -164,12 +162,14 @@ import Testing
     #expect(Self.why(scene).contains("reads race with invalidations"))
   }
 
-  @Test func writesLostInAnEarlierFailover_areNotShownBesideALaterFault() throws {
+  @Test func writesLostInAnEarlierFailover_areNotBlamedOnALaterFault() throws {
     let failover = [(2, Action.kill(host: "n1")), (8, .restart(host: "n1"))]
     let recovered = try Self.scene("failover-async", [], failover, until: 12)
-    #expect(Headline(recovered).phrase().text.contains("lost"))
+    #expect(recovered.hasLostWork)
     let burst = (12, Action.burst(factor: 2, length: .seconds(10)))
     let later = try Self.scene("failover-async", [], failover + [burst], until: 16)
+    #expect(!later.hasLostWork)
+    #expect(Losses.wordings(later.simulation)[0].text.contains(/^\d+ lost in the failover at 00:0/))
     #expect(Headline(later).phrase().text == "Traffic is 2x normal. No requests are failing.")
   }
 

@@ -254,8 +254,7 @@ import Testing
     let cluster = try Fixture.cluster(seconds: 2) { $0.workload.rate = 100 }
     let (rows, dial, study) = try Self.figures("storage.versions", cluster)
     #expect(rows["a 5s partition loses"]?[0].text == "nothing")
-    let caption = dial.captions(study.figures(of: dial, in: cluster), present: 0)[0]
-    #expect(caption.hasSuffix("write quorums overlap, so no write is lost."))
+    #expect(dial.captions(study.figures(of: dial, in: cluster)).isEmpty)
   }
 
   @Test func hotKey_lastsForTheMeasurement() throws {
@@ -347,19 +346,18 @@ import Testing
   @Test func caption_claimsOnlyWhatTheFiguresShow() {
     let rows = ["load", "age", "other"].map { Dial.Row($0, .count) { _ in .unknown } }
     let trade = Trade(
-      subject: "More", gains: [.init(rows[0], "helps")], costs: [.init(rows[1], "hurts")],
-      whyFree: { _ in "why" })
+      subject: "More", gains: [.init(rows[0], "helps")], costs: [.init(rows[1], "hurts")])
     let dial = Dial(
       title: "", trade: trade, values: ["less", "more"].map { Dial.Value(label: $0, actions: []) },
       experiments: [Experiment(rows: rows)])
     func caption(_ more: [Int]) -> String? {
-      dial.captions([[50, 50, 50], more].map { $0.map { .count($0) } }, present: 0).first
+      dial.captions([[50, 50, 50], more].map { $0.map { .count($0) } }).first
     }
     #expect(caption([10, 90, 50]) == "More helps, but hurts.")
     #expect(caption([10, 50, 90]) == "More helps.")
-    #expect(caption([10, 51, 50]) == "More costs nothing here: why.")
-    #expect(caption([51, 49, 50]) == "No value is better here: why.")
-    #expect(caption([90, 10, 50]) == "The usual trade-off doesn't hold here.")
+    #expect(caption([10, 51, 50]) == nil)
+    #expect(caption([51, 49, 50]) == nil)
+    #expect(caption([90, 10, 50]) == nil)
   }
 }
 

@@ -25,12 +25,30 @@ import Testing
     ("--kind mysql --nodes 3", "You can't lose the primary."),
     ("--kind etcd --nodes 2", "You can't lose even one node."),
     ("--kind etcd --nodes a=2,b=1", "You can lose any one node, but not a."),
-    ("--kind postgresql --nodes 3", "You can lose any one node, but writes go with it."),
+    ("--kind postgresql --nodes 3", "You can lose any one node."),
   ])
   func verdict_saysWhatCanBeLost(_ options: String, _ expected: String) throws {
     // At this rate, every failover catches a write that has not been replicated.
     let scenario = try ProductFailure.scenario(options, overrides: ["replication.ship_delay=1s"])
     #expect(try ProductFailure.study(scenario).results.verdict?.conclusion == expected)
+  }
+
+  /// The deposed primary serves until its lease runs out, so the outage begins late.
+  @Test func outageThatBeginsLate_hasItsInterval_andItsLossIsInTheVerdict() throws {
+    let results = try Self.results("--kind postgresql --nodes 3")
+    let cost = try #require(results.risks.first { $0.text == "partition peers n1" }?.cost)
+    #expect(cost.effect.contains(/^100% fail from 1\ds to [23]\ds$/), "\(cost.effect)")
+    #expect(results.verdict?.support.contains("Worst for data: \(cost.lossText)") == true)
+  }
+
+  @Test(arguments: [("postgresql", "kill n1", "can lose"), ("postgresql", "kill n3", "0"), ("etcd", "kill n1", "0")])
+  func runThatLosesNothing_saysZeroOnlyIfALossIsRuledOut(
+    _ product: String, _ failure: String, _ text: String
+  ) throws {
+    let scenario = try ProductFailure.scenario(
+      "--kind \(product) --nodes 3", overrides: ["workload.read_share=100%"])
+    let cost = try ProductFailure.study(scenario, of: failure).results.rows[0].worst.cost
+    #expect(cost?.lostWritesText == text)
   }
 
   @Test func genericOutcome_neverReassures() throws {
@@ -40,10 +58,10 @@ import Testing
     #expect(verdict.tone == .unknown && !verdict.conclusion.contains("You can lose"))
   }
 
-  @Test func initialHarm_namesWritesIfReadsAreFine() throws {
+  @Test func worstHarm_namesWritesIfReadsAreFine() throws {
     let scenario = try ProductFailure.scenario("--kind cassandra --nodes 3 --write all")
     let harm = try #require(
-      ProductFailure.study(scenario, of: "kill n1").results.rows[0].initialHarm)
+      ProductFailure.study(scenario, of: "kill n1").results.rows[0].worst.cost?.worstHarm?.harm)
     #expect(harm.kind == .failed && harm.requests == .write && harm.share > 0.95)
   }
 

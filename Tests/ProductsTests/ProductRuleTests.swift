@@ -63,7 +63,7 @@ import Testing
       try ProductFailure.simulation("--nodes a=3,b=3"), actions: [.gray(host: "n1")],
       for: .seconds(5))
     while study.advance(events: .max) {}
-    #expect(study.risks[0].cost?.recovery.hasPrefix("down for ") == true)
+    #expect(study.risks[0].cost?.recovery.hasSuffix("% of requests stay down") == true)
     study = RiskStudy(
       try ProductFailure.simulation("--kind mysql --nodes a=1,b=1"),
       actions: [.partition(.dataCenter(location: "a"))], for: .seconds(5))

@@ -15,7 +15,7 @@ import Testing
 
   @Test func unflushedWrites_areNotBlamedOnADeadCache() throws {
     try Self.expect(
-      "write-back-loss", "+19", says: "until it flushes", "are lost. As before, ", "stale (cache)",
+      "write-back-loss", "+19", says: "until it flushes", "lost with the cache at",
       not: "invalidations")
   }
 
@@ -38,17 +38,17 @@ import Testing
   }
 
   @Test func returningPrimary_isNotBlamedForBeingSlow() throws {
-    try Self.expect("failover-async", "+7 S +14", says: "n1 is back", not: "Slow responses")
+    try Self.expect("failover-async", "+7 S +14", says: "restart n1", not: "Slow responses")
   }
 
   @Test func writesStrandedOnADeadPrimary_areLost_notLagging() throws {
     try Self.expect(
-      "semi-sync-fallback", "+4 L +22", says: "Lost writes (100%", not: "Replica lag")
+      "semi-sync-fallback", "+4 L +22", says: "Lost writes: ", not: "Replica lag")
   }
 
-  @Test func headline_namesTheCauseOfFailures_evenIfStaleReadsOutnumberThem() throws {
+  @Test func why_namesTheCauseOfFailures_evenIfStaleReadsOutnumberThem() throws {
     try Self.expect(
-      "sloppy-hints", "+1 P Enter +4 L +5", says: "partitioned and n1 loses 20% of its messages")
+      "sloppy-hints", "+1 P Enter +4 L +5", says: "Partitioned, and n1 loses 20% of its messages", "Packet loss")
   }
 
   @Test func grayNodeAndDeadNodes_areBothNamed() throws {
@@ -57,7 +57,7 @@ import Testing
   }
 
   @Test func lostWrites_nameTheFaultThatLostThem_besideAHarmlessOne() throws {
-    try Self.expect("failover-async", "+12 H +9", says: "n1 is back", "writes are lost")
+    try Self.expect("failover-async", "+12 H +9", says: "lost in the failover at")
   }
 
   @Test func semiSyncFallback_isExplained() throws {
@@ -90,9 +90,9 @@ import Testing
       "multi-primary-conflict", "+9 L +5", says: "Packet loss", not: "network is partitioned")
   }
 
-  @Test func staleReadsThatNoFaultCaused_haveTheirSourceInTheHeadline() throws {
+  @Test func staleReadsThatNoFaultCaused_haveTheirOwnCause() throws {
     var screen = try ScriptedScreen(builtIn: "web-shop", "path.cdn.static=0%")
-    screen.expect("+3 L +5", says: ["web1 loses 20%", "of reads are stale (CDN)."])
+    screen.expect("+3 L +5", says: ["web1 loses 20%", "of reads are stale", "CDN: edge"])
   }
 
   @Test func coalescedReadsStuckOnAGrayNode_areBlamedOnIt_notOnTheCache() throws {
@@ -123,18 +123,20 @@ import Testing
 
   // MARK: Rows and bars
 
-  @Test func availability_agreesWithTheHeadline_whileEarlierRequestsFail() throws {
-    var screen = try ScriptedScreen(builtIn: "retry-storm")
-    let text = screen.text(after: "+3 P Enter +5")
-    let failing = try #require(text.firstMatch(of: /(\d+)% of requests are failing/), "\(text)")
-    let available = try #require(text.firstMatch(of: /availability +(\d+)%/), "\(text)")
-    #expect(Int(failing.1)! + Int(available.1)! == 100, "\(text)")
+  @Test func requestsFromBeforeAFault_areNotReportedAsItsEffect() throws {
+    try Self.expect(
+      "default", "+2 P Enter +0.9", says: "Partitioned. Measuring.", not: "No requests are failing")
   }
 
-  @Test func firstFailures_areNotShownBesideFullAvailability() throws {
-    try Self.expect(
-      "default", "+2 P Enter +0.9", says: "have failed so far", not: "availability     100%",
-      "% fresh")
+  @Test func settingThatAnActionChangesOnTheSide_isListed() throws {
+    var screen = try ScriptedScreen(product: "redis", nodes: "a=2")
+    screen.expect("+1 A +2", says: ["sets replication.reads=any"])
+  }
+
+  @Test func staleCache_keepsCPFromBeingExplainedAsFresh() throws {
+    var screen = try ScriptedScreen(builtIn: "default")
+    let text = screen.text(after: "+3 P Enter +2")
+    #expect(text.contains(/Now .*CP, but the cache serves stale reads/), "\(text)")
   }
 
   @Test func keysWithNoReachableReplica_doNotMakeTheDatabaseCP() throws {
@@ -146,12 +148,12 @@ import Testing
       "slow-store-backs-up", "+19", says: "n1, n2 and n3 10 times slower", not: "no measurable")
   }
 
-  @Test func largeButUnprovenCost_showsBothTotals() throws {
-    try Self.expect("default", "+1 Y +4 P Enter +2", says: " without it)", not: "measuring")
+  @Test func largeButUnprovenCost_showsBothShares() throws {
+    try Self.expect("default", "+1 Y +4 P Enter +2", says: "% → ", not: "measuring")
   }
 
   @Test func failedReads_areNotCountedAsFewerStaleReads() throws {
-    try Self.expect("lagging-replica", "+9 Y +5", says: " failed", not: "fewer stale")
+    try Self.expect("lagging-replica", "+9 Y +5", says: "failed 0% → ", not: "fewer")
   }
 
   @Test func repeatedFault_isNotCalledHarmless() throws {

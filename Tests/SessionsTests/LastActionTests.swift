@@ -2,7 +2,7 @@ import ClusterSim
 import ScenarioFiles
 import Testing
 
-/// The screen is about the last action, and each sentence about its own subject.
+/// The headline states, and only panel 6 says what the last action added.
 @Suite struct LastActionTests {
   private static func headline(_ text: String) -> Substring { text.split(separator: "\n")[1] }
 
@@ -20,18 +20,18 @@ import Testing
       let available = healed.text(after: "\(wait(0, 2)) a \(wait(4, 8))")
       #expect(available.contains(/Now .*% stale.* AP/), "\(available)")
       let text = healed.text(after: "U +3")
-      #expect(text.contains(/heal the partition +\d+ writes lost/), "\(text)")
+      #expect(text.contains(/\d+ lost at the heal/), "\(text)")
       for _ in 0..<5 {
         var screen = healed
         var text = screen.text(after: "\(wait(0, 4)) K \(wait(5, 7))")
-        while !text.contains(/No (requests are failing|errors)/) {
+        while !text.contains("No requests are failing") {
           try #require(screen.simulation.now < .second(60), "\(text)")
           text = screen.text(after: "+1")
         }
         let headline = Self.headline(text)
         #expect(headline.contains("n1 is down. No ") && !headline.contains("lost"), "\(text)")
         #expect(text.contains("Why  Every key still has"), "\(text)")
-        #expect(text.contains("not from this fault: "), "\(text)")
+        #expect(text.contains(/\d+ lost at the heal/), "\(text)")
         screen.expect(". +0", says: ["gossip about n1", "suspect"], not: ["is lost"])
       }
     }
@@ -41,7 +41,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "default", "cache.enabled=false", "workload.rate=200")
     screen.expect(
       "+1 P Enter +6 :delay_n1_2ms +4",
-      says: ["No new errors now. As before (partition), ", "As before: No quorum"])
+      says: ["Partitioned, and n1", "No quorum: ", "Without delay n1"])
   }
 
   @Test func fault_isNotBlamedForItemsThatAreLostAnyway() throws {
@@ -49,10 +49,10 @@ import Testing
       builtIn: "default", "storage.engine=multi-primary", "cache.enabled=false",
       "workload.rate=100",
       "workload.read_share=50%", "workload.read_modify_write=true", "workload.keys=30")
-    screen.expect("+5", says: ["acknowledged items are lost"])
-    screen.expect(":delay_n1_1ms +6", says: ["As before"], not: ["items are lost", "items lost."])
-    let text = screen.text(after: "+0")
-    #expect(text.contains(/not from this fault: \d+ items lost/), "\(text)")
+    screen.expect("+5", says: [" items lost"])
+    let text = screen.text(after: ":delay_n1_1ms +6")
+    #expect(text.contains(/What it cost .*\d+ items lost/), "\(text)")
+    #expect(!text.contains(/delay.*lost/), "\(text)")
   }
 
   /// West's web servers can't reach the new session store in time, with or without the outage.
@@ -69,27 +69,30 @@ import Testing
       builtIn: "default", "storage.n=1", "storage.r=1", "storage.w=1", "cache.enabled=false",
       "workload.read_modify_write=true", "workload.read_share=50%", "workload.rate=200")
     screen.expect(
-      "+1 :kill_n1 +6", says: ["of reads are failing. Each write needs a read"], not: ["are fine"])
+      "+1 :kill_n1 +6", says: ["of reads are failing."], not: ["are fine"])
   }
 
-  @Test func faultThatAddsFailures_saysHowManyWouldFailAnyway() throws {
+  @Test func faultThatAddsFailures_showsBothShares() throws {
     var screen = try ScriptedScreen(builtIn: "default", "cache.enabled=false", "workload.rate=200")
     let text = screen.text(after: "+1 P Enter +6 :kill_n2 :kill_n7 +6")
     let shares = try #require(
-      text.firstMatch(of: /(\d+)% of requests.* (\d+)% would fail anyway/), "\(text)")
-    #expect(Int(shares.1)! > Int(shares.2)! && (40...65).contains(Int(shares.2)!), "\(text)")
+      text.firstMatch(of: /kill n7 +failed (\d+)% → (\d+)%/), "\(text)")
+    #expect(Int(shares.2)! > Int(shares.1)! && (40...65).contains(Int(shares.1)!), "\(text)")
   }
 
   @Test func withoutErrors_messagesTellTheFaultsStory() throws {
     var quiet = try ScriptedScreen(builtIn: "default", "workload.rate=0")
     quiet.expect("+5 K +8 .", says: ["gossip about n1", "suspect"])
     var slow = try ScriptedScreen(product: "postgresql", nodes: "a=3")
-    slow.expect("+2 S +3 .", says: ["slow"])
+    slow.expect("+2 S +3 .", says: [" took ", "while n1 is 10 times slower"])
+    var lagging = try ScriptedScreen(builtIn: "lagging-replica")
+    lagging.expect("+5 P Enter +35 .", says: [], not: ["key user:"])
   }
 
   @Test func keyOfASickShard_isNotServed() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3")
-    screen.expect("+2 L +12", says: ["3/3 ✗"], not: ["✓ served"])
+    let text = screen.text(after: "+2 L +12")
+    #expect(text.contains(/3\/3 \d\d?% served/), "\(text)")
   }
 
   @Test func quorumLargerThanTheRing_isNotBlamedOnDeadNodes() throws {

@@ -52,22 +52,22 @@ import Testing
 
   @Test func strandedWrites_countFromTheFailoverOn() throws {
     var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3")
-    screen.expect("+2 :partition_peers_n1 +5", says: [], not: ["lost"])
-    screen.expect("+35", says: ["writes are lost", "only on n1", "when it rejoins"])
+    screen.expect("+2 :partition_peers_n1 +5", says: [" 0 lost"])
+    screen.expect("+35", says: ["lost in the split brain", "only on n1", "when it rejoins"])
     let lost = screen.simulation.lostWrites.count
-    screen.expect("U +5", says: ["\(lost) acknowledged writes are lost"], not: ["only on n1"])
+    screen.expect("U +5", says: [" \(NumberFormat.count(lost)) lost"], not: ["only on n1"])
   }
 
   @Test func rareConflicts_areShown_butTheClusterIsHealthy() throws {
     var screen = try ScriptedScreen(
       builtIn: "default", "storage.r=3", "storage.w=1", "cache.enabled=false",
       "workload.read_share=50%", "workload.rate=40")
-    screen.expect("+20", says: ["Healthy.", "conflicts)."])
+    screen.expect("+20", says: ["Healthy.", "lost in conflicts"])
   }
 
   @Test func latency_isACost_onlyAboveTheNoise() throws {
     var slow = try ScriptedScreen(product: "postgresql", nodes: "a=3")
-    slow.expect("+2 :delay_n1_40ms +5", says: ["p99 ", "ms → ", ", no errors"])
+    slow.expect("+2 :delay_n1_40ms +5", says: ["p99 ", "ms → "])
     var same = try ScriptedScreen(product: "postgresql", nodes: "a=3")
     same.expect("+2 :kill_n3 +5", says: ["no measurable cost"])
   }
@@ -78,11 +78,11 @@ import Testing
     screen.expect("+\(seconds) K w", says: ["No requests failed"])
   }
 
-  @Test func faultMenu_givesADeadHostNoNumbers() throws {
+  @Test func faultMenu_offersToRestartADeadHost() throws {
     var screen = try ScriptedScreen(builtIn: "default", "workload.rate=20")
     let rows = screen.text(after: "+1 K +1 . Esc x Tab +1").split(separator: "\n")
     let dead = rows.filter { $0.contains("│") && $0.contains(" n1 ") && $0.contains("restart ") }
-    #expect(dead.contains { $0.contains("not measured") }, "\(rows)")
+    #expect(dead.count == 1, "\(rows)")
     #expect(!rows.contains { $0.contains("gray failure") && $0.contains(" n1 ") }, "\(rows)")
   }
 }

@@ -4,6 +4,7 @@ import Formatting
 import MessageDiagrams
 import Products
 import ScenarioFiles
+import Studies
 import Testing
 
 @testable import Dashboard
@@ -37,10 +38,9 @@ import Testing
 
   /// The kinds of harm that a headline names.
   private static func harms(in headline: String) -> [MessageRow.Harm] {
-    let text = headline.replacing("No requests are failing", with: "")
+    let text = headline.replacing("No requests are failing", with: "").replacing("failure", with: "")
     let words: [(MessageRow.Harm, [String])] = [
-      (.failed, ["fail"]), (.waiting, ["waiting"]), (.stale, ["stale"]),
-      (.lostWrite, ["write lost", "writes lost", "write is lost", "writes are lost"]),
+      (.failed, ["fail"]), (.waiting, ["wait"]), (.stale, ["stale"]),
     ]
     return words.filter { $1.contains { text.contains($0) } }.map(\.0)
   }
@@ -65,13 +65,14 @@ import Testing
       guard live.state.overlays.isEmpty else { continue }
       let forks = live.session.timeline.counterfactuals
       let scene = Scene(live.simulation, live.state, lesson: nil, counterfactuals: forks)
-      let headline = Headline(scene).impact.text
+      let headline = Headline(scene).phrase().text
       let row = Self.row(after: ".", &live)
       let story = "\(name) \(nodes) \(keys): \(headline)\n\(live.text)"
       let rows = try #require(live.state.messageView?.content?.diagram.rows, "\(story)")
       #expect(rows.allSatisfy { !$0.explanation.isEmpty }, "\(story)")
       let harms = Self.harms(in: headline)
-      guard !harms.isEmpty else { continue }
+      // A request that was late has been served, so only a waiting one can be shown as harmed.
+      guard !harms.isEmpty, harms != [.waiting] || scene.diagnosis.stalledCount > 0 else { continue }
       reported += 1
       #expect(row?.harm.map(harms.contains) == true, "\(story)")
     }

@@ -29,10 +29,11 @@ import Testing
     }
   }
 
-  /// The availability of reads and of writes in panel 1, where one number may stand for both.
+  /// The percentages of reads and of writes that succeed according to panel 1.
   private static func shown(in text: String) -> [Double] {
-    let rows = text.matches(of: /\n (available|reads|writes) +([\d.]+)%/)
-    return rows.flatMap { Array(repeating: Double($0.2)!, count: $0.1 == "available" ? 2 : 1) }
+    text.matches(of: /\n (?:reads|writes) +([\d.]+)% \w+(?: +([\d.]+)% stale)?/).map {
+      Double($0.1)! + ($0.2.map { Double($0)! } ?? 0)
+    }
   }
 
   private static func agree(_ shown: [Double], _ served: [Double], within points: Double) -> Bool {

@@ -15,14 +15,12 @@ import Testing
     // The dead broker leads the partition with about half of the traffic, for five stalled seconds.
     #expect((300...450).contains(stalled))
     // Every write waits for it too, as a member of the in-sync set.
-    let writes = screen.simulation.metrics.total.stalledWrites
-    #expect(
-      text.contains("100% of writes are waiting (\(writes), up to 6s). They time out after 30s."))
+    #expect(text.contains(/100% of writes and \d+% of reads have waited over 1s/), "\(text)")
     screen.expect(
       "", says: ["n1 is down.", "\(stalled) waiting", "No primary", ">1s", "╱╱╱"],
       not: Self.reassurances)
     screen.expect("w", says: ["\(stalled) of", "are waiting", "No primary"])
-    screen.expect("Esc +24", says: ["waited over 1s"], not: ["are waiting", "no measurable cost"])
+    screen.expect("Esc +24", says: ["waited 0% → "], not: ["are waiting", "no measurable cost"])
   }
 
   @Test(arguments: [
@@ -39,10 +37,10 @@ import Testing
   /// Half of the requests that begin after the kill hang, so no moment may show a smaller share.
   @Test func shareOfWaitingRequests_isNeverUnderstated() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3")
-    screen.expect("+2.9 K +2", says: ["requests are waiting so far"], not: Self.reassurances)
+    screen.expect("+2.9 K +2", says: ["Measuring."], not: Self.reassurances)
     for _ in 0..<12 {
       let text = screen.text(after: "+0.3")
-      let share = try #require(text.firstMatch(of: /\n waiting +(\d+)%/), "\(text)")
+      let share = try #require(text.firstMatch(of: /(\d+)% of (?:reads|requests) have waited/), "\(text)")
       #expect((40...62).contains(Int(share.1)!), "\(text)")
     }
   }
@@ -54,7 +52,7 @@ import Testing
     #expect(!causes.isEmpty && causes.allSatisfy { $0.cause.fault == 1 }, "\(causes)")
   }
 
-  @Test func steadyLatencyOfSeconds_isSlow_notWaiting() throws {
+  @Test func steadyLatencyOfSeconds_isLate() throws {
     var screen = try ScriptedScreen(
       yaml: """
         cluster: {nodes: {a: 2, b: 1}}
@@ -66,32 +64,21 @@ import Testing
         client: {timeout: 10s}
         cache: {enabled: false}
         """)
-    screen.expect("+9", says: ["100% of requests are slow"], not: ["are waiting", "Healthy"])
+    screen.expect("+9", says: ["100% of requests have waited over 1s", "% late"], not: ["Healthy"])
   }
 
   /// The requests that the old leader holds will time out, although the new one answers others late.
-  @Test func backlogThatWillTimeOut_isWaiting_notSlow() throws {
+  @Test func backlogThatWillTimeOut_isWaiting() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=3")
     _ = screen.text(after: "+1 Y +5 :transfer_n2")
-    for _ in 0..<2 { screen.expect("+1", says: ["are waiting"], not: ["are slow"]) }
-  }
-
-  @Test func availability_leavesRoomForTheFailures_whileOthersWait() throws {
-    var screen = try ScriptedScreen(builtIn: "retry-storm")
-    _ = screen.text(after: "+4 K +6.5 u +2.5 P Enter +3")
-    for _ in 0..<8 {
-      let text = screen.text(after: "+0.5")
-      let failing = try #require(text.firstMatch(of: /(\d+)% (?:of requests are )?fail/), "\(text)")
-      let available = try #require(text.firstMatch(of: /availability +(\d+)%/), "\(text)")
-      #expect(Int(failing.1)! + Int(available.1)! <= 101, "\(text)")
-    }
+    for _ in 0..<2 { screen.expect("+1", says: [" waiting"], not: Self.reassurances) }
   }
 
   @Test func requestsFromBeforeAFailover_areNotForgotten() throws {
     var screen = try ScriptedScreen(product: "postgresql", nodes: "a=3")
     screen.expect(
       "+2 Y +5 U +4",
-      says: ["New requests succeed.", "earlier requests are waiting", "15s timeout"],
+      says: ["100% ok", "requests are waiting.", "15s timeout"],
       not: Self.reassurances)
   }
 }

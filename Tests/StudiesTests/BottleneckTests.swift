@@ -44,7 +44,7 @@ import Testing
 
   @Test func saturatedTier_isNamedBeforeRequestsFail() throws {
     let simulation = try run(rate: 365, servers: 8)
-    #expect(!Diagnosis(simulation).isFailing)
+    #expect(!Diagnosis(simulation).isDisrupted)
     #expect(simulation.bottleneck == .tier(.database))
   }
 

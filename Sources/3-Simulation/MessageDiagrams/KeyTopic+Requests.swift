@@ -252,6 +252,10 @@ extension KeyTopic {
       return explainFailure(of: request, trace, &row, simulation)
     }
     if trace.isStale { row.harm = .stale }
+    if query.operations.contains(number), !trace.isStale, let slowdown = query.slowdown {
+      let time = NumberFormat.duration(seconds: (simulation.now - request.invoked).seconds)
+      row.explanation = "This \(trace.isRead ? "read" : "write") took \(time), while \(slowdown)."
+    }
     guard !request.isStatic || trace.isStale else { return }
     guard trace.isRead else { return acknowledgedWrites.append(number) }
 

@@ -24,6 +24,8 @@ public struct MessageQuery: Equatable, Sendable {
 
   /// The faults that explain the operations. They get a row even if they began before `from`.
   private(set) var faults: [TimedAction] = []
+  /// If the operation is drawn because it was slow, a clause that names the fault: `n1 is slow`.
+  public var slowdown: String?
   /// The lost write on which a diagram of a whole key opens, until something happens after `openedAt`.
   private(set) var highlightedLoss: LostWrite?
   private(set) var openedAt = Instant.zero

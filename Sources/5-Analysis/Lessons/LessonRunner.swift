@@ -74,7 +74,7 @@ public struct LessonRunner {
   /// The simulation's state when the learner first acted in this step. Metrics with the `step` time
   /// window are measured from this state, so it doesn't matter how long the learner waited before
   /// acting.
-  private var since: Simulation
+  private(set) var since: Simulation
   public private(set) var detour: Detour?
   public private(set) var wait: Wait?
   private var weakest: WeakestMachine?

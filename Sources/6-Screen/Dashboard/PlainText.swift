@@ -24,19 +24,9 @@ public enum PlainText {
         : service(scene).capitalizedFirst,
     ]
     for (index, name) in simulation.locationNames.enumerated() {
-      let outcomes = scene.diagnosis.byLocation[index]
-      func percent(_ share: Double?) -> String {
-        share.map { "\(NumberFormat.wholePercent($0))" } ?? "-"
-      }
-      let availability = scene.diagnosis.kindsShown.map { kind in
-        "\(percent(scene.diagnosis.availability(of: kind, in: index))) percent available"
-          + (kind.map { " for \($0.plural)" } ?? "")
-      }.joined(separator: ", ")
-      let waiting =
-        outcomes.stalled > 0 ? "\(percent(outcomes.share(\.stalled))) percent waiting, " : ""
       lines.append(
-        "\(name): \(availability), \(waiting)\(percent(outcomes.freshShare)) percent "
-          + "of reads fresh, \(percent(scene.usable[index])) percent of keys available.")
+        "\(name): \(shares(scene.diagnosis.byLocation[index]))"
+          + "\(NumberFormat.wholePercent(scene.usable[index])) percent of keys available.")
     }
     lines.append(sentence(QuorumPanel.summary(scene).text).capitalizedFirst)
     return lines
@@ -80,23 +70,27 @@ public enum PlainText {
     return up + ", " + service(scene)
   }
 
-  /// The throughput, availability and latency of the latest sample, and any stalled requests.
+  /// The throughput, the outcomes, the latency, and any stalled requests and lost writes.
   private static func service(_ scene: Scene) -> String {
     let recent = scene.simulation.metrics.recentTotal
-    let stalled = scene.diagnosis.stalledCount
+    let (stalled, lost) = (scene.diagnosis.stalledCount, scene.simulation.loss.writes)
     guard stalled > 0 || recent.availability.latest.isFinite else { return "no responses lately." }
-    let share = NumberFormat.wholePercent(scene.diagnosis.stalledShare)
-    let waiting = "\(counted(stalled, "request")) waiting (\(share) percent of recent ones), "
-    let available = scene.diagnosis.kindsShown.map { kind in
-      let series = kind.map { $0 == .read ? recent.readAvailability : recent.writeAvailability }
-      return
-        "\(NumberFormat.percentDigits((series ?? recent.availability).latest)) percent available"
-        + (kind.map { " for \($0.plural)" } ?? "") + ", "
-    }
     return "\(NumberFormat.compact(recent.operations.latest)) operations per second, "
-      + available.joined()
-      + (stalled > 0 ? waiting : "")
+      + shares(scene.diagnosis.outcomes)
+      + (stalled > 0 ? "\(counted(stalled, "request")) waiting, " : "")
+      + (lost > 0 ? "\(counted(lost, "write")) lost, " : "")
       + "99th percentile \(NumberFormat.millisecondDigits(recent.p99.latest)) ms."
+  }
+
+  /// The shares of requests that succeeded and of reads that were stale, each followed by a comma.
+  private static func shares(_ outcomes: Outcomes) -> String {
+    guard outcomes.total > 0 else { return "" }
+    func percent(_ share: Double) -> String { NumberFormat.percent(share).dropLast() + " percent" }
+    let kinds: [RequestKind?] = outcomes.worseKind == nil ? [nil] : RequestKind.allCases
+    return kinds.map { kind in
+      "\(percent((kind.map { outcomes[$0] } ?? outcomes).share(\.succeeded))) available"
+        + (kind.map { " for \($0.plural)" } ?? "") + ", "
+    }.joined() + (outcomes.staleShare.map { "\(percent($0)) of reads stale, " } ?? "")
   }
 
   /// Returns the text of the lesson's current step, including its question with numbered choices,

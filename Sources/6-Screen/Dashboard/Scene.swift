@@ -63,7 +63,6 @@ public final class Scene {
   private(set) lazy var bottleneck = diagnosis.bottleneck(in: simulation)
   /// What the present settings promise from now on.
   private(set) lazy var promises = simulation.promises
-  private(set) lazy var losses = Losses(self)
   /// Whom the followed key's writes wait for, and who elects its leader.
   private(set) lazy var rules =
     simulation.group(ofKey: state.followedKey).map(promises.rules(ofGroup:)) ?? promises.rules
@@ -119,7 +118,7 @@ public final class Scene {
     let counted = counterfactuals.recovery.counts.last
     situation = Situation(simulation) { counted ?? cache?.differingKeys ?? 0 }
     diagnosis = Diagnosis(
-      simulation, blame: cache?.blame ?? .init(), counterfactuals: counterfactuals)
+      simulation, blame: cache?.blame ?? .init(), table: lesson?.gradedRequests(in: simulation))
     self.predictions = predictions
     replicas = simulation.replicas(ofKey: state.followedKey)
   }

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Studies
 
 /// The fallback layout for screens that are too small for panels.
 enum SmallScreen {
@@ -21,7 +22,8 @@ enum SmallScreen {
 
   private static func drawList(_ scene: Scene, _ canvas: inout Canvas) {
     canvas.phrase(1, 0, Headline(scene).phrase(width: canvas.width - 2), end: canvas.width - 1)
-    canvas.inside(Rect(x: 1, y: 1, width: 16, height: 3)) { ClientsPanel.drawNumbers(scene, &$0) }
+    let left = ClientsPanel.numbersWidth + 3
+    canvas.inside(Rect(x: 1, y: 1, width: left - 3, height: 3)) { ClientsPanel.drawNumbers(scene, &$0) }
     // Leave space for the nodes in two columns, and for the last action below them.
     let nodeRows = max(1, min((scene.nodes.count + 1) / 2, canvas.height - 10))
     let isTall = canvas.height >= 13
@@ -29,7 +31,7 @@ enum SmallScreen {
     if chartRows >= 5, scene.settings.storage.usesNumericQuorum {
       canvas.text(1, 5, PromiseText.sizes(scene.promises, scene.settings), .strong)
     }
-    canvas.inside(Rect(x: 19, y: 1, width: canvas.width - 20, height: chartRows)) {
+    canvas.inside(Rect(x: left, y: 1, width: canvas.width - left - 1, height: chartRows)) {
       ClientsPanel.drawChart(scene, &$0)
     }
     guard isTall else {
@@ -74,21 +76,16 @@ enum SmallScreen {
     drawLast(scene, &canvas, canvas.height - 1)
   }
 
-  /// Returns the availability, any waiting requests and the share of fresh reads. A value is colored if it is low enough
-  /// to indicate a problem.
+  /// Returns the shares of requests that succeeded and of reads that were stale, colored if they
+  /// indicate a problem, and the number of any waiting requests.
   private static func numbers(_ scene: Scene) -> [(name: String, value: Phrase)] {
-    let diagnosis = scene.diagnosis
-    func value(_ share: Double?, _ role: Role) -> Phrase {
-      .bold(share.map { "\(NumberFormat.wholePercent($0))%" } ?? "-", role)
-    }
-    let available = diagnosis.kindsShown.map { kind in
-      let share = diagnosis.availability(of: kind)
-      let isLow = share.flatMap(ClientsPanel.style(availability:)) != nil
-      return (name: kind?.plural ?? "available", value: value(share, isLow ? .failed : .strong))
-    }
-    let waiting = Phrase.strong(ClientsPanel.waiting(diagnosis))
-    return available + (diagnosis.stalledCount > 0 ? [("waiting", waiting)] : [])
-      + [("fresh", value(diagnosis.outcomes.freshShare, diagnosis.isStale ? .stale : .strong))]
+    let (diagnosis, outcomes) = (scene.diagnosis, scene.diagnosis.outcomes)
+    let available = NumberFormat.percent(outcomes.total == 0 ? nil : outcomes.share(\.succeeded))
+    let waiting = Phrase.strong(NumberFormat.count(diagnosis.stalledCount))
+    return [
+      ("available", .bold(available, diagnosis.isDisrupted ? .failed : .strong)),
+      ("stale", .bold(NumberFormat.percent(outcomes.staleShare), diagnosis.isStale ? .stale : .strong)),
+    ] + (diagnosis.stalledCount > 0 ? [("waiting", waiting)] : [])
   }
 
   /// Draws a row such as `n1● n2● n3✗`, with wider gaps on wider screens.
@@ -121,7 +118,7 @@ enum SmallScreen {
       }
       return
     }
-    let impact = row.cost ?? row.effect ?? Phrase("no requests failed")
+    let impact = row.costs.first ?? row.effect ?? ""
     if canvas.width >= 56 {
       var clock = NumberFormat.clock(row.at)
       clock.removeLast(2)

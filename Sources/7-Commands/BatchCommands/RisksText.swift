@@ -59,7 +59,7 @@ struct RisksText {
     let counts = isOneFailure ? ["failed", "stale reads"] : []
     let names = isOneFailure ? ["failure"] : ["failure", "tried as"]
     var cells = [
-      names + ["at first", "outcome"] + counts + ["lost writes", "detected"]
+      names + ["clients get", "outcome"] + counts + ["lost writes", "detected"]
         + (hasBasis ? ["basis"] : [])
     ]
     for row in rows {
@@ -67,7 +67,7 @@ struct RisksText {
       // Random variation can make the difference from the baseline negative.
       let numbers = [cost.loss.failed, cost.loss.stale].map { NumberFormat.count(max(0, $0)) }
       cells.append(
-        (isOneFailure ? [] : [row.title]) + [row.worst.text, row.initialText, cost.recovery]
+        (isOneFailure ? [] : [row.title]) + [row.worst.text, cost.worstHarm?.text ?? "no errors", cost.recovery]
           + (isOneFailure ? numbers : []) + [cost.lostWritesText, detection(cost)]
           + (hasBasis ? [row.evidence?.label ?? ""] : []))
     }

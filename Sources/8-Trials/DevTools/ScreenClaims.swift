@@ -29,9 +29,9 @@ struct ScreenClaims {
     outcomes = simulation.metrics.outcomes.outcomes(in: window)
     let clients = lines.firstIndex { $0.contains(" 1 ") && $0.contains("─") } ?? 1
     // A short panel has its headline in the title row, and its numbers right below.
-    let isShort = [" availab", " reads "].contains(where: lines[clients + 1].hasPrefix)
+    let isShort = lines[clients + 1].hasPrefix(" reads ")
     headline = lines[isShort ? clients : clients + 1]
-    numbers = lines[(clients + 1)...].prefix { !$0.hasPrefix("─") }.map { String($0.prefix(22)) }
+    numbers = lines[(clients + 1)...].prefix { !$0.hasPrefix("─") }.map { String($0.prefix(31)) }
     let title = lines.lastIndex { $0.contains("─ 6 ") } ?? lines.count - 1
     explanation = Array(lines[title...].dropLast())
   }
@@ -39,16 +39,21 @@ struct ScreenClaims {
   var violations: [String] {
     let invariants = [
       namesTheLargestCause, claimsNoFalseSuccess, blamesTheRightFault, labelsOnlyATradeoff,
-      costsNoMoreThanWasLost, comparesLikeWithLike ?? countsAsTheReportDoes, describesThisCluster,
-      suggestsOnlyWhatHappened, reportsLostThroughput, qualifiesAvailability,
+      costsNoMoreThanWasLost, countsAsTheReportDoes, describesThisCluster,
+      suggestsOnlyWhatHappened, reportsLostThroughput, showsTheTable,
     ]
     return invariants.enumerated().compactMap { index, problem in
       problem.map { "invariant \(index + 1): \($0)" }
     }
   }
 
-  private var isFailing: Bool { outcomes.share(\.unserved) >= Self.threshold }
-  private var isStale: Bool { 1 - (outcomes.freshShare ?? 1) >= Self.threshold }
+  /// Whether a fault has begun or ended since the diagnosed requests. They then aren't reported.
+  private var isOutdated: Bool {
+    simulation.faultsAndRestarts.contains { diagnosis.end <= $0.endedAt ?? $0.at }
+      && headline.contains("Measuring.")
+  }
+  private var isFailing: Bool { !isOutdated && outcomes.share(\.unserved) >= Self.threshold }
+  private var isStale: Bool { !isOutdated && outcomes.staleShare ?? 0 >= Self.threshold }
   private var bars: [String] {
     explanation.filter { $0.hasPrefix(" Now ") || $0.hasPrefix(" With") }
   }
@@ -75,8 +80,6 @@ struct ScreenClaims {
       guard let largest = findings.max(by: { count($0) < count($1) }) else {
         return "no cause was counted"
       }
-      // A single line belongs to the latest fault, and the headline then names the older cause.
-      if largest.kind.isStale, headline.contains("As before") { continue }
       if !why.contains(largest.title(simulation)) {
         return "Why doesn't name \(largest.kind.rawValue)"
       }
@@ -86,17 +89,17 @@ struct ScreenClaims {
 
   private var claimsNoFalseSuccess: String? {
     let claims = [
-      "Healthy", "No requests are failing", "No errors", "Every key", "to spare", "routed around",
+      "Healthy", "No requests are failing", "Every key", "routed around",
       "delayed but succeed", "No requests have finished",
     ]
     return isFailing ? claims.first { (headline + why).contains($0) }.map { "says '\($0)'" } : nil
   }
 
-  /// The faults that the headline blames. The list is empty unless failures or stale reads are
+  /// The faults that the diagnosis blames. The list is empty unless failures or stale reads are
   /// frequent enough to need an explanation.
   var namedFaults: [FaultTimeline] { isFailing || isStale ? diagnosis.blamedFaults : [] }
 
-  /// Checks that the headline blames the right faults, by rerunning the simulation. The check
+  /// Checks that the diagnosis blames the right faults, by rerunning the simulation. The check
   /// passes if the blamed faults alone cause at least half of the harm, or if removing them
   /// prevents at least half of it. Harm is the share of requests that failed, stalled or were stale.
   private var blamesTheRightFault: String? {
@@ -123,8 +126,8 @@ struct ScreenClaims {
       "\(shares[0]) lost, \(shares[1]) with only \(named.map(\.action.text)), \(shares[2]) without"
   }
 
-  /// If faults have cost a tenth of the successes in the last three seconds, the headline must say
-  /// that something is wrong. This check uses nothing but the two runs' throughput.
+  /// If faults have cost a tenth of the successes in the diagnosed seconds, the headline must say
+  /// that something is wrong. This check uses nothing but the two runs' counts of successes.
   private var reportsLostThroughput: String? {
     let (now, faults) = (simulation.now, simulation.faultsAndRestarts)
     guard let latest = faults.map(\.at).max(), now - latest >= .seconds(2),
@@ -132,39 +135,31 @@ struct ScreenClaims {
       simulation.settings.workload.rate >= 100
     else { return nil }
     let complaints = [
-      "% of requests", "% of reads", "% of writes", "% fail", "% stale", "% slow", "% unanswered",
-      "% behind",
-      " waiting", " lost", "failed so far",
+      "% of requests", "% of reads", "% of writes", " waiting",
     ]
     guard !complaints.contains(where: headline.contains) else { return nil }
-    let slices = Diagnosis.slice(at: now - .seconds(3))..<Diagnosis.slice(at: now)
+    let slices = window
     let record = simulation.metrics.outcomes
-    let successes = record.finished(in: slices).succeeded
+    let successes = record.outcomes(in: slices).succeeded
     // The other run can't answer many more requests than clients sent, which saves running it.
     guard successes * 100 < record.begun(in: slices) * 97 else { return nil }
-    let expected = rerun(without: faults).finished(in: slices).succeeded
+    let expected = rerun(without: faults).outcomes(in: slices).succeeded
     return successes * 10 > expected * 9
-      ? nil : "\(successes) successes in 3s, and \(expected) without the faults"
+      ? nil : "\(successes) successes, and \(expected) without the faults"
   }
 
-  /// Availability leaves out stalled requests, so they must be shown beside it. If none of the
-  /// diagnosed requests is stalled, it must be the complement of the headline's failures.
-  private var qualifiesAvailability: String? {
-    let complement = NumberFormat.percent(outcomes.availability)
-    if isFailing, outcomes.stalled == 0,
-      numbers.contains(where: { $0.hasPrefix(" availab") && !$0.contains(" " + complement) })
-    {
-      return "availability isn't \(complement)"
-    }
-    for kind in RequestKind.allCases where isFailing && outcomes.stalled == 0 {
-      let own = NumberFormat.percent(outcomes[kind].availability)
-      if numbers.contains(where: { $0.hasPrefix(" \(kind.plural) ") && !$0.contains(" " + own) }) {
-        return "the availability of \(kind.plural) isn't \(own)"
+  /// Panel 1 always has the shares of fresh reads and of acknowledged writes, and counts the requests
+  /// that are waiting.
+  private var showsTheTable: String? {
+    for (kind, word) in [(RequestKind.read, "fresh"), (.write, "ok")] {
+      let cell = " \(NumberFormat.percent(outcomes[kind].share(in: .fresh))) \(word)"
+      if !numbers.contains(where: { $0.hasPrefix(" \(kind.plural) ") && $0.contains(cell) }) {
+        return "\(kind.plural) aren't\(cell)"
       }
     }
     let stalled = simulation.metrics.total.stalled
-    return stalled == 0 || numbers.contains { $0.hasPrefix(" waiting") || $0.hasPrefix(" slow") }
-      ? nil : "availability without the \(stalled) waiting requests"
+    return stalled == 0 || numbers.contains { $0.contains("\(NumberFormat.count(stalled)) waiting") }
+      ? nil : "no count of the \(stalled) waiting requests"
   }
 
   /// Reruns the scenario without the given faults, and returns its request outcomes.
@@ -214,7 +209,7 @@ struct ScreenClaims {
   private var labelsOnlyATradeoff: String? {
     let isPartitioned = simulation.activeFaultTimelines.contains(where: \.action.isPartition)
     for bar in bars {
-      let words = bar.split(separator: " ")
+      let words = bar.split { " ,:".contains($0) }
       func percent(_ outcome: Substring) -> Int {
         zip(words, words.dropFirst()).first { $0.hasSuffix("%") && $1 == outcome }.flatMap {
           Int($0.0.dropLast())
@@ -222,10 +217,11 @@ struct ScreenClaims {
       }
       let (isCP, isAP) = (words.contains("CP"), words.contains("AP"))
       if isCP || isAP, !isPartitioned { return "CP or AP without a partition" }
-      if isCP, percent("stale") > 2,
-        !["cache", "CDN", "proxy", "queue"].contains(where: bar.contains)
+      if percent("stale") > 2, bar.contains("fails rather") { return "CP beside stale reads" }
+      if isCP, bar.hasPrefix(" Now "), percent("stale") > 2,
+        diagnosis.staleReads.allSatisfy(\.kind.isStaleInDatabase)
       {
-        return "CP beside stale reads"
+        return "CP beside the database's stale reads"
       }
       if isCP, percent("fresh") == 100, !words.contains("writes") || percent("ok") == 100 {
         return "CP without a failure"
@@ -248,30 +244,6 @@ struct ScreenClaims {
     .map { "\($0.actions[0].text) cost \($0.loss), but the run lost \(lost)" }
   }
 
-  /// Checks a phrase such as "30 failed with it, 20 without". Both numbers must count the same
-  /// outcome (here, failed requests) over the same period.
-  private var comparesLikeWithLike: String? {
-    let metrics: [(noun: String, count: (Loss) -> Int)] = [
-      ("failed", \.failed), ("stale", \.stale), ("write lost", \.writes), ("writes lost", \.writes),
-      ("slower than 100ms", \.slow), ("waiting", \.stalled), ("left waiting", \.stalled),
-      ("waited over 1s", \.late), ("item lost", \.items), ("items lost", \.items),
-    ]
-    let truths = costs.flatMap { cost in
-      metrics.flatMap { noun, count in
-        let with = NumberFormat.count(count(cost.actualLoss))
-        let without = NumberFormat.count(count(cost.baselineLoss))
-        return [
-          " \(with) \(noun) with it, \(without) without",
-          " \(with) \(noun) (\(without) without it)",
-        ]
-      }
-    }
-    return explanation.dropFirst().first { row in
-      (row.contains(" with it, ") && row.contains(" without") || row.contains(" without it)"))
-        && !truths.contains { row.contains($0) }
-    }.map { "compares different things in '\($0)'" }
-  }
-
   private var countsAsTheReportDoes: String? {
     let report = simulation.metrics.total
     let counted = simulation.metrics.outcomes.totalCauses
@@ -282,17 +254,11 @@ struct ScreenClaims {
     guard explained == reported else {
       return "causes for \(explained) failed, stalled and stale requests, of \(reported)"
     }
-    // Slow requests include those that have succeeded since they stalled.
-    let late =
-      headline.contains("slow (") || headline.contains("% slow") ? outcomes.share(\.late) : 0
-    let leading = diagnosis.worseKind.map { outcomes[$0] } ?? outcomes
-    let waiting = leading.share(\.stalled)
-    let shares = [
-      leading.share(\.failed), waiting < Self.threshold ? 0 : waiting + late,
-      1 - (outcomes.freshShare ?? 1),
-    ]
-    return shares.filter { $0 >= Self.threshold }.map { NumberFormat.percent($0) }
-      .first { !headline.contains($0) }.map { "the headline doesn't say \($0)" }
+    // The headline has room for the two largest shares.
+    let harms = [Harm.Kind.failed, .waited, .stale].flatMap(outcomes.harms)
+    return harms.filter { !isOutdated && $0.share >= Self.threshold }
+      .sorted { $0.share > $1.share }.prefix(2)
+      .first { !headline.contains($0.subject) }.map { "the headline doesn't say \($0.subject)" }
   }
 
   // MARK: Words

@@ -22,7 +22,7 @@ struct ScreenTrial {
   private(set) var story: [String]
   private(set) var violations: [String] = []
   private(set) var screens = 0
-  /// The number of screens whose headline blamed a fault. Each such claim is checked by rerunning
+  /// The number of screens whose diagnosis blamed a fault. Each such claim is checked by rerunning
   /// the scenario.
   private(set) var blames = 0
   private var dashboard: HeadlessDashboard

@@ -117,7 +117,7 @@ public enum Metric: Equatable, Sendable {
   }
 
   /// The number of half-second samples in the three-second `recent` window.
-  static let recentSamples = 6
+  public static let recentSamples = 6
 }
 
 extension Simulation {

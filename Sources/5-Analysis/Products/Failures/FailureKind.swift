@@ -77,7 +77,7 @@ struct FailureKind: Equatable, Sendable {
     case .outage: "goes down"
     case .partition(.dataCenter):
       simulation.locationNames.count > 2 ? "is partitioned" : "The data centers are partitioned"
-    case .partition(.peers): "reaches only clients"
+    case .partition(.peers): "is partitioned from its peers"
     case .partition: "A minority is partitioned"
     case .kill: "dies"
     case .freeze: "freezes"

@@ -19,8 +19,6 @@ public struct FailureRow: Equatable, Sendable {
   private var predicates: [String]
   /// The failures, the worst first.
   private(set) var failures: [KnownFailure]
-  /// What clients get at first after the worst failure; nil if they notice nothing.
-  public let initialHarm: InitialHarm?
 
   /// A short sentence such as `The primary dies or freezes`.
   public var title: String {
@@ -38,13 +36,10 @@ public struct FailureRow: Equatable, Sendable {
       ? [] : failures.map(\.risk.record.name).uniqued
   }
   public var lesson: String? { failures[0].lesson }
-  /// What clients get at first, in a few words.
-  public var initialText: String { initialHarm?.text ?? InitialHarm.noneText }
 
   private init(_ subject: String, _ predicate: String, _ failures: [KnownFailure]) {
     (self.subject, predicates) = (subject, [predicate])
     self.failures = failures.worstFirst(\.risk)
-    initialHarm = self.failures[0].risk.cost?.initialHarm
   }
 
   /// Folds failures into rows, the worst first and the unmeasured last.
@@ -58,7 +53,8 @@ public struct FailureRow: Equatable, Sendable {
         rows.append(row)
       }
     }
-    let unnoticed = groups(rows.filter(\.isUnnoticed), by: \.evidence?.basis).map { alike in
+    let byBasis = groups(rows.filter(\.isUnnoticed), by: \.evidence?.basis)
+    let unnoticed = byBasis.flatMap { groups($0, by: \.worst.cost?.canLoseWrites) }.map { alike in
       alike.count == 1
         ? alike[0]
         : FailureRow("", "\(alike.count) other failures", alike.flatMap(\.failures))
@@ -99,14 +95,14 @@ public struct FailureRow: Equatable, Sendable {
     }
     return [worst, other.worst].allSatisfy {
       ["kill", "freeze", "wipe"].contains($0.action.verb) && $0.simultaneous.isEmpty
-    } && cost.isAbout(otherCost) && initialHarm?.kind == other.initialHarm?.kind
+    } && cost.isAbout(otherCost) && cost.worstHarm?.kind == otherCost.worstHarm?.kind
       && evidence?.basis == other.evidence?.basis
       && evidence?.difference == other.evidence?.difference
   }
 
   /// That a host can be lost is worth a row of its own, and so is a product that differs.
   private var isUnnoticed: Bool {
-    initialHarm == nil && !worst.isLoss
+    worst.cost?.worstHarm == nil && !worst.isLoss
       && failures.allSatisfy { $0.risk.cost?.isHarmful == false && $0.evidence?.difference == nil }
   }
 
@@ -147,7 +143,7 @@ extension Risk.Cost {
     let (own, others) = (settlement, other.settlement)
     return (recoveryTime == nil) == (other.recoveryTime == nil) && own.staysDown == others.staysDown
       && own.downLocations == others.downLocations && hidesNewWrites == other.hidesNewWrites
-      && losesAllData == other.losesAllData
+      && losesAllData == other.losesAllData && canLoseWrites == other.canLoseWrites
       && areClose(own.lastingShare, others.lastingShare, slack: 0.02)
       && areClose(recoveryTime?.seconds ?? 0, other.recoveryTime?.seconds ?? 0, slack: 0.5)
       && areClose(Double(max(0, loss.writes)), Double(max(0, other.loss.writes)), slack: 3)

@@ -53,15 +53,10 @@ extension FailureVerdict {
       (fatal.isEmpty ? nodes : [worst]).contains { $0.risk.text == reversal.failure }
     }
     let isGeneric = (fatal.isEmpty ? nodes : [worst]).contains { $0.evidence?.basis == .generic }
-    // A crash may find no write in flight by luck, so only a promise allows more than that.
-    let isLucky =
-      !cost.isLasting && cost.losesNoWrite
-      && Promises(results.scenario.configuration).clients.mayDestroyWrites
-    let consequence = cost.consequence + (isLucky ? " in this run" : "")
     support =
-      "\(isGeneric ? "In the generic model, if" : "If") \(subject) dies, \(consequence)."
+      "\(isGeneric ? "In the generic model, if" : "If") \(subject) dies, \(cost.consequence)."
       + (doubts.first.map { " This assumes \($0.assuming)." } ?? "")
-      + (cost.loss.writes > 0 || cost.isLasting ? "" : Self.otherLosses(results))
+      + Self.worstLoss(results, besides: worst)
     let isBad = !fatal.isEmpty || cost.loss.writes > 0
     culprit = (isBad ? worst : losses.first { $0.risk.cost!.isLasting })?.risk.text
     let others = Self.indispensable(losses.filter { !$0.kind.subject.isDatabaseNode })
@@ -69,16 +64,11 @@ extension FailureVerdict {
       let which = fatal.count == nodes.count ? "even one node" : name
       (conclusion, tone) = ("You can't lose \(which).", .bad)
     } else if isGeneric {
-      conclusion = "Losing a node was not checked for this \(results.product?.name ?? "cluster")."
+      conclusion = "Losing a node was not checked for this database."
       tone = .unknown
-    } else if cost.loss.writes > 0 {
-      conclusion =
-        "You can lose any one node, but writes go with it."
-        + (others.map { " You can't lose \($0)." } ?? "")
-      tone = .bad
     } else {
       conclusion = "You can lose any one node" + (others.map { ", but not \($0)." } ?? ".")
-      tone = .reassuring
+      tone = isBad ? .bad : .reassuring
     }
   }
 
@@ -94,10 +84,16 @@ extension FailureVerdict {
     return names.isEmpty ? nil : Array(names.uniqued.prefix(2)).listed(with: "or")
   }
 
-  /// Says whether another failure, or else a series of crashes and partitions, loses writes.
-  private static func otherLosses(_ results: FailureResults) -> String {
-    let losesNone = results.failures.allSatisfy { $0.risk.cost?.loss.writes ?? 0 <= 0 }
-    guard losesNone else { return " Other failures do lose writes." }
+  /// Names the failure that loses the most writes, unless the verdict is about it already. If none
+  /// loses any, says whether a series of crashes and partitions does.
+  private static func worstLoss(_ results: FailureResults, besides named: KnownFailure) -> String {
+    func lost(_ row: FailureRow) -> Int {
+      row.worst.cost.map { $0.losesAllData ? .max : $0.loss.writes } ?? 0
+    }
+    if let row = results.rows.max(by: { lost($0) < lost($1) }), lost(row) > 0 {
+      guard row.worst.text != named.risk.text else { return "" }
+      return " Worst for data: \(row.worst.cost!.lossText) if \(row.title.lowercasedFirst)."
+    }
     let isFound = results.sequences.contains {
       $0.harm == .lostWrites && $0.example?.need == .crashesOrPartitions
     }

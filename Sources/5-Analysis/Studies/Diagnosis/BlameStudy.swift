@@ -8,8 +8,6 @@ public struct Blame: Equatable, Sendable {
   var neededForFailures: Set<Int> = []
   /// The faults that were ruled out: omitting them barely changes the request outcomes.
   var cleared: Set<Int> = []
-  /// Whether two faults are needed, and each does the same harm without the other.
-  var isEitherEnough = false
   /// The end of the period that the experiments explain.
   var end = Instant.zero
 

@@ -13,19 +13,16 @@ extension Diagnosis {
     public let faults: [FaultTimeline]
   }
 
-  /// An example of the worst harm that clients notice, or nil if they notice none.
-  ///
-  /// After a fault, harm that clients would suffer anyway gives no example.
+  /// An example of the largest harm that clients notice, or nil if they notice none.
   ///
   /// - Parameter includesLosses: Whether the run's lost writes are part of the present story.
   public func example(in simulation: Simulation, includesLosses: Bool) -> Example? {
-    let fault = lastAction?.isFault == true ? lastAction : nil
     let traces = simulation.traces.notableTraces(limit: 5000)
-    func unserved(_ finding: Finding?, isWaiting: Bool) -> Example? {
-      let alike = traces.filter { $0.failure != nil || $0.isStalled }
+    func unserved(isWaiting: Bool) -> Example? {
+      let finding = mainFailures.first ?? failures.first
       let isWrites = outcomes.worseKind.map { $0 == .write }
       return best(
-        of: alike, finding, simulation,
+        of: traces.filter { $0.failure != nil || $0.isStalled }, finding,
         preferring: [
           { $0.isStalled || $0.ended >= start.nanoseconds }, { $0.isStalled == isWaiting },
           { $0.cause == finding?.kind }, { $0.isRead != isWrites }, { isDiagnosed($0) },
@@ -33,33 +30,22 @@ extension Diagnosis {
           { $0.attempt == 0 }, { !$0.isThroughCache },
         ])
     }
-    if fault?.areFailuresOlder != true, let main = mainFailures.first,
-      let example = unserved(main, isWaiting: main.isMostly(.stalled))
-    {
-      return example
-    }
-    if isStale, fault?.areStaleReadsOlder != true,
-      let example = best(
-        of: traces.filter(\.isStale), staleReads.first, simulation,
+    switch harms.max(by: { $0.share < $1.share })?.kind {
+    case .stale?:
+      return best(
+        of: traces.filter(\.isStale), staleReads.first,
         preferring: [
           { $0.cause == staleReads.first?.kind }, { isDiagnosed($0) },
           { $0.isCacheHit == ($0.cause == .cache) },
           // The missed write should be close to the read, but not overlap it.
           { $0.staleBy < 2_000_000_000 }, { $0.staleBy > Outcomes.grace.nanoseconds },
         ])
-    {
-      return example
+    case .failed?: return unserved(isWaiting: false)
+    case _ where stalledCount > 0: return unserved(isWaiting: true)
+    case _ where outcomes.failed > 0: return unserved(isWaiting: false)
+    default: return includesLosses ? Self.lostWrite(in: simulation) : nil
     }
-    let isObvious = hasBacklog || hasLateFailures || later.unserved > ActionCost.noiseThreshold
-    if includesLosses, !isObvious, let example = Self.lostWrite(in: simulation) { return example }
-    guard fault?.areFailuresOlder != true,
-      isObvious || stalledCount > 0 || finished.failed > 0 || shortfall?.isMostlyFailures == true
-    else { return nil }
-    return unserved(
-      failures.first, isWaiting: hasBacklog || stalledCount > finished.failed + later.failed)
   }
-
-  var start: Instant { end - OutcomeRecord.slice * window.count }
 
   private func isDiagnosed(_ trace: OperationTrace) -> Bool {
     window.contains(Self.slice(at: Instant(nanoseconds: trace.invoked)))
@@ -68,7 +54,7 @@ extension Diagnosis {
   /// Narrows the traces by each preference that some of them meet, and returns the oldest of the
   /// diagnosed ones or else the latest.
   private func best(
-    of traces: [OperationTrace], _ finding: Finding?, _ simulation: Simulation,
+    of traces: [OperationTrace], _ finding: Finding?,
     preferring preferences: [(OperationTrace) -> Bool]
   ) -> Example? {
     let kept = preferences.reduce(traces) { kept, isPreferred in
@@ -76,8 +62,9 @@ extension Diagnosis {
       return preferred.isEmpty ? kept : preferred
     }
     guard let trace = kept.last(where: isDiagnosed) ?? kept.first else { return nil }
-    let blamed = finding?.kind == trace.cause ? finding?.faults ?? [] : []
-    let active = trace.isStale ? [] : simulation.activeFaultTimelines.suffix(3)
+    let met = finding?.kind == trace.cause ? finding?.faults ?? [] : []
+    let blamed = met.isEmpty && !trace.isStale ? blamedFaults : met
+    let active = trace.isStale ? [] : faults.filter(\.isActive).suffix(3)
     return Example(subject: .request(trace), faults: blamed.isEmpty ? Array(active) : blamed)
   }
 

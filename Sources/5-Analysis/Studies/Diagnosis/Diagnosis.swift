@@ -67,10 +67,9 @@ public struct Diagnosis: Sendable {
 
   /// The time slices of the `OutcomeRecord` in which the diagnosed requests began.
   public let window: Range<Int>
-  /// As many slices as `window`, but the latest ones. Throughput is measured in these, because it
-  /// need not wait for the outcome of every request.
-  public private(set) var latest: Range<Int>
-  public let outcomes: Outcomes
+  /// The table of outcomes, from which the screen takes every share of requests.
+  public private(set) var byLocation: [Outcomes]
+  public private(set) var outcomes: Outcomes
   /// The causes of failed or stalled requests and of stale reads, most frequent first.
   public private(set) var failures: [Finding]
   public private(set) var staleReads: [Finding]
@@ -78,27 +77,17 @@ public struct Diagnosis: Sendable {
   let counts: [CauseCount]
   let faults: [FaultTimeline]
   let record: OutcomeRecord
-  /// How long clients wait for a response, or nil if only the outcomes are known.
-  private(set) var timeout: SimDuration?
   /// What experiments have shown about the faults.
   public private(set) var blame = Blame()
-  /// Tells the latest action's harm from older harm. Only a diagnosis of the present has it.
-  public private(set) var lastAction: LastAction?
-  /// The causes to which the stale reads are attributed.
-  private var staleCounts: [CauseCount]
 
   /// Diagnoses the requests of the last two seconds whose outcomes are known.
   ///
   /// - Parameter blame: The result of a `BlameStudy`. Without one, faults are blamed based only on
   ///   the requests' recorded causes.
-  /// - Parameter counterfactuals: The forks that tell what would happen without the latest action.
-  public init(
-    _ simulation: Simulation, blame: Blame = .init(), counterfactuals: Counterfactuals? = nil
-  ) {
+  /// - Parameter table: Each location's outcomes, if they are to be those of other requests.
+  public init(_ simulation: Simulation, blame: Blame = .init(), table: [Outcomes]? = nil) {
     self.init(simulation, slices: Self.window(simulation), blame: blame)
-    let lag = max(
-      0, record.current / Self.slicesPerSecond * Self.slicesPerSecond - window.upperBound)
-    latest = (window.lowerBound + lag)..<(window.upperBound + lag)
+    if let table { (byLocation, outcomes) = (table, table.reduce(Outcomes(), +)) }
     // Apply hysteresis: while the share of stale reads is between the "fresh" and "stale"
     // thresholds, the previous verdict stands. Find that verdict by going back in time until the
     // share is outside that range.
@@ -106,24 +95,16 @@ public struct Diagnosis: Sendable {
     while (Self.freshThreshold..<Self.staleThreshold).contains(share), slices.lowerBound > 0 {
       let end = slices.upperBound - Self.slicesPerSecond
       slices = max(0, end - 2 * Self.slicesPerSecond)..<max(0, end)
-      share = 1 - (record.outcomes(in: slices).freshShare ?? 1)
+      share = record.outcomes(in: slices).staleShare ?? 0
     }
     isStale = share >= Self.staleThreshold
-    lastAction = LastAction(simulation, self, counterfactuals)
-    // A fault doesn't get the blame for reads that would be stale anyway.
-    guard let last = lastAction, !last.staleCauses.isEmpty,
-      staleReads.contains(where: { $0.faults.contains { $0.at == last.at } })
-    else { return }
-    staleCounts = last.staleCauses
-    staleReads = Self.findings(staleCounts, faults, simulation.tierName)
   }
 
   public init(_ simulation: Simulation, slices: Range<Int>, blame: Blame = .init()) {
     let record = simulation.metrics.outcomes
     self.init(
-      record, slices, record.outcomes(in: slices), record.causes(in: slices),
+      record, slices, record.table(in: slices), record.causes(in: slices),
       simulation.faultsAndRestarts, tier: simulation.tierName)
-    timeout = simulation.settings.client.timeout
     // The forks fall behind a run that leaves them no CPU time.
     if end - blame.end <= .seconds(10) { apply(blame) }
   }
@@ -132,7 +113,7 @@ public struct Diagnosis: Sendable {
   ///
   /// - Parameter faults: The faults of the run that `record` belongs to.
   public init(_ record: OutcomeRecord, slices: Range<Int>, faults: [FaultTimeline]) {
-    self.init(record, slices, record.outcomes(in: slices), record.causes(in: slices), faults) { _ in
+    self.init(record, slices, record.table(in: slices), record.causes(in: slices), faults) { _ in
       ""
     }
   }
@@ -141,21 +122,21 @@ public struct Diagnosis: Sendable {
   public init(wholeRun simulation: Simulation) {
     let record = simulation.metrics.outcomes
     self.init(
-      record, 0..<record.current + 1, record.total, record.totalCauses,
+      record, 0..<record.current + 1, record.totals, record.totalCauses,
       simulation.faultsAndRestarts,
       tier: simulation.tierName)
   }
 
   private init(
-    _ record: OutcomeRecord, _ window: Range<Int>, _ outcomes: Outcomes, _ counts: [CauseCount],
+    _ record: OutcomeRecord, _ window: Range<Int>, _ table: [Outcomes], _ counts: [CauseCount],
     _ faults: [FaultTimeline], tier: (NodeID) -> String
   ) {
-    (self.record, self.window, self.outcomes) = (record, window, outcomes)
-    (self.counts, self.faults, latest) = (counts, faults, window)
+    (self.record, self.window) = (record, window)
+    (byLocation, outcomes) = (table, table.reduce(Outcomes(), +))
+    (self.counts, self.faults) = (counts, faults)
     failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults, tier)
-    staleCounts = counts.filter(\.cause.kind.isStale)
-    staleReads = Self.findings(staleCounts, faults, tier)
-    isStale = 1 - (outcomes.freshShare ?? 1) >= Self.staleThreshold
+    staleReads = Self.findings(counts.filter(\.cause.kind.isStale), faults, tier)
+    isStale = outcomes.staleShare ?? 0 >= Self.staleThreshold
   }
 
   /// How many of the requests attributed to this cause came from the given location's clients.
@@ -195,9 +176,6 @@ public struct Diagnosis: Sendable {
     }
   }
 
-  /// Whether two faults are blamed, and experiments have shown that either does the harm by itself.
-  public var isOverdetermined: Bool { blame.isEitherEnough && blamedFaults.count == 2 }
-
   /// The blamed faults that need no experiment, because many requests ran into them.
   var certainFaults: [FaultTimeline] {
     let met = (mainFailures + mainStaleReads).flatMap { finding in
@@ -210,7 +188,7 @@ public struct Diagnosis: Sendable {
   /// explain less than half of the failed requests and stale reads.
   private var countedFaults: [FaultTimeline] {
     let failed = isDisrupted ? counts.filter { !$0.cause.kind.isStale } : []
-    let stale = isStale ? staleCounts : []
+    let stale = isStale ? counts.filter(\.cause.kind.isStale) : []
     // Many unrelated stale reads could hide the fault that caused the failures, and the rarer
     // symptom's fault could be left out. So consider each symptom on its own too.
     let main = Self.mainFaults(failed + stale, faults) + Self.mainFaults(failed, faults)
@@ -255,9 +233,6 @@ public struct Diagnosis: Sendable {
     }
     return result
   }
-
-  /// Where most stale reads come from, such as "cache" or "replicas"; nil if there are none.
-  public var staleSource: String? { staleReads.first?.kind.source }
 
   public var isPartitioned: Bool { faults.contains { $0.isActive && $0.action.isPartition } }
 
@@ -343,8 +318,12 @@ public struct Diagnosis: Sendable {
   /// The end of the period that this diagnosis covers.
   public var end: Instant { Self.start(of: window.upperBound) }
 
-  /// The time up to which the diagnosis has followed its requests.
-  public var observedUntil: Instant { Self.start(of: latest.upperBound) }
+  var start: Instant { Self.start(of: window.lowerBound) }
+
+  /// The last whole second, up to which the diagnosis has followed its requests.
+  var observedUntil: Instant {
+    max(end, Self.start(of: record.current / Self.slicesPerSecond * Self.slicesPerSecond))
+  }
 
   private static func start(of slice: Int) -> Instant {
     Instant(nanoseconds: Int64(slice) * OutcomeRecord.slice.nanoseconds)
@@ -385,6 +364,12 @@ public struct Diagnosis: Sendable {
     let large = ranked.filter { $0.count * 5 >= ranked[0].count }
     guard large.reduce(0, { $0 + $1.count }) * 2 >= counts.total else { return [] }
     return large.compactMap { entry in faults.first { $0.number == entry.key } }
+  }
+}
+
+extension OutcomeRecord {
+  fileprivate func table(in slices: Range<Int>) -> [Outcomes] {
+    totals.indices.map { outcomes(in: slices, of: $0) }
   }
 }
 

@@ -50,11 +50,6 @@ struct RecentActions {
     faultsBySuspect.first { $0.value.contains(fault) }?.key
   }
 
-  /// Whether two suspects are the same kind of fault, such as two kills.
-  func isAlike(_ suspect: Int, _ other: Int) -> Bool {
-    actions[suspect].action.verb == actions[other].action.verb
-  }
-
   /// Whether the forks made from `other` would also be made from these actions.
   func isSame(as other: RecentActions) -> Bool { start == other.start && actions == other.actions }
 

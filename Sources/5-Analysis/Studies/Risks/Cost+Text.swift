@@ -10,17 +10,25 @@ extension Risk.Cost {
       + (hidesNewWrites ? ", but consumers get nothing new" : "")
   }
 
-  /// The first words of `recovery`, for a narrow column.
-  public var shortRecovery: String {
-    hidesNewWrites && recoveryTime != nil
-      ? "consumers stall" : settlement.text(locations: locations, isShort: true)
+  /// What clients get and when, such as `100% fail from 15s to 26s` or `54% stay down`.
+  public var effect: String {
+    guard let recoveryTime else { return settlement.lastingText(isShort: true) }
+    if hidesNewWrites { return "consumers stall" }
+    return worstHarm?.text ?? (recoveryTime == .zero ? "no errors" : retries(for: recoveryTime))
   }
 
-  /// The lost writes for a column: a count, or `all` if older data is gone too.
+  /// Requests were disrupted, but their retries succeeded in time.
+  private func retries(for time: SimDuration) -> String {
+    "clients retry for \(NumberFormat.duration(seconds: time.seconds))"
+  }
+
+  /// The lost writes for a column: a count, or `all` if older data is gone too. One run that loses
+  /// none proves nothing, so the count is 0 only if a loss is ruled out.
   public var lostWritesText: String {
+    if losesAllData { return "all" }
+    if losesNoWrite, canLoseWrites { return "can lose" }
     let isLowerBound = laggingSuccessor != nil || !areLostWritesExact
-    return losesAllData
-      ? "all" : NumberFormat.count(max(0, loss.writes)) + (isLowerBound ? "+" : "")
+    return NumberFormat.count(max(0, loss.writes)) + (isLowerBound ? "+" : "")
   }
 
   /// Whether a complete count has found no lost write.
@@ -53,33 +61,24 @@ extension Risk.Cost {
 
   /// What happens, as the end of a sentence such as `If the leader dies, …`.
   public var consequence: String {
-    let lost =
-      losesAllData
-      ? "all data is lost"
-      : loss.writes > 0
-        ? bound + counted(loss.writes, "acknowledged write is", "acknowledged writes are") + " lost"
-        : losesNoWrite ? "no write is lost" : "lost writes could not all be counted"
-    guard let recoveryTime, !hidesNewWrites else {
-      return lastingConsequence + (loss.writes > 0 ? ", and \(lost)" : "")
-    }
-    guard recoveryTime > .zero else {
-      return "there is no pause, \(loss.writes > 0 ? "but" : "and") \(lost)"
-    }
-    let harm = initialHarm.flatMap { [.failed, .waiting].contains($0.kind) ? $0 : nil }
-    let who = harm.map {
-      "\(NumberFormat.percent($0.share)) of \($0.requests?.plural ?? "requests")"
-    }
-    let time = NumberFormat.duration(seconds: recoveryTime.seconds)
-    return
-      "\(who ?? "some requests") \(harm?.kind == .failed ? "fail" : "wait") for \(time), and \(lost)"
+    let service =
+      if let recoveryTime {
+        hidesNewWrites
+          ? "consumers get nothing new"
+          : worstHarm?.clause
+            ?? (recoveryTime == .zero ? "no request fails" : retries(for: recoveryTime))
+      } else {
+        settlement.lastingText(isShort: false)
+      }
+    return "\(service), and \(lossText)"
   }
 
-  private var lastingConsequence: String {
-    if recoveryTime != nil { return "consumers get nothing new" }
-    if settlement.isWhollyDown { return "the cluster stays down" }
-    let share = NumberFormat.percent(settlement.lastingShare)
-    guard settlement.staysDown else { return "\(share) of requests stay degraded" }
-    return settlement.oneSidedOutage ?? "\(share) of requests keep failing"
+  /// A clause on the lost writes, such as `5 writes are lost`.
+  public var lossText: String {
+    if losesAllData { return "all data is lost" }
+    if loss.writes > 0 { return bound + counted(loss.writes, "write is", "writes are") + " lost" }
+    if !areLostWritesExact { return "lost writes could not all be counted" }
+    return canLoseWrites ? "writes can be lost" : "no write is lost"
   }
 
   /// Why writes were lost, the most frequent cause first.
@@ -97,6 +96,6 @@ extension Risk.Cost {
 
   /// Whether clients lose anything but speed.
   public var isHarmful: Bool {
-    recoveryTime != .zero || hidesNewWrites || loss.writes > 0 || initialHarm?.kind == .stale
+    recoveryTime != .zero || hidesNewWrites || loss.writes > 0 || worstHarm?.kind == .stale
   }
 }

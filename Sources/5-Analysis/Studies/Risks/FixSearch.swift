@@ -18,8 +18,8 @@ public struct Fix: Equatable, Sendable {
     let cost = risk.cost!
     var outcome = cost.summary(isShort: true)
     if before.loss.writes > 0, cost.losesNoWrite { outcome += ", no writes lost" }
-    if before.initialHarm?.kind == .stale {
-      outcome += ", " + (cost.initialHarm.map(\.text) ?? "reads stay fresh")
+    if before.worstHarm?.kind == .stale {
+      outcome += ", " + (cost.worstHarm.map(\.text) ?? "reads stay fresh")
     }
     let times = writeLatencies.map { NumberFormat.duration(milliseconds: $0) }
     let latency = times.isEmpty ? "" : "median write \(times[0]) → \(times[1])"
@@ -179,7 +179,7 @@ extension Risk.Cost {
     if pause * 3 < earlier * 2, earlier - pause > OutcomeRecord.slice * 2 {
       return lostBefore > 0 ? .partial : .full
     }
-    let isFresher = before.initialHarm?.kind == .stale && 2 * loss.stale < before.loss.stale
+    let isFresher = before.worstHarm?.kind == .stale && 2 * loss.stale < before.loss.stale
     return isFresher && pause <= earlier + .seconds(1) ? lostBefore > 0 ? .partial : .full : .none
   }
 }

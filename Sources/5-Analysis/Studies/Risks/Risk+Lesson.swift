@@ -4,7 +4,7 @@ extension Risk {
   /// The ID of the lesson on the recorded cause of this failure's worst harm. If that cause belongs to
   /// a storage engine, the lesson runs the same one. Nil if no lesson explains it.
   public func lesson(in cluster: Simulation) -> String? {
-    guard let cost, cost.isHarmful || cost.initialHarm != nil else { return nil }
+    guard let cost, cost.isHarmful || cost.worstHarm != nil else { return nil }
     let (diagnosis, engine) = (cost.diagnosis, cluster.settings.storage.engine)
     // A failover can be over before any request has failed or stalled.
     let isQuickFailover =
@@ -19,7 +19,7 @@ extension Risk {
       }
     if cost.isLasting { return failure }
     if let loss = cost.lossCauses.first, let id = lesson(on: loss, engine) { return id }
-    guard cost.initialHarm?.kind == .stale else { return failure }
+    guard cost.worstHarm?.kind == .stale else { return failure }
     return diagnosis.staleReads.first.flatMap { lesson(on: $0, engine, host: nil) }
   }
 

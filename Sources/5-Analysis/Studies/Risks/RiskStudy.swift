@@ -55,8 +55,10 @@ public struct Risk: Equatable, Sendable {
     public let locations: [String]
     /// The outcomes of client requests over time, up to the end of the observation period.
     public let record: OutcomeRecord
-    /// The same for the run without the failure; nil if the cluster is down in that run too.
-    let baselineRecord: OutcomeRecord?
+    /// Nil if clients don't notice the failure.
+    public fileprivate(set) var worstHarm: WorstHarm?
+    /// Whether `Promises` allows this failure to lose writes, whether or not this run lost any.
+    public fileprivate(set) var canLoseWrites = false
     /// When the failure began.
     public let start: Instant
     /// The objectives that don't hold at the end of the observation period after the failure.
@@ -286,6 +288,8 @@ public struct RiskStudy {
         trial.cost!.obstacle = Diagnosis(settled).failures.first?.obstacle(settled)
       }
       trial.cost!.laggingSuccessor = Self.laggingSuccessor(in: trial.fork)
+      trial.cost!.worstHarm = worstHarm(in: trial)
+      trial.cost!.canLoseWrites = Self.canLoseWrites(in: trial.fork)
       risks[trial.index].cost = trial.cost
       return true
     } else {
@@ -338,6 +342,33 @@ public struct RiskStudy {
     return extra.filter { $0.value > 0 }
   }
 
+  /// Examines the observation period and, if the cluster recovers later, the time until then.
+  private func worstHarm(in trial: Trial) -> WorstHarm? {
+    let (cost, latest) = (trial.cost!, trial.fork.simulation.metrics.outcomes)
+    let first = Diagnosis.slice(at: cost.start)
+    let length = max(cost.span, (cost.recoveryTime ?? .zero) + .seconds(2))
+    let slices = (first..<Diagnosis.slice(at: cost.start + length)).map { slice in
+      // A long trial has forgotten its beginning.
+      let isKept = slice > latest.current - OutcomeRecord.capacity
+      return (isKept ? latest : cost.record).outcomes(in: slice..<slice + 1)
+    }
+    let usual = baselineRecord!.outcomes(in: first..<Diagnosis.slice(at: end))
+    return WorstHarm(
+      slices, usual: outage == nil ? usual : Outcomes(), isDisrupted: cost.recoveryTime != .zero)
+  }
+
+  /// The hazards of a failover count only if there was one, or if the cluster still needs one.
+  private static func canLoseWrites(in fork: Fork) -> Bool {
+    let ofFailover: [Hazard] = [
+      .failover, .unacknowledgedVoter, .uncleanElection, .splitBrain, .lateFencing,
+    ]
+    let failsOver =
+      fork.settlement.staysDown || fork.simulation.failovers.contains { $0.promotedAt >= fork.start.now }
+    return fork.simulation.promisesOfRun.clients.durability.hazards.contains {
+      failsOver || !ofFailover.contains($0)
+    }
+  }
+
   /// Finds the hosts that would end `outage`. Call this after `advance` has returned false, until it
   /// returns false too.
   public mutating func findCures(events: Int = Fork.slice) -> Bool {
@@ -381,7 +412,7 @@ public struct RiskStudy {
       isWatched: risk.actions.contains(where: fork.start.watches),
       locations: fork.simulation.locationNames,
       record: fork.simulation.metrics.outcomes,
-      baselineRecord: outage == nil ? baselineRecord : nil, start: fork.start.now,
+      start: fork.start.now,
       missedObjectives: missedObjectives(in: fork))
   }
 

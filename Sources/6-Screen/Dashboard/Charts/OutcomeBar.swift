@@ -2,57 +2,79 @@ import CellUI
 import ClusterSim
 import Formatting
 import Plots
+import Studies
 
-/// A one-row bar of fresh, stale, failed and stalled requests, labeled with their shares.
+/// One row of the table of outcomes as a bar, labeled with its shares.
 enum OutcomeBar {
-  /// Draws one labeled bar for the reads and one for the writes, side by side.
-  static func drawByKind(
-    _ outcomes: Outcomes, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int
+  /// The kinds of request that get a bar when these outcomes are shown together. Writes get one
+  /// only if they fare differently from the reads somewhere, or if there are no reads.
+  static func kinds(of all: [Outcomes]) -> [RequestKind] {
+    if all.allSatisfy({ $0[.read].total == 0 }) { return [.write] }
+    let differ = all.contains { $0.harms(.failed).count > 1 || $0.harms(.waited).count > 1 }
+    return differ ? RequestKind.allCases : [.read]
+  }
+
+  /// Draws a named bar for each kind of request, side by side.
+  static func draw(
+    _ outcomes: Outcomes, of kinds: [RequestKind], _ canvas: inout Canvas, _ x: Int, _ y: Int,
+    width: Int
   ) {
-    let each = (width - "reads  writes ".columns) / 2
+    let each = (width + 1 - kinds.reduce(0) { $0 + $1.plural.columns + 2 }) / kinds.count
     var x = x
-    for kind in RequestKind.allCases {
+    for kind in kinds {
       x += canvas.text(x, y, kind.plural + " ", .soft)
-      if outcomes[kind].total > 0 {
-        draw(outcomes[kind], &canvas, x, y, width: each, success: kind == .read ? "fresh" : "ok")
-      }
+      draw(outcomes, of: kind, &canvas, x, y, width: each)
       x += each + 1
     }
   }
 
-  /// - Parameter success: The word for the requests that got what they asked for.
+  /// Draws the bar of one kind of request, without its name.
   static func draw(
-    _ outcomes: Outcomes, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int,
-    success: String = "fresh"
+    _ all: Outcomes, of kind: RequestKind, _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int
   ) {
-    let kinds: [(area: Role, shade: UInt8, word: String)] = [
-      (.freshArea, 4, success), (.staleArea, 10, "stale"), (.failedArea, 10, "failed"),
-    ]
-    let all = Double(max(1, outcomes.total))
-    func label(_ count: Int, _ word: String, within width: Int) -> String? {
-      let share = "\(NumberFormat.wholePercent(Double(count) / all))%"
-      return [" \(share) \(word) ", " \(share) "].first { $0.columns <= width }
-    }
+    let outcomes = all[kind]
+    guard outcomes.total > 0, width > 0 else { return }
     var (sum, from) = (0, x)
-    for (kind, count) in zip(kinds, [outcomes.fresh, outcomes.stale, outcomes.failed]) {
-      sum += count
-      let end = x + Int((Double(sum) / all * Double(width)).rounded())
-      let style = Style(.strong, .bold, on: kind.area, backgroundShade: kind.shade)
-      for cell in from..<max(from, end) {
-        canvas.put(cell, y, " ", Style(.strong, on: kind.area, backgroundShade: kind.shade))
+    for column in OutcomeColumn.allCases {
+      sum += outcomes.count(column)
+      let end = x + Int((Double(sum) / Double(outcomes.total) * Double(width)).rounded())
+      let (area, shade) = column.area
+      let cells = Rect(x: from, y: y, width: end - from, height: 1)
+      if column == .waiting {
+        canvas.fill(cells, StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
+      } else {
+        canvas.fill(cells, " ", Style(.strong, on: area, backgroundShade: shade))
       }
-      if let text = label(count, kind.word, within: end - from) {
-        // `style` must be bold. Otherwise, a terminal without color would draw the bar's fill
+      let share = NumberFormat.percent(outcomes.share(in: column))
+      let labels = [" \(share) \(column.word(for: kind)) ", " \(share) "]
+      if let label = labels.first(where: { $0.columns <= cells.width }) {
+        // The style must be bold. Otherwise, a terminal without color would draw the bar's fill
         // pattern in the spaces of the label.
-        canvas.text(from, y, text, style)
+        canvas.text(from, y, label, Style(.strong, .bold, on: area, backgroundShade: shade))
       }
-      from = max(from, end)
+      from = end
     }
-    guard outcomes.stalled > 0, from < x + width else { return }
-    let hatch = StackedOutcomes.hatch
-    canvas.fill(Rect(x: from, y: y, width: x + width - from, height: 1), hatch.scalar, hatch.style)
-    if let text = label(outcomes.stalled, "waiting", within: x + width - from - 1) {
-      canvas.text(from + 1, y, text, .strong)
+  }
+}
+
+extension OutcomeColumn {
+  func word(for kind: RequestKind) -> String {
+    switch self {
+    case .fresh: kind == .read ? "fresh" : "ok"
+    case .stale: "stale"
+    case .late: "late"
+    case .failed: "failed"
+    case .waiting: "waiting"
+    }
+  }
+
+  fileprivate var area: (role: Role, shade: UInt8) {
+    switch self {
+    case .fresh: (.freshArea, 4)
+    case .stale: (.staleArea, 10)
+    case .late: (.track, 0)
+    case .failed: (.failedArea, 10)
+    case .waiting: (.page, 0)
     }
   }
 }

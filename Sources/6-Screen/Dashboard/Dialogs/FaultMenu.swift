@@ -156,8 +156,7 @@ enum FaultMenu {
       }
       if isKnown, let risk, let cost = risk.cost {
         rows[index].values = [
-          .initialHarm(cost.initialHarm), Phrase(cost.shortRecovery, .outcome(cost)),
-          .lostWrites(cost),
+          "", Phrase(cost.effect), "",
         ]
       } else {
         let isRefused = all.allSatisfy(\.isRefused)

@@ -41,9 +41,7 @@ struct CacheDials {
       }, rows: [age])
     let trade = Trade(
       subject: "A longer TTL", gains: [.init(Self.databaseReads, "spares the database")],
-      costs: [.init(age, "keeps a stale value for longer")], noun: { "A TTL of \($0)" },
-      whyFree: { _ in hasWrites ? "a stale value is gone before it expires" : "nothing is written" }
-    )
+      costs: [.init(age, "keeps a stale value for longer")])
     return dial(
       "TTL", trade,
       Dial.ladder(steps, including: [configured.ttl, now.ttl], size: \.seconds).map {
@@ -60,8 +58,7 @@ struct CacheDials {
     let trade = Trade(
       subject: "Room for more keys per server",
       gains: [.init(Self.databaseReads, "spares the database")],
-      costs: [.init(objects, "takes more memory")], noun: { "Room for \($0) keys" },
-      whyFree: { _ in "more room brings no more hits" })
+      costs: [.init(objects, "takes more memory")])
     return dial(
       "Size", trade,
       Dial.ladder(steps, including: [configured.capacity, now.capacity], size: Double.init).map {
@@ -84,10 +81,7 @@ struct CacheDials {
     }
     let trade = Trade(
       subject: "Invalidating a written key", gains: [.init(.staleReads, "makes stale reads rarer")],
-      costs: [Self.hitRatio, Self.databaseReads].map { .init($0, "causes misses") },
-      noun: { "Invalidating \($0)" },
-      whyFree: { $0 == 0 ? "stale reads are no more common with it" : "hardly a hit is lost to it" }
-    )
+      costs: [Self.hitRatio, Self.databaseReads].map { .init($0, "causes misses") })
     var dial = dial("Invalidation", trade, values, row: Self.staleness)
     if !hasWrites {
       dial.noEffect = "This workload has no writes, so nothing is invalidated."
@@ -125,7 +119,7 @@ struct CacheDials {
       costs: [
         .init(loss, "loses writes in a crash"), .init(.staleReads, "serves more stale reads"),
         .init(writes, "writes more slowly"),
-      ], whyFree: { _ in "the hop through the cache is short" })
+      ])
     var dial = Dial(
       title: "Mode", trade: trade, values: values, settleTime: Self.settleTime,
       experiments: [steady, crash], noEffect: idleness)
@@ -149,8 +143,7 @@ struct CacheDials {
     let trade = Trade(
       subject: "Keeping popular keys",
       gains: [.init(Self.hitRatio, "raises the hit ratio")],
-      costs: [.init(.staleReads, "keeps stale ones too")], compared: ("FIFO", "LFU"),
-      whyFree: { _ in "a policy's own CPU time is not simulated" })
+      costs: [.init(.staleReads, "keeps stale ones too")], compared: ("FIFO", "LFU"))
     var dial = dial(
       "Policy", trade,
       policies.map {
@@ -173,11 +166,7 @@ struct CacheDials {
     let trade = Trade(
       subject: "Coalescing concurrent misses",
       gains: [peak, Self.databaseReads].map { .init($0, "spares the database") },
-      costs: [.init(.staleReads, "is more often stale")],
-      noun: { $0 == "on" ? "Coalescing" : "Not coalescing" },
-      whyFree: {
-        $0 == 0 ? "few misses of one key overlap" : "a shared read is no more often stale"
-      })
+      costs: [.init(.staleReads, "is more often stale")])
     var dial = dial(
       "Coalescing", trade,
       [("off", false), ("on", true)].map { Dial.Value($0, setting: [("cache.coalesce", "\($1)")]) },
@@ -199,10 +188,7 @@ struct CacheDials {
     let trade = Trade(
       subject: "A cache",
       gains: [.init(Self.databaseReads, "spares the database"), .init(latency, "answers sooner")],
-      costs: [.init(.staleReads, "serves stale reads"), .init(latency, "adds a hop to a miss")],
-      whyFree: {
-        $0 == 0 ? "a cache would get few hits" : "it makes hardly a read stale"
-      })
+      costs: [.init(.staleReads, "serves stale reads"), .init(latency, "adds a hop to a miss")])
     return Dial(
       title: "Cache", trade: trade, values: values,
       settleTime: { Self.settleTime($0) + Simulation.startUpTime },

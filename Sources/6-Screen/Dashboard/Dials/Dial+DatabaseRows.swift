@@ -1,5 +1,6 @@
 import ClusterSim
 import Formatting
+import Studies
 
 // The rows about the database alone, which leave out what a cache adds or hides.
 extension Dial.Row {
@@ -41,12 +42,15 @@ extension Dial.Row {
 
   static var databaseStaleReads: Dial.Row {
     Dial.Row("stale reads", .share) { run in
-      var figure = Figure.stale(run.databaseOutcomes.freshShare.map { 1 - $0 })
+      var figure = Figure.stale(run.databaseOutcomes.staleShare)
         .captioned { $0 + " stale" }
       if run.missesEarlierWrites {
         figure.caption = "\(figure.text) stale (earlier)"
         figure.remark =
           "New writes would be seen, but reads miss those made under earlier settings."
+      } else if run.missesLostWrites {
+        figure.caption = "\(figure.text) stale (lost)"
+        figure.remark = "These reads miss acknowledged writes that were lost."
       }
       return figure
     }
@@ -59,7 +63,7 @@ extension Dial.Row {
       let text: String
       switch promise.hazards.first {
       case _ where promise.unmodeled == .consumerOffsets: text = "offsets not modeled"
-      case nil where run.missesEarlierWrites: text = "fresh for new writes"
+      case nil where run.missesEarlierWrites || run.missesLostWrites: text = "fresh for new writes"
       case nil: text = promise.holds == true ? "always fresh" : "fresh in this model"
       case .failover?, .unacknowledgedVoter?, .uncleanElection?, .splitBrain?, .lateFencing?,
         .forcedPromotion?:
@@ -77,6 +81,12 @@ extension Dial.Row {
 extension Experiment.Run {
   fileprivate var databaseOutcomes: Outcomes {
     end.metrics.outcomes.recentInDatabase(end.now - start.now)
+  }
+
+  /// Whether reads were stale only because they missed writes that had been lost.
+  fileprivate var missesLostWrites: Bool {
+    databaseOutcomes.stale > 0 && end.promises.database.freshReads.holdsInModel
+      && end.lostWrites.destroyed > 0
   }
 
   /// Whether reads were stale although the present settings promise that they aren't.

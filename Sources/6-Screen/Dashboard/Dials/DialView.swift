@@ -87,7 +87,7 @@ struct DialView {
     guard let value = open.previewed else {
       let isMeasured = !scene.hidesFigures && DialStudy.canMeasure(dial, scene.simulation)
       let captions =
-        isMeasured ? dial.captions(figures, present: open.present) : [dial.trade.sentence]
+        isMeasured ? dial.captions(figures) : [dial.trade.sentence]
       return notes + captions.map(Phrase.soft)
     }
     let verb = open.opensNewCluster ? " opens a new cluster with " : " chooses "

@@ -32,10 +32,7 @@ enum FailoverDial {
     let trade = Trade(
       subject: "A longer timer",
       gains: [.init(pause.rows[0], "waits out a pause"), .init(others, "fails over less often")],
-      costs: [.init(crash.rows[0], "replaces a dead \(isRaft ? "leader" : "primary") later")],
-      whyFree: { _ in
-        simulation.failures.isEmpty ? "the timer decides no failover" : "the fault decides the rest"
-      })
+      costs: [.init(crash.rows[0], "replaces a dead \(isRaft ? "leader" : "primary") later")])
     let calm = Experiment(
       for: { _ in .seconds(10) }, faults: { _, _ in [(.zero, .rate(settings.workload.rate))] },
       rows: [others])

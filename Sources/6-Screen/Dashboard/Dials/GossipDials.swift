@@ -49,8 +49,7 @@ struct GossipDials {
       gains: [
         .init(pause.rows[0], "waits out a pause"), .init(Self.falseAlarms, "avoids false alarms"),
         .init(Self.messages, "sends less"),
-      ], costs: [.init(crash.rows[0], "finds a crash later")],
-      whyFree: { _ in "waiting longer or less changes too little" })
+      ], costs: [.init(crash.rows[0], "finds a crash later")])
     return dial(title, trade, values, trouble: pause)
   }
 
@@ -155,8 +154,7 @@ struct GossipDials {
       ],
       costs: [
         .init(slow.rows[0], "lets a slow node accuse others"), .init(Self.messages, "sends more"),
-      ], compared: ("heartbeat", "SWIM"),
-      whyFree: { _ in "it is as fast, and makes no more mistakes" })
+      ], compared: ("heartbeat", "SWIM"))
     var dial = dial("Detector", trade, values, trouble: slow, learns: true)
     dial.scope = "tuned to equal speed"
     return dial
@@ -173,8 +171,7 @@ struct GossipDials {
         .init(Self.falseAlarms, "avoids false alarms"),
         .init(crash.rows[0], "finds a crash sooner"),
         .init(pause.rows[0], "clears a pause sooner"),
-      ], costs: [.init(Self.messages, "takes more messages")], noun: { "A fanout of \($0)" },
-      whyFree: { _ in "news reaches so few nodes quickly anyway" })
+      ], costs: [.init(Self.messages, "takes more messages")])
     var dial = dial(
       "Fanout", trade,
       Dial.ladder(steps, including: both.map(\.fanout), size: { Double($0) }).map {

@@ -24,7 +24,7 @@ extension PlainText {
     let figures = study.figures(of: dial, in: simulation)
     let source = [open.source, study.timing(of: dial, in: simulation), dial.scope].compactMap { $0 }
     let head = [
-      "\(dial.title).", dial.noEffect ?? dial.captions(figures, present: open.present).first,
+      "\(dial.title).", dial.noEffect ?? dial.captions(figures).first,
       source.joined(separator: ", ").capitalizedFirst + ".",
     ]
     return [head.compactMap { $0 }.joined(separator: " ")]

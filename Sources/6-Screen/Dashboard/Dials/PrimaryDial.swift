@@ -60,18 +60,7 @@ struct PrimaryDial {
         : [
           .init(replicaCrash.rows[0], "stalls them if one dies"), .init(write, "adds latency"),
           .init(.databaseFailures, "fails more often"),
-        ], compared: isOneMode ? nil : (values[0].label, values[modes.count - 1].label),
-      noun: { label in
-        isOneMode
-          ? "Reading " + (label == values[0].label ? "the primary" : "any replica")
-          : "Writing with " + label.prefix { $0 != "," }
-      },
-      whyFree: { winner in
-        isOneMode
-          ? "the other is no faster, and no fresher"
-          : winner % modes.count == 0
-            ? "no failover loses more with it" : "a close replica is enough"
-      })
+        ], compared: isOneMode ? nil : (values[0].label, values[modes.count - 1].label))
     var dial = Dial(
       title: "What a request waits for", trade: trade, values: values,
       experiments: [steady, crash, partition, replicaCrash],

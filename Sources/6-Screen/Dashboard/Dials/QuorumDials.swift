@@ -40,11 +40,7 @@ enum QuorumDials {
         .init(failed, "fail more often"), .init(.meanWrite, "are slower"),
         .init(.meanRead, "are slower"),
         .init(tolerance, "tolerate fewer failures"),
-      ],
-      whyFree: { _ in
-        simulation.settings.storage.partialQuorum
-          ? "no size guarantees fresh reads" : "larger quorums bring no fresher reads"
-      })
+      ])
     var dial = Dial(
       title: "R and W", trade: trade, values: values, experiments: [Experiment(rows: rows)],
       grid: Dial.Grid(rows: writes.map(\.title), columns: reads.map(\.title)),
@@ -96,8 +92,7 @@ enum QuorumDials {
     let trade = Trade(
       subject: "More replicas",
       gains: [.init(tolerance, "tolerate more failures"), .init(.failed, "fail less often")],
-      costs: [.init(work, "each do the work"), .init(.freshness, "outgrow the quorums")],
-      whyFree: { _ in "a request goes to no more replicas than it needs" })
+      costs: [.init(work, "each do the work"), .init(.freshness, "outgrow the quorums")])
     return Dial(
       title: "N", trade: trade,
       values: counts.map { Dial.Value("N=\($0)", setting: [("storage.n", "\($0)")]) },
@@ -155,15 +150,7 @@ enum QuorumDials {
     let trade = Trade(
       subject: "Version vectors",
       gains: [steady, healing].map { .init($0.rows[0], "keep both writes") },
-      costs: [steady, healing].map { .init($0.rows[1], "leave them to a client to merge") },
-      noun: { $0 == values[1].label ? "Keeping siblings" : $0.capitalizedFirst },
-      whyFree: { winner in
-        var timestamps = simulation.presentConfiguration()
-        timestamps.settings.storage.versions = .lastWriteWins
-        return !Promises(timestamps).database.durability.hazards.contains(.conflicts)
-          ? "write quorums overlap, so no write is lost"
-          : winner == 0 ? "no conflict lost a write" : "few reads find any to merge"
-      })
+      costs: [steady, healing].map { .init($0.rows[1], "leave them to a client to merge") })
     var dial = Dial(
       title: "Versions", trade: trade, values: values, experiments: [steady, healing])
     if simulation.promises.n == 1 {

@@ -38,8 +38,7 @@ enum RaftDial {
     let trade = Trade(
       subject: "A leader that skips the check",
       gains: [.init(.meanRead, "answers sooner"), .init(messages, "sends less")],
-      costs: [stale, withDrift].map { .init($0, "may have been deposed") },
-      whyFree: { _ in "the check takes no time worth saving" })
+      costs: [stale, withDrift].map { .init($0, "may have been deposed") })
     var dial = Dial(
       title: "Reads", trade: trade, values: values,
       experiments: [

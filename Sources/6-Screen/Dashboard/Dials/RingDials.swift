@@ -35,9 +35,7 @@ struct RingDials {
     let counts = Dial.ladder(steps, including: [simulation.settings.ring.vnodes]) { Double($0) }
     let trade = Trade(
       subject: "More tokens", gains: [.init(largest, "even out the shares")],
-      costs: [.init(offline, "\(crashes) keys offline")],
-      noun: { $0 == "1" ? "One token" : "Having \($0) tokens" },
-      whyFree: { _ in "\(counted(deadNodes, "dead node")) of \(nodes) do as much harm with any" })
+      costs: [.init(offline, "\(crashes) keys offline")])
     return dial(
       "Tokens per node", trade,
       counts.map { Dial.Value("\($0)", setting: [("ring.vnodes", "\($0)")]) })
@@ -53,8 +51,7 @@ struct RingDials {
     let trade = Trade(
       subject: "Unlike the ring, modulo",
       gains: [.init(largest, "splits evenly"), .init(offline, "overlaps fewer nodes")],
-      costs: [.init(moved, "moves more keys")], compared: ("ring", "modulo"),
-      whyFree: { _ in "lookups and leaving nodes are not measured" })
+      costs: [.init(moved, "moves more keys")], compared: ("ring", "modulo"))
     return dial(
       "Placement", trade,
       PlacementScheme.allCases.filter((offered + own).contains).map {

@@ -16,10 +16,6 @@ struct Trade {
   let costs: [Claim]
   /// The labels of the compared values. By default they are the dial's first and last.
   var compared: (from: String, to: String)?
-  /// Turns a value's label into the subject of a sentence.
-  var noun: (String) -> String = { $0.capitalizedFirst }
-  /// Why a value can be as good as all others in every row, given that value's index.
-  let whyFree: (Int) -> String
 
   /// The usual trade, whatever the figures are.
   var sentence: String { sentence(gains.prefix(1), costs.prefix(1)) }
@@ -33,8 +29,9 @@ struct Trade {
 }
 
 extension Dial {
-  /// What the figures say about the trade, in wordings from long to short. Empty until all are known.
-  func captions(_ figures: [[Figure]], present: Int?) -> [String] {
+  /// What the figures say about the trade, in wordings from long to short. Empty until all are known,
+  /// and if they show no trade.
+  func captions(_ figures: [[Figure]]) -> [String] {
     let rows = rows
     guard values.count > 1, figures.allSatisfy({ $0.count == rows.count }),
       figures.joined().contains(where: { $0.score != nil })
@@ -42,23 +39,15 @@ extension Dial {
     func isWorse(_ value: Int, than other: Int, in row: Int) -> Bool {
       rows[row].isWorse(figures[value][row], than: figures[other][row])
     }
-    let winners = values.indices.filter { value in
+    let hasWinner = values.indices.contains { value in
       !values.indices.contains { other in
         rows.indices.contains { isWorse(value, than: other, in: $0) }
       }
     }
+    guard !hasWinner else { return [] }
     let labels = values.map(\.label)
     let from = labels.firstIndex { $0 == trade.compared?.from } ?? 0
     let to = labels.firstIndex { $0 == trade.compared?.to } ?? values.count - 1
-    if let winner = winners.first(where: { $0 == present }) ?? winners.last {
-      let verdict =
-        winners.count == values.count
-        ? "No value is better here" : trade.noun(labels[winner]) + " costs nothing here"
-      let failed = rows.firstIndex { $0.name == Row.failed.name }
-      let isDown = failed.map { row in figures.allSatisfy { $0[row].value ?? 0 > 0.9 } } ?? false
-      if isDown { return ["No value ends this outage."] }
-      return ["\(verdict): \(trade.whyFree(winner)).", verdict + "."]
-    }
     func shown(_ claims: [Trade.Claim], worse: Int, better: Int) -> [Trade.Claim] {
       claims.reduce(into: []) { shown, claim in
         guard let row = rows.firstIndex(where: { $0.name == claim.row }),
@@ -69,9 +58,7 @@ extension Dial {
     }
     let gains = shown(trade.gains, worse: from, better: to)
     let costs = shown(trade.costs, worse: to, better: from)
-    guard !gains.isEmpty || !costs.isEmpty else {
-      return ["The usual trade-off doesn't hold here."]
-    }
+    guard !gains.isEmpty || !costs.isEmpty else { return [] }
     return [(2, 2), (1, 2), (1, 1), (costs.isEmpty ? 1 : 0, 1)].map {
       trade.sentence(gains.prefix($0), costs.prefix($1))
     }

@@ -13,12 +13,8 @@ struct ActionRows {
     var label: Phrase
     /// A word or two that replaces the label in narrow panels.
     var short: String
-    /// What the action cost clients, such as failed requests or stale reads. The text is colored by
-    /// the kind of harm.
-    var cost: Phrase?
-    /// Text that compares the total harm to clients with and without the action. The comparison is
-    /// shown only if the harm would have been significant even without the action.
-    var comparison: Phrase?
+    /// What the action cost clients, and the settings that it changed on the side.
+    var costs: [Phrase] = []
     /// The action's effect: how the nodes reacted, or how a metric changed.
     var effect: Phrase?
     var remark: Phrase?
@@ -106,7 +102,6 @@ struct ActionRows {
     }
     if first.isPlanned { row.label += .soft(" (planned)") }
     if first.action.endsFault {
-      row.cost = overwrittenWrites(after: pastActions, simulation)
       guard pastActions.upperBound == simulation.pastActions.count else { return row }
       if let now = scene.divergentKeys, first.differingKeys > now {
         row.effect = .bold(
@@ -123,8 +118,9 @@ struct ActionRows {
       $0.at == first.at && $0.actions.contains(first.action)
     }
     if let cost {
-      let wording = CostWording(cost, in: simulation)
-      (row.cost, row.comparison) = (wording.summary, wording.comparison)
+      row.costs = CostWording.parts(cost, scene)
+      let sideEffects = cost.sideEffects.map { Phrase("sets " + $0) }
+      row.costs.insert(contentsOf: sideEffects, at: min(1, row.costs.count))
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
       row.effect = progress(simulation)
@@ -145,15 +141,12 @@ struct ActionRows {
       // If the row combines several faults, don't show a duration, because the faults may end at
       // different times.
       guard pastActions.count == 1 else { return row }
-      // If this fault repeats one that is still in effect, the baseline has the same fault, so the
-      // measured cost may be zero. That would make the fault look harmless, so label it as a repeat
-      // instead of showing the cost.
-      let addsFailures = if case .cost(1...)? = cost?.failed { true } else { false }
-      if !addsFailures, let original = simulation.fault(repeatedBy: fault) {
-        let since = NumberFormat.clock(wholeSeconds: original.at)
-        (row.cost, row.comparison) = (.soft("repeats the fault from \(since)"), nil)
+      if let original = simulation.fault(repeatedBy: fault) {
+        row.effect = .soft("repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
       }
-      row.remark = .soft(durationText(fault, simulation.now))
+      row.remark = fault.endedAt.map {
+        .soft("lasted \(NumberFormat.duration(seconds: ($0 - fault.at).seconds))")
+      }
     }
     return row
   }
@@ -174,23 +167,6 @@ struct ActionRows {
   ) -> String {
     previous(path, simulation.pastActions[..<count])
       ?? "\(simulation.configuration.settings.storage[keyPath: initial])"
-  }
-
-  /// Describes the writes that were lost between the heal of a partition and the recovery from it.
-  /// Returns nil if there were none.
-  private static func overwrittenWrites(after heals: Range<Int>, _ simulation: Simulation)
-    -> Phrase?
-  {
-    let heal = simulation.pastActions[heals.lowerBound]
-    guard simulation.settings.storage.lastWriteWins,
-      let fault = simulation.faults.last(where: { $0.endedAt == heal.at && $0.action.isPartition })
-    else { return nil }
-    let next = simulation.pastActions[heals.upperBound...].first {
-      !$0.action.isOperation && $0.at > heal.at
-    }
-    let recovered = fault.recovered == nil ? simulation.lostWrites.count : fault.lostWrites
-    let lost = min(recovered, next?.lostWrites ?? .max) - heal.lostWrites
-    return lost > 0 ? .bold("\(counted(lost, "write")) lost", .failed) : nil
   }
 
   /// Returns the value that the most recent `set` action gave the setting at `path`, or nil if no
@@ -246,13 +222,6 @@ struct ActionRows {
     }
     return Phrase(
       "hit ratio \(NumberFormat.percent(was)) → \(NumberFormat.percent(now))")
-  }
-
-  private static func durationText(_ fault: FaultTimeline, _ now: Instant) -> String {
-    guard let end = fault.endedAt else {
-      return ""
-    }
-    return "lasted \(NumberFormat.duration(seconds: (end - fault.at).seconds))"
   }
 
   // MARK: Labels

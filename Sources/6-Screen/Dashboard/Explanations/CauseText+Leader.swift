@@ -38,11 +38,7 @@ extension CauseText {
       return (obstacle.wayOut.map { ["\(obstacle.text); \($0)"] } ?? []) + [obstacle.text]
     }
     if let fault, let end = fault.endedAt {
-      let unsettled = "nodes have yet to agree on the \(role)"
-      if end < scene.diagnosis.end, scene.diagnosis.hasRecovered {
-        let settled = "requests failed until nodes had found the \(role)"
-        return ["\(state), but \(settled)", settled]
-      }
+      let unsettled = "nodes had yet to agree on the \(role)"
       return end >= scene.diagnosis.end ? inFlight : ["\(state), but \(unsettled)", unsettled]
     }
     guard let host, let fault else {

@@ -34,16 +34,7 @@ extension CauseText {
     let replicas = counted(scene.replicationFactor, "replica")
     let need = "\(kind.plural) need \(max(storage.r, storage.w)) of \(replicas)"
     let other = "\(kind.other.plural) need \(min(storage.r, storage.w))"
-    guard scene.diagnosis.onlyAffected != nil else {
-      return [
-        "\(need), but \(state); \(other)", "\(need), but \(state)", "\(need); \(other)", need,
-      ]
-    }
-    let rest = other + " and still work"
-    return [
-      "\(need), but \(state); \(rest)", "\(need); \(rest)", "\(need); \(kind.other.plural) work",
-      need,
-    ]
+    return ["\(need), but \(state); \(other)", "\(need), but \(state)", "\(need); \(other)", need]
   }
 
   var noQuorum: [String]? {
@@ -91,8 +82,8 @@ extension CauseText {
       let shares = scene.usable.map { NumberFormat.percent($0) }
       return [
         "\(names[0]) reaches \(quorum) for \(shares[0]) of keys, \(names[1]) for \(shares[1])",
-        "for each key, only one side can reach \(quorum)",
-      ].prefix(needed * 2 > replicas ? 2 : 1) + ["too few replicas are reachable"]
+        "\(rule), but too few are reachable", "too few replicas are reachable",
+      ]
     }
     let who =
       failing.count == names.count || failing.count > 3

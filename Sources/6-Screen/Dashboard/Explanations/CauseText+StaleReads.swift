@@ -52,7 +52,10 @@ extension CauseText {
       ]
     }
     let hazards = scene.promises.database.freshReads.hazards
-    guard let (rule, short) = hazards.lazy.compactMap(mechanism).first else { return nil }
+    guard let (rule, short) = hazards.lazy.compactMap(mechanism).first else {
+      let isEarlier = simulation.promisesOfRun.database.freshReads.hazards.contains(.changedSetting)
+      return isEarlier ? ["reads miss writes made under earlier settings"] : nil
+    }
     if isPartition {
       let blocked = "writes can't cross the partition"
       return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked]

@@ -2,22 +2,18 @@ import CellUI
 import ClusterSim
 import Studies
 
-/// Two bars that compare request outcomes during the same two seconds of a fault. One bar shows the
-/// outcomes with the current settings. The other shows the outcomes in a fork that favors
-/// availability instead of consistency, or vice versa.
+/// Two bars that compare the same two seconds of two runs: this one, and one without the latest
+/// fault. If that fault is a partition, the other run makes the opposite CAP trade-off instead.
 struct ChoiceBars {
   let now: Diagnosis
   let currentLabel: String
-  /// The results from a fork that favors availability if this run favors consistency, and vice
-  /// versa. Nil until that fork has been measured.
+  /// The other run. Nil until it has been measured.
   let alternative: Diagnosis?
   let alternativeLabel: String
   /// Whether the alternative settings can be measured in a fork. False if the cluster is too large
   /// to fork.
   let isMeasured: Bool
-  /// The keyboard shortcut that switches between favoring consistency and favoring availability. It
-  /// is nil if the cluster has no such setting. In that case, the bars compare the run with a fork
-  /// in which the latest fault never happened.
+  /// The key that makes the opposite CAP trade-off, if that is what the other run does.
   let key: Character?
   /// The label of the second bar, which shows either alternative settings or the run without the
   /// latest fault ("Without kill n1"). In the second case, the label is nil if the fault has ended
@@ -43,10 +39,7 @@ struct ChoiceBars {
     let action = simulation.pastActions.last { !$0.action.isOperation }
     isOutdated = action.map { scene.diagnosis.end <= $0.at && $0.at < simulation.now } ?? false
     var changed = settings
-    // Find the settings that make the opposite CAP trade-off. A cluster without numeric quorums
-    // makes this trade-off through fencing. Fencing matters only during a partition, so skip it at
-    // other times.
-    if settings.storage.usesNumericQuorum || scene.situation.isPartitioned {
+    if fault.action.isPartition {
       for case .set(let path, let value) in settings.oppositeCAPSettings {
         try? changed.set(path, to: value)
       }
@@ -72,23 +65,15 @@ struct ChoiceBars {
         ($0.metrics.outcomes, $0.faultsAndRestarts)
       }
     }
-    let window = now.window
     alternative = fork.flatMap { record, faults in
-      // The fork may be slightly behind the main run, so read an earlier time window from it. Skip
-      // the comparison if that window ends before the fault, because the two runs are identical
-      // until then.
-      let late = max(0, window.upperBound - record.settled)
-      let since = Diagnosis.slice(at: fault.at) + 1
-      guard window.upperBound - late > since else { return nil }
-      let slices =
-        max(window.lowerBound - late, min(since, window.lowerBound))..<(window.upperBound - late)
-      let diagnosis = Diagnosis(record, slices: slices, faults: faults)
-      return diagnosis.outcomes.total > 0 ? diagnosis : nil
+      scene.diagnosis.window(in: record, after: fault.at).map {
+        Diagnosis(record, slices: $0, faults: faults)
+      }
     }
   }
 
   /// Returns a short name for the action. The baseline's bar is labeled "Without <name>".
-  static func name(of action: Action, _ simulation: Simulation) -> String {
+  private static func name(of action: Action, _ simulation: Simulation) -> String {
     switch action {
     case .partition:
       simulation.activeFaultTimelines.count(where: \.action.isPartition) > 1
@@ -109,15 +94,6 @@ struct ChoiceBars {
   /// Whether there is a second run to compare with.
   var hasFork: Bool { isMeasured && alternativeName != nil }
 
-  /// Whether the alternative settings are clearly better than the current ones: noticeably fewer
-  /// requests fail or stall, or reads are no longer stale.
-  var isAlternativeBetter: Bool {
-    alternative.map {
-      $0.outcomes.worst.share(\.unserved) < 0.8 * now.outcomes.worst.share(\.unserved) - 0.01
-        || now.isStale && !$0.isStale
-    } ?? false
-  }
-
   /// Whether the alternative settings were measured to make no visible difference.
   var isAlternativeSame: Bool {
     alternative.map {
@@ -137,33 +113,22 @@ struct ChoiceBars {
   /// Says what the present label means, unless the screen is wide enough to say it beside the bars.
   func meaning(width: Int) -> Phrase {
     guard width < Self.wideScreen, !isUndecided, !isOutdated else { return "" }
-    switch now.tradeoff {
-    case .cp?: return .strong("CP:") + .soft(" the database fails rather than answer stale")
-    case .ap?: return .strong("AP:") + .soft(" the database answers, even if it is stale")
-    case .neither?, nil: return ""
-    }
+    return Self.note(now, isWide: true)
   }
 
-  /// Draws the bars in rows `y` and `y + 1`, and a caption above them if there is room.
-  func draw(_ canvas: inout Canvas, _ y: Int, hasCaption: Bool) {
+  /// Draws the bars in rows `y` and `y + 1`.
+  func draw(_ canvas: inout Canvas, _ y: Int) {
     let isWide = canvas.width >= Self.wideScreen
     var rows = [(Phrase.strong("Now"), currentLabel, Optional(now))]
     if let alternativeName { rows.append((alternativeName, alternativeLabel, alternative)) }
-    // If reads and writes differ in either row, both rows have a bar for each.
-    let isSplit = rows.contains { $0.2?.worseKind != nil }
+    let kinds = OutcomeBar.kinds(of: rows.compactMap { $0.2?.outcomes })
     let notes = rows.map { isUndecided ? "" : Self.note($0.2, isWide: isWide) }
     let labels = min(rows.last!.0.columns, canvas.width / 3) + 3
     let start = labels + (key == nil ? 0 : max(currentLabel.columns, alternativeLabel.columns) + 2)
     // During a partition, always reserve space for a note, so that the bars don't jump.
-    let narrowNote = isSplit ? max(7, notes.map(\.columns).max() ?? 0) + 1 : 17
-    let noteWidth = now.isPartitioned ? (isWide ? 40 : narrowNote) : 0
+    let noteWidth = now.isPartitioned ? (isWide ? 40 : 8) : 0
     let width = canvas.width - start - noteWidth - 1
     guard width > 10 else { return }
-    // Label the bars as shares of all requests. Without the label they could be confused with the
-    // headline, which gives stale reads as a share of reads only.
-    if hasCaption, now.isStale, !isSplit {
-      canvas.rightAlignedText(start + width, y - 1, "% of all requests", .soft)
-    }
     for (index, (name, label, diagnosis)) in rows.enumerated() {
       canvas.phrase(1, y + index, name, end: labels - 2)
       canvas.text(labels, y + index, label, .soft)
@@ -173,11 +138,7 @@ struct ChoiceBars {
         canvas.text(start + 1, y + index, text, .soft, width: width - 1)
         continue
       }
-      if isSplit {
-        OutcomeBar.drawByKind(diagnosis.outcomes, &canvas, start, y + index, width: width)
-      } else {
-        OutcomeBar.draw(diagnosis.outcomes, &canvas, start, y + index, width: width)
-      }
+      OutcomeBar.draw(diagnosis.outcomes, of: kinds, &canvas, start, y + index, width: width)
       canvas.phrase(start + width + 2, y + index, notes[index], end: canvas.width)
     }
   }
@@ -188,16 +149,13 @@ struct ChoiceBars {
     guard let diagnosis, let tradeoff = diagnosis.tradeoff else { return "" }
     switch tradeoff {
     case .cp:
-      if diagnosis.staleShare >= 0.01,
-        let cached = diagnosis.staleReads.first(where: { !$0.kind.isStaleInDatabase })
+      if let cached = diagnosis.staleReads.first(where: { !$0.kind.isStaleInDatabase })
       {
-        let source = cached.kind.source
-        return .strong("CP")
-          + .soft(isWide ? "  but the \(source) serves stale reads" : " + stale \(source)")
+        return .strong("CP") + .soft(isWide ? ", but the \(cached.kind.source) serves stale reads" : "")
       }
-      return .strong("CP") + .soft(isWide ? "  fails rather than answer stale" : "")
+      return .strong("CP") + .soft(isWide ? ": fails rather than answer stale" : "")
     case .ap:
-      return .strong("AP") + .soft(isWide ? "  answers, even if it is stale" : "")
+      return .strong("AP") + .soft(isWide ? ": answers, even if it is stale" : "")
     case .neither: return .strong("Neither") + .soft(isWide ? " consistent nor available" : "")
     }
   }

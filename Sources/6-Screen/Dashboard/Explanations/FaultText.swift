@@ -39,35 +39,18 @@ enum FaultText {
   }
 
   /// A clause such as "n1 and n2 are down". `faults` must be in order of importance.
-  static func state(of faults: [FaultTimeline], _ simulation: Simulation) -> String {
-    states(of: faults, simulation).first ?? ""
-  }
-
-  /// Returns alternative descriptions of the faults' current state, from longest to shortest. The
-  /// shorter ones name only the most important faults and count the others.
-  static func states(
-    of faults: [FaultTimeline], _ simulation: Simulation, capitalized: Bool = false
-  ) -> [String] {
+  static func state(of faults: [FaultTimeline], _ simulation: Simulation, capitalized: Bool = false)
+    -> String
+  {
     guard faults.contains(where: \.isActive) else {
-      // All faults have ended. Name the most important fault, unless others ended at the same time.
-      // In that case, use a general phrase.
+      // All faults have ended. Name the most important one, unless others ended at the same time.
       let healed = faults.filter { $0.endedAt == faults[0].endedAt }
         .map { ended($0, simulation) }.uniqued
-      return (healed.count > 1 ? [Clause("the faults", "have ended")] : healed).map {
-        $0.text(capitalized: capitalized)
-      }
+      return healed.count > 1 ? "the faults have ended" : healed.first?.text() ?? ""
     }
-    var wordings: [String] = []
-    var previousCount = 0
-    for count in (1...faults.count).reversed() {
-      let clauses = clauses(faults.prefix(count), simulation)
-      guard (1...3).contains(clauses.count), clauses.count != previousCount else { continue }
-      previousCount = clauses.count
-      let named = join(clauses, capitalized: capitalized)
-      let others = faults.count - count
-      wordings.append(others == 0 ? named : "\(named), with \(counted(others, "other fault"))")
-    }
-    return wordings
+    let clauses = clauses(faults, simulation)
+    return clauses.count > 3
+      ? "\(faults.count) faults are active" : join(clauses, capitalized: capitalized)
   }
 
   private static func join(_ clauses: [Clause], capitalized: Bool) -> String {
@@ -84,7 +67,7 @@ enum FaultText {
 
   /// Returns one clause for each kind of fault. The order follows when the faults began. Ordering
   /// by importance would reshuffle the text from one second to the next.
-  private static func clauses(_ faults: ArraySlice<FaultTimeline>, _ simulation: Simulation)
+  private static func clauses(_ faults: [FaultTimeline], _ simulation: Simulation)
     -> [Clause]
   {
     var (clauses, past) = ([Clause](), [Clause]())

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Studies
 
 /// What clients got during one stretch of a run or of a fork.
 public struct ClientResults: Equatable, Sendable {
@@ -45,7 +46,7 @@ enum OutcomeRow: CaseIterable {
     case .failed: return .unserved(requests)
     case .failedReads: return .unserved(requests[.read])
     case .failedWrites: return .unserved(requests[.write])
-    case .staleReads: return .stale(requests.freshShare.map { 1 - $0 })
+    case .staleReads: return .stale(requests.staleShare)
     case .lostWrites:
       return .count(results.lostWrites, role: results.lostWrites > 0 ? .failed : nil)
     case .p99: return .p99(results.latency)

@@ -15,16 +15,12 @@ struct ResilienceText {
   var wordings: [String] {
     if case .healing(let keys) = scene.situation.status, keys > 0 { return catchingUp }
     let faults = scene.disruptions
-    guard !faults.isEmpty else { return [] }
-    guard !scene.isMeasuring else { return pendingRequests }
-    // The sentences below say why a fault does no harm, which only sustained throughput shows.
-    guard diagnosis.outcomes.total > 0, diagnosis.throughputHeld else { return [] }
-    // Prefer packet loss that is slowing requests, then the latest action's fault, then one that all
-    // live nodes have detected.
-    let lossy = faults.last { $0.action.verb == "lossy" && diagnosis.slowShare >= 0.01 }
-    let latest = diagnosis.lastAction?.faults.last
-    return wordings(for: lossy ?? latest ?? faults.last { $0.agreement != nil } ?? faults.last!)
+    guard let latest = faults.last, diagnosis.outcomes.total > 0 else { return [] }
+    // Packet loss that is slowing requests explains more than a later fault that does nothing.
+    return wordings(for: faults.last { $0.action.verb == "lossy" && isSlow } ?? latest)
   }
+
+  private var isSlow: Bool { diagnosis.outcomes.share(\.slow) >= Harm.Kind.slow.threshold }
 
   private func wordings(for fault: FaultTimeline) -> [String] {
     switch fault.action {
@@ -67,18 +63,6 @@ struct ResilienceText {
     ]
   }
 
-  /// Explains why a fault that has just begun shows no effect yet.
-  private var pendingRequests: [String] {
-    let total = simulation.metrics.total
-    guard total.begun > total.operations else { return ["The fault has only just begun."] }
-    let waiting = counted(total.begun - total.operations, "request is", "requests are")
-    let timeout = scene.settings.client.timeout
-    return [
-      "The fault has only just begun: \(waiting) in flight, and can take up to \(timeout) to fail.",
-      "Too early to tell: \(waiting) in flight (timeout: \(timeout)).",
-    ]
-  }
-
   private var load: [String] {
     if scene.bottleneck == .distance {
       return ["Distance is the bottleneck: requests travel to another data center."]
@@ -87,8 +71,7 @@ struct ResilienceText {
     let utilization = simulation.sustainedUtilization(of: busiest.id)
     let busy = "\(busiest.name), is \(NumberFormat.percent(utilization)) busy."
     guard scene.bottleneck == nil else { return ["Requests are queuing: the bottleneck, " + busy] }
-    return (utilization < 0.7 ? ["There is capacity to spare: the busiest server, " + busy] : [])
-      + ["The busiest server, " + busy]
+    return ["The busiest server, " + busy]
   }
 
   private func slowness(of host: HostView) -> [String] {
@@ -99,7 +82,7 @@ struct ResilienceText {
     }
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,
-      needed < scene.replicationFactor, diagnosis.slowShare < 0.01
+      needed < scene.replicationFactor, !isSlow
     else { return [busy + " and still responds within the timeout."] }
     let rule = "Requests wait only for the fastest \(needed) of \(scene.replicationFactor) replicas"
     return ["\(rule). \(busy).", rule + "."]
@@ -109,7 +92,7 @@ struct ResilienceText {
     guard case .fault("lossy", _, _) = fault.action, scene.settings.network.transport == .tcp else {
       return []
     }
-    guard diagnosis.slowShare < 0.01 else {
+    guard !isSlow else {
       return ["TCP retransmits the lost messages, so requests are delayed but succeed."]
     }
     let prompt = "under 1% of requests take over \(Outcomes.slowAfter)."

@@ -8,9 +8,7 @@ enum SuggestedKeys {
     // Suggest no keys during a lesson, because a lesson gives its own instructions.
     guard scene.lesson == nil else { return [] }
     var keys: [(key: Character, does: String)] = []
-    if let choice, let key = choice.key,
-      scene.situation.isPartitioned && !choice.isAlternativeSame || choice.isAlternativeBetter
-    {
+    if let choice, let key = choice.key, !choice.isAlternativeSame {
       let target =
         switch choice.alternative?.tradeoff {
         case choice.now.tradeoff: choice.alternativeLabel

@@ -30,7 +30,7 @@ struct FailurePage: Dialog {
   var note: Phrase {
     guard let results else { return "" }
     let (done, total) = results.progress
-    guard results.isMeasured else { return .strong("\(done) of \(total)") + .soft(" measured") }
+    guard results.isMeasured else { return .strong("\(done) of \(total)") + .soft(" tried") }
     let simulation = scene.simulation
     if !isProposal, simulation.plannedDone < simulation.configuration.actions.count {
       return .soft("omits scheduled actions")
@@ -179,8 +179,7 @@ struct FailurePage: Dialog {
   /// Names the action behind the selected row.
   private var triedText: String {
     guard let row = chosen else { return "at \(SequenceSearch.workload)" }
-    return "against " + row.worst.text
-      + (row.risks.count > 1 ? ", the worst of \(row.risks.count)" : "")
+    return "against '\(row.worst.text)'"
   }
 
   private func verdictLines(width: Int) -> [Phrase] {

@@ -7,9 +7,7 @@ import Studies
 struct FailureTable {
   private struct Row {
     let title: String
-    var initial: Phrase = ""
-    /// The outcome's wordings, the longest first.
-    let outcomes: [String]
+    let outcome: String
     let style: Style
     var lost: Phrase = ""
     var evidence: Evidence?
@@ -17,8 +15,8 @@ struct FailureTable {
 
   private var rows: [Row]
   private let width: Int
-  /// The columns at which `initial` and `lost` end.
-  private let ends: (initial: Int, lost: Int)
+  /// The columns at which the title and the lost writes end.
+  private let ends: (title: Int, lost: Int)
   /// Whether each mark has its word beside it, so that no legend is needed.
   let namesBasis: Bool
 
@@ -29,28 +27,25 @@ struct FailureTable {
     let single = results.rows.map(Self.row)
     let rows = single + results.sequences.map { Self.row($0, results) }
     func widest(_ columns: (Row) -> Int) -> Int { single.map(columns).max() ?? 0 }
-    let first = max(36, widest { $0.title.columns + Self.gap + $0.initial.columns })
-    let (long, short) = (
-      max(24, widest { $0.outcomes[0].columns + Self.gap + $0.lost.columns }),
-      max(22, widest { $0.outcomes.last!.columns + 1 + $0.lost.columns })
-    )
+    let first = max(36, widest(\.title.columns))
+    let second = max(30, widest { $0.outcome.columns + Self.gap + $0.lost.columns })
     let label = widest { $0.evidence.map { $0.label.columns + 2 + Self.gap } ?? 0 }
     let room = width - Self.left - Self.gap - 1
-    namesBasis = first + short + label <= room
+    namesBasis = first + second + label <= room
     let free = room - (namesBasis ? label : label > 0 ? 2 : 1)
-    let second = max(min(long, free - first), min(short, free / 3))
-    let initial = Self.left + max(1, min(first + 4, free - second))
-    (self.rows, self.width, ends) = (rows, width, (initial, initial + Self.gap + second))
+    let outcome = min(second, max(free - first, free / 2))
+    let title = Self.left + max(1, min(first + 4, free - outcome))
+    (self.rows, self.width, ends) = (rows, width, (title, title + Self.gap + outcome))
   }
 
   private static func row(_ row: FailureRow) -> Row {
     guard let cost = row.worst.cost else {
-      return Row(title: row.title, outcomes: ["measuring"], style: .soft, evidence: row.evidence)
+      return Row(title: row.title, outcome: "simulating", style: .soft, evidence: row.evidence)
     }
+    let lost = cost.lostWritesText
     return Row(
-      title: row.title, initial: .initialHarm(row.initialHarm),
-      outcomes: [cost.recovery, cost.shortRecovery], style: .outcome(cost),
-      lost: .lostWrites(cost), evidence: row.evidence)
+      title: row.title, outcome: cost.effect, style: .outcome(cost),
+      lost: cost.loss.writes > 0 ? .bold(lost, .failed) : .soft(lost), evidence: row.evidence)
   }
 
   private static func row(_ finding: SequenceFinding, _ results: FailureResults) -> Row {
@@ -60,25 +55,20 @@ struct FailureTable {
       let isStarted = finding.tries > 0 || results.scenario.product != nil
       return Row(
         title: title,
-        outcomes: [isOpen ? isStarted ? "searching" : "select to search" : finding.summary()],
+        outcome: isOpen ? isStarted ? "searching" : "select to search" : finding.summary(),
         style: .soft)
     }
     let isMild = [.nothing, .crashesOrPartitions].contains(example.need)
     return Row(
-      title: title, outcomes: [example.need.text],
+      title: title, outcome: example.need.text,
       style: isMild ? Style(finding.harm == .lostWrites ? .failed : .stale, .bold) : .text)
   }
 
   private func cells(_ row: Row) -> (title: [String], outcome: [String]) {
-    func room(_ span: Int, beside other: Phrase) -> Int {
-      max(1, span - (other.isEmpty ? 0 : other.columns + 1))
-    }
-    let second = room(ends.lost - ends.initial - Self.gap, beside: row.lost)
-    let outcome = row.outcomes.first { $0.columns <= second } ?? row.outcomes.last!
+    let lost = row.lost.isEmpty ? 0 : row.lost.columns + 1
     return (
-      TextWrap.lines(
-        row.title, width: room(ends.initial - Self.left, beside: row.initial), hanging: 2),
-      TextWrap.lines(outcome, width: second)
+      TextWrap.lines(row.title, width: ends.title - Self.left, hanging: 2),
+      TextWrap.lines(row.outcome, width: max(1, ends.lost - ends.title - Self.gap - lost))
     )
   }
 
@@ -95,8 +85,7 @@ struct FailureTable {
 
   func draw(_ canvas: inout Canvas, chosen: Int) {
     canvas.hline(0, 0, canvas.width)
-    canvas.phraseRight(ends.initial + 1, 0, .soft(" at first "))
-    canvas.phrase(ends.initial + Self.gap - 1, 0, .soft(" then "))
+    canvas.phrase(ends.title + Self.gap - 1, 0, .soft(" clients get "))
     canvas.phraseRight(ends.lost + 1, 0, .soft(" writes lost "))
     let (lines, height) = (lines, canvas.height - 1)
     let first = Scroll.offset(
@@ -112,14 +101,13 @@ struct FailureTable {
         canvas.text(Self.left, y, cells.title[line], Style.text.on(background))
       }
       if line < cells.outcome.count {
-        canvas.text(ends.initial + Self.gap, y, cells.outcome[line], row.style.on(background))
+        canvas.text(ends.title + Self.gap, y, cells.outcome[line], row.style.on(background))
       }
       guard line == 0 else { continue }
       if isChosen {
         canvas.put(1, y, canvas.glyphs.pointer, Style(.strong, .bold, on: .chip))
         canvas.placeCursor(1, y)
       }
-      canvas.phraseRight(ends.initial, y, row.initial, on: background)
       canvas.phraseRight(ends.lost, y, row.lost, on: background)
       guard let evidence = row.evidence else { continue }
       let mark = Phrase.mark(evidence.basis) + .soft(namesBasis ? " \(evidence.label)" : "")
@@ -130,10 +118,11 @@ struct FailureTable {
 }
 
 extension Style {
-  /// The style of the words on whether and when the cluster recovers.
-  static func outcome(_ cost: Risk.Cost) -> Style {
+  /// The style of the words on what clients get.
+  fileprivate static func outcome(_ cost: Risk.Cost) -> Style {
     if cost.settlement.staysDown || cost.hidesNewWrites { return Style(.failed, .bold) }
-    return cost.recoveryTime == .zero ? .soft : .strong
+    if cost.worstHarm?.kind == .stale { return Style(.stale) }
+    return cost.recoveryTime != .zero ? .strong : cost.worstHarm == nil ? .soft : .text
   }
 }
 
@@ -144,18 +133,5 @@ extension Phrase {
     case .documented: Phrase("◐")
     case .generic: .soft("○")
     }
-  }
-
-  static func initialHarm(_ harm: InitialHarm?) -> Phrase {
-    guard let harm else { return .soft(InitialHarm.noneText) }
-    switch harm.kind {
-    case .failed: return Phrase(harm.text, Style(.failed))
-    case .stale: return Phrase(harm.text, Style(.stale))
-    case .waiting, .slow: return Phrase(harm.text)
-    }
-  }
-
-  static func lostWrites(_ cost: Risk.Cost) -> Phrase {
-    cost.loss.writes > 0 ? .bold(cost.lostWritesText, .failed) : .soft(cost.lostWritesText)
   }
 }

@@ -84,8 +84,8 @@ enum ClusterPanel: Panel {
   private static func drawClients(_ scene: Scene, _ location: Int, _ canvas: inout Canvas) {
     canvas.phrase(0, 0, LocationColumns.clientsTitle(scene, location, width: canvas.width))
     let outcomes = scene.diagnosis.byLocation[location]
-    canvas.fill(Rect(x: 0, y: 1, width: canvas.width, height: 1), " ", Style(.text, on: .track))
-    OutcomeBar.draw(outcomes, &canvas, 0, 1, width: canvas.width)
+    let kinds = OutcomeBar.kinds(of: scene.diagnosis.byLocation)
+    OutcomeBar.draw(outcomes, of: kinds, &canvas, 0, 1, width: canvas.width)
     guard let phase = scene.simulation.metrics.phases.last else { return }
     // The latencies are those since the last action. Not every action begins a phase.
     let start = scene.lesson?.start

@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Lessons
 import MessageDiagrams
+import Studies
 
 // Opens the message view, and does what `MessageKeys` lists.
 extension AppReducer {
@@ -63,7 +64,8 @@ extension AppReducer {
     let isAboutFault =
       simulation.isQuiet && simulation.pastActions.last?.action.isOperation == false
     if isAboutFault, !scene.hasLostWork, let story = faultStory { return openMessages(story) }
-    guard let example = Headline(scene).example else { return openMessages(likelyQuery) }
+    guard let example = scene.diagnosis.example(in: simulation, includesLosses: scene.hasLostWork)
+    else { return openMessages(likelyQuery) }
     // On a quiet cluster, the whole story of a key is short enough, and the user can continue it.
     let query =
       switch example.subject {
@@ -97,7 +99,9 @@ extension AppReducer {
     if let host, silenced == nil, simulation.host(host).state == .up,
       let trace = simulation.slowestRequest(through: host, since: fault.at)
     {
-      return MessageQuery(trace, in: simulation).showing([fault])
+      var query = MessageQuery(trace, in: simulation).showing([fault])
+      query.slowdown = FaultText.state(of: [fault], simulation)
+      return query
     }
     if let group = simulation.electingGroup(near: state.followedKey),
       simulation.lastLeaderChange.map({ $0 >= fault.at }) == true
@@ -119,6 +123,11 @@ extension AppReducer {
     case .kill(let name)?, .freeze(let name)?, .wipe(let name)?, .partition(.isolate(let name))?:
       let host = simulation.hostID(named: name)
       return simulation.storageNodes.first { $0 == host }
+    case .partition?:
+      // Any other partition silences the nodes that reach the fewest others.
+      let nodes = simulation.storageNodes.filter { simulation.host($0).state == .up }
+      let reached = nodes.map { node in nodes.count { simulation.reachable(node, $0) } }
+      return zip(nodes, reached).filter { $1 < nodes.count }.min { $0.1 < $1.1 }?.0
     default: return nil
     }
   }

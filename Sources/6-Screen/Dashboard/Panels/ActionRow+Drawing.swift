@@ -6,7 +6,7 @@ extension ActionRows.Row {
   /// rightmost ones are dropped.
   func draw(_ canvas: inout Canvas, _ y: Int) {
     canvas.clickable(y: y, .time(at))
-    let details = [cost, effect, comparison, remark].compactMap { $0 }.filter { !$0.isEmpty }
+    let details = costs + [effect, remark].compactMap { $0 }
     let start = .soft(NumberFormat.clock(wholeSeconds: at) + "  ") + mark + " "
     let fits = start.columns + label.columns + (details.first?.columns ?? 0) + 4 <= canvas.width
     let end = canvas.phrase(1, y, start + (fits ? label : .strong(short)), end: canvas.width - 1)

@@ -4,7 +4,7 @@ import Formatting
 import Plots
 import Studies
 
-/// Shows how the cluster is serving its clients: a one-line summary, the availability, stale reads,
+/// Shows how the cluster is serving its clients: a one-line summary, what reads and writes get, the
 /// latency and a chart of request outcomes. The other panels explain these results.
 enum ClientsPanel: Panel {
   static let id = PanelID.clients
@@ -54,7 +54,7 @@ enum ClientsPanel: Panel {
 
   private static func chartArea(_ panel: Rect) -> Rect {
     let top = panel.height >= 9 ? 3 : hasHeadlineRow(panel) ? 2 : 1
-    return panel.inset(left: panel.width >= 100 ? 24 : 21, top: top, right: 1)
+    return panel.inset(left: numbersWidth + 3, top: top, right: 1)
   }
 
   /// Returns the chart's time range in seconds. Normally the range is fixed, and the time before
@@ -77,66 +77,48 @@ enum ClientsPanel: Panel {
     stale >= Diagnosis.staleThreshold ? Style(.stale, .bold) : nil
   }
 
-  /// Draws availability, stale reads and latency. Reads and writes get a row each if they fare
-  /// differently, and the share of waiting requests stands below whenever there are any.
-  static func drawNumbers(_ scene: Scene, _ canvas: inout Canvas) {
-    let diagnosis = scene.diagnosis
-    let recent = scene.simulation.metrics.recentTotal
-    let isWide = canvas.width >= 20
-    let plain = Style(.text, .bold)
-    var rows: [(label: String, value: String, style: Style?)] = diagnosis.kindsShown.map { kind in
-      let availability = diagnosis.availability(of: kind)
-      return (
-        kind?.plural ?? (isWide ? "availability" : "available"), NumberFormat.percent(availability),
-        availability.flatMap(style(availability:))
-      )
-    }
-    if diagnosis.stalledCount > 0 || canvas.height >= 4 + rows.count {
-      // Such requests are answered in the end, so they agree with a full availability.
-      let isSlow = diagnosis.isStalling && diagnosis.keepsUp
-      rows.append(
-        (
-          isSlow ? "slow" : "waiting", waiting(diagnosis),
-          diagnosis.stalledCount > 0 ? .strong : nil
-        ))
-    }
-    rows.append(
-      (
-        staleLabel(diagnosis, width: canvas.width - 5),
-        NumberFormat.percent(diagnosis.outcomes.freshShare.map { 1 - $0 }),
-        diagnosis.isStale ? Style(.stale, .bold) : nil
-      ))
-    let percentiles = [("p50", recent.p50, 0.5), ("p99", recent.p99, 0.01)]
-    for (name, series, tail) in percentiles.suffix(max(0, canvas.height - rows.count)) {
-      rows.append((isWide ? "latency " + name : name, latency(series, tail: tail, diagnosis), nil))
-    }
-    for (y, row) in rows.enumerated() {
-      canvas.text(0, y, row.label, .soft)
-      canvas.rightAlignedText(canvas.width, y, row.value, row.style ?? plain)
-    }
-  }
+  /// The columns that `drawNumbers` needs.
+  static let numbersWidth = 30
 
-  /// The share of recent requests that are waiting, or their number if they all stalled earlier.
-  static func waiting(_ diagnosis: Diagnosis) -> String {
-    diagnosis.outcomes.stalled == 0 && diagnosis.stalledCount > 0
-      ? NumberFormat.count(diagnosis.stalledCount) + " req"
-      : NumberFormat.percent(diagnosis.stalledShare)
+  /// Draws what reads and writes get, the run's lost writes, the latency, and how many requests are
+  /// waiting. Each has a fixed place, whatever the numbers are.
+  static func drawNumbers(_ scene: Scene, _ canvas: inout Canvas) {
+    let (diagnosis, simulation) = (scene.diagnosis, scene.simulation)
+    let plain = scene.isMeasuring ? Style.soft : Style(.text, .bold)
+    func put(_ value: String, _ word: String, _ style: Style?, end: Int, y: Int) {
+      canvas.rightAlignedText(end, y, value, style ?? plain)
+      canvas.text(end + 1, y, word, .soft)
+    }
+    for (y, kind) in RequestKind.allCases.enumerated() {
+      let outcomes = diagnosis.outcomes[kind]
+      let fresh = NumberFormat.percent(outcomes.share(in: .fresh))
+      let style = style(availability: 1 - outcomes.share(\.failed))
+      canvas.text(0, y, kind.plural, .soft)
+      put(fresh, OutcomeColumn.fresh.word(for: kind), scene.isMeasuring ? nil : style, end: 12, y: y)
+    }
+    let isStale = diagnosis.isStale && !scene.isMeasuring
+    let stale = NumberFormat.percent(diagnosis.outcomes.staleShare)
+    put(stale, "stale", isStale ? Style(.stale, .bold) : nil, end: 24, y: 0)
+    let lost = simulation.loss.writes
+    let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
+    let bound = simulation.lostWrites.isExact ? "" : "+"
+    put(count + bound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
+    let recent = simulation.metrics.recentTotal
+    for (row, (name, series, tail)) in [("p99", recent.p99, 0.01), ("p50", recent.p50, 0.5)]
+      .enumerated()
+    {
+      canvas.text(0, 2 + row, name, .soft)
+      put(latency(series, tail: tail, diagnosis), "", nil, end: 12, y: 2 + row)
+    }
+    guard diagnosis.stalledCount > 0 else { return }
+    put(NumberFormat.count(diagnosis.stalledCount), "waiting", .strong, end: 22, y: 2)
   }
 
   /// A percentile of the latency, beyond which lies the share `tail` of the requests. If that many
   /// are stalled, the finished ones understate it.
   static func latency(_ series: TimeSeries, tail: Double, _ diagnosis: Diagnosis) -> String {
-    diagnosis.stalledShare >= tail && !(series.latest >= Outcomes.stallAfter.seconds * 1000)
+    diagnosis.outcomes.share(\.stalled) >= tail && !(series.latest >= Outcomes.stallAfter.seconds * 1000)
       ? ">\(Outcomes.stallAfter)" : NumberFormat.duration(milliseconds: series.latest)
-  }
-
-  /// The label for the stale reads metric. If there are stale reads, the label also names their
-  /// source.
-  private static func staleLabel(_ diagnosis: Diagnosis, width: Int) -> String {
-    guard let main = diagnosis.staleReads.first else { return "stale reads" }
-    let labels =
-      ["stale (\(main.kind.source))"] + (main.kind.isStaleInDatabase ? ["stale (DB)"] : [])
-    return labels.first { $0.columns <= width } ?? "stale"
   }
 
   // MARK: The chart
@@ -232,13 +214,5 @@ enum ClientsPanel: Panel {
       canvas.text(x, y, words, .soft)
     }
     if end > 12, canvas.width >= 60 { canvas.text(0, y, from, .soft) }
-  }
-}
-
-extension Diagnosis {
-  /// The kinds of request whose availability is shown. Nil stands for all requests together.
-  var kindsShown: [RequestKind?] {
-    let differ = worseKind != nil || !isDisrupted && finished.worseKind != nil
-    return differ ? RequestKind.allCases : [nil]
   }
 }

@@ -2,8 +2,8 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Lists the user's actions and their impact on clients. It also shows how the cluster would
-/// perform now if it favored availability instead of consistency, or vice versa.
+/// Lists the user's actions and their impact on clients. It is the only panel that compares
+/// two runs.
 enum CostPanel: Panel {
   static let id = PanelID.cost
 
@@ -29,7 +29,7 @@ enum CostPanel: Panel {
       if planned.isEmpty {
         drawSuggestions(scene, &canvas)
       } else {
-        drawTitle("What will happen", note: PlannedActions.legend, scene, &canvas)
+        drawTitle("What will happen", notes: [PlannedActions.legend], scene, &canvas)
         let end = canvas.height - (canvas.height >= 5 ? 1 : 0)
         canvas.inside(Rect(x: 1, y: 1, width: canvas.width - 2, height: end - 1)) {
           planned.draw(&$0)
@@ -41,15 +41,10 @@ enum CostPanel: Panel {
         rows.isEmpty
         ? "Diagnosis"
         : choice != nil && scene.situation.isPartitioned ? "CAP trade-off" : "What it cost"
-      let usual = rows.isEmpty ? "" : note(scene, canvas.width)
-      let older = scene.hidesCause ? "" : scene.losses.olderCount
-      let leads = [planned.next, choice?.meaning(width: canvas.width) ?? "", older]
-      let lead = leads.first { !$0.isEmpty } ?? ""
-      let notes = [lead + (lead.isEmpty || usual.isEmpty ? "" : "   ") + usual]
-      drawTitle(
-        title,
-        note: .longest(notes + [lead, usual], within: canvas.width - title.columns - 9),
-        scene, &canvas)
+      let lead = planned.next.isEmpty ? choice?.meaning(width: canvas.width) ?? "" : planned.next
+      let undo: Phrase = scene.isUndoable ? .key("u") + .soft(" undo") : ""
+      let legend: Phrase = rows.contains { !$0.costs.isEmpty } ? .soft("without → with it") : ""
+      drawTitle(title, notes: [lead, legend, undo], scene, &canvas)
       if scene.situation.isRepaired, !scene.counterfactuals.recovery.counts.isEmpty,
         canvas.height >= 6
       {
@@ -61,10 +56,17 @@ enum CostPanel: Panel {
     if let message { drawMessage(message, &canvas, canvas.height - 1) }
   }
 
-  private static func note(_ scene: Scene, _ width: Int) -> Phrase {
-    let undo: Phrase = scene.isUndoable ? .key("u") + .soft(" undo") : ""
-    guard width >= 100 else { return undo }
-    return .soft("vs. the same run without your change" + (undo.isEmpty ? "" : "   ")) + undo
+  /// Draws the title with the run's losses, and with those of the other notes that fit beside them.
+  private static func drawTitle(
+    _ title: String, notes: [Phrase], _ scene: Scene, _ canvas: inout Canvas
+  ) {
+    let room = canvas.width - title.columns - 9
+    let losses = Phrase.longest(
+      scene.hidesCause ? [] : Losses.wordings(scene.simulation), within: room)
+    let note = notes.filter { !$0.isEmpty }.reduce(losses) { line, next in
+      .longest([line + (line.isEmpty ? "" : "   ") + next, line], within: room)
+    }
+    drawTitle(title, note: note, scene, &canvas)
   }
 
   /// The column at which the text after the "Why" label begins.
@@ -97,7 +99,7 @@ enum CostPanel: Panel {
     }
     drawWhy(why, &canvas, y)
     y += why.count + (free > 0 ? 1 : 0)
-    bars?.draw(&canvas, y, hasCaption: free > 0)
+    bars?.draw(&canvas, y)
     draw(keys, &canvas, min(height, y + (bars == nil ? 0 : 3)))
   }
 
@@ -136,12 +138,12 @@ enum CostPanel: Panel {
   /// Draws a list of faults that the user could try. It is shown while the cluster is healthy.
   private static func drawSuggestions(_ scene: Scene, _ canvas: inout Canvas) {
     guard !scene.hidesCause, !scene.isInLesson else {
-      drawTitle("What it cost", note: "", scene, &canvas)
+      drawTitle("What it cost", notes: [], scene, &canvas)
       canvas.text(1, 1, "You have made no changes yet.", .text)
       return
     }
     let isBuilding = scene.state.focus == .path
-    drawTitle(isBuilding ? "Grow it" : "Break something", note: "", scene, &canvas)
+    drawTitle(isBuilding ? "Grow it" : "Break something", notes: [], scene, &canvas)
     let isWide = canvas.width >= 100
     var suggestions = [
       ("K", "kill \(scene.selectedName)", "Will clients notice?"),

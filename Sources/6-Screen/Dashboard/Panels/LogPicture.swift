@@ -99,6 +99,9 @@ struct LogPicture: ReplicationPicture {
     case .inSyncSet: rule = "A write waits for the in-sync replicas."
     }
     guard !scene.hidesFigures else { return [.strong(rule)] }
+    if scene.leaders.isSplit {
+      return [.strong(rule), .bold("Split brain: two primaries.", .failed)]
+    }
     let atRisk = point - replicated
     if atRisk > 0 {
       return [.strong(rule), Phrase("A failover could lose \(NumberFormat.count(atRisk)).")]

@@ -194,26 +194,15 @@ enum NodesPanel: Panel {
     let name = Phrase.bold(
       scene.short(scene.simulation.shortLocationNames[location], 12), .location(location))
     let outcomes = scene.diagnosis.byLocation[location]
-    if outcomes.share(\.stalled) >= Diagnosis.failingThreshold {
-      let waiting = Phrase.strong(" \(NumberFormat.percent(outcomes.share(\.stalled))) waiting")
-      let failed = Phrase.bold(" \(NumberFormat.percent(outcomes.share(\.failed))) failed", .failed)
-      let both =
-        outcomes.share(\.failed) >= Diagnosis.failingThreshold
-        ? [name + failed + .soft(",") + waiting] : []
-      return .longest(
-        both + [name + (outcomes.failed > outcomes.stalled ? failed : waiting), name], within: width
-      )
-    }
-    let kind = scene.diagnosis.finished(in: location).worseKind ?? scene.diagnosis.worseKind
-    guard let availability = scene.diagnosis.availability(of: kind, in: location) else {
-      return name
-    }
+    guard outcomes.total > 0 else { return name }
+    let kind = outcomes.worseKind
+    let availability = outcomes.worst.share(\.succeeded)
     let style = ClientsPanel.style(availability: availability) ?? .soft
-    let percent = Phrase(" \(NumberFormat.wholePercent(availability))%", style)
+    let percent = Phrase(" \(NumberFormat.percent(availability))", style)
     let word = kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
     let full = name + percent + Phrase(word, style)
     var options = [full, name + percent, name]
-    let stale = 1 - (outcomes.freshShare ?? 1)
+    let stale = outcomes.staleShare ?? 0
     if let style = ClientsPanel.style(stale: stale) {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", style)
       options.insert(

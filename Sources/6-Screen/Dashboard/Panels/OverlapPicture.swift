@@ -159,8 +159,8 @@ struct OverlapPicture: ReplicationPicture {
     else { return [] }
     switch can {
     case (true, true):
-      return QuorumPanel.obstacle(in: location, scene).map { [.bold($0, .failed)] }
-        ?? [.soft("can read and write"), .soft("served")]
+      return QuorumPanel.served(in: location, scene).map { [$0.phrase] }
+        ?? [.soft("can read and write"), .soft("quorum")]
     case (true, false):
       return [.bold("no quorum for writes", .failed), .bold("no writes", .failed)]
     case (false, true): return [.bold("no quorum for reads", .failed), .bold("no reads", .failed)]

@@ -194,20 +194,13 @@ enum QuorumPanel: Panel {
     }
   }
 
-  /// Says why a location's clients get nothing from the followed key's replicas, although they reach
-  /// enough of them. Nil if they are served.
-  static func obstacle(in location: Int, _ scene: Scene) -> String? {
+  /// The share of a location's requests that the followed key's replicas serve, such as `50%
+  /// served`. It is red if many are not. Nil if there are no such requests.
+  static func served(in location: Int, _ scene: Scene) -> (phrase: Phrase, isLow: Bool)? {
     let key = scene.state.followedKey
-    guard let outage = scene.diagnosis.outage(ofKey: key, in: location, scene.simulation) else {
-      return nil
-    }
-    guard outage.kinds.count > 1 else { return "no " + outage.kinds[0].plural }
-    switch outage.cause {
-    case _ where scene.hidesCause: return "no response"
-    case .slow, .timeout, .distance, .packetLoss: return "too slow"
-    case .overloaded: return "overloaded"
-    case .noQuorum: return "no quorum"
-    default: return "no response"
+    return scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation).map { share in
+      let style = ClientsPanel.style(availability: share)
+      return (Phrase("\(NumberFormat.percent(share)) served", style ?? .text), style != nil)
     }
   }
 
@@ -239,11 +232,11 @@ enum QuorumPanel: Panel {
       let isShort = quorumSizes(scene).map { reached < max($0, $1) } == true
       let means =
         isShort && storage.quorum == .sloppy
-        ? "sloppy" : isShort && storage.partialQuorum ? "partial" : isQuorum ? "quorum" : "served"
+        ? "sloppy" : isShort && storage.partialQuorum ? "partial" : isQuorum ? "quorum" : "reachable"
       let verdict: Phrase =
         switch (can.reads, can.writes) {
         case (true, true):
-          obstacle(in: location, scene).map { Phrase.bold("✗ " + $0, .failed) }
+          served(in: location, scene).flatMap { $0.isLow || !isQuorum ? $0.phrase : nil }
             ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)
         case (false, true): .bold("✗ no reads", .failed)

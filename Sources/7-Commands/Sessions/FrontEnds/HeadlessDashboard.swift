@@ -150,9 +150,7 @@ package struct HeadlessDashboard {
   package var costs: [ActionCost] { shared.timeline.counterfactuals.costs }
   /// The diagnosis that the screen shows.
   package var diagnosis: Diagnosis {
-    Diagnosis(
-      simulation, blame: shared.timeline.blameStudy.blame,
-      counterfactuals: shared.timeline.counterfactuals)
+    Diagnosis(simulation, blame: shared.timeline.blameStudy.blame)
   }
 
   package var state: AppState { shared.state }

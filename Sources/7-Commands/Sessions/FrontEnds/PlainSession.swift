@@ -151,11 +151,7 @@ package final class PlainSession: Session {
 
 // These methods run the simulation and print what happens.
 extension PlainSession {
-  /// Only the status names the faults that are to blame, which takes replays to find out.
-  private func status() -> [String] {
-    while StopSignal.pending == nil, timeline.advanceBlameStudy() {}
-    return PlainText.status(scene())
-  }
+  private func status() -> [String] { PlainText.status(scene()) }
 
   private func scene() -> Scene {
     Scene(

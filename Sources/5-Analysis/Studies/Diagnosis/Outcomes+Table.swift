@@ -1,0 +1,87 @@
+import ClusterSim
+import Formatting
+
+/// The columns of the table of outcomes. Every request is in exactly one of them.
+public enum OutcomeColumn: CaseIterable, Sendable {
+  /// A read got the latest value, or a write was acknowledged, within `Outcomes.stallAfter`.
+  case fresh
+  /// A read got an overwritten value, however long that took.
+  case stale
+  /// Like `fresh`, but only after `Outcomes.stallAfter`.
+  case late
+  case failed
+  /// There has been no response for `Outcomes.stallAfter`.
+  case waiting
+}
+
+/// A share of requests that suffer in one way.
+public struct Harm: Equatable, Sendable {
+  public enum Kind: Sendable {
+    case failed
+    /// The request is late or still waiting.
+    case waited
+    case stale
+    /// The request succeeded after `Outcomes.slowAfter`.
+    case slow
+
+    public var count: KeyPath<Outcomes, Int> {
+      switch self {
+      case .failed: \.failed
+      case .waited: \.waited
+      case .stale: \.stale
+      case .slow: \.slow
+      }
+    }
+
+    /// The share from which this harm is worth reporting.
+    public var threshold: Double {
+      self == .stale ? Diagnosis.staleThreshold : Diagnosis.failingThreshold
+    }
+  }
+
+  public let kind: Kind
+  /// The requests that `share` is a share of. Nil stands for reads and writes together.
+  public let requests: RequestKind?
+  public let share: Double
+
+  public init(_ kind: Kind, of requests: RequestKind?, in outcomes: Outcomes) {
+    (self.kind, self.requests) = (kind, requests)
+    share = (requests.map { outcomes[$0] } ?? outcomes).share(kind.count)
+  }
+
+  /// Such as `93% of writes`.
+  public var subject: String {
+    "\(NumberFormat.percent(share)) of \(requests?.plural ?? "requests")"
+  }
+}
+
+extension Outcomes {
+  public func count(_ column: OutcomeColumn) -> Int {
+    switch column {
+    case .fresh: fresh - count(.late)
+    case .stale: stale
+    case .late: late - lateStale
+    case .failed: failed
+    case .waiting: stalled
+    }
+  }
+
+  /// A column's share of these requests, or nil if there are none.
+  public func share(in column: OutcomeColumn) -> Double? {
+    total == 0 ? nil : Double(count(column)) / Double(total)
+  }
+
+  public var waited: Int { count(.late) + count(.waiting) }
+
+  /// The stale reads as a share of all reads, whether or not they succeeded. The metric
+  /// `stale_share` counts only successful reads.
+  public var staleShare: Double? { self[.read].share(in: .stale) }
+
+  /// The shares that describe a harm: one for all requests or, if reads and writes fare
+  /// differently, one for each, the worse first.
+  public func harms(_ kind: Harm.Kind) -> [Harm] {
+    guard kind != .stale else { return [Harm(kind, of: .read, in: self)] }
+    guard kind != .slow, let worse = worseKind(in: kind.count) else { return [Harm(kind, of: nil, in: self)] }
+    return [worse, worse.other].map { Harm(kind, of: $0, in: self) }
+  }
+}

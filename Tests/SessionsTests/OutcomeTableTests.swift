@@ -1,0 +1,155 @@
+import ClusterSim
+import Formatting
+import Lessons
+import ScenarioFiles
+import Studies
+import Testing
+
+@testable import Dashboard
+@testable import Sessions
+
+/// One table of outcomes feeds every share of requests on the screen.
+@Suite struct OutcomeTableTests {
+  /// The requests that began in the diagnosed window, each classed from its own trace.
+  private struct History {
+    private var requests: [(noun: String, location: Int, word: String)] = []
+
+    init(_ simulation: Simulation) {
+      let window = Diagnosis.window(simulation)
+      let traces = simulation.traces
+      for number in 1...traces.count {
+        guard let trace = traces.trace(number),
+          window.contains(Diagnosis.slice(at: Instant(nanoseconds: trace.invoked)))
+        else { continue }
+        let word =
+          switch trace.outcome {
+          case .pending: trace.isStalled ? "waiting" : "in flight"
+          case .ok where trace.isStale: "stale"
+          case .ok: trace.latency! >= .seconds(1) ? "late" : trace.isRead ? "fresh" : "ok"
+          default: "failed"
+          }
+        guard word != "in flight" else { continue }
+        requests.append((trace.isRead ? "reads" : "writes", Int(trace.location), word))
+      }
+    }
+
+    /// The share of `noun` that a label on the screen stands for.
+    func percent(_ label: Substring, of noun: Substring, in location: Int? = nil) -> String {
+      let words: [String] =
+        switch label {
+        case "failing", "fail": ["failed"]
+        case "waited", "wait": ["waiting", "late"]
+        case "available", "readable", "writable": ["fresh", "ok", "stale", "late"]
+        default: [String(label)]
+        }
+      let all = requests.filter {
+        (noun == "requests" || $0.noun == noun) && (location ?? $0.location) == $0.location
+      }
+      return NumberFormat.percent(Double(all.count { words.contains($0.word) }) / Double(all.count))
+    }
+  }
+
+  /// Each share on the screen, with its label and the requests that it is a share of.
+  private static func shares(in text: String) -> [(Substring, label: Substring, noun: Substring)] {
+    let lines = text.split(separator: "\n")
+    var found: [(Substring, label: Substring, noun: Substring)] = []
+    for match in lines[1...2].joined(separator: "\n").matches(
+      of: /([\d.]+%) of (\w+)(?: and ([\d.]+%) of (\w+))? (?:are |have )?(fail|wait|stale)/)
+    {
+      found.append((match.1, match.5, match.2))
+      if let share = match.3 { found.append((share, match.5, match.4!)) }
+    }
+    // Panel 1 and the bar of this run name their requests first.
+    for line in lines where [" reads ", " writes ", " Now "].contains(where: line.hasPrefix) {
+      var noun: Substring = ""
+      for match in line.matches(of: /(reads|writes) |([\d.]+%) (fresh|ok|stale|late|failed|waiting)/) {
+        if let name = match.1 { noun = name } else { found.append((match.2!, match.3!, noun)) }
+      }
+    }
+    for line in lines where !line.contains("average") {
+      for match in line.matches(of: /(reads |writes )?(failed|waited|stale) [\d.]+% → ([\d.]+%)/) {
+        let noun = match.2 == "stale" ? "reads" : match.1?.dropLast() ?? "requests"
+        found.append((match.3, match.2, noun))
+      }
+    }
+    return found
+  }
+
+  /// The templates that the manual lists, as patterns of a whole headline.
+  private static func isListed(_ headline: String) throws -> Bool {
+    let file = try #require(EmbeddedFile.manualPages.first { $0.name.hasPrefix("causes") })
+    let page = String(decoding: file.bytes, as: UTF8.self)
+    let rows = page.split(separator: "\n").drop { !$0.hasPrefix("| state |") }.dropFirst(2)
+      .prefix { $0.hasPrefix("|") }.map { $0.split(separator: "|").map { String($0).trimmed } }
+    let columns = (0...1).map { column in
+      rows.map { $0[column].replacing(/\*[^*]+\*/, with: ".+") }.filter { !$0.isEmpty }
+        .joined(separator: "|")
+    }
+    return try headline.wholeMatch(of: Regex("(\(columns[0]))\\. (\(columns[1]))")) != nil
+  }
+
+  @Test(arguments: 0..<16 as Range<UInt64>)
+  func everyShare_isACountOfTheRunsRequests(seed: UInt64) throws {
+    var random = RandomStream(seed: seed, purpose: 107)
+    let changes = [
+      "storage.engine=\(random.pick(Settings.Engine.allCases).rawValue)", "workload.rate=120",
+      "workload.read_share=\(random.pick([50, 90]))%", "workload.keys=40",
+      "cache.enabled=\(random.chance(1, 2))", "client.timeout=\(random.pick([1, 5]))s",
+      "storage.timeout=\(random.pick(["200ms", "4s"]))", "observe.traces=4096",
+    ]
+    let (width, height) = random.pick([(80, 24), (120, 40)])
+    var live = try LiveDashboard("default", changes, width: width, height: height)
+    var actions = ["K", "Down K", "Y", "Down Down L", "P Enter", "P Enter a"]
+    live.play("+2")
+    for _ in 0..<2 + random.below(2) {
+      live.play(actions.remove(at: random.below(actions.count)) + " +\(3 + random.below(3))")
+      live.settle()
+      let (history, text) = (History(live.simulation), live.text)
+      let shares = Self.shares(in: text)
+      #expect(shares.count >= 3, "\(text)")
+      for (share, label, noun) in shares {
+        #expect(share == history.percent(label, of: noun), "\(label) \(noun)\n\(text)")
+      }
+      for match in text.matches(of: /(east|west) ([\d.]+%) (available|readable|writable)/) {
+        let noun: Substring = ["readable": "reads", "writable": "writes"][match.3] ?? "requests"
+        let location = match.1 == "east" ? 0 : 1
+        #expect(match.2 == history.percent(match.3, of: noun, in: location), "\(text)")
+      }
+      #expect(text.contains(" \(NumberFormat.count(live.simulation.loss.writes)) lost"), "\(text)")
+      let headline = Headline(Scene(live.simulation, live.state, lesson: nil)).phrase().text
+      #expect(try Self.isListed(headline), "\(headline)")
+    }
+  }
+
+  /// The share of requests that a step has the learner predict, if it does.
+  private static func predictedShare(_ step: Lesson.Step) -> (name: String, location: String?)? {
+    guard case .number(.measured(let name, .part(let location, _)), _, _)? = step.predict?.kind,
+      ["availability", "stale_share"].contains(name), step.growth == nil
+    else { return nil }
+    return (name, location)
+  }
+
+  private static let predictingLessons = Catalog.lessonNames.filter {
+    (try? Catalog.builtIn($0))?.lesson?.steps.contains { predictedShare($0) != nil } == true
+  }
+
+  @Test(arguments: predictingLessons)
+  func gradedShare_isTheOneInThePicture(lesson id: String) throws {
+    var live = try LiveDashboard()
+    live.session.startLesson(id)
+    let steps = try #require(live.session.activeLesson).runner.lesson.steps
+    for step in steps[...steps.lastIndex { Self.predictedShare($0) != nil }!] {
+      live.play("n")
+      let runner = try #require(live.session.activeLesson).runner
+      try #require(runner.stage == .concluding, "\(live.text)")
+      if let (name, location) = Self.predictedShare(step) {
+        let table = Scene(live.simulation, live.state, lesson: runner).diagnosis
+        let index = location.flatMap(live.simulation.locationNames.firstIndex)
+        let shown = index.map { table.byLocation[$0] } ?? table.outcomes
+        let share = name == "stale_share" ? shown.staleShare : shown.share(\.succeeded)
+        #expect(NumberFormat.percent(share) == runner.results.last?.score?.measured, "\(live.text)")
+      }
+      live.play("Enter")
+    }
+  }
+}
