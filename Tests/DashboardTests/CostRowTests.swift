@@ -53,7 +53,9 @@ import Testing
         let end = bench.counterfactuals.costs.last(where: { $0.at == row.at })?.frozenAt,
         past.count(where: { $0.at == row.at }) == 1
       else { continue }
-      let (before, after) = (past.first { $0.at == row.at }!.before, past.first { $0.at == end }!.before)
+      let (before, after) = (
+        past.first { $0.at == row.at }!.before, past.first { $0.at == end }!.before
+      )
       let failed = Double(after.failed - before.failed)
       #expect(shown.1 == NumberFormat.percent(failed / Double(after.total - before.finished)))
     }

@@ -13,7 +13,7 @@ import Testing
     #expect(run.code == 0 && run.errors.isEmpty, "\(run.errors)")
     #expect(run.output.hasPrefix("<svg ") && run.output.hasSuffix("</svg>\n"))
     // The SVG has the light theme's background and shows the partition.
-    #expect(run.output.contains("fill=\"#ffffff\"") && run.output.contains(">Network partitioned."))
+    #expect(run.output.contains("fill=\"#ffffff\"") && run.output.contains(">Partitioned."))
     #expect(run.output.utf8.count < 100_000)
   }
 
@@ -50,7 +50,7 @@ import Testing
     let new = shown("")
     #expect(new.contains("n1 is down") && new.contains("v other run"))
     let original = shown("v")
-    #expect(original.contains("Network partitioned") && original.contains("00:18"))
+    #expect(original.contains("Partitioned.") && original.contains("00:18"))
     let both = shown("V")
     #expect(both.contains("kill n1") && both.contains("partition east ╱ west"))
     #expect(both.contains("lost writes"))

@@ -41,7 +41,9 @@ import Testing
     #expect(results.verdict?.support.contains("Worst for data: \(cost.lossText)") == true)
   }
 
-  @Test(arguments: [("postgresql", "kill n1", "can lose"), ("postgresql", "kill n3", "0"), ("etcd", "kill n1", "0")])
+  @Test(arguments: [
+    ("postgresql", "kill n1", "can lose"), ("postgresql", "kill n3", "0"), ("etcd", "kill n1", "0"),
+  ])
   func runThatLosesNothing_saysZeroOnlyIfALossIsRuledOut(
     _ product: String, _ failure: String, _ text: String
   ) throws {

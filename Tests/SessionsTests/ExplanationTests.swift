@@ -48,7 +48,8 @@ import Testing
 
   @Test func why_namesTheCauseOfFailures_evenIfStaleReadsOutnumberThem() throws {
     try Self.expect(
-      "sloppy-hints", "+1 P Enter +4 L +5", says: "Partitioned, and n1 loses 20% of its messages", "Packet loss")
+      "sloppy-hints", "+1 P Enter +4 L +5", says: "Partitioned, and n1 loses 20% of its messages",
+      "Packet loss")
   }
 
   @Test func grayNodeAndDeadNodes_areBothNamed() throws {

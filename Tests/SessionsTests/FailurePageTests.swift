@@ -45,21 +45,16 @@ import Testing
     }
   }
 
-  @Test func pageAndList_useTheSameWords_andTypingFindsAFault() throws {
+  @Test func onlyThePageHasResults_andTypingFindsAFault() throws {
     var live = try Self.dashboard("postgresql")
     live.play("x")
     Self.measure(&live)
     let results = try #require(live.state.shownFailures)
     let row = results.rows[try #require(results.rowIndex(of: "kill n1"))]
-    let recovery = try #require(row.worst.cost?.recovery)
-    #expect(recovery.hasPrefix("back after 2"))
-    func line(_ text: String) -> Substring {
-      live.text.split(separator: "\n").last { $0.contains(text) && $0.contains("back after") } ?? ""
-    }
-    #expect(line("The primary dies").contains(recovery), "\(live.text)")
+    let effect = try #require(row.worst.cost?.effect)
+    #expect(effect.hasPrefix("100% fail for 2") && live.text.contains(effect), "\(live.text)")
     live.play("k i l l")
-    #expect(
-      line("kill").contains(recovery) && line("kill").contains(row.initialText), "\(live.text)")
+    #expect(live.text.contains("Break something") && !live.text.contains(effect), "\(live.text)")
     live.play("Enter")
     #expect(live.state.top == nil && live.simulation.faults.map(\.action) == [.kill(host: "n1")])
   }

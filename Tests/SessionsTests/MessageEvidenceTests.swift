@@ -38,7 +38,8 @@ import Testing
 
   /// The kinds of harm that a headline names.
   private static func harms(in headline: String) -> [MessageRow.Harm] {
-    let text = headline.replacing("No requests are failing", with: "").replacing("failure", with: "")
+    let text = headline.replacing("No requests are failing", with: "").replacing(
+      "failure", with: "")
     let words: [(MessageRow.Harm, [String])] = [
       (.failed, ["fail"]), (.waiting, ["wait"]), (.stale, ["stale"]),
     ]
@@ -72,7 +73,9 @@ import Testing
       #expect(rows.allSatisfy { !$0.explanation.isEmpty }, "\(story)")
       let harms = Self.harms(in: headline)
       // A request that was late has been served, so only a waiting one can be shown as harmed.
-      guard !harms.isEmpty, harms != [.waiting] || scene.diagnosis.stalledCount > 0 else { continue }
+      guard !harms.isEmpty, harms != [.waiting] || scene.diagnosis.stalledCount > 0 else {
+        continue
+      }
       reported += 1
       #expect(row?.harm.map(harms.contains) == true, "\(story)")
     }

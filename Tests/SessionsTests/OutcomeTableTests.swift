@@ -62,7 +62,9 @@ import Testing
     // Panel 1 and the bar of this run name their requests first.
     for line in lines where [" reads ", " writes ", " Now "].contains(where: line.hasPrefix) {
       var noun: Substring = ""
-      for match in line.matches(of: /(reads|writes) |([\d.]+%) (fresh|ok|stale|late|failed|waiting)/) {
+      for match in line.matches(
+        of: /(reads|writes) |([\d.]+%) (fresh|ok|stale|late|failed|waiting)/)
+      {
         if let name = match.1 { noun = name } else { found.append((match.2!, match.3!, noun)) }
       }
     }

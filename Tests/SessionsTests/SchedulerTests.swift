@@ -16,13 +16,13 @@ import Testing
     return session
   }
 
-  @Test func faultMenu_ofAClusterTooLargeToFork_opensWithoutForecasts() throws {
+  @Test func faultMenu_ofAClusterTooLargeToFork_opensTheChooser() throws {
     let session = try Self.session(["workload.keys=60000"])
     session.handleKeys(.character("x"))
     while session.doBackgroundWork() {}
     session.draw()
-    #expect(session.state.faultCosts.risks.isEmpty)
-    #expect(session.shown.text.contains("forecast needs too much memory"))
+    #expect(session.state.shownFailures == nil)
+    #expect(session.shown.text.contains("Break something"))
   }
 
   /// The study needs thousands of slices, and the main loop polls for a key after each.
@@ -71,20 +71,13 @@ import Testing
     #expect(!session.isBusy && session.state.message == nil && session.state.top?.kind == .forks)
   }
 
-  @Test func faultMenu_afterAnEarlyArrowKey_stillEndsUpSorted() throws {
+  @Test func chooser_simulatesNothing_andFitsTheScreen() throws {
     var live = try LiveDashboard("default", ["workload.rate=30", "workload.keys=100"])
     live.play("+1 x Tab Down")
-    func rows() -> [String] { FaultMenu.entries(live.state, live.simulation).map(\.verb) }
-    let chosen = rows()[1]
     live.settle()
-    let costs = rows().compactMap { live.state.faultCosts.risk($0, on: nil)?.cost }
-    #expect(
-      costs[0].harm > 0.3 && zip(costs, costs.dropFirst()).allSatisfy { $0.severity >= $1.severity }
-    )
-    #expect(rows()[try #require(live.state.top).row] == chosen)
-    live.play("Home")
-    for _ in rows() {
-      #expect(live.session.regions.truncatedTexts.isEmpty)
+    #expect(live.state.shownFailures == nil && live.state.top?.row == 1)
+    for _ in FaultCatalog.all {
+      #expect(live.session.regions.truncatedTexts.isEmpty, "\(live.text)")
       live.play("Down")
     }
   }
@@ -107,8 +100,8 @@ import Testing
     var dashboard = try HeadlessDashboard(
       "default", ["workload.rate=30", "workload.keys=100"], size: Size(width: 80, height: 24))
     dashboard.advance(.seconds(1))
-    for key in [Key.character("x"), .tab, .down] { dashboard.pressAndWait(key) }
-    let grid = dashboard.draw()
-    #expect(grid.line(3).contains("% fail") && grid.line(4).contains("▶"), "\(grid.text)")
+    for key in [Key.character("x"), .down] { dashboard.pressAndWait(key) }
+    let text = dashboard.draw().text
+    #expect(text.contains(/▶.*\d%/) && !text.contains("simulating"), "\(text)")
   }
 }

@@ -40,7 +40,8 @@ import Testing
     screen.expect("+2.9 K +2", says: ["Measuring."], not: Self.reassurances)
     for _ in 0..<12 {
       let text = screen.text(after: "+0.3")
-      let share = try #require(text.firstMatch(of: /(\d+)% of (?:reads|requests) have waited/), "\(text)")
+      let share = try #require(
+        text.firstMatch(of: /(\d+)% of (?:reads|requests) have waited/), "\(text)")
       #expect((40...62).contains(Int(share.1)!), "\(text)")
     }
   }

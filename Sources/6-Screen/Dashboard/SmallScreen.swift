@@ -23,7 +23,9 @@ enum SmallScreen {
   private static func drawList(_ scene: Scene, _ canvas: inout Canvas) {
     canvas.phrase(1, 0, Headline(scene).phrase(width: canvas.width - 2), end: canvas.width - 1)
     let left = ClientsPanel.numbersWidth + 3
-    canvas.inside(Rect(x: 1, y: 1, width: left - 3, height: 3)) { ClientsPanel.drawNumbers(scene, &$0) }
+    canvas.inside(Rect(x: 1, y: 1, width: left - 3, height: 3)) {
+      ClientsPanel.drawNumbers(scene, &$0)
+    }
     // Leave space for the nodes in two columns, and for the last action below them.
     let nodeRows = max(1, min((scene.nodes.count + 1) / 2, canvas.height - 10))
     let isTall = canvas.height >= 13
@@ -84,7 +86,10 @@ enum SmallScreen {
     let waiting = Phrase.strong(NumberFormat.count(diagnosis.stalledCount))
     return [
       ("available", .bold(available, diagnosis.isDisrupted ? .failed : .strong)),
-      ("stale", .bold(NumberFormat.percent(outcomes.staleShare), diagnosis.isStale ? .stale : .strong)),
+      (
+        "stale",
+        .bold(NumberFormat.percent(outcomes.staleShare), diagnosis.isStale ? .stale : .strong)
+      ),
     ] + (diagnosis.stalledCount > 0 ? [("waiting", waiting)] : [])
   }
 

@@ -67,7 +67,9 @@ struct RisksText {
       // Random variation can make the difference from the baseline negative.
       let numbers = [cost.loss.failed, cost.loss.stale].map { NumberFormat.count(max(0, $0)) }
       cells.append(
-        (isOneFailure ? [] : [row.title]) + [row.worst.text, cost.worstHarm?.text ?? "no errors", cost.recovery]
+        (isOneFailure ? [] : [row.title]) + [
+          row.worst.text, cost.worstHarm?.text ?? "no errors", cost.recovery,
+        ]
           + (isOneFailure ? numbers : []) + [cost.lostWritesText, detection(cost)]
           + (hasBasis ? [row.evidence?.label ?? ""] : []))
     }

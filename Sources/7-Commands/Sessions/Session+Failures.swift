@@ -15,16 +15,14 @@ struct FailureJob: BackgroundJob {
 
   init?(_ session: Session) {
     let timeline = session.timeline
-    // In a puzzle or an incident, forecasts would hint at the solution.
-    let lesson = session.activeLesson?.runner
-    guard lesson?.step?.puzzle == nil, lesson?.isUnguided != true, timeline.simulation.canFork
-    else {
+    // During a lesson, `x` opens only the chooser.
+    guard session.activeLesson?.runner.stage ?? .done == .done, timeline.simulation.canFork else {
       return nil
     }
     let scenario = Scenario(
       timeline.simulation.presentConfiguration(keepsPlan: false), product: timeline.product,
       assumptions: timeline.assumptions)
-    study = session.state.studyFaults(timeline.simulation, as: scenario)
+    study = FailureStudy(timeline.simulation, of: scenario, hasHistory: true)
   }
 
   mutating func advance(_ session: Session) -> JobProgress {

@@ -158,7 +158,8 @@ struct ScreenClaims {
       }
     }
     let stalled = simulation.metrics.total.stalled
-    return stalled == 0 || numbers.contains { $0.contains("\(NumberFormat.count(stalled)) waiting") }
+    return stalled == 0
+      || numbers.contains { $0.contains("\(NumberFormat.count(stalled)) waiting") }
       ? nil : "no count of the \(stalled) waiting requests"
   }
 

@@ -10,7 +10,7 @@ public struct FailureResults: Equatable, Sendable {
   public let product: Product?
   /// Whether failures are tried on a sample of the nodes, because there are too many.
   public let isSampled: Bool
-  /// Every action that is tried, including the changes that are not failures.
+  /// Every failure that is tried.
   public internal(set) var risks: [Risk] = []
   var failures: [KnownFailure] = []
   public private(set) var rows: [FailureRow] = []

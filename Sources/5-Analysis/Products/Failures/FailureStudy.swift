@@ -50,13 +50,10 @@ public struct FailureStudy {
     collect()
   }
 
-  /// Studies every single failure of a cluster, and also these changes.
-  public init(
-    _ origin: Simulation, of scenario: Scenario, changes: [FaultDefinition] = [],
-    hasHistory: Bool = false
-  ) {
+  /// Studies every single failure of a cluster.
+  public init(_ origin: Simulation, of scenario: Scenario, hasHistory: Bool = false) {
     self.init(
-      RiskStudy(origin, changes: changes, nodesPerLocation: RiskStudy.sampleSize(for: origin)),
+      RiskStudy(origin, nodesPerLocation: RiskStudy.sampleSize(for: origin)),
       on: origin, of: scenario, hasHistory: hasHistory)
   }
 

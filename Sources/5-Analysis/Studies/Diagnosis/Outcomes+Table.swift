@@ -81,7 +81,9 @@ extension Outcomes {
   /// differently, one for each, the worse first.
   public func harms(_ kind: Harm.Kind) -> [Harm] {
     guard kind != .stale else { return [Harm(kind, of: .read, in: self)] }
-    guard kind != .slow, let worse = worseKind(in: kind.count) else { return [Harm(kind, of: nil, in: self)] }
+    guard kind != .slow, let worse = worseKind(in: kind.count) else {
+      return [Harm(kind, of: nil, in: self)]
+    }
     return [worse, worse.other].map { Harm(kind, of: $0, in: self) }
   }
 }

@@ -161,14 +161,13 @@ public struct RiskStudy {
 
   /// - Parameters:
   ///   - records: The kinds of fault to try; nil for all that apply to the cluster.
-  ///   - changes: Further kinds of action to try, which are not failures.
   ///   - nodesPerLocation: The number of storage nodes per location on which each fault is tried.
   public init(
-    _ simulation: Simulation, _ records: [FaultDefinition]? = nil, changes: [FaultDefinition] = [],
+    _ simulation: Simulation, _ records: [FaultDefinition]? = nil,
     for span: SimDuration = Self.span, objectives: [Condition] = [], nodesPerLocation: Int = .max
   ) {
     let targets = RiskTargets(simulation, nodesPerLocation: nodesPerLocation)
-    let groups = ((records ?? Self.failures(simulation)) + changes).map(targets.risks)
+    let groups = (records ?? Self.failures(simulation)).map(targets.risks)
     self.init(
       simulation,
       groups: groups + (records == nil ? [targets.deposedPrimaries, targets.emptyPrimaries] : []),
@@ -363,7 +362,8 @@ public struct RiskStudy {
       .failover, .unacknowledgedVoter, .uncleanElection, .splitBrain, .lateFencing,
     ]
     let failsOver =
-      fork.settlement.staysDown || fork.simulation.failovers.contains { $0.promotedAt >= fork.start.now }
+      fork.settlement.staysDown
+      || fork.simulation.failovers.contains { $0.promotedAt >= fork.start.now }
     return fork.simulation.promisesOfRun.clients.durability.hazards.contains {
       failsOver || !ofFailover.contains($0)
     }

@@ -36,7 +36,8 @@ extension Settlement {
   private var oneSidedOutage: (share: Double, kind: RequestKind)? {
     guard let reads = unservedReads, let writes = unservedWrites else { return nil }
     let (failing, working) = (max(reads, writes), min(reads, writes))
-    return working < 0.01 && failing > 10 * working ? (failing, writes > reads ? .write : .read) : nil
+    return working < 0.01 && failing > 10 * working
+      ? (failing, writes > reads ? .write : .read) : nil
   }
 
   public var isWhollyDown: Bool { staysDown && lastingShare >= 0.95 }

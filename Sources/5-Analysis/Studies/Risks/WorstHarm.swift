@@ -52,7 +52,8 @@ extension WorstHarm {
     }
     func extra(_ kind: Harm.Kind, in outcomes: Outcomes) -> Double {
       let requests: RequestKind? = kind == .stale ? .read : nil
-      return Harm(kind, of: requests, in: outcomes).share - Harm(kind, of: requests, in: usual).share
+      return Harm(kind, of: requests, in: outcomes).share
+        - Harm(kind, of: requests, in: usual).share
     }
     let all = sum(slices.indices)
     func isNoticed(_ kind: Harm.Kind) -> Bool {

@@ -48,10 +48,6 @@ struct ListDialog: Dialog {
   /// Why Enter does nothing on the selected row, if it does nothing.
   var enterRefusal: String?
   var extraKeys: [ScreenKey] = []
-  /// Called before a key or the mouse wheel moves the selection.
-  var willMove: (inout AppReducer) -> Void = { _ in }
-  /// Text shown in the title row, before the filter.
-  var notePrefix: Phrase = ""
   /// A pane below the list that describes the selected row. `rows` is the pane's minimum and
   /// maximum height.
   var detail: (rows: ClosedRange<Int>, draw: (inout Canvas) -> Void)?
@@ -113,8 +109,8 @@ struct ListDialog: Dialog {
 
   func count(_ size: Size) -> Int { rows.count }
   var note: Phrase {
-    guard isFilterable else { return notePrefix }
-    return notePrefix + .soft("type to filter: ") + .strong(overlay.filter.text)
+    guard isFilterable else { return "" }
+    return .soft("type to filter: ") + .strong(overlay.filter.text)
       + Phrase("▏", .strong)
   }
   var keys: [ScreenKey] {

@@ -142,7 +142,8 @@ struct ActionRows {
       // different times.
       guard pastActions.count == 1 else { return row }
       if let original = simulation.fault(repeatedBy: fault) {
-        row.effect = .soft("repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
+        row.effect = .soft(
+          "repeats the fault from \(NumberFormat.clock(wholeSeconds: original.at))")
       }
       row.remark = fault.endedAt.map {
         .soft("lasted \(NumberFormat.duration(seconds: ($0 - fault.at).seconds))")

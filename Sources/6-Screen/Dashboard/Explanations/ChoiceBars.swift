@@ -149,9 +149,9 @@ struct ChoiceBars {
     guard let diagnosis, let tradeoff = diagnosis.tradeoff else { return "" }
     switch tradeoff {
     case .cp:
-      if let cached = diagnosis.staleReads.first(where: { !$0.kind.isStaleInDatabase })
-      {
-        return .strong("CP") + .soft(isWide ? ", but the \(cached.kind.source) serves stale reads" : "")
+      if let cached = diagnosis.staleReads.first(where: { !$0.kind.isStaleInDatabase }) {
+        return .strong("CP")
+          + .soft(isWide ? ", but the \(cached.kind.source) serves stale reads" : "")
       }
       return .strong("CP") + .soft(isWide ? ": fails rather than answer stale" : "")
     case .ap:

@@ -37,7 +37,8 @@ enum CostWording {
   }
 
   /// A pair for each harm that is frequent in either run, or that the action is `proven` to change.
-  private static func pairs(_ without: Outcomes, _ with: Outcomes, proven: [Harm.Kind]) -> [Phrase] {
+  private static func pairs(_ without: Outcomes, _ with: Outcomes, proven: [Harm.Kind]) -> [Phrase]
+  {
     [(Harm.Kind.failed, "failed"), (.waited, "waited"), (.stale, "stale")].flatMap { kind, word in
       with.harms(kind).compactMap { after -> Phrase? in
         let before = Harm(kind, of: after.requests, in: without)

@@ -57,7 +57,9 @@ struct Headline {
     let harms = diagnosis.harms
     let largest = harms.sorted { $0.share > $1.share }.prefix(2)
     if !harms.isEmpty { return Self.sentences(harms.filter(largest.contains)) }
-    if waiting > 0 { return [.strong("\(counted(waiting, "request is", "requests are")) waiting.")] }
+    if waiting > 0 {
+      return [.strong("\(counted(waiting, "request is", "requests are")) waiting.")]
+    }
     if outcomes.total == 0 { return ["No requests have finished yet."] }
     if outcomes.failed > 0 { return Self.sentences([outcomes.harms(.failed)[0]]) }
     if !scene.hidesCause, case .healing(let keys) = scene.situation.status, keys > 0 {

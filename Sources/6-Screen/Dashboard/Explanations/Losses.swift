@@ -10,7 +10,8 @@ enum Losses {
   static func wordings(_ simulation: Simulation) -> [Phrase] {
     let lost = simulation.lostWrites
     let atHeals = lostAtHeals(simulation)
-    let writes = ([(atHeals, "at the heal")]
+    let writes =
+      ([(atHeals, "at the heal")]
       + lost.causes.map { (lost.count($0) - ($0 == .conflict ? atHeals : 0), reason($0, lost)) })
       .filter { $0.0 > 0 }.sorted { $0.0 > $1.0 }
     let items = simulation.items.lost

@@ -10,8 +10,6 @@ public struct FailurePageState: PageState {
   /// The actions that the file of the proposed cluster plans. They are saved with it, but the failures
   /// are measured without them.
   public var plan: [TimedAction] = []
-  /// The measurements of the list behind Tab.
-  var costs = FaultCosts()
   /// Nil until the study has started.
   public private(set) var results: FailureResults?
   /// The titles of the fixes that the page's cluster has, in the order in which they were tried.
@@ -44,26 +42,18 @@ extension AppState {
   /// the selected row's fix, the assumptions, and then the sequences. Returns false if it needs nothing.
   public mutating func advance(_ study: inout FailureStudy, for kind: Overlay.Kind) -> Bool {
     guard let index = overlays.lastIndex(where: { $0.kind == kind }) else { return false }
-    let isList = kind == .faults && (overlays[index].isList || lessonID != nil)
+    // The chooser shows no results, and its rows are not the page's.
+    if kind == .faults, overlays[index].isList { return false }
     let (row, revision) = (overlays[index].row, study.revision)
     let chosen = study.results.rows.dropFirst(row).first
     // The search for sequences takes seconds, so only a user's own database gets it unasked.
     let wantsSequences = chosen == nil || study.results.scenario.product != nil
-    let before = overlays[index][FailurePageState.self].results
-    let isNew = before == nil
+    let isNew = overlays[index][FailurePageState.self].results == nil
     let didWork =
-      isNew || study.measure()
-      || !isList
-        && (chosen.map { study.findFix(for: $0) } == true || study.tryAssumptions()
-          || wantsSequences && study.searchSequences())
+      isNew || study.measure() || chosen.map { study.findFix(for: $0) } == true
+      || study.tryAssumptions() || wantsSequences && study.searchSequences()
     guard isNew || study.revision != revision else { return didWork }
-    let pageRow = overlays[index][FailurePageState.self].update(study.results, row: row)
-    if kind == .faults { FaultMenu.update(study.results.risks, &self, study.origin) }
-    if !isList {
-      overlays[index].row = pageRow
-    } else if study.results.isMeasured, before?.isMeasured != true {
-      rankFaults(study.origin)
-    }
+    overlays[index].row = overlays[index][FailurePageState.self].update(study.results, row: row)
     return true
   }
 
@@ -73,11 +63,6 @@ extension AppState {
   }
 
   var shownFailures: FailureResults? { failurePage?.results }
-
-  var faultCosts: FaultCosts {
-    get { self[page: .faults]?[FailurePageState.self].costs ?? FaultCosts() }
-    set { self[page: .faults]?[FailurePageState.self].costs = newValue }
-  }
 }
 
 extension Overlay {

@@ -94,7 +94,8 @@ enum ClientsPanel: Panel {
       let fresh = NumberFormat.percent(outcomes.share(in: .fresh))
       let style = style(availability: 1 - outcomes.share(\.failed))
       canvas.text(0, y, kind.plural, .soft)
-      put(fresh, OutcomeColumn.fresh.word(for: kind), scene.isMeasuring ? nil : style, end: 12, y: y)
+      put(
+        fresh, OutcomeColumn.fresh.word(for: kind), scene.isMeasuring ? nil : style, end: 12, y: y)
     }
     let isStale = diagnosis.isStale && !scene.isMeasuring
     let stale = NumberFormat.percent(diagnosis.outcomes.staleShare)
@@ -117,7 +118,8 @@ enum ClientsPanel: Panel {
   /// A percentile of the latency, beyond which lies the share `tail` of the requests. If that many
   /// are stalled, the finished ones understate it.
   static func latency(_ series: TimeSeries, tail: Double, _ diagnosis: Diagnosis) -> String {
-    diagnosis.outcomes.share(\.stalled) >= tail && !(series.latest >= Outcomes.stallAfter.seconds * 1000)
+    diagnosis.outcomes.share(\.stalled) >= tail
+      && !(series.latest >= Outcomes.stallAfter.seconds * 1000)
       ? ">\(Outcomes.stallAfter)" : NumberFormat.duration(milliseconds: series.latest)
   }
 

@@ -232,7 +232,8 @@ enum QuorumPanel: Panel {
       let isShort = quorumSizes(scene).map { reached < max($0, $1) } == true
       let means =
         isShort && storage.quorum == .sloppy
-        ? "sloppy" : isShort && storage.partialQuorum ? "partial" : isQuorum ? "quorum" : "reachable"
+        ? "sloppy"
+        : isShort && storage.partialQuorum ? "partial" : isQuorum ? "quorum" : "reachable"
       let verdict: Phrase =
         switch (can.reads, can.writes) {
         case (true, true):

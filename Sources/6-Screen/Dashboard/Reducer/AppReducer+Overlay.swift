@@ -25,7 +25,6 @@ extension AppReducer {
 
   mutating func moveRow(_ move: Move) {
     guard let dialog else { return }
-    (dialog as? ListDialog)?.willMove(&self)
     let size = dialog.inside(dialog.area(context.size)).size
     let row = min(state.overlays[state.overlays.count - 1].row, dialog.count(size) - 1)
     select(

@@ -46,8 +46,6 @@ public struct Outcomes: Equatable, Sendable {
   public func share(_ count: KeyPath<Outcomes, Int>) -> Double {
     Double(self[keyPath: count]) / Double(max(1, total))
   }
-  /// The share of successful reads that were fresh; nil if no read succeeded.
-  public var freshShare: Double? { reads == 0 ? nil : 1 - Double(stale) / Double(reads) }
 
   public static func + (one: Outcomes, two: Outcomes) -> Outcomes { one.combined(with: two, +) }
 
@@ -121,6 +119,13 @@ extension Outcomes {
     outcomes.stale = min(stale, count)
     outcomes.fresh = succeeded - outcomes.stale
     outcomes.lateStale = min(lateStale, outcomes.stale)
+    return outcomes
+  }
+
+  /// The outcomes of the operations that have finished.
+  public var withoutStalled: Outcomes {
+    var outcomes = self
+    (outcomes.stalled, outcomes.stalledWrites) = (0, 0)
     return outcomes
   }
 
