@@ -68,7 +68,7 @@ struct RisksText {
       let numbers = [cost.loss.failed, cost.loss.stale].map { NumberFormat.count(max(0, $0)) }
       cells.append(
         (isOneFailure ? [] : [row.title]) + [
-          row.worst.text, cost.worstHarm?.text ?? "no errors", cost.recovery,
+          row.worst.text, cost.effect, cost.recovery,
         ]
           + (isOneFailure ? numbers : []) + [cost.lostWritesText, detection(cost)]
           + (hasBasis ? [row.evidence?.label ?? ""] : []))

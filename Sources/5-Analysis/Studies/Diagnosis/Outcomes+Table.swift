@@ -20,6 +20,7 @@ public struct Harm: Equatable, Sendable {
     case failed
     /// The request is late or still waiting.
     case waited
+    case failedOrWaited
     case stale
     /// The request succeeded after `Outcomes.slowAfter`.
     case slow
@@ -28,6 +29,7 @@ public struct Harm: Equatable, Sendable {
       switch self {
       case .failed: \.failed
       case .waited: \.waited
+      case .failedOrWaited: \.failedOrWaited
       case .stale: \.stale
       case .slow: \.slow
       }
@@ -72,6 +74,7 @@ extension Outcomes {
   }
 
   public var waited: Int { count(.late) + count(.waiting) }
+  fileprivate var failedOrWaited: Int { failed + waited }
 
   /// The stale reads as a share of all reads, whether or not they succeeded. The metric
   /// `stale_share` counts only successful reads.

@@ -25,6 +25,7 @@ public struct WorstHarm: Equatable, Sendable {
       switch kind {
       case .failed: "fail"
       case .waited: "wait"
+      case .failedOrWaited: "fail or wait"
       case .stale: "are stale"
       case .slow: "take over \(Outcomes.slowAfter)"
       }
@@ -57,10 +58,10 @@ extension WorstHarm {
     }
     let all = sum(slices.indices)
     func isNoticed(_ kind: Harm.Kind) -> Bool {
-      let isCertain = isDisrupted && (kind == .failed || kind == .waited)
+      let isCertain = isDisrupted && kind == .failedOrWaited
       return isCertain ? extra(kind, in: all) > 0 : extra(kind, in: all) >= kind.threshold
     }
-    let worst = [Harm.Kind.failed, .waited, .stale].filter(isNoticed).max {
+    let worst = [Harm.Kind.failedOrWaited, .stale].filter(isNoticed).max {
       extra($0, in: all) < extra($1, in: all)
     }
     guard let kind = worst ?? (isNoticed(.slow) ? .slow : nil) else { return nil }
@@ -79,7 +80,12 @@ extension WorstHarm {
     while isHit(last + 1) { last += 1 }
     // The harm begins and ends somewhere inside the outermost slices, which would dilute its share.
     let inner = last - first >= 2 ? first + 1..<last : first..<last + 1
-    harm = sum(inner).harms(kind)[0]
+    let outcomes = sum(inner)
+    // One verb is enough if it describes nearly all of the harmed requests.
+    let verb = [Harm.Kind.failed, .waited].first {
+      kind == .failedOrWaited && 20 * outcomes[keyPath: $0.count] >= 19 * outcomes[keyPath: kind.count]
+    }
+    harm = outcomes.harms(verb ?? kind)[0]
     from = OutcomeRecord.slice * first
     until = last >= slices.count - Self.second ? nil : OutcomeRecord.slice * (last + 1)
   }

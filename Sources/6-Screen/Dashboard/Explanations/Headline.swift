@@ -100,6 +100,7 @@ struct Headline {
       switch kind {
       case .failed: isShort ? "fail" : "are failing"
       case .waited: isShort ? "wait" : "have waited over \(Outcomes.stallAfter)"
+      case .failedOrWaited: "fail or wait"
       case .stale: isShort ? "stale" : "are stale"
       case .slow: "take over \(Outcomes.slowAfter)"
       }
@@ -110,7 +111,7 @@ struct Headline {
 extension Harm.Kind {
   var style: Style {
     switch self {
-    case .failed: Style(.failed, .bold)
+    case .failed, .failedOrWaited: Style(.failed, .bold)
     case .stale: Style(.stale, .bold)
     case .waited, .slow: .strong
     }

@@ -15,7 +15,9 @@ struct Why {
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
   func lines(width: Int, rows: Int) -> [Phrase] {
     guard !scene.hidesCause, !scene.isMeasuring, rows > 0 else { return [] }
-    let groups = [diagnosis.mainFailures, diagnosis.mainStaleReads].filter { !$0.isEmpty }
+    var groups = [diagnosis.mainFailures, diagnosis.mainStaleReads].filter { !$0.isEmpty }
+    // The larger harm comes first, because a single line explains only its first cause.
+    if diagnosis.staleShare > diagnosis.outcomes.worst.share(\.unserved) { groups.reverse() }
     let all = Array(groups.joined())
     guard all.isEmpty else {
       let split = all.count <= rows ? all.map { [$0] } : groups.count <= rows ? groups : [all]
@@ -34,7 +36,7 @@ struct Why {
     let first = findings[0]
     let title = Phrase.strong(first.title(simulation))
     let others = findings.dropFirst().reduce(Phrase()) {
-      $0 + ($1.kind.isStale == first.kind.isStale ? " Also: " : " Stale: ")
+      $0 + ($1.kind.isStale && !first.kind.isStale ? " Stale: " : " Also: ")
         + .strong($1.title(simulation)) + "."
     }
     let wordings = CauseText(first, scene).details.map { title + ": \($0)." + others }

@@ -43,7 +43,7 @@ enum CostPanel: Panel {
         : choice != nil && scene.situation.isPartitioned ? "CAP trade-off" : "What it cost"
       let lead = planned.next.isEmpty ? choice?.meaning(width: canvas.width) ?? "" : planned.next
       let undo: Phrase = scene.isUndoable ? .key("u") + .soft(" undo") : ""
-      let legend: Phrase = rows.contains { !$0.costs.isEmpty } ? .soft("without → with it") : ""
+      let legend: Phrase = rows.contains { !$0.costs.isEmpty } ? .soft("without → with") : ""
       drawTitle(title, notes: [lead, legend, undo], scene, &canvas)
       if scene.situation.isRepaired, !scene.counterfactuals.recovery.counts.isEmpty,
         canvas.height >= 6
