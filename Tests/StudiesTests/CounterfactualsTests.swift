@@ -64,7 +64,7 @@ import Testing
     try harness.act(18, .fault(verb: "duplicate", host: "n3", amounts: [.share(0.2)]))
     harness.run(until: 23)
     let cost = try #require(harness.counterfactuals.costs.last)
-    #expect(cost.failed == .none && cost.stale == .none && cost.lostWrites == .none)
+    #expect(cost.failed == .none && cost.stale == .none && cost.loss.writes == 0)
     #expect(cost.baselineLoss.failed > 1000)
   }
 

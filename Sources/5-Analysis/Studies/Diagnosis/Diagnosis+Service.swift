@@ -55,7 +55,7 @@ extension Diagnosis {
     // At a high rate the traces are gone too soon, and only the location as a whole can be judged.
     let shard =
       all.unserved == 0 ? nil : simulation.service(ofKey: key, location: location, in: start..<end)
-    let outcomes = shard?.outcomes ?? all
+    let outcomes = shard ?? all
     return outcomes.total == 0 ? nil : outcomes.share(\.succeeded)
   }
 }

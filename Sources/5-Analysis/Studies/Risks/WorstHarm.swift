@@ -83,7 +83,8 @@ extension WorstHarm {
     let outcomes = sum(inner)
     // One verb is enough if it describes nearly all of the harmed requests.
     let verb = [Harm.Kind.failed, .waited].first {
-      kind == .failedOrWaited && 20 * outcomes[keyPath: $0.count] >= 19 * outcomes[keyPath: kind.count]
+      kind == .failedOrWaited
+        && 20 * outcomes[keyPath: $0.count] >= 19 * outcomes[keyPath: kind.count]
     }
     harm = outcomes.harms(verb ?? kind)[0]
     from = OutcomeRecord.slice * first

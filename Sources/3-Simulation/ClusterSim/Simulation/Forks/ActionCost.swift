@@ -67,14 +67,6 @@ public struct ActionCost: Sendable {
   public var stalled: Finding { burstFinding(\.stalled) }
   public var late: Finding { burstFinding(\.late) }
   public var stale: Finding { finding(\.stale) }
-  public var slow: Finding { finding(\.slow) }
-  public var lostItems: Finding { batchFinding(\.items, mayBeChance: true) }
-  public var lostWrites: Finding {
-    // Conflicts also happen by chance, so a few are not held against an action that can't cause them.
-    let areAllConflicts = loss.writes == loss.conflicts
-    let canCauseConflicts = actions[0].isSetting || actions[0].isPartition
-    return batchFinding(\.writes, mayBeChance: areAllConflicts && !canCauseConflicts)
-  }
 
   /// Whether the action has stopped affecting clients. This is true once the runs with and without
   /// the action have been compared for at least 10 seconds and their recent outcomes are nearly the
@@ -96,22 +88,14 @@ public struct ActionCost: Sendable {
     return Double(abs(cost)) > 3 * error ? .cost(cost) : .withinNoise
   }
 
-  /// Like `batchFinding`, for requests that stall and are released together. A few of them are
-  /// noise.
+  /// Like `finding`, for requests that stall and are released together. Their noise is estimated
+  /// from the totals, not from the changes per second.
   private func burstFinding(_ metric: KeyPath<Loss, Int>) -> Finding {
-    isCompared && abs(loss[keyPath: metric]) <= Self.noiseThreshold ? .none : batchFinding(metric)
-  }
-
-  /// Decides whether an action changed a metric that rises in sudden jumps, such as lost writes
-  /// when a partition heals. The noise in such a metric is estimated from the totals, not from the
-  /// changes per second. If the metric is 0 in the baseline, the whole count is attributed to the
-  /// action, unless it `mayBeChance`.
-  private func batchFinding(_ metric: KeyPath<Loss, Int>, mayBeChance: Bool = false) -> Finding {
     guard isCompared else { return .notCompared }
     let (actual, baseline) = (actualLoss[keyPath: metric], baselineLoss[keyPath: metric])
-    guard actual != baseline else { return .none }
+    guard abs(actual - baseline) > Self.noiseThreshold else { return .none }
     let isClear = Double(abs(actual - baseline)) > 3 * Double(actual + baseline).squareRoot()
-    return isClear || baseline == 0 && !mayBeChance ? .cost(actual - baseline) : .withinNoise
+    return isClear || baseline == 0 ? .cost(actual - baseline) : .withinNoise
   }
 
   /// Extends the comparison of the run with its baseline (the fork without the action) up to `end`.

@@ -1,17 +1,8 @@
 // Finds particular requests among the latest traces.
 extension Simulation {
-  /// What a location's clients got from the replicas of one key, and why they got no more.
-  public struct ShardService: Sendable {
-    /// A request that succeeded only after it had stalled counts as stalled.
-    public var outcomes = Outcomes()
-    /// The latest known cause of a failure or a stall.
-    public var cause: Cause.Kind?
-  }
-
   /// Counts the requests that began in `period`, for all keys with the same replicas as `key`. Cache
-  /// hits are left out. Nil if the traces no longer reach back that far.
-  public func service(ofKey key: String, location: Int, in period: Range<Instant>) -> ShardService?
-  {
+  /// hits are left out, and a late request counts as stalled. Nil if the traces no longer reach back that far.
+  public func service(ofKey key: String, location: Int, in period: Range<Instant>) -> Outcomes? {
     guard let number = world.keys.number(of: key) else { return nil }
     let (world, servers) = (world, groups.servers)
     // A group is named by its number, because several can have the same hosts.
@@ -21,7 +12,7 @@ extension Simulation {
     }
     let (own, limit) = (shard(of: number), Outcomes.stallAfter.nanoseconds)
     var isInShard: [UInt32: Bool] = [:]
-    var service = ShardService()
+    var service = Outcomes()
     let isWhole = world.traces.visit(since: period.lowerBound.nanoseconds) { trace in
       guard trace.invoked < period.upperBound.nanoseconds, trace.location == location,
         !trace.isCacheHit, Int(trace.key) < world.keys.count
@@ -30,16 +21,15 @@ extension Simulation {
       guard isInShard[trace.key]! else { return }
       let waited = (trace.outcome == .pending ? world.now.nanoseconds : trace.ended) - trace.invoked
       if trace.failure != nil {
-        service.outcomes.failed += 1
-        if !trace.isRead { service.outcomes.failedWrites += 1 }
+        service.failed += 1
+        if !trace.isRead { service.failedWrites += 1 }
       } else if waited >= limit {
-        service.outcomes.stalled += 1
-        if !trace.isRead { service.outcomes.stalledWrites += 1 }
+        service.stalled += 1
+        if !trace.isRead { service.stalledWrites += 1 }
       } else if trace.outcome == .ok {
-        service.outcomes.fresh += 1
-        if trace.isRead { service.outcomes.reads += 1 }
+        service.fresh += 1
+        if trace.isRead { service.reads += 1 }
       }
-      if service.cause == nil, trace.cause?.isStale == false { service.cause = trace.cause }
     }
     return isWhole ? service : nil
   }
