@@ -59,11 +59,12 @@ enum Losses {
 
 extension Scene {
   /// Whether the present incident has lost acknowledged work. Conflicts also happen in a healthy
-  /// cluster, so they count only during the recovery from a fault.
+  /// cluster, so they count only during the recovery from a partition.
   var hasLostWork: Bool {
     let before = incidentStart.flatMap { start in simulation.pastActions.first { $0.at >= start } }
     let lost = simulation.loss.since(before?.loss ?? Loss())
-    return lost.writes > (situation.isRepaired ? 0 : lost.conflicts)
+    let isHeal = situation.isRepaired && simulation.lastEndedFault?.action.isPartition == true
+    return lost.writes > (isHeal ? 0 : lost.conflicts)
       || lost.items > 0 && disruptions.isEmpty
   }
 
