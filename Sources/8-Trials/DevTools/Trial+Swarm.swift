@@ -22,9 +22,11 @@ extension Trial {
       smaller.save(to: path)
       return playInChild([path], seed).violations.contains(violation)
     }
+    let hasCrashed = outcome.stateHash.isEmpty
     outcome.story =
-      ["# Save this as FILE.yaml, and repeat it with `Trials swarm FILE.yaml`."]
-      + small.file.split(separator: "\n").map(String.init)
+      ["# Save this as FILE.yaml, and repeat it with `clustertop run` or `Trials swarm FILE.yaml`."]
+      + (hasCrashed
+        ? small.file.split(separator: "\n").map(String.init) : Swarm(small).failureLines)
     return outcome
   }
 

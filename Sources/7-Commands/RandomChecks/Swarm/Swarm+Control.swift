@@ -3,13 +3,66 @@
 // The control is the same run without its faults. It shows what the cluster's own settings, machines and
 // distances allow. A run that serves in full needs none, so it is played only on demand.
 extension Swarm {
+  /// What an action did. A fault can change that: `add web` passes over a data center that is down, and
+  /// `remove` replaces a member only with a node that runs. The control must get the same cluster.
+  enum Effect {
+    /// A machine was started in each of these locations.
+    case machines(MachineKind, locations: [String])
+    /// These nodes were told to leave, and the replica groups were given these hosts.
+    case members(layout: [[String]], leavers: [String])
+    case asWritten
+
+    init(of action: Action, from before: Simulation, to after: Simulation) {
+      let added = (before.world.hosts.count..<after.world.hosts.count).map { after.world.hosts[$0] }
+      let layout = after.groups.servers.layout
+      func names(_ nodes: [NodeID]) -> [String] { nodes.map { after.host($0).name } }
+      switch action {
+      // Where the cache is off, `add cache` starts its old servers first.
+      case .add(let kind, _, nil)
+      where ![.replica, .shard, .dataCenter].contains(kind)
+        && (kind != .cache || before.settings.cache.enabled):
+        let locations = added.filter { $0.machineKind == kind }.map { Int($0.location) }
+        self = .machines(kind, locations: locations.map { after.world.locationNames[$0] })
+      case .remove(let name), .decommission(let name):
+        let isOfMembers = name == "replica" || before.hostID(named: name) != nil
+        guard isOfMembers, layout != before.groups.servers.layout else { fallthrough }
+        let leavers = before.world.stayingNodes.filter { !after.world.stayingNodes.contains($0) }
+        self = .members(layout: layout.map(names), leavers: names(leavers))
+      default: self = .asWritten
+      }
+    }
+  }
+
+  /// Repeats an action's effect, and returns whether the cluster accepted it.
+  private mutating func apply(_ effect: Effect, of action: Action) -> Bool {
+    switch effect {
+    case .machines(let kind, let locations):
+      return locations.map { apply(.add(kind, location: $0), keeping: nil) }.contains(true)
+    case .members(let layout, let leavers):
+      let staying = simulation.world.stayingNodes
+      func nodes(_ names: [String]) -> [NodeID] {
+        names.compactMap { simulation.hostID(named: $0) }.filter(staying.contains)
+      }
+      let (hosts, leaving) = (layout.map(nodes), nodes(leavers))
+      guard hosts.map(\.count) == layout.map(\.count),
+        (try? simulation.state.atomically(action, .you) { state throws(ActionError) in
+          try state.setMembers(
+            hosts, removing: leaving, by: action.verb == "remove" ? .scale : .rebalance)
+        }) != nil
+      else { fallthrough }
+      simulation.state.runDeferred()
+      return true
+    case .asWritten: return apply(action, keeping: nil)
+    }
+  }
+
   /// The control at the run's present time, under the light load and with the same leaders.
   var control: Swarm {
     var control = Swarm(played.configuration)
     var refused: [Action] = []
-    for timed in played.actions where !timed.action.isFaultOrRepair {
-      control.simulation.run(until: timed.at)
-      if !control.apply(timed.action, keeping: nil) { refused.append(timed.action) }
+    for (timed, effect) in zip(played.actions, effects) where !timed.action.isFaultOrRepair {
+      control.simulation.run(toStartOf: timed.at)
+      if !control.apply(effect, of: timed.action) { refused.append(timed.action) }
     }
     control.simulation.run(until: played.end)
     control.set(Self.lightLoad)

@@ -12,26 +12,47 @@ extension Swarm {
     var acknowledged: Int64?
   }
 
+  /// Checks the ledger on a fork that heals without traffic, because a new write to a key hides that
+  /// the one before it was lost. Whether the fork comes to rest is for the other checks to judge.
+  mutating func checkLedgerWithoutNewWrites() {
+    guard outcome.violations.isEmpty else { return }
+    var fork = self
+    fork.stopTraffic()
+    fork.heal()
+    fork.comeToRest()
+    fork.outcome.checkedRest = fork.outcome.violations.isEmpty
+    (fork.outcome.violations, fork.failure) = ([], nil)
+    fork.checkLedger(against: fork.simulation.drainHistory())
+    adoptViolations(of: fork)
+  }
+
   mutating func checkLedger(against history: [OperationRecord]) {
     let ledger = simulation.lostWrites
     guard simulation.historyRefused == 0, ledger.isExact else { return }
     let writes = Self.writes(in: history)
     let listed = ledger.latest + ledger.stranded
-    var gone = 0
+    let isListWhole = ledger.latest.count < LostWrites.kept
+    // A write whose only copy is under way is not counted yet, and the run says so.
+    let isFinal = outcome.checkedRest || simulation.areLostWritesSettled
+    var (atLeast, atMost) = (0, 0)
     for (number, values) in finalValues.enumerated() {
       let key = simulation.keyName(UInt32(number))
       guard let own = writes[key] else { continue }
-      let missing = countMissing(own, given: values)
-      gone += missing
+      let missing = isFinal ? countMissing(own, given: values) : 0
+      let entries = listed.filter { $0.key == key }
+      expect(!isListWhole || entries.count >= missing, "a lost write is not in the ledger")
+      let readable = outcome.checkedRest ? values : []
       expect(
-        missing == 0 || listed.count < ledger.count || listed.contains { $0.key == key },
-        "a lost write is not in the ledger")
-      let isRead = listed.contains { $0.key == key && values.contains(HistoryValue($0.value)) }
-      expect(!isRead || !outcome.checkedRest, "a write in the ledger is not lost")
+        !entries.contains { readable.contains(HistoryValue($0.value)) },
+        "a write in the ledger is not lost")
+      atLeast += missing
+      atMost += own.count { $0.acknowledged != nil && !readable.contains($0.value) }
     }
-    expect(ledger.count >= gone, "the ledger counts too few lost writes")
-    let acknowledged = writes.values.joined().count { $0.acknowledged != nil }
-    expect(ledger.count <= acknowledged, "the ledger counts too many lost writes")
+    expect(Set(listed.map(\.value)).count == listed.count, "a write is in the ledger twice")
+    expect(ledger.count >= atLeast, "the ledger counts too few lost writes")
+    expect(
+      ledger.count <= (isListWhole ? min(atMost, listed.count) : atMost),
+      "the ledger counts too many lost writes")
   }
 
   /// For each key, the values that a read could return. In a cluster at rest, those are on the key's
@@ -63,7 +84,11 @@ extension Swarm {
       writes.filter { values.contains($0.value) }.map { $0.acknowledged ?? .max }.max() ?? -1
     let missing = writes.filter { $0.invoked > end && $0.acknowledged != nil }
     // Of overlapping writes, of siblings, and of those that one retry undoes, only one need count.
-    if simulation.settings.storage.versions == .vector || simulation.hasRepeatedWrites {
+    let endsWithRetry = values.contains {
+      guard case .integer(let value) = $0 else { return false }
+      return simulation.world.retriedWrites.contains(UInt64(value))
+    }
+    if simulation.settings.storage.versions == .vector || endsWithRetry {
       return min(1, missing.count)
     }
     var (count, busyUntil) = (0, Int64.min)

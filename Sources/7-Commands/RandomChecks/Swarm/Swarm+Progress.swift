@@ -18,7 +18,7 @@ extension Swarm {
     case 1, 5: fork.checkSlowJoin()
     default: return
     }
-    outcome.violations = fork.outcome.violations
+    adoptViolations(of: fork)
     outcome.checkedProgress = fork.outcome.checkedProgress
   }
 
@@ -34,7 +34,9 @@ extension Swarm {
     // An append, and a client that merges siblings, would need both kinds.
     guard !simulation.settings.workload.readModifyWrite else { return }
     // Clients that stay in their data center can't use the replicas that are left elsewhere.
-    guard simulation.settings.client.remoteFailover else { return }
+    guard simulation.settings.client.remoteFailover || simulation.world.locations.count == 1 else {
+      return
+    }
     set(["workload.read_share": byWrites ? "0%" : "100%", "workload.query_share": "0"])
     run(until: simulation.now + Self.window)
     var stream = RandomStream(seed: played.configuration.seed, purpose: 93)
@@ -43,7 +45,7 @@ extension Swarm {
     for turn in 0..<min(count, replicas.count) {
       let leader = turn == 0 ? replicas.firstIndex(where: simulation.leaders.contains) : nil
       let victim = replicas.remove(at: leader ?? stream.below(replicas.count))
-      try? simulation.inject(fault(simulation.host(victim).name))
+      act(fault(simulation.host(victim).name))
     }
     outcome.checkedProgress = true
     let serves = waitFor { simulation in
@@ -65,15 +67,18 @@ extension Swarm {
     run(until: simulation.now + Self.period)
     guard !hasGroups || simulation.promises.rules.tolerance ?? 0 > 0,
       simulation.leaderships == leaderships,
-      (try? simulation.inject(.join(node: "distant", location: nil, weight: 1))) != nil,
-      (try? simulation.inject(.delay(host: "distant", by: .seconds(1)))) != nil
+      act(.join(node: "distant", location: nil, weight: 1)),
+      act(.delay(host: "distant", by: .seconds(1)))
     else { return }
     let node = simulation.hostID(named: "distant")!
     outcome.checkedProgress = true
-    let hasJoined = waitFor { simulation in
+    func hasJoined(_ simulation: inout Simulation) -> Bool {
       simulation.run(until: simulation.now + Self.period)
       return simulation.host(node).ringRole == .member
     }
-    expect(hasJoined, "a node never joins over a slow link")
+    if waitFor(hasJoined) { return }
+    // The new member may have put the majority out of the leaders' reach.
+    repairLeaderTimers()
+    expect(waitFor(hasJoined), "a node never joins over a slow link")
   }
 }

@@ -11,6 +11,9 @@ extension Swarm {
 
     static let full = Service()
 
+    /// Whether nothing failed. One request may still be on its way when a period ends.
+    var isFlawless: Bool { min(reads, writes) >= 0.98 }
+
     func isClose(to other: Service) -> Bool {
       reads >= other.reads - 0.1 && writes >= other.writes - 0.1
     }
@@ -28,17 +31,8 @@ extension Swarm {
   }
 
   mutating func checkRecovery() {
-    try? simulation.inject(.release)
-    // This stands for the operator who restores the members that can't return by themselves.
-    if !simulation.settings.raft.rejoinsAfterWipe { set(["raft.rejoin_after_wipe": "true"]) }
-    if !simulation.settings.replication.rejoinsDiverged {
-      set(["replication.rejoin_diverged": "true"])
-    }
-    for fault in simulation.activeFaultTimelines {
-      try? simulation.inject(.heal(fault: fault.number))
-    }
+    heal()
     set(Self.lightLoad)
-    repairTimers()
     simulation.run(until: simulation.now + Self.window)
     var (served, expected) = (Service.full, Service.full)
     var recovers = waitForService(expected, &served, periods: 2)
@@ -68,6 +62,9 @@ extension Swarm {
   ) -> Bool {
     waitFor(periods: periods) {
       served = $0.service(for: Self.period)
+      guard served.isClose(to: expected) else { return false }
+      // Of many periods, one looks good by chance even if 15% of the requests keep failing.
+      if !served.isFlawless { served = $0.service(for: Self.period * 5) }
       return served.isClose(to: expected)
     }
   }
@@ -92,6 +89,34 @@ extension Swarm {
   }
 
   // MARK: An operator's repairs
+
+  mutating func heal() {
+    act(.release)
+    // This stands for the operator who rebuilds the replicas that have diverged.
+    if !simulation.settings.replication.rejoinsDiverged {
+      set(["replication.rejoin_diverged": "true"])
+    }
+    healFaults()
+    replaceWipedMembers()
+    repairTimers()
+  }
+
+  private mutating func healFaults() {
+    for fault in simulation.activeFaultTimelines { act(.heal(fault: fault.number)) }
+  }
+
+  /// Follows etcd's advice for the members that can't return with an empty disk. Without a majority that
+  /// is refused, and an operator would restore a backup. Letting the members rejoin stands for that.
+  private mutating func replaceWipedMembers() {
+    let wiped = simulation.storageNodes.filter(simulation.state.cannotRejoin)
+    let size = simulation.settings.storage.n
+    guard wiped.allSatisfy({ act(.remove(host: simulation.host($0).name)) }) else {
+      set(["raft.rejoin_after_wipe": "true"])
+      return healFaults()
+    }
+    let missing = size - simulation.settings.storage.n
+    if missing > 0 { act(.add(.replica, count: missing)) }
+  }
 
   /// Corrects timers that contradict each other. A cluster can live with them until its first fault, but
   /// then never elects a leader or trusts a node again.
@@ -129,7 +154,7 @@ extension Swarm {
     let missing = min(count, simulation.settings.storage.n) - simulation.world.stayingNodes.count
     for _ in 0..<max(0, missing) {
       let name = "spare\(simulation.storageNodes.count)"
-      try? simulation.inject(.join(node: name, location: nil, weight: 1))
+      act(.join(node: name, location: nil, weight: 1))
     }
   }
 
@@ -164,15 +189,13 @@ extension Swarm {
       let best = candidates.max { engine.nodes[$0].logStatus.isBefore(engine.nodes[$1].logStatus) }
       guard let best else { continue }
       let name = simulation.host(servers[best].host).name
-      try? simulation.inject(.promote(node: name, group: group + 1))
+      act(.promote(node: name, group: group + 1))
     }
   }
 
   mutating func set(_ values: KeyValuePairs<String, String>) {
     for (path, value) in values {
-      do throws(ActionError) { try simulation.inject(.set(path: path, value: value)) } catch {
-        expect(false, "can't set \(path): \(error.message)")
-      }
+      expect(act(.set(path: path, value: value)), "can't set \(path) to \(value)")
     }
   }
 }

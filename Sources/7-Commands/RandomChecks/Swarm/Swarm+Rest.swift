@@ -4,26 +4,29 @@
 extension Swarm {
   mutating func checkRest() {
     guard outcome.violations.isEmpty else { return }
+    stopTraffic()
     comeToRest()
     outcome.checkedRest = outcome.violations.isEmpty
     // A queue or a write-back cache acknowledges writes even if the database can't take them.
     let hazards = simulation.promisesOfRun.clients.durability.hazards
     if !outcome.checkedRest, hazards.contains(where: \.isInFrontOfDatabase) {
       var control = control
+      control.stopTraffic()
       control.comeToRest()
-      if !control.outcome.violations.isEmpty || control.simulation.backlog > 0 {
-        outcome.violations.removeAll(
-          where: (simulation.unfinishedWork + ["replicas differ"]).contains)
-      }
+      outcome.violations.removeAll(where: control.outcome.violations.contains)
+      if outcome.violations.isEmpty { failure = nil }
     }
     if outcome.checkedRest { checkMemberships() }
   }
 
-  private mutating func comeToRest() {
-    set(["workload.rate": "0"])
+  mutating func stopTraffic() {
+    set(["workload.rate": "0", "workload.greedy_rate": "0"])
     for setting in SettingCatalog.all where setting.isTierRate {
-      try? simulation.inject(.set(path: setting.path, value: "0"))
+      act(.set(path: setting.path, value: "0"))
     }
+  }
+
+  mutating func comeToRest() {
     // The last acknowledged writes may not have been applied yet.
     run(until: simulation.now + Self.window)
     waitForRest { $0.unfinishedWork }

@@ -30,6 +30,10 @@ package struct Swarm {
   package private(set) var played: SwarmCase
   package internal(set) var simulation: Simulation
   package var outcome = Outcome()
+  /// What each of the played actions did, for the control to repeat.
+  private(set) var effects: [Effect] = []
+  /// The run up to its first violation, with the heal and whatever else the checks did until then.
+  var failure: SwarmCase?
   /// A copy of the run from before one of its actions, and that action's index.
   private var checkpoint: (simulation: Simulation, next: Int)
 
@@ -77,7 +81,7 @@ package struct Swarm {
       if followsEvents, triggers.chance(1, 2) {
         run(untilMilestoneOr: played.end)
       } else {
-        run(until: played.end)
+        run(toStartOf: played.end)
       }
       if played.actions.count == count / 2, seed.isMultiple(of: 2) {
         checkpoint = (simulation, played.actions.count)
@@ -101,7 +105,7 @@ package struct Swarm {
   package init(_ given: SwarmCase) {
     self.init(given.configuration)
     for timed in given.actions {
-      run(until: timed.at)
+      run(toStartOf: timed.at)
       _ = apply(timed.action, keeping: nil)
     }
     played.end = max(given.end, simulation.now)
@@ -119,34 +123,66 @@ package struct Swarm {
       return false
     }
     played.actions.append(TimedAction(at: simulation.now, action: action))
+    effects.append(Effect(of: action, from: before, to: simulation))
     return true
+  }
+
+  /// Applies an action of a check, and returns whether the cluster accepted it. The events of the
+  /// present instant are over, so the action takes the next microsecond.
+  @discardableResult
+  mutating func act(_ action: Action) -> Bool {
+    simulation.run(toStartOf: simulation.now + .microseconds(1))
+    return (try? simulation.inject(action)) != nil
+  }
+
+  private mutating func run(toStartOf instant: Instant) {
+    if simulation.now < instant { run(until: instant - .nanoseconds(1)) }
+    simulation.run(toStartOf: instant)
   }
 
   mutating func run(until end: Instant) {
     defer { checkCosts() }
     repeat {
       simulation.run(until: min(end, simulation.now + .milliseconds(500)))
-      for broken in simulation.brokenInvariants { expect(false, broken) }
+      checkInvariants()
     } while simulation.now < end
+  }
+
+  private mutating func checkInvariants() {
+    for broken in simulation.brokenInvariants { expect(false, broken) }
   }
 
   /// Stops just after the next milestone, so that an action meets a state that lasts only a moment.
   private mutating func run(untilMilestoneOr end: Instant) {
     let before = simulation.milestones
     while simulation.now < end, simulation.milestones == before {
-      simulation.run(until: min(end, simulation.now + .milliseconds(5)))
+      simulation.run(toStartOf: min(end, simulation.now + .milliseconds(5)))
     }
     played.end = simulation.now
-    run(until: simulation.now)
+    checkInvariants()
   }
 
   mutating func expect(_ holds: Bool, _ violation: String) {
-    if !holds, !outcome.violations.contains(violation) { outcome.violations.append(violation) }
+    guard !holds, !outcome.violations.contains(violation) else { return }
+    outcome.violations.append(violation)
+    if failure == nil { failure = caseSoFar }
+  }
+
+  var caseSoFar: SwarmCase {
+    SwarmCase(
+      configuration: played.configuration, actions: simulation.injected.actionLog,
+      end: simulation.now)
+  }
+
+  mutating func adoptViolations(of fork: Swarm) {
+    (outcome.violations, failure) = (fork.outcome.violations, fork.failure)
   }
 
   private mutating func finish() {
+    checkLedgerWithoutNewWrites()
     run(until: played.end)
     checkReplay()
+    checkLedgerWithoutNewWrites()
     checkRecovery()
     let history = simulation.drainHistory()
     checkLedger(against: history)
@@ -160,7 +196,7 @@ package struct Swarm {
   private mutating func checkReplay() {
     var replay = checkpoint.simulation
     for timed in played.actions[checkpoint.next...] {
-      replay.run(until: timed.at)
+      replay.run(toStartOf: timed.at)
       try? replay.inject(timed.action)
     }
     replay.run(until: played.end)
@@ -189,6 +225,14 @@ package struct Swarm {
 }
 
 extension Simulation {
+  /// Moves the clock to `instant`, but leaves the events of that instant pending. A scenario's actions
+  /// come before those events too, so a case does the same under `clustertop run` as in the swarm.
+  mutating func run(toStartOf instant: Instant) {
+    guard now < instant else { return }
+    run(until: instant - .nanoseconds(1))
+    world.now = instant
+  }
+
   /// Numbers that change when an election starts or ends, or a copy of data does.
   fileprivate var milestones: [Int] {
     let servers = groups.servers

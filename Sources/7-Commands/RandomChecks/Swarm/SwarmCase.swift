@@ -81,8 +81,12 @@ extension Swarm {
   /// empty if the run passed.
   package var shrunkCase: [String] {
     guard let first = outcome.violations.first else { return [] }
-    return played.shrunk { Swarm($0).outcome.violations.contains(first) }.file
-      .split(separator: "\n").map(String.init)
+    return Swarm(played.shrunk { Swarm($0).outcome.violations.contains(first) }).failureLines
+  }
+
+  /// A scenario file with which `clustertop run` repeats this run up to its first violation.
+  package var failureLines: [String] {
+    (failure ?? played).file.split(separator: "\n").map(String.init)
   }
 }
 
