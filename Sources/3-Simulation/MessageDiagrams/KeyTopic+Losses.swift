@@ -5,13 +5,13 @@
 extension KeyTopic {
   func lossRows(_ simulation: Simulation) -> [MessageRow] {
     var new: [LostWrite] = []
-    if strandedSeen != simulation.world.lostWrites.stranded.count {
-      strandedSeen = simulation.world.lostWrites.stranded.count
+    if strandedSeen != simulation.world.ledger.lost.stranded.count {
+      strandedSeen = simulation.world.ledger.lost.stranded.count
       new += simulation.lostWrites.stranded.filter {
         $0.key == name && stranded.insert($0.value).inserted
       }
     }
-    if lossesSeen != simulation.world.lostWrites.permanent {
+    if lossesSeen != simulation.world.ledger.lost.permanent {
       let lost = simulation.lostWrites
       new += lost.latest.suffix(max(0, lost.permanent - lossesSeen)).filter { $0.key == name }
       lossesSeen = lost.permanent

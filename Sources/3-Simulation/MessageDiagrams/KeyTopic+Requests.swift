@@ -327,7 +327,7 @@ extension KeyTopic {
     let write = acknowledgedWrites.last { requests[$0]?.ended == acknowledged }
     let value =
       write.flatMap { requests[$0]?.value }
-      ?? simulation.world.acknowledged.newer(than: version, key: key)
+      ?? simulation.world.ledger.acknowledged.newer(than: version, key: key)
       .first { $0.at == acknowledged.nanoseconds }?.write.value
     read.related += write.map { [$0] } ?? []
     let isOwn = write.map { requests[$0]?.client.process == read.client.process } ?? false

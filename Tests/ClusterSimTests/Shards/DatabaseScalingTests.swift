@@ -117,7 +117,7 @@ struct DatabaseScalingTests {
     for key in 0..<UInt32(world.keys.count) {
       let held = world.hosts[sim.groups.servers.replicaNodes(of: key, world)[0].index].store.get(
         key)
-      #expect(held.version >= world.acknowledged.frontier(key))
+      #expect(held.version >= world.ledger.acknowledged.frontier(key))
     }
   }
 

@@ -37,7 +37,7 @@ import Testing
   @Test func newer_findsAll_andLoseMarksThemOnce() {
     var writes = written(200)
     #expect(writes.newer(than: version(50), key: 0).map(\.write.value) == (51...200).reversed())
-    writes.markLost(newerThan: version(50), key: 0)
+    writes.markLost(values: Set(51...200), key: 0)
     #expect(writes.newer(than: version(0), key: 0).map(\.write.value) == (1...50).reversed())
     #expect(writes.newer(than: version(50), key: 1).count == 150)
   }
@@ -56,7 +56,7 @@ import Testing
   @Test func copy_isIndependent() {
     let before = written(100)
     var after = before
-    after.markLost(newerThan: version(0), key: 0)
+    after.markLost(values: Set(1...100), key: 0)
     #expect(before.newer(than: .none, key: 0).count == 100)
     #expect(after.newer(than: .none, key: 0).isEmpty)
   }

@@ -44,7 +44,7 @@ struct GroupEngineBehaviorTests {
         simulation.groups.servers.hosts(ofGroup: $0).count
       }
       #expect(before.allSatisfy { $0 == 2 } && after.allSatisfy { $0 == 3 }, "\(engine.rawValue)")
-      let conflicts = simulation.world.lostWrites.count(.conflict)
+      let conflicts = simulation.world.ledger.lost.count(.conflict)
       #expect(simulation.movement == nil && simulation.lostAcknowledgedWrites() == conflicts)
       #expect(conflicts == 0 || engine == .multiPrimary)
     }

@@ -182,7 +182,7 @@ import Testing
     #expect(queue.calls.isEmpty && queue.latestWrites.isEmpty)
     #expect(TierCatalog.all.allSatisfy { $0.flow(sim)?.waiting ?? 0 == 0 })
     #expect(!(0..<50).contains { sim.world.queuedWrites.isPending($0) })
-    #expect(sim.world.lostWrites.count(.queue) <= queue.flow.lost)
+    #expect(sim.world.ledger.lost.count(.queue) <= queue.flow.lost)
     #expect(!sim.isChanging && sim.messagesAddUp && sim.leakedRequests.isEmpty)
   }
 

@@ -13,7 +13,7 @@ extension Simulation.State {
       }
       world.hosts[node.index].hints.removedWithItems = []
     }
-    let destroyed = world.lostWrites.permanent - world.lostWrites.overwritten
+    let destroyed = world.ledger.lost.permanent - world.ledger.lost.overwritten
     let keys =
       destroyed == world.items.destroyedWrites
       ? Set(world.items.unsettled).sorted() : world.items.keys
@@ -36,7 +36,7 @@ extension Simulation.State {
 
   /// Counts the items of stranded writes. While that list only grows, its new entries are enough.
   private mutating func countStrandedItems() {
-    let (writes, seen) = (world.lostWrites.stranded, world.items.strandedSeen)
+    let (writes, seen) = (world.ledger.lost.stranded, world.items.strandedSeen)
     let hasGrown = writes.count >= seen.count && writes.prefix(seen.count).last?.value == seen.last
     let count = writes.dropFirst(hasGrown ? seen.count : 0).count {
       world.items[$0.value].map { $0.isAcknowledgedItem && $0.references > 0 } ?? false

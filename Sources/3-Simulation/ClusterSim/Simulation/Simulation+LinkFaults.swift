@@ -204,7 +204,7 @@ extension Simulation.State {
       for index in injected.endedFaults.indices
       where injected.endedFaults[index].timeline.recovered == nil {
         injected.endedFaults[index].timeline.recovered = world.now
-        injected.endedFaults[index].timeline.lostWrites = world.lostWrites.count
+        injected.endedFaults[index].timeline.lostWrites = world.ledger.lost.count
         let fault = injected.endedFaults[index].timeline
         // Recovery describes the replicas and the failure detector, and says nothing about load.
         guard fault.action.record?.group != .load else { continue }

@@ -19,17 +19,19 @@ extension Simulation.State {
       return noteLostSiblings(of: keys, cause)
     }
     let stored = latestVersions(in: .stored, of: keys)
-    let endangered = keys.filter { stored[Int($0)] < world.acknowledged.frontier($0) }
+    let endangered = keys.filter { stored[Int($0)] < world.ledger.acknowledged.frontier($0) }
     guard !endangered.isEmpty else { return }
     let inTransit = latestVersions(in: .transit, of: endangered)
     var queued = Set<UInt64>()
     visitCopies(in: .jobs, of: []) { queued.insert($1.value) }
     for key in endangered {
       let left = max(stored[Int(key)], inTransit[Int(key)])
-      if left >= world.acknowledged.frontier(key) {
-        atRiskKeys.append((key, .message))
-      } else if world.acknowledged.latest(key).map({ queued.contains($0.write.value) }) == true {
-        atRiskKeys.append((key, cause))
+      if left >= world.ledger.acknowledged.frontier(key) {
+        world.ledger.doubt(key, .message)
+      } else if world.ledger.acknowledged.latest(key).map({ queued.contains($0.write.value) })
+        == true
+      {
+        world.ledger.doubt(key, cause)
       } else {
         world.lose(newerThan: left, key: key, cause)
       }
@@ -43,14 +45,14 @@ extension Simulation.State {
     let remaining = siblingSets(in: [.stored, .transit], of: endangered)
     for key in endangered {
       let lost = world.uncovered(key, by: remaining[key] ?? [])
-      if lost.isEmpty { atRiskKeys.append((key, .message)) }
+      if lost.isEmpty { world.ledger.doubt(key, .message) }
       for sibling in lost {
         world.vector.table.change(world.vector.acknowledged(key), value: sibling.write.value) {
           $0.isLost = true
         }
         let write = world.lostWrite(
           sibling.write, key: key, acknowledged: sibling.acknowledged!, cause)
-        world.lose(write, key: key)
+        world.lose([write], key: key)
       }
     }
   }
@@ -67,9 +69,8 @@ extension Simulation.State {
 
   /// Rechecks the acknowledged writes whose only remaining copy was in a network message or in the
   /// queue. Such a write is lost if that copy never reached a disk.
-  mutating func recheckAtRiskKeys() {
-    let keys = atRiskKeys
-    atRiskKeys.removeAll()
+  mutating func recheckKeysInDoubt() {
+    let keys = world.ledger.takeKeysInDoubt()
     for cause in LostWrite.Cause.allCases {
       noteLosses(of: ContiguousArray(keys.filter { $0.cause == cause }.map(\.key)), cause)
     }
@@ -88,6 +89,7 @@ extension Simulation.State {
     }
     visitCopies(in: .transit, of: keys) { underWay.insert($1.value) }
     world.messages.visit { if $1.kind.isWriteRequest { underWay.insert($1.entry.value) } }
+    var lost: [(write: LostWrite, key: UInt32)] = []
     for var write in dropped {
       let acknowledged = write.acknowledgment!.at
       if let version = versions[write.value], version > .none {
@@ -98,13 +100,14 @@ extension Simulation.State {
       } else if versions[write.value] != nil || underWay.contains(write.value) {
         world.queuedWrites.dropped.append(write)
       } else {
-        world.lostWrites.append(
-          LostWrite(
-            cause: .queue, value: write.value, key: world.keyName(write.key),
-            coordinator: world.writeQueue!.host, acknowledged: Instant(nanoseconds: acknowledged),
-            at: world.now, winner: nil, winnerCoordinator: nil))
+        let entry = LostWrite(
+          cause: .queue, value: write.value, key: world.keyName(write.key),
+          coordinator: world.writeQueue!.host, acknowledged: Instant(nanoseconds: acknowledged),
+          at: world.now, winner: nil, winnerCoordinator: nil)
+        lost.append((entry, write.key))
       }
     }
+    world.ledger.destroyed(lost)
   }
 
   /// Returns the latest version of each of `keys` in these places. The array is indexed by key, and its
@@ -123,9 +126,9 @@ extension Simulation.State {
   /// Searches all disks for acknowledged writes that are gone, but that the ledger doesn't list.
   func missingWrites() -> Int {
     if groups.engine?.detectsLostWrites == true {
-      return max(0, unservedWrites - world.lostWrites.stranded.count)
+      return max(0, unservedWrites - world.ledger.lost.stranded.count)
     }
-    let (cutoff, keys) = (world.lostWrites.cutoff, Array(0..<UInt32(world.keys.count)))
+    let (cutoff, keys) = (world.ledger.lost.cutoff, Array(0..<UInt32(world.keys.count)))
     if world.settings.storage.versions == .vector {
       let sets = siblingSets(in: .stored, of: keys)
       return keys.reduce(0) { sum, key in
@@ -134,8 +137,8 @@ extension Simulation.State {
     }
     let onDisk = latestVersions(in: .stored, of: keys)
     return keys.reduce(0) { sum, key in
-      guard onDisk[Int(key)] < world.acknowledged.frontier(key) else { return sum }
-      let missing = world.acknowledged.newer(than: onDisk[Int(key)], key: key)
+      guard onDisk[Int(key)] < world.ledger.acknowledged.frontier(key) else { return sum }
+      let missing = world.ledger.acknowledged.newer(than: onDisk[Int(key)], key: key)
       return sum + missing.count { $0.at <= cutoff }
     }
   }

@@ -49,7 +49,7 @@ extension Simulation.State {
   private mutating func retainPayload(of message: Message) {
     // When a write request is duplicated, the database receives it twice, so record it as if the
     // client had retried.
-    if message.kind.isWriteRequest { world.retriedWrites.insert(message.entry.value) }
+    if message.kind.isWriteRequest { world.ledger.repeated(message.entry.value) }
     if message.kind.carriesGossip {
       members.gossips.retain(message.payload)
     } else {

@@ -43,7 +43,7 @@ extension Simulation.State {
     quorum.armAntiEntropy(&world)
     sweepSiblings()
     groups.engine?.sampled(&groups.servers, &world)
-    if !atRiskKeys.isEmpty { recheckAtRiskKeys() }
+    if !world.ledger.keysInDoubt.isEmpty { recheckKeysInDoubt() }
     if !world.queuedWrites.dropped.isEmpty { settleDroppedWrites() }
     settleOverwrites()
     settleItems()

@@ -33,7 +33,7 @@ extension Simulation.State {
         : "\(key) has no value yet"
     } else {
       let more = values > 1 ? " and \(values - 1) more" : ""
-      let since = world.acknowledged.acknowledgedAt(trace.value, key: trace.key)
+      let since = world.ledger.acknowledged.acknowledgedAt(trace.value, key: trace.key)
       let age =
         since.map { $0 < now ? "written \(Self.rounded(now - $0)) ago" : "written just now" }
         ?? "not acknowledged yet"

@@ -32,9 +32,6 @@ public struct Simulation {
     /// A record of which nodes have recently received heartbeats from which peers.
     var heartbeats = HeartbeatRecord()
     var work = WorkRecord()
-    /// The keys whose latest acknowledged write is no longer on any disk, but was still in a message
-    /// in flight or in the queue when last checked. `cause` applies if that copy is lost too.
-    var atRiskKeys: [(key: UInt32, cause: LostWrite.Cause)] = []
     /// The number of writes that were lost because a node was killed before it synced them to disk.
     var unsyncedWritesLost = 0
     var steadyStart = SteadyPeriod()

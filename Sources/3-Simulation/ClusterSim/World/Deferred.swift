@@ -69,7 +69,7 @@ extension World {
 
   mutating func noteReplicasLost(_ keys: ContiguousArray<UInt32>, _ cause: LostWrite.Cause) {
     guard !keys.isEmpty else { return }
-    lastDestruction = (now.nanoseconds, cause)
+    ledger.copiesDestroyed(cause, at: now.nanoseconds)
     deferred.losses.append((keys, cause))
     deferred.isEmpty = false
   }
@@ -77,8 +77,8 @@ extension World {
   /// Checks a write whose copies may have been destroyed while its acknowledgment was on its way.
   @inline(__always)
   mutating func checkAcknowledged(_ write: Operation) {
-    guard write.invoked <= lastDestruction.at else { return }
-    deferred.losses.append(([write.key], lastDestruction.cause))
+    guard write.invoked <= ledger.lastDestruction.at else { return }
+    deferred.losses.append(([write.key], ledger.lastDestruction.cause))
     deferred.isEmpty = false
   }
 

@@ -5,7 +5,7 @@ extension World {
   @inline(__always)
   mutating func storeVersion(_ entry: Versioned, key: UInt32, at node: NodeID) {
     if plantedBugRejects(entry, key: key, at: node) { return }
-    if overwrites.isOn { noteArrival(of: entry, key: key, at: node) }
+    if ledger.followsWrites { noteArrival(of: entry, key: key, at: node) }
     if settings.storage.keepsOnlyLatest {
       hosts[node.index].store.apply(entry, to: key)
     } else {
@@ -59,7 +59,7 @@ extension World {
   /// the version of the acknowledged attempt.
   @inline(__always)
   func effectiveVersion(_ found: Versioned, _ key: UInt32) -> Version {
-    !retriedWrites.isEmpty ? acknowledged.acknowledgedVersion(found, key: key) : found.version
+    ledger.hasRepeats ? ledger.acknowledged.acknowledgedVersion(found, key: key) : found.version
   }
 
   // MARK: Planted bugs

@@ -38,9 +38,9 @@ extension World {
 
   /// Called when the queue delivers a write again, which the database may have stored already.
   mutating func noteRedelivery(key: UInt32, value: UInt64) {
-    retriedWrites.insert(value)
-    guard !queuedWrites.isPending(key: key, value: value) else { return }
-    acknowledgedRetries.insert(value, at: now.nanoseconds)
+    guard !queuedWrites.isPending(key: key, value: value) else { return ledger.repeated(value) }
+    let time = ledger.acknowledged.acknowledgedAt(value, key: key) ?? now.nanoseconds
+    ledger.repeated(value, acknowledgedAt: time)
   }
 
   /// Called when a write is no longer held by the message queue or by any consumer.

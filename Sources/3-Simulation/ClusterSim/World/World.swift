@@ -81,11 +81,6 @@ struct World {
   var operationDeadlines = DeadlineQueue()
   var coordinations = ExclusiveSlab<Coordination>()
   var coordinationDeadlines = DeadlineQueue()
-  /// The values of writes that clients retried. Each attempt may create a new version, so replicas
-  /// may hold one of these values under different versions.
-  var retriedWrites = RecentValues()
-  /// Those of them that have been acknowledged, and when. Another attempt may still be on its way.
-  var acknowledgedRetries = RecentValues()
   var namedClients = NamedClients()
   var scripts = ScriptedRequests()
 
@@ -104,15 +99,9 @@ struct World {
   var metrics: Metrics
   var traces: TraceRing
   var log = EventLog()
-  var acknowledged = AcknowledgedWrites()
+  var ledger = WriteLedger()
   var queuedWrites = QueuedWrites()
-  var lostWrites = LostWrites()
-  /// The records that have forgotten something, each with the time at which it first did.
-  var overflows: [(record: BoundedRecord, at: Instant)] = []
-  var overwrites = Overwrites()
   var items = Items()
-  /// When and why copies of writes were last destroyed, in nanoseconds.
-  var lastDestruction = (at: Int64.min, cause: LostWrite.Cause.wiped)
   var divergentWrites = DivergentWrites()
   var vector = VectorVersions()
   var delays = DelaySamples()

@@ -28,16 +28,14 @@ extension Condition.Clause {
       (isExact, isSettled) = (simulation.items.isExact, simulation.areLostItemsSettled)
     case "lost_writes", "lost_writes.conflict":
       (isExact, isSettled) = (simulation.lostWrites.isExact, simulation.areLostWritesSettled)
-    case "lost_writes.destroyed":
-      (isExact, isSettled) = (simulation.lostWrites.isExact, !simulation.hasWritesInDoubt)
     case _ where name.hasPrefix("lost_writes."):
-      (isExact, isSettled) = (simulation.lostWrites.isExact, true)
+      (isExact, isSettled) = (simulation.lostWrites.isExact, !simulation.hasWritesInDoubt)
     default: return nil
     }
     if !isExact { return "the count is only a lower bound, because a record is full" }
     if isSettled { return nil }
     return simulation.hasWritesInDoubt
-      ? "writes that the queue lost may yet reach the database"
+      ? "the only copy of a write is still under way"
       : "the count will rise when the replicas converge"
   }
 }

@@ -38,7 +38,7 @@ extension Simulation {
   /// Says why a count of losses may still rise.
   public var unsettledLossText: String {
     guard !hasWritesInDoubt else {
-      return "The count hasn't settled: writes that the queue lost may yet reach the database."
+      return "The count hasn't settled: the only copy of a write is still under way."
     }
     return "The count hasn't settled: more will be overwritten when "
       + (hintsWaiting > 0

@@ -86,7 +86,7 @@ extension Swarm {
     // Of overlapping writes, of siblings, and of those that one retry undoes, only one need count.
     let endsWithRetry = values.contains {
       guard case .integer(let value) = $0 else { return false }
-      return simulation.world.retriedWrites.contains(UInt64(value))
+      return simulation.world.ledger.isRepeated(UInt64(value))
     }
     if simulation.settings.storage.versions == .vector || endsWithRetry {
       return min(1, missing.count)

@@ -231,7 +231,7 @@ extension CacheTier {
       let share = world.settings.cache.ttlJitter * cacheStream.unit()
       since -= Int64(Double(world.settings.cache.ttl.nanoseconds) * share)
     }
-    if entry.version < world.acknowledged.frontier(key) { servers[index].staleFills += 1 }
+    if entry.version < world.ledger.acknowledged.frontier(key) { servers[index].staleFills += 1 }
     servers[index].store.fill(
       key, entry, now: since, capacity: world.capacity(ofCache: servers[index].host))
     servers[index].record(.set, of: key, &world)

@@ -118,7 +118,7 @@ extension Clients {
     retry.missedAt = nil
     retry.openAt = .max
     retry.trace = world.traces.beginAttempt(operation.trace)
-    if retry.kind == .write, retry.mayHaveHappened { world.retriedWrites.insert(retry.value) }
+    if retry.kind == .write, retry.mayHaveHappened { world.ledger.repeated(retry.value) }
     let handle = world.operations.insert(retry)
     world.report(.failed(reason, site, retry: handle), of: operation)
     // Push the event directly instead of using `operationDeadlines`, where inserting a deadline out

@@ -25,7 +25,7 @@ extension Clients {
     let hasSiblings =
       world.settings.storage.versions == .vector && operation.kind == .read && kind == .ok
       && world.vector.table.size(found.version == .none ? 0 : found.set) > 1
-      && (world.retriedWrites.isEmpty || world.vector.table.valueCount(found.set) > 1)
+      && (!world.ledger.hasRepeats || world.vector.table.valueCount(found.set) > 1)
     let clock = kind == .ok ? siblingClock(found, &world) : nil
     record(operation, kind, found: found, hasSiblings: hasSiblings, clock: clock, &world)
     let value = found.version > .initial ? found.value : 0
@@ -66,7 +66,7 @@ extension Clients {
     switch world.settings.storage.versions {
     case .lastWriteWins: nil
     case .vector:
-      !world.retriedWrites.isEmpty
+      world.ledger.hasRepeats
         ? nil : world.vector.table.untruncatedClock(of: found.version == .none ? 0 : found.set)
     }
   }

@@ -142,7 +142,7 @@ extension Clients {
     var operation = Operation(
       kind: kind, location: UInt8(location), phase: world.metrics.currentPhase, process: process,
       key: key, invoked: world.now.nanoseconds,
-      frontier: kind == .read ? world.acknowledged.frontier(key) : .none,
+      frontier: kind == .read ? world.ledger.acknowledged.frontier(key) : .none,
       acknowledgedSet: kind == .read ? world.vector.acknowledged(key) : 0,
       value: kind == .write ? nextWrite : 0, server: 0)
     (operation.client, operation.holds) = (sender.client, sender.holds)
@@ -278,7 +278,7 @@ extension Clients {
       }
       if version < operation.frontier {
         noteStale(operation, message, &world)
-      } else if let since = world.acknowledged.overtaken(version, key: operation.key),
+      } else if let since = world.ledger.acknowledged.overtaken(version, key: operation.key),
         since < operation.invoked
       {
         noteStale(operation, message, since: since, behind: 1, isOvertaken: true, &world)
@@ -319,7 +319,7 @@ extension Clients {
 
   private mutating func noteStale(_ operation: Operation, _ message: Message, _ world: inout World)
   {
-    let (since, behind) = world.acknowledged.staleness(
+    let (since, behind) = world.ledger.acknowledged.staleness(
       of: world.effectiveVersion(message.entry, operation.key), frontier: operation.frontier,
       key: operation.key)
     noteStale(operation, message, since: since, behind: behind, &world)
@@ -350,12 +350,7 @@ extension Clients {
         of: version, key: operation.key,
         replicas: groups.servers.replicaNodes(of: operation.key, world))
     }
-    if world.retriedWrites.contains(write.value) {
-      world.acknowledgedRetries.insert(write.value, at: world.now.nanoseconds)
-    }
-    if world.overwrites.isOn { world.noteAcknowledgment(of: write, operation) }
-    let outcome = world.acknowledged.acknowledge(
-      write, key: operation.key, invoked: operation.invoked, at: world.now.nanoseconds)
+    let outcome = world.ledger.acknowledge(write, operation, at: world.now.nanoseconds)
     if world.hasGroups, groups.engine!.detectsLostWrites {
       groups.engine!.acknowledged(operation, write, &groups.servers, &world)
     } else {

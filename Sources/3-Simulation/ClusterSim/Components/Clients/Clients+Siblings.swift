@@ -7,7 +7,7 @@ extension Clients {
   ) {
     let found = message.entry.version == .none ? 0 : message.entry.set
     var missing = world.vector.table.missing(in: found, of: operation.acknowledgedSet)
-    if !world.retriedWrites.isEmpty {
+    if world.ledger.hasRepeats {
       missing.removeAll { world.vector.table.holds(found, value: $0.write.value) }
     }
     if let since = missing.compactMap(\.acknowledged).min() {

@@ -161,7 +161,7 @@ extension Clients {
     let process = world.clients[location].acquireProcess(new: &nextProcess)
     var operation = Operation(
       kind: .read, location: UInt8(location), phase: world.metrics.currentPhase, process: process,
-      key: key, invoked: world.now.nanoseconds, frontier: world.acknowledged.frontier(key),
+      key: key, invoked: world.now.nanoseconds, frontier: world.ledger.acknowledged.frontier(key),
       acknowledgedSet: world.vector.acknowledged(key), value: 0, server: coordinator ?? 0)
     operation.query = query
     world.metrics.began(

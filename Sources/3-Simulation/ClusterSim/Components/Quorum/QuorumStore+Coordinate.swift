@@ -263,7 +263,7 @@ extension QuorumStore {
   @inline(__always)
   private mutating func afterResponse(_ handle: UInt64, _ world: inout World) {
     if world.isSatisfied(handle), !writesBackFirst(handle, &world) {
-      if world.overwrites.isOn { noteQuorum(handle, &world) }
+      if world.ledger.followsWrites { noteQuorum(handle, &world) }
       world.respond(handle, failure: nil)
     }
     if world.coordinations[handle].allResponded {

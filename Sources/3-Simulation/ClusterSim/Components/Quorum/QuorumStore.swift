@@ -38,7 +38,7 @@ extension QuorumStore {
   @inline(__always)
   mutating func serveWrite(_ message: Message, _ world: inout World) {
     world.hosts[Int(message.to)].writesServed += 1
-    if world.overwrites.isOn, message.intendedReplica != message.to {
+    if world.ledger.followsWrites, message.intendedReplica != message.to {
       world.noteArrival(of: message.entry, key: message.key, at: NodeID(message.to))
     }
     if message.intendedReplica == message.to {

@@ -192,11 +192,7 @@ struct AcknowledgedWrites {
     return isCutShort
   }
 
-  /// Marks the key's acknowledged writes that are newer than `version` as permanently lost.
-  mutating func markLost(newerThan version: Version, key: UInt32) {
-    markLost(key, while: { $0 > version }, where: { _ in true })
-  }
-
+  /// Marks an acknowledged write as permanently lost.
   mutating func markLost(_ version: Version, key: UInt32) {
     markLost(key, while: { $0 >= version }, where: { $0.version == version })
   }

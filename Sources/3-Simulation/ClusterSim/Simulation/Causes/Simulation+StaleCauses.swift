@@ -97,15 +97,17 @@ extension Simulation.State {
 
   /// Whether the read was stale only because the newer acknowledged writes were all lost.
   private mutating func isLost(_ operation: Operation, _ read: StaleRead) -> Bool {
-    guard world.lostWrites.permanent > 0 else { return false }
-    if world.lostWrites.latest.contains(where: {
+    guard world.ledger.lost.permanent > 0 else { return false }
+    if world.ledger.lost.latest.contains(where: {
       $0.acknowledged.nanoseconds == read.since && $0.cause != .conflict
     }) {
       return true
     }
     guard world.settings.storage.versions == .lastWriteWins else { return false }
-    return world.acknowledged.newer(than: max(read.returned.version, .initial), key: operation.key)
-      .isEmpty
+    return world.ledger.acknowledged.newer(
+      than: max(read.returned.version, .initial), key: operation.key
+    )
+    .isEmpty
   }
 
   /// Whether the cache server was refilled with a stale value, meaning that it read the database

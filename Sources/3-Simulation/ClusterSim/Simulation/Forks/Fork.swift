@@ -85,7 +85,8 @@ public struct Fork {
   /// From now on, counts as lost only writes that have been acknowledged by now. It may take the
   /// rest of a failover to tell which of them are lost.
   public mutating func ignoreLaterWrites() {
-    simulation.world.lostWrites.cutoff = simulation.now.nanoseconds
+    let now = simulation.now
+    simulation.world.ledger.ignoreWrites(after: now)
   }
 
   /// Resets this fork to its starting state, to free memory. If the fork runs again, it replays the

@@ -67,7 +67,7 @@ extension Simulation {
 
   /// The number of acknowledged writes that were lost because a write-back cache server died before
   /// flushing them.
-  public var writesLostWithCaches: Int { world.lostWrites.count(.cache) }
+  public var writesLostWithCaches: Int { world.ledger.lost.count(.cache) }
 
   /// Compares a cache server's recent hit ratio with the optimal and the predicted hit ratios. The
   /// computation takes a few milliseconds.

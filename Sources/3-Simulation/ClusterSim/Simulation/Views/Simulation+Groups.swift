@@ -275,9 +275,9 @@ extension Simulation {
       primaries: present.count, forwarded: groups.servers.forwarded,
       entriesShipped: multiPrimary.entriesShipped, snapshotsSent: multiPrimary.snapshotsSent,
       conflicts: multiPrimary.keepsSiblings(world)
-        ? nil : world.overwrites.conflicts + writesLostToClocks,
-      open: world.overwrites.openCount,
-      untracked: world.overwrites.untracked, divergentKeys: divergentKeys())
+        ? nil : world.ledger.conflictCounts.lost + writesLostToClocks,
+      open: world.ledger.conflictCounts.open,
+      untracked: world.ledger.untrackedWrites, divergentKeys: divergentKeys())
   }
 }
 

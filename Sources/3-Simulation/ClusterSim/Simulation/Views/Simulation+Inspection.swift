@@ -76,7 +76,7 @@ extension Simulation {
   public var falseSuspicions: Int { injected.falseSuspicions }
   public var readRepairs: Int { quorum.readRepairs }
   /// The acknowledged writes that are permanently lost.
-  public var lostWrites: LostWrites { world.lostWrites }
+  public var lostWrites: LostWrites { world.ledger.lost }
   public var hintsStored: Int { world.hintsStored }
   public var hintsDelivered: Int { world.hintsDelivered }
   public var hintsDropped: Int { world.hintsDropped }

@@ -71,7 +71,7 @@ extension Simulation {
   /// Whether a client retried a write that may have been applied twice. Raft detects a duplicate,
   /// unless it comes too late.
   package var hasRepeatedWrites: Bool {
-    !world.retriedWrites.isEmpty && (groups.engine as? RaftEngine)?.hasAppliedLateWrite != false
+    world.ledger.hasRepeats && (groups.engine as? RaftEngine)?.hasAppliedLateWrite != false
   }
 
   /// The number of shard splits so far.

@@ -13,12 +13,12 @@ extension Simulation.State {
     return Loss(
       failed: outcomes.failed, stalled: outcomes.stalled, late: outcomes.late,
       stale: outcomes.stale, writes: lostWork.reduce(0) { $0 + $1.count }, slow: outcomes.slow,
-      conflicts: world.lostWrites.count(.conflict), items: world.items.lost)
+      conflicts: world.ledger.lost.count(.conflict), items: world.items.lost)
   }
 
   var lostWork: [LostWork] {
     let writes = LostWork(
-      world.lostWrites.count, "acknowledged write is lost", "acknowledged writes are lost")
+      world.ledger.lost.count, "acknowledged write is lost", "acknowledged writes are lost")
     return ([writes] + tiers.compactMap { $0?.lostWork }).filter { $0.count > 0 }
   }
 }

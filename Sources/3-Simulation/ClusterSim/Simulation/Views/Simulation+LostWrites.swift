@@ -2,7 +2,7 @@
 extension Simulation {
   /// The number of acknowledged writes lost to clock skew: last-write-wins discarded them in favor
   /// of a write that was acknowledged before they began.
-  public var writesLostToClocks: Int { world.lostWrites.count(.clocks) }
+  public var writesLostToClocks: Int { world.ledger.lost.count(.clocks) }
 
   /// The number of keys that lost an acknowledged write when a network partition healed, summed
   /// over the run. Such a loss happens when both sides wrote the key, and one side's latest
@@ -10,27 +10,32 @@ extension Simulation {
   public var overwrittenWrites: Int { world.divergentWrites.overwritten }
 
   /// Whether some acknowledged write will be overwritten when the replicas have converged.
-  public var hasUnsettledConflicts: Bool { state.hasUnsettledConflicts }
+  public var hasUnsettledConflicts: Bool { world.ledger.hasDoomedWrites }
 
   /// Whether the counts of lost writes and of lost items are final. One is not while hints or a fault
-  /// delay a conflict whose loser is already certain, or while writes are in doubt. Finding that out for
-  /// the items is slow.
+  /// delay a conflict whose loser is already certain, while a retry has overwritten a write on only some
+  /// replicas, or while writes are in doubt. Finding that out for the items is slow.
   public var areLostWritesSettled: Bool {
-    !state.hasDelayedConflicts && !hasWritesInDoubt
+    !(state.isConvergenceDelayed && hasUnsettledConflicts) && !world.ledger.hasVictimsOfRetries
+      && !hasWritesInDoubt
   }
   public var areLostItemsSettled: Bool { !state.hasDoomedItems }
 
-  /// Whether a write that the queue has lost may yet reach the database.
-  public var hasWritesInDoubt: Bool { !world.queuedWrites.dropped.isEmpty }
+  /// Whether the only copy of an acknowledged write is still under way, and may yet reach a disk.
+  public var hasWritesInDoubt: Bool {
+    let audits = (groups.engine as? PrimaryReplicaEngine)?.audits ?? []
+    return !world.queuedWrites.dropped.isEmpty || !world.ledger.keysInDoubt.isEmpty
+      || audits.contains { $0.pendingCause != nil }
+  }
 
   /// A warning for each record that has forgotten something which could have been lost.
   public var overflowWarnings: [String] {
-    world.overflows.map { "at \($0.at): \($0.record.warning)" }
+    world.ledger.overflows.map { "at \($0.at): \($0.record.warning)" }
   }
 
   /// The writes that were not checked for loss, because too many were open at once.
   public var untrackedWrites: Int {
-    world.overwrites.untracked + ((groups.engine as? PrimaryReplicaEngine)?.auditDropped ?? 0)
+    world.ledger.untrackedWrites + ((groups.engine as? PrimaryReplicaEngine)?.auditDropped ?? 0)
   }
 
   /// Returns the versions of a key that are stored on a node's disk. A version with an empty vector

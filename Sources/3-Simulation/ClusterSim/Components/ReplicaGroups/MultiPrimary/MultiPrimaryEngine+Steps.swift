@@ -176,7 +176,7 @@ extension MultiPrimaryEngine {
       if world.traces.ledger != nil {
         world.traceReplication(ofCoordination: request.handle, by: host)
       }
-      if world.overwrites.isOn { world.completeWrite(entry, key: request.key, waited: [host]) }
+      if world.ledger.followsWrites { world.completeWrite(entry, key: request.key, waited: [host]) }
     }
     servers.reply(request, entry, &world)
   }

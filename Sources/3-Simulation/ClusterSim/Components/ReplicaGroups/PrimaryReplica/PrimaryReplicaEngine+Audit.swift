@@ -32,20 +32,6 @@ extension PrimaryReplicaEngine {
     {
       return
     }
-    if !world.acknowledgedRetries.isEmpty {
-      let held = world.hosts[servers[leading(group, servers)].host.index].store.get(operation.key)
-      // A late retry may have overwritten the write before its acknowledgment arrived.
-      if held.version > write.version, held.value != write.value,
-        world.acknowledgedRetries.time(of: held.value) ?? .max < operation.invoked
-      {
-        // The write that was counted in its place had been replaced by this one.
-        let earlier = world.lostWrites.latest.last {
-          $0.winner == held.value && $0.at.nanoseconds >= operation.invoked
-        }
-        if let earlier { _ = world.lostWrites.remove(earlier.value) }
-        return reportOverwritten(write, key: operation.key, at: entry.at, by: held, group, &world)
-      }
-    }
     track(entry, in: group, &servers, &world)
   }
 
@@ -67,7 +53,7 @@ extension PrimaryReplicaEngine {
     }
     audits[group].entries.append(held)
     if let write = stranded(held, group, continuation, servers, world) {
-      world.lostWrites.append(write)
+      world.ledger.stranded(write)
     }
   }
 
@@ -97,7 +83,7 @@ extension PrimaryReplicaEngine {
     -> WriteAudit.Entry?
   {
     if nodes[server].disk.log.contains(entry) { return entry }
-    return world.retriedWrites.contains(entry.value) ? nodes[server].disk.log.twin(of: entry) : nil
+    return world.ledger.isRepeated(entry.value) ? nodes[server].disk.log.twin(of: entry) : nil
   }
 
   /// The entry as the continuing log has it, or else as any other log of the group does.
@@ -142,58 +128,38 @@ extension PrimaryReplicaEngine {
     _ entries: [WriteAudit.Entry], _ group: Int, _ cause: LostWrite.Cause, _ world: inout World
   ) {
     guard !entries.isEmpty else { return }
-    for entry in entries {
-      world.lostWrites.append(lostWrite(entry, group, cause, at: world.now, world))
-    }
-    let values = Set(entries.map(\.value))
-    for key in Set(entries.map(\.key)).sorted() {
-      world.acknowledged.markLost(values: values, key: key)
-    }
+    let writes = entries.map { (lostWrite($0, group, cause, at: world.now, world), $0.key) }
+    world.ledger.destroyed(writes)
     world.note(
       .storage,
       "group \(group + 1): \(counted(entries.count, "acknowledged write")) lost (not in any log)")
   }
 
-  /// Called before a primary applies a retried write. If an earlier attempt is in the log, or was
-  /// acknowledged, the retry overwrites the acknowledged write that came after that attempt. If the
-  /// write was lost, the retry brings it back, and it is tracked again.
-  mutating func auditRetry(
-    _ retry: Versioned, key: UInt32, at server: Int, _ servers: GroupServers, _ world: inout World
+  /// Called before a primary applies a write, once any write has been repeated. If this one was lost, its
+  /// retry brings it back, and it is tracked again.
+  mutating func auditApplying(
+    _ write: Versioned, key: UInt32, at server: Int, _ servers: GroupServers, _ world: inout World
   ) {
-    // The retry may bring a stranded write back.
-    if world.lostWrites.stranded.suffix(LostWrites.kept).contains(where: { $0.value == retry.value }
-    ) {
-      audits[servers[server].group].continuation = nil
+    let (host, group) = (servers[server].host, servers[server].group)
+    guard world.ledger.isRepeated(write.value) else {
+      return world.noteApplying(write, key: key, at: host)
     }
-    if let found = world.lostWrites.remove(retry.value) {
-      world.acknowledged.markFound(retry.value, key: key)
-      let place = LogPosition(time: retry.version.time)
-      audits[servers[server].group].entries.append(
+    if world.ledger.lost.stranded.suffix(LostWrites.kept).contains(where: {
+      $0.value == write.value
+    }) {
+      audits[group].continuation = nil
+    }
+    if let found = world.noteStoredAgain(write, key: key) {
+      let place = LogPosition(time: write.version.time)
+      audits[group].entries.append(
         WriteAudit.Entry(
           timeline: place.timelineID, position: place.position, key: key,
-          coordinator: found.coordinator.rawValue, value: retry.value,
+          coordinator: found.coordinator.rawValue, value: write.value,
           at: found.acknowledged.nanoseconds))
     }
-    let held = world.hosts[servers[server].host.index].store.get(key)
-    guard let latest = world.acknowledged.latest(key), !latest.isLost,
-      latest.write.value != retry.value, held.version < retry.version,
-      latest.version <= held.version,
-      world.acknowledgedRetries.time(of: retry.value) ?? .max < latest.at
-        || latest.write.value == held.value
-          && nodes[server].disk.log.contains(value: retry.value, before: held.value)
-    else { return }
-    reportOverwritten(
-      latest.write, key: key, at: latest.at, by: retry, servers[server].group, &world)
-  }
-
-  private mutating func reportOverwritten(
-    _ write: Versioned, key: UInt32, at acknowledged: Int64, by retry: Versioned, _ group: Int,
-    _ world: inout World
-  ) {
-    let lost = world.lostWrite(write, key: key, acknowledged: acknowledged, .repeated, to: retry)
-    world.lostWrites.append(lost)
-    world.acknowledged.markLost(write.version, key: key)
-    audits[group].entries.removeAll { $0.value == write.value }
+    let held = world.hosts[host.index].store.get(key).value
+    let wasReplaced = nodes[server].disk.log.contains(value: write.value, before: held)
+    world.noteApplying(write, key: key, at: host, wasReplaced: wasReplaced)
   }
 
   private func lostWrite(
@@ -223,7 +189,7 @@ extension PrimaryReplicaEngine {
         writes.append(write)
       }
     }
-    world.lostWrites.setStranded(writes, ofGroup: group)
+    world.ledger.groupContinued(group, without: writes)
     if let newest = audits[group].newestUntracked,
       !nodes[continuation.server].disk.log.contains(newest),
       hasMovedOn(from: newest, continuation) || nodes[continuation.server].disk.isBlank
@@ -240,31 +206,28 @@ extension PrimaryReplicaEngine {
   ) {
     let log = nodes[server].disk.log
     let isWiped = log.beginsAfter(newest)
-    let (tracked, before) = (Set(audits[group].entries.map(\.value)), world.lostWrites.count)
+    let (tracked, before) = (Set(audits[group].entries.map(\.value)), world.ledger.lost.count)
     let generations = world.sharded!.directory.shards.indices.map {
       generation(of: $0, in: group, servers, world)
     }
     for key in 0..<UInt32(world.keys.count) {
       guard let generation = generations[Int(world.sharded!.shardOfKey[Int(key)])] else { continue }
-      let held = world.acknowledged.newestVersion(of: key) {
+      let held = world.ledger.acknowledged.newestVersion(of: key) {
         let entry = LogPosition(time: $0.version.time)
         // A write from before the shard's last move came into this log with the shard.
         return Int(entry.generation) == generation
           ? log.contains(entry.timelineID, entry.position) : !isWiped
       }
-      let lost = world.acknowledged.newer(than: held, key: key).filter {
+      let lost = world.ledger.acknowledged.newer(than: held, key: key).filter {
         !tracked.contains($0.write.value)
       }
-      for advance in lost.reversed() {
-        let write = world.lostWrite(
-          advance.write, key: key, acknowledged: advance.at, isWiped ? .wiped : .failover)
-        world.lostWrites.append(write)
+      let cause: LostWrite.Cause = isWiped ? .wiped : .failover
+      let writes = lost.reversed().map {
+        (world.lostWrite($0.write, key: key, acknowledged: $0.at, cause), key)
       }
-      if world.acknowledged.hasForgotten(newerThan: held, key: key) {
+      world.ledger.destroyed(writes)
+      if world.ledger.acknowledged.hasForgotten(newerThan: held, key: key) {
         world.noteOverflow(of: .writeHistory)
-      }
-      if !lost.isEmpty {
-        world.acknowledged.markLost(values: Set(lost.map(\.write.value)), key: key)
       }
     }
     // What remains of the untracked writes ends where the log that lacked the others does.
@@ -277,7 +240,7 @@ extension PrimaryReplicaEngine {
     world.note(
       .storage,
       "group \(group + 1) continues without "
-        + counted(world.lostWrites.count - before, "earlier acknowledged write"))
+        + counted(world.ledger.lost.count - before, "earlier acknowledged write"))
   }
 
   /// How often a shard has moved, or nil if another group has it. During a move, the target has the
@@ -343,7 +306,8 @@ extension PrimaryReplicaEngine {
     for key in 0..<UInt32(world.keys.count) where Int(world.sharded!.shardOfKey[Int(key)]) == shard
     {
       let entry = world.hosts[servers[owner].host.index].store.get(key)
-      guard entry.version > .initial, entry.version == world.acknowledged.frontier(key) else {
+      guard entry.version > .initial, entry.version == world.ledger.acknowledged.frontier(key)
+      else {
         continue
       }
       track(
@@ -363,7 +327,9 @@ extension PrimaryReplicaEngine {
   /// Returns the number of acknowledged writes that some log still has, but not the log that the
   /// group continues from.
   func unservedWrites(group: Int, _ servers: GroupServers, _ world: World) -> Int {
-    let (server, cutoff) = (continuation(of: group, servers, world).server, world.lostWrites.cutoff)
+    let (server, cutoff) = (
+      continuation(of: group, servers, world).server, world.ledger.lost.cutoff
+    )
     return audits[group].entries.count { $0.at <= cutoff && located($0, at: server, world) == nil }
   }
 

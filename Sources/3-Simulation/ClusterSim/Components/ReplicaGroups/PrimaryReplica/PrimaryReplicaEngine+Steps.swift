@@ -128,8 +128,8 @@ extension PrimaryReplicaEngine {
       return
     }
     let write = logged(entry, at: position, server, servers)
-    if world.retriedWrites.contains(entry.value), nodes[server].role == .primary {
-      auditRetry(write, key: entry.key, at: server, servers, &world)
+    if world.ledger.hasRepeats, nodes[server].role == .primary {
+      auditApplying(write, key: entry.key, at: server, servers, &world)
     }
     world.storeVersion(write, key: entry.key, at: host)
   }

@@ -79,7 +79,7 @@ struct PrimaryReplicaEngine: LeaderEngine {
     let log = audits[group].continuation.map { nodes[$0.server].disk.log }
     reportLost(
       audits[group].entries.filter { log?.contains($0) == false }, group, .failover, &world)
-    world.lostWrites.setStranded([], ofGroup: group)
+    world.ledger.groupContinued(group, without: [])
     audits.removeLast()
     electionBegan.removeLast()
     addresses.removeLast()

@@ -103,7 +103,12 @@ extension RaftEngine {
       world.hosts[host.index].writesServed += 1
       let write = Versioned(
         version: Version(time: Int64(time), node: entry.host), value: entry.value)
-      if entry.outcome == .applied { world.storeVersion(write, key: entry.key, at: host) }
+      if entry.outcome == .applied {
+        if world.ledger.hasRepeats, ledTerm(of: server) == entry.term {
+          world.noteApplying(write, key: entry.key, at: host)
+        }
+        world.storeVersion(write, key: entry.key, at: host)
+      }
       if let request { servers.reply(request, write, &world) }
     case .read: serveRead(entry.tag, server, &servers, &world)
     case .adopt(let time):

@@ -81,7 +81,7 @@ extension RaftEngine {
   ) {
     var latest: UInt64 = 0
     for key in keys(of: servers[leader].group, &world) {
-      let time = UInt64(clamping: world.acknowledged.frontier(key).time)
+      let time = UInt64(clamping: world.ledger.acknowledged.frontier(key).time)
       latest = max(latest, time & (1 << RaftEntry.indexBits - 1))
     }
     guard latest > nodes[leader].disk.log.lastIndex + nodes[leader].writes.indexOffset else {

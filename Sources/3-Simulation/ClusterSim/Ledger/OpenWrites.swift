@@ -6,7 +6,7 @@
 /// writes on the losing side of a partition, only the last acknowledged one is lost.
 ///
 /// Only writes that reached their quorum count, because a failed one may take effect at any time.
-/// The exception is a late attempt of an acknowledged write.
+/// A retry that comes too late replaces nothing: `LateAttempts` judges what it has undone.
 struct OpenWrites {
   /// A write's first arrival at a replica.
   struct Receipt {
@@ -18,9 +18,18 @@ struct OpenWrites {
   }
 
   struct Acknowledgment {
-    let at: Int64
+    var at: Int64
     let location: UInt8
     let phase: UInt32
+  }
+
+  typealias Acknowledged = (entry: Versioned, acknowledgment: Acknowledgment)
+
+  /// What a completed write did to the value that its replicas held.
+  enum Effect {
+    case replaced(UInt64, isAcknowledged: Bool)
+    /// The write had taken effect before, by another attempt.
+    case undid(UInt64)
   }
 
   enum Progress {
@@ -41,22 +50,20 @@ struct OpenWrites {
     fileprivate(set) var receipts: [Receipt] = []
     /// The next completed write in timestamp order, and whether it doesn't know this one.
     fileprivate(set) var next: (entry: Versioned, conflicts: Bool)?
-    /// The retry of an older write that overwrote this one.
-    fileprivate(set) var retry: Versioned?
     fileprivate(set) var isReplaced = false
     /// The last acknowledged write of the line that only this write continues. That one is lost in
     /// its place if no client ever hears of this one.
-    fileprivate(set) var ancestor: (entry: Versioned, acknowledgment: Acknowledgment)?
+    fileprivate(set) var ancestor: Acknowledged?
 
     /// The last acknowledged write of this write's line, which may be the write itself.
-    var lastAcknowledged: (entry: Versioned, acknowledgment: Acknowledgment)? {
+    var lastAcknowledged: Acknowledged? {
       acknowledgment.map { (entry, $0) } ?? ancestor
     }
 
     var completedAt: Int64? { if case .completed(let at) = progress { at } else { nil } }
 
     /// The write that this one loses to, unless another replaces it first.
-    var winner: Versioned? { retry ?? (next?.conflicts == true ? next?.entry : nil) }
+    var winner: Versioned? { next?.conflicts == true ? next?.entry : nil }
 
     fileprivate func receipt(at host: NodeID) -> Receipt? { receipts.first { $0.host == host } }
   }
@@ -96,26 +103,12 @@ struct OpenWrites {
     writes[index].receipts.append(Receipt(host: host, order: arrivals, prior: prior))
   }
 
-  /// Records that a late attempt of a write that was acknowledged at `time` takes the place of `held`
-  /// at a replica. It spreads from there, even if it never reaches its quorum.
-  mutating func overwrite(_ held: Versioned, with retry: Versioned, acknowledgedAt time: Int64) {
-    guard let index = index(of: held.version), held.version < retry.version,
-      held.value != retry.value, time < writes[index].acknowledgment?.at ?? .max
-    else { return }
-    writes[index].retry = retry
-  }
-
   /// Records that a write has reached its quorum with the replicas `waited`.
   ///
-  /// - Parameters:
-  ///   - isLateRetry: Whether another write has replaced an earlier attempt of this one.
-  ///   - acknowledgedAt: When another attempt of this one was acknowledged, if any was. This one then
-  ///     comes too late to replace a write that was acknowledged after that.
-  /// - Returns: The write that this one replaced, and whether that is known to be acknowledged.
+  /// - Parameter record: What the write's other attempts have done so far.
   mutating func complete(
-    _ version: Version, waited: [NodeID], isLateRetry: Bool, acknowledgedAt: Int64? = nil,
-    at now: Int64
-  ) -> (value: UInt64, isAcknowledged: Bool)? {
+    _ version: Version, waited: [NodeID], as record: RetriedWrites.Record, at now: Int64
+  ) -> Effect? {
     guard let own = index(of: version), writes[own].completedAt == nil else { return nil }
     writes[own].progress = .completed(at: now)
     let write = writes[own]
@@ -128,9 +121,9 @@ struct OpenWrites {
         let isKnown =
           write.waitsForMajority && writes[older].waitsForMajority
           || receipts.contains { writes[older].receipt(at: $0.host)?.order ?? .max < $0.order }
-        // The replica may hold a write from between the two that has already left this record.
-        // Then that one settled the conflict, and this one comes too late to undo it. With a larger
-        // quorum, the write in between may have failed, and so settled nothing.
+        // Say A < B < C by timestamp, A has lost to B, and B has left this record. If C finds B on
+        // its replica, A stays lost even if C knows it. With a larger quorum, B may have failed, and
+        // so have decided nothing.
         let isSettled =
           waited.count == 1 && writes[older].next?.conflicts == true
           && writes[older].entry.version < held.version
@@ -143,10 +136,10 @@ struct OpenWrites {
     guard !isLate, held.version > .initial else { return nil }
     let isTwin = held.value == write.entry.value
     let parent = index(of: held.version)
-    let isOvertaken = parent.map { acknowledgedAt ?? .max < writes[$0].acknowledgment?.at ?? .max }
-    guard isTwin || !isLateRetry && isOvertaken != true else {
-      if let parent { writes[parent].retry = write.entry }
-      return nil
+    let attempt = parent ?? writes.lastIndex { $0.entry.value == held.value }
+    let heldSince = attempt.flatMap { writes[$0].acknowledgment?.at } ?? .max
+    guard isTwin || record.replacedBy == nil && record.acknowledgedAt ?? .max >= heldSince else {
+      return .undid(held.value)
     }
     let isAcknowledged = parent.map { writes[$0].acknowledgment != nil } ?? true
     for index in position(of: held.version)..<writes.count
@@ -160,7 +153,7 @@ struct OpenWrites {
       writes[parent].isReplaced = true
       if writes[parent].completedAt != nil { writes.remove(at: parent) }
     }
-    return isTwin ? nil : (held.value, isAcknowledged)
+    return isTwin ? nil : .replaced(held.value, isAcknowledged: isAcknowledged)
   }
 
   mutating func acknowledge(_ write: Versioned, _ acknowledgment: Acknowledgment, isRetried: Bool) {
@@ -170,6 +163,22 @@ struct OpenWrites {
       }
     } else if let index = index(of: write.version) {
       writes[index].acknowledgment = acknowledgment
+    }
+  }
+
+  /// The last acknowledged write of the line that ends just before `version`.
+  func lastAcknowledged(before version: Version) -> Acknowledged? {
+    let last = writes[..<position(of: version)].last { $0.completedAt != nil }
+    return last?.next?.entry.version ?? version < version ? nil : last?.lastAcknowledged
+  }
+
+  func hasCompletedWrite(after version: Version) -> Bool {
+    writes.contains { $0.completedAt != nil && version < $0.entry.version }
+  }
+
+  func hasOtherAttempt(of entry: Versioned, except closed: Set<Version>) -> Bool {
+    writes.contains {
+      $0.entry.value == entry.value && $0.entry != entry && !closed.contains($0.entry.version)
     }
   }
 
@@ -198,22 +207,4 @@ struct OpenWrites {
     }
     return low
   }
-}
-
-/// The `OpenWrites` of all keys. The simulated protocols never read this record.
-struct Overwrites {
-  /// Whether writes are followed. Writes that wait for a majority and are never retried can't
-  /// overwrite each other, so a run pays nothing until its first write of another kind.
-  var isOn = false
-  var hasMinorityWrites = false
-  var byKey: [UInt32: OpenWrites] = [:]
-  /// The keys of `byKey`, in an order that is the same in every run.
-  var keys: [UInt32] = []
-  /// The values that a later write has replaced, and that a retry might write again.
-  var replacedValues = RecentValues()
-  /// The writes, acknowledged or not, that lost a conflict.
-  var conflicts = 0
-  var untracked = 0
-
-  var openCount: Int { keys.reduce(0) { $0 + byKey[$1]!.writes.count } }
 }

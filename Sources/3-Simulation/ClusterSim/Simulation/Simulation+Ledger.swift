@@ -1,0 +1,96 @@
+import Formatting
+
+// Lets the ledger count the writes that the replicas have discarded in favor of others.
+extension Simulation.State {
+  mutating func settleOverwrites() {
+    guard world.ledger.hasOpenWrites else { return }
+    // The ledger looks at this state while it changes, so it must not be a part of it meanwhile.
+    var ledger = WriteLedger()
+    swap(&ledger, &world.ledger)
+    let before = ledger.lost.overwritten
+    let losers = ledger.settle(self)
+    swap(&ledger, &world.ledger)
+    // A leaderless store counts its `conflicts` when it acknowledges a write.
+    for client in losers where world.hasGroups {
+      world.metrics.discarded(location: Int(client.location), phase: client.phase)
+    }
+    if world.ledger.untrackedWrites > 0 { world.noteOverflow(of: .openWrites) }
+    // A healthy cluster may lose a few writes all the time, which must not flood the log.
+    let lost = world.ledger.lost.overwritten - before
+    if lost >= 10 || lost > 0 && before == 0 {
+      world.note(.storage, "\(counted(lost, "acknowledged write")) overwritten by other writes")
+    }
+  }
+
+  /// Whether replicas may differ for longer than a message takes.
+  var isConvergenceDelayed: Bool { hintsWaiting > 0 || !injected.activeFaults.isEmpty }
+}
+
+extension Simulation.State: LedgerEvidence {
+  func isWaiting(_ coordination: UInt64) -> Bool {
+    world.coordinations.contains(coordination) && !world.coordinations[coordination].replied
+  }
+
+  func mayBeAcknowledged(completedAt: Int64) -> Bool {
+    world.now.nanoseconds - completedAt < 2 * world.settings.client.timeout.nanoseconds
+  }
+
+  func oldestWaitingWrites() -> [UInt32: Int64] {
+    var oldest: [UInt32: Int64] = [:]
+    world.operations.visit { _, operation in
+      guard operation.kind == .write else { return }
+      oldest[operation.key] = min(oldest[operation.key] ?? .max, operation.invoked)
+    }
+    return oldest
+  }
+
+  func isQueued(_ value: UInt64, key: UInt32) -> Bool {
+    world.queuedWrites.isPending(key: key, value: value)
+  }
+
+  func isRequestInFlight(_ value: UInt64) -> Bool {
+    var isFound = false
+    world.messages.visit { _, message in
+      if message.kind.isWriteRequest, message.entry.value == value { isFound = true }
+    }
+    return isFound
+  }
+
+  func isDiscarded(_ version: Version, key: UInt32) -> Bool {
+    let replicas = groups.servers.replicaNodes(of: key, world)
+    for replica in replicas {
+      let held = world.hosts[replica.index].store.get(key).version
+      if held == version || held < version && world.hosts[replica.index].isRunning { return false }
+    }
+    guard world.settings.storage.quorum == .sloppy else { return true }
+    return !world.storageNodes.contains {
+      !replicas.contains($0) && world.hosts[$0.index].hints.latest(key).version == version
+    }
+  }
+
+  func isHeld(_ value: UInt64, key: UInt32) -> Bool {
+    groups.servers.replicaNodes(of: key, world).contains {
+      world.hosts[$0.index].store.get(key).value == value
+    }
+  }
+
+  func newestCopy(of key: UInt32) -> Versioned {
+    var newest = Versioned.none
+    for node in world.storageNodes {
+      let stored = world.hosts[node.index].store.get(key)
+      let hinted = world.hosts[node.index].hints.latest(key)
+      if newest.version < stored.version { newest = stored }
+      if newest.version < hinted.version { newest = hinted }
+    }
+    return newest
+  }
+
+  func isFromCache(_ version: Version) -> Bool {
+    world.hosts[Int(version.node)].kind == .cache
+  }
+
+  func describe(_ loser: Overwritten, _ cause: LostWrite.Cause) -> LostWrite {
+    world.lostWrite(
+      loser.write, key: loser.key, acknowledged: loser.acknowledgedAt, cause, to: loser.winner)
+  }
+}
