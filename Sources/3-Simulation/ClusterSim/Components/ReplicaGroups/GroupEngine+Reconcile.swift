@@ -8,6 +8,9 @@ struct Reconciliation {
   var cloneTargets = NodeSet()
   /// Whether the keys still need rebalancing after a change in the number of groups.
   var needsBalancing = false
+  /// The wanted hosts of the groups that are being removed, which follow those of the layout. Such a
+  /// group must be able to commit until its last shard has moved, so its members are reconciled too.
+  var departing: [[NodeID]] = []
   /// When the last shard move ended, or nil while the keys are still being rebalanced.
   var balancedAt: Instant?
   /// The value of `memberChanges` at the start.
@@ -27,13 +30,31 @@ extension GroupServers {
     let others = reconciliation!.cloneTargets.subtracting(gaining)
     reconciliation!.cloneTargets = clones ? others.union(gaining) : others
     if wanted.count != layout.count { reconciliation!.needsBalancing = true }
+    let departing = wantedHosts.prefix(groups.count).dropFirst(wanted.count).map { hosts in
+      let remaining = hosts.filter { !world.isWrittenOff($0) }
+      return remaining.isEmpty ? hosts : remaining
+    }
+    reconciliation!.departing = departing
     layout = wanted
   }
 
+  /// The wanted hosts of every group, including those that are being removed.
+  var wantedHosts: [[NodeID]] { layout + (reconciliation?.departing ?? []) }
+
+  /// Gives each group that is being removed a replica on this host.
+  mutating func addToDepartingGroups(_ host: NodeID) {
+    for index in (reconciliation?.departing ?? []).indices {
+      reconciliation!.departing[index].append(host)
+    }
+    reconciliation?.cloneTargets.insert(host)
+  }
+
+  private func wantedHosts(of group: Int) -> [NodeID] {
+    group < layout.count ? layout[group] : reconciliation!.departing[group - layout.count]
+  }
+
   func isWanted(_ server: Int) -> Bool {
-    let group = self[server].group
-    return !self[server].isRetired && group < layout.count
-      && layout[group].contains(self[server].host)
+    !self[server].isRetired && wantedHosts(of: self[server].group).contains(self[server].host)
   }
 
   /// The steps toward the wanted layout, or nil if the groups match it.
@@ -45,7 +66,7 @@ extension GroupServers {
 
   /// The wanted hosts of a group that are not full members yet.
   fileprivate func missingHosts(of group: Int) -> [NodeID] {
-    layout[group].filter { host in
+    wantedHosts(of: group).filter { host in
       server(of: group, on: host).map { !self[$0].counts || self[$0].isJoining } ?? true
     }
   }
@@ -65,9 +86,7 @@ extension GroupEngine {
   mutating func reconcile(_ servers: inout GroupServers, _ world: inout World) {
     addHosts(forHosts: world.hosts.count, servers)
     createGroups(&servers, &world)
-    for group in 0..<min(servers.groups.count, servers.layout.count) {
-      reconcileMembers(of: group, &servers, &world)
-    }
+    for group in servers.groups.indices { reconcileMembers(of: group, &servers, &world) }
     if servers.reconciliation!.needsBalancing { balanceKeys(&servers, &world) }
     admitMachines(&servers, &world)
     releaseMachines(&servers, &world)
@@ -172,6 +191,7 @@ extension GroupEngine {
     for server in servers.present(group) { retire(server, &servers) }
     removeLastGroup(&servers, &world)
     servers.removeLastGroup()
+    servers.reconciliation!.departing.removeLast()
     world.sharded!.removeLastGroup()
     world.note(.ring, "group \(group + 1) was removed")
     dropUnownedKeys(&servers, &world)
@@ -198,7 +218,8 @@ extension GroupEngine {
 
   /// Marks each leaving machine as drained once it no longer hosts a server of any replica group.
   private func releaseMachines(_ servers: inout GroupServers, _ world: inout World) {
-    for node in world.nodes(.leaving) where servers.on(node).isEmpty {
+    let needed = servers.reconciliation!.departing.joined()
+    for node in world.nodes(.leaving) where servers.on(node).isEmpty && !needed.contains(node) {
       world.updatePlacement(after: .leave(node))
       world.markDrained(node)
       world.chooseCoordinators()

@@ -28,6 +28,7 @@ extension Simulation.State {
         for group in stride(from: first, to: layout.count, by: machines) {
           layout[group].append(node)
         }
+        if first == 0 { groups.servers.addToDepartingGroups(node) }
       }
     }
     try setMembers(layout, by: .scale)
