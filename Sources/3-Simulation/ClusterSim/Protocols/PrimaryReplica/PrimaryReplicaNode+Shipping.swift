@@ -332,7 +332,7 @@ extension PrimaryReplicaNode {
 
   /// Whether a replica is following the primary's log and has replied within the last second. If
   /// it must do so `promptly`, the message that it replied to must be that recent too.
-  func isKeepingUp(_ slot: Int, promptly: Bool = true, now: Int64) -> Bool {
+  func isKeepingUp(_ slot: Int, promptly: Bool, now: Int64) -> Bool {
     let progress = progress[slot]
     return !progress.isSendingSnapshot && progress.match + options.window >= released
       && (promptly ? progress.ackedAt : progress.heardAt)

@@ -204,7 +204,9 @@ extension PrimaryReplicaEngine {
       let limit =
         settings.decider == .leaseStore && !isKilled ? settings.lease : settings.inSyncTimeout
       if !node.syncSet.contains(slot) {
-        if node.isKeepingUp(slot, now: clock) { joining.append(slot) }
+        // A replica may return with any lag that would let it stay.
+        let isInTime = node.progress[slot].ackedAt > clock - limit.nanoseconds
+        if isInTime, node.isKeepingUp(slot, promptly: false, now: clock) { joining.append(slot) }
       } else if clock - max(node.progress[slot].ackedAt, node.ledSince) < limit.nanoseconds {
         kept.append(slot)
       } else {
