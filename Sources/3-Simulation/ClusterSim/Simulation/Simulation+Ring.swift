@@ -82,6 +82,7 @@ extension Simulation.State {
     let isRedistributed = previous.storage.replicasPerLocation != storage.replicasPerLocation
     guard isRaised || isRedistributed else { return }
     if isRedistributed { ring.skipsNextRearrangement = true }
+    ring.hasUnfilledReplicas = true
     injected.promiseRecord.incidents.insert(.emptyReplicas)
     if !storage.antiEntropy {
       warn("new replicas lack all older data until a repair; `set storage.anti_entropy true`")

@@ -13,6 +13,8 @@ struct RingMoves {
   var waitingMoves: [Movement.Change] = []
   /// Whether the next change of the placement rules takes effect without copying any key.
   var skipsNextRearrangement = false
+  /// Whether a change of `storage.n` has left replicas empty, which only a repair may fill.
+  var hasUnfilledReplicas = false
   /// The most recently finished rebalance of the ring. It is kept only for display.
   var lastRebalance: Rebalance?
   /// The number of keys that were sent, including those that were sent again.
@@ -278,7 +280,7 @@ extension RingMoves {
       holders: for node in world.storageNodes where working.contains(node) && !kept.contains(node) {
         let entry = world.hosts[node.index].store.get(key)
         guard entry.version != .none else { continue }
-        for replica in replicas
+        for replica in heirs(among: replicas, of: key, &world)
         where world.isBehind(world.hosts[replica.index].store.get(key), entry) {
           guard world.storeHint(entry, key: key, for: replica, at: node, always: true) else {
             continue holders
@@ -287,5 +289,13 @@ extension RingMoves {
         world.hosts[node.index].store.remove(key)
       }
     }
+  }
+
+  /// The replicas to which a cleanup hands a key. Those that were left empty stay so, except that one
+  /// takes the last copy.
+  private func heirs(among replicas: [NodeID], of key: UInt32, _ world: inout World) -> [NodeID] {
+    guard hasUnfilledReplicas else { return replicas }
+    let filled = replicas.filter { world.hosts[$0.index].store.get(key).version != .none }
+    return filled.isEmpty ? Array(replicas.prefix(1)) : filled
   }
 }
