@@ -146,6 +146,18 @@ struct Services: ScalableTier {
     for role in called { call(role, for: wait, attempt: 0, &world) }
   }
 
+  /// The instances that a request from this location calls, as one pair of caller and instance for each
+  /// service. If a location has none of a service, the nearest one that has some serves it.
+  func hops(from web: NodeID, _ world: World) -> [(caller: NodeID, service: NodeID)] {
+    var caller = web
+    return roles.compactMap { role in
+      guard let index = rotations[Int(world.hosts[caller.index].location)][role]?.instances.first
+      else { return nil }
+      defer { if world.settings.tiers.services.calls == .chain { caller = services[index].host } }
+      return (caller, services[index].host)
+    }
+  }
+
   /// Returns a service's next instance in round-robin order, skipping those whose circuit breaker
   /// is open.
   private mutating func chooseInstance(of role: Int, for caller: NodeID, _ world: inout World)

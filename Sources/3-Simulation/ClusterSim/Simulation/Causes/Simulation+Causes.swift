@@ -202,7 +202,9 @@ extension Simulation.State {
         tierCause(inquiry, at: last, caller: route[route.count - 2])
       default: nil
       }
-    if let behind, behind.kind != .packetLoss, behind.kind != .slow, behind.kind != .serviceError {
+    if let behind, ![.packetLoss, .slow, .serviceError].contains(behind.kind),
+      behind != Cause(.distance)
+    {
       return behind
     }
     for host in route.dropFirst().reversed() where hasQueue(host) {
@@ -231,24 +233,25 @@ extension Simulation.State {
   mutating func tierCause(_ inquiry: Inquiry, at host: NodeID, caller: NodeID) -> Cause? {
     let tier = world.hosts[host.index].tier
     let isCalled = world.calledTiers.contains(tier)
-    let location = world.hosts[caller.index].location
+    let hops = isCalled ? (tiers[Int(tier)] as? Services)?.hops(from: caller, world) : nil
+    let locations = ([caller] + (hops ?? []).map(\.service)).map { world.hosts[$0.index].location }
     let entryPoints = world.entryPoints.joined()
     var causes: [Cause] = []
     for other in world.tierHosts where world.hosts[other.index].tier == tier {
       // Decide whether the request depends on the host `other`. If web servers call the tier, as
-      // they do the services, the request depends on all of its hosts in the caller's location. If
+      // they do the services, the request depends on all of its hosts in the locations it calls. If
       // the tier's hosts are entry points, the request depends only on the host that it went
       // through.
       let isNeeded =
         isCalled
-        ? world.hosts[other.index].location == location
+        ? locations.contains(world.hosts[other.index].location)
         : other == host || !entryPoints.contains { $0.hosts.contains(other) }
       if isNeeded, let cause = trouble(from: isCalled ? caller : host, to: other, inquiry) {
         causes.append(cause)
       }
     }
     return causes.first(where: \.isBlocking) ?? inquiry.pick(causes)
-      ?? (isCalled && tiers[Int(tier)] is Services ? Cause(.serviceError, host: host) : nil)
+      ?? hops.map { areTooFar($0) ? Cause(.distance) : Cause(.serviceError, host: host) }
   }
 
   /// Finds why health checks have marked all of these servers as unhealthy.

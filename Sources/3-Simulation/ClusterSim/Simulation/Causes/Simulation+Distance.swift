@@ -25,6 +25,15 @@ extension Simulation.State {
     return travel > 0 && 2 * travel >= patience.nanoseconds
   }
 
+  /// Whether the round trips of these calls to services take at least half of their timeout. Where the
+  /// services also return errors, they must take all of it.
+  mutating func areTooFar(_ hops: [(caller: NodeID, service: NodeID)]) -> Bool {
+    let options = world.settings.tiers.services
+    let trips = hops.map { roundTrip($0.caller, $0.service) }
+    let travel = options.calls == .chain ? trips.reduce(0, +) : trips.max() ?? 0
+    return travel > 0 && (options.errors > 0 ? 1 : 2) * travel >= options.timeout.nanoseconds
+  }
+
   /// Whether the key's group can't keep a leader, because a majority is too far away to answer in time.
   mutating func isTooFarToLead(for key: UInt32) -> Bool {
     guard world.clients.count > 1, world.hasGroups else { return false }
