@@ -237,6 +237,7 @@ struct RaftNode {
   mutating func becomeFollower(
     _ newTerm: UInt32, _ now: Int64, _ stream: inout RandomStream, _ effects: inout [RaftEffect]
   ) {
+    assert(newTerm >= term, "a server's term never decreases")
     let led = role == .leader
     if newTerm > term {
       disk.term = newTerm
