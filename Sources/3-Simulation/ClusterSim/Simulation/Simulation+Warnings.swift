@@ -8,7 +8,7 @@ extension Simulation.State {
       ?? min(world.settings.storage.n, world.stayingNodes.count)
     let members = groups.servers.groups.indices.map { group in
       Set(groups.servers.present(group).map { groups.servers[$0].host })
-        .union(groups.servers.layout.dropFirst(group).first ?? [])
+        .union(groups.servers.wantedHosts[group])
     }
     let most = (members.map(\.count) + groups.servers.layout.map(\.count)).reduce(fewest, max)
     let nodes = Set(world.stayingNodes + members.joined()).map {
@@ -19,7 +19,7 @@ extension Simulation.State {
         .map(\.text)
     }
     var found = ofSettings(replicas: fewest...most)
-    // A group that is being removed gets no new replicas, but must commit to hand over its shards.
+    // A group that is being removed may be smaller than the others, and must commit to hand over its shards.
     for (group, hosts) in members.enumerated().dropFirst(groups.servers.layout.count)
     where !hosts.isEmpty && hosts.count < fewest {
       let own = ofSettings(replicas: hosts.count...most).filter { !found.contains($0) }

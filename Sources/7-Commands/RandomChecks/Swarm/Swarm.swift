@@ -37,10 +37,11 @@ package struct Swarm {
   /// A copy of the run from before one of its actions, and that action's index.
   private var checkpoint: (simulation: Simulation, next: Int)
 
-  init(_ configuration: ClusterConfiguration) {
+  init(_ configuration: ClusterConfiguration, planting bug: WriteLedger.Bug? = nil) {
     played = SwarmCase(configuration: configuration)
     do { simulation = try Simulation(configuration) } catch { preconditionFailure(error.message) }
     simulation.recordHistory(limit: 200_000, includeTraces: false)
+    simulation.world.ledger.bug = bug
     checkpoint = (simulation, 0)
   }
 
@@ -58,7 +59,11 @@ package struct Swarm {
   }
 
   package init(seed: UInt64, preset: SwarmPreset) {
-    self.init(preset.configuration(seed: seed))
+    self.init(seed: seed, preset: preset, planting: nil)
+  }
+
+  init(seed: UInt64, preset: SwarmPreset, planting bug: WriteLedger.Bug?) {
+    self.init(preset.configuration(seed: seed), planting: bug)
     play(preset.actions, keeping: preset.guarantee, isBrief: true) { _ in }
   }
 
