@@ -120,8 +120,27 @@ extension PrimaryReplicaEngine {
       }
     }
     (audits[group].entries, audits[group].continuation) = (kept, continuation)
-    reportLost(lost, group, cause, &world)
+    let host = servers[continuation.server].host
+    reportLost(lost.flatMap { writes(behind: $0, missingOn: host, world) }, group, cause, &world)
     auditContinuation(of: group, servers, &world)
+  }
+
+  /// The writes that are lost with an entry. If a shard's move is lost, the host may still have the key
+  /// from the shard's former group: then it lacks none of the writes, or all since it last had the shard.
+  private func writes(behind entry: WriteAudit.Entry, missingOn host: NodeID, _ world: World)
+    -> [WriteAudit.Entry]
+  {
+    guard entry.cameWithShard else { return [entry] }
+    let acknowledged = world.ledger.acknowledged
+    let held = world.hosts[host.index].store.get(entry.key).version
+    let moved = acknowledged.newestVersion(of: entry.key) { $0.write.value == entry.value }
+    guard held <= moved else { return [entry] }
+    return acknowledged.newer(than: held, key: entry.key).filter { $0.version <= moved }.reversed()
+      .map {
+        var write = entry
+        (write.value, write.coordinator) = ($0.write.value, $0.version.node)
+        return write
+      }
   }
 
   func reportLost(
@@ -313,7 +332,8 @@ extension PrimaryReplicaEngine {
       track(
         WriteAudit.Entry(
           timeline: log.timeline(at: log.shardsChangedAt), position: log.shardsChangedAt, key: key,
-          coordinator: entry.version.node, value: entry.value, at: world.now.nanoseconds),
+          coordinator: entry.version.node, value: entry.value, at: world.now.nanoseconds,
+          cameWithShard: true),
         in: target, &servers, &world)
     }
   }

@@ -8,6 +8,8 @@ struct WriteAudit {
     var coordinator: UInt16
     var value: UInt64
     var at: Int64
+    /// Whether the write came into the log with its shard, and so stands for the earlier ones too.
+    var cameWithShard = false
   }
 
   /// The log that a group continues from. Which writes are stranded changes only when this does, or
