@@ -1,8 +1,8 @@
-import ClusterSim
 import Platform
 import ScenarioFiles
 import Testing
 
+@testable import ClusterSim
 @testable import DevTools
 @testable import RandomChecks
 
@@ -28,6 +28,31 @@ import Testing
     #expect(read.configuration.settings == played.configuration.settings)
     #expect(read.configuration.nodes == played.configuration.nodes)
     #expect(read.actions == played.actions && read.end == played.end)
+  }
+
+  @Test(arguments: WriteLedger.Bug.allCases)
+  func aMistakeOfTheLedger_isFound(_ bug: WriteLedger.Bug) {
+    let expected =
+      bug == .countsLossTwice
+      ? "a write is in the ledger twice" : "a lost write is not in the ledger"
+    let preset = SwarmPreset.groups(.primaryReplica, harm: .wiped)
+    let finding = (UInt64(1)...20).first {
+      Swarm(seed: $0, preset: preset, planting: bug).outcome.violations.contains(expected)
+    }
+    #expect(finding.map { Swarm(seed: $0, preset: preset).outcome.violations } == [])
+  }
+
+  /// A printed case holds the checks' own actions too, and a scenario applies them all by its plan.
+  @Test(arguments: UInt64(41)...44)
+  func aPrintedCase_doesTheSameAsAScenario(_ seed: UInt64) throws {
+    var swarm = Swarm(seed: seed)
+    swarm.run(until: swarm.simulation.now + .seconds(1))
+    let scenario = try Scenario.read(Array(swarm.caseSoFar.file.utf8), file: "case.yaml")
+    var run = try Simulation(scenario.configuration)
+    run.run(until: .zero + scenario.duration)
+    #expect(run.messageCounts.sent == swarm.simulation.messageCounts.sent)
+    #expect(run.metrics.total.ok == swarm.simulation.metrics.total.ok)
+    #expect(run.lostWrites.latest == swarm.simulation.lostWrites.latest)
   }
 
   /// Each file in `Cases` is a shrunk case that once failed.

@@ -84,11 +84,14 @@ extension Swarm {
       writes.filter { values.contains($0.value) }.map { $0.acknowledged ?? .max }.max() ?? -1
     let missing = writes.filter { $0.invoked > end && $0.acknowledged != nil }
     // Of overlapping writes, of siblings, and of those that one retry undoes, only one need count.
+    // Writes that a queue acknowledged one after the other may overlap at the database.
     let endsWithRetry = values.contains {
       guard case .integer(let value) = $0 else { return false }
       return simulation.world.ledger.isRepeated(UInt64(value))
     }
-    if simulation.settings.storage.versions == .vector || endsWithRetry {
+    if simulation.settings.storage.versions == .vector || endsWithRetry
+      || simulation.world.writeQueue != nil
+    {
       return min(1, missing.count)
     }
     var (count, busyUntil) = (0, Int64.min)
