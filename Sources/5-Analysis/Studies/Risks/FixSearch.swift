@@ -10,7 +10,7 @@ public struct Fix: Equatable, Sendable {
   /// The failure as it was injected into that cluster, with its cost there.
   public let risk: Risk
   fileprivate let before: Risk.Cost
-  /// The median latency of a write without and with the remedy, in milliseconds, if they differ.
+  /// The median latency of a write without and with the remedy, in milliseconds, if it has risen.
   fileprivate let writeLatencies: [Double]
 
   /// What the failure costs with the remedy, and what the remedy costs, in sentences.
@@ -124,10 +124,10 @@ public struct FixSearch {
     guard relief > .none else { return }
     let usual = control?.writeLatency ?? origin.metrics.total.writeLatency.milliseconds(0.5)
     let latencies = [usual, latency].compactMap { $0 }
-    let differ = latencies.count == 2 && abs(latencies[1] - latencies[0]) > latencies[0] / 10
+    let isSlower = latencies.count == 2 && latencies[1] > 1.1 * latencies[0]
     let fix = Fix(
       remedy: remedy, cluster: trial.cluster, risk: tried, before: before,
-      writeLatencies: differ ? latencies : [])
+      writeLatencies: isSlower ? latencies : [])
     if relief == .full { result = .found(fix) } else { partial = partial ?? fix }
   }
 
