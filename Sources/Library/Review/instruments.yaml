@@ -12,7 +12,7 @@ review:
     rumours: So nodes die, or seem to. How many can a quorum do without?
     nobody-noticed: A cache spares the quorum most reads. Which keys does it keep?
     three-slots: That was three keys. How large must a real cache be?
-    a-tenth-of-the-goods: ""
+    a-tenth-of-the-goods: That was the last of the four instruments.
   summary:
     - >
       The ring says where a key lives, gossip says which of those nodes seem alive, and the quorum says how
