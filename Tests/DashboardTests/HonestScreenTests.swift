@@ -63,7 +63,7 @@ import Testing
     let other = try #require(
       text.split(separator: "\n").first { $0.contains("With a") })
     #expect(other.contains("not compared"))
-    #expect(!text.contains("measuring in a fork") && !text.contains("side by side"))
+    #expect(!text.contains("measuring a what-if") && !text.contains("side by side"))
     var state = AppState()
     let context = ReducerContext(size: Size(width: 120, height: 40))
     _ = AppReducer.reduce(&state, .character("V"), simulation, context)

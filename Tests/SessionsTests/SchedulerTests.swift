@@ -90,7 +90,7 @@ import Testing
     let early = live.text
     live.settle()
     let settled = live.text
-    #expect(settled != early && !settled.contains("measuring in a fork"), "\(settled)")
+    #expect(settled != early && !settled.contains("measuring a what-if"), "\(settled)")
     live.session.workspace.drawCache = DrawCache()
     live.session.draw()
     #expect(live.text == settled)

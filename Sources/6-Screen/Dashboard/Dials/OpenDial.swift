@@ -79,7 +79,8 @@ struct OpenDial {
   /// Where the figures come from.
   var source: String {
     !dial.needsForks
-      ? "computed" : reopening.isEmpty ? "measured in forks" : "measured in forks and new clusters"
+      ? "computed"
+      : reopening.isEmpty ? "measured in what-ifs" : "measured in what-ifs and new clusters"
   }
 
   /// The value that Enter would choose. Nil while the cursor is on the present value.

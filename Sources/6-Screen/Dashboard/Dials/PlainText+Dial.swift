@@ -18,7 +18,9 @@ extension PlainText {
     guard let open = OpenDial(state, simulation) else { return [] }
     let dial = open.dial
     guard lesson?.stage != .asking else { return ["The figures are hidden until you predict."] }
-    guard DialStudy.canMeasure(dial, simulation) else { return ["This run is too large to fork."] }
+    guard DialStudy.canMeasure(dial, simulation) else {
+      return ["This run is too large for a what-if."]
+    }
     var study = DialStudy()
     while mayContinue(), study.advance(dial, in: simulation) != .idle {}
     let figures = study.figures(of: dial, in: simulation)

@@ -28,7 +28,7 @@ struct ActionRows {
 
   static func mark(_ key: String) -> Phrase { key == plannedMark ? .soft(key) : .pressed(key) }
 
-  static let tooLarge = "not compared: a fork needs too much memory"
+  static let tooLarge = "not compared: that needs too much memory"
 
   /// Returns the rows for the list of actions, latest first. All changes made by one key press
   /// share a row.

@@ -134,7 +134,7 @@ struct ChoiceBars {
       canvas.text(labels, y + index, label, .soft)
       guard let diagnosis, diagnosis.outcomes.total > 0, !isOutdated else {
         let text =
-          index == 0 ? "measuring" : isMeasured ? "measuring in a fork" : ActionRows.tooLarge
+          index == 0 ? "measuring" : isMeasured ? "measuring a what-if" : ActionRows.tooLarge
         canvas.text(start + 1, y + index, text, .soft, width: width - 1)
         continue
       }

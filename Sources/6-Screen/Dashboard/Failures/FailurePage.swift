@@ -187,7 +187,7 @@ struct FailurePage: Dialog {
       return [
         .strong(
           results?.isMeasured == true
-            ? "No node is left to lose." : "Trying each failure in a fork.")
+            ? "No node is left to lose." : "Trying each failure in a what-if run.")
       ]
     }
     let style: Style = verdict.tone == .bad ? Style(.failed, .bold) : Style(.strong, .bold)

@@ -22,6 +22,10 @@ extension AppState {
     if let view = messageView, !isPlayedInMessages || !view.returnsTo.isEmpty {
       steps += names(view.returnsTo) + ["Messages"]
     }
+    if let view = messageView, case .key = view.query.subject {
+      if view.showsOrders { steps.append("Orders") }
+      if view.showsExample { steps.append("Shortest") }
+    }
     return steps + names(overlays)
   }
 
