@@ -1,6 +1,9 @@
 import ClusterSim
+import MessageDiagrams
 import ScenarioFiles
 import Testing
+
+@testable import Dashboard
 
 /// The headline states, and only panel 6 says what the last action added.
 @Suite struct LastActionTests {
@@ -85,8 +88,10 @@ import Testing
     quiet.expect("+5 K +8 .", says: ["gossip about n1", "suspect"])
     var slow = try ScriptedScreen(product: "postgresql", nodes: "a=3")
     slow.expect("+2 S +3 .", says: [" took ", "while n1 is 10 times slower"])
-    var lagging = try ScriptedScreen(builtIn: "lagging-replica")
-    lagging.expect("+5 P Enter +35 .", says: [], not: ["key user:"])
+    var cut = try LiveDashboard(
+      "lagging-replica", ["workload.rate=20", "replication.reads=primary"])
+    cut.play("+1 P Enter +6 .")
+    #expect(cut.state.messageView?.query.subject == .gossip(cut.simulation.storageNodes[2]))
   }
 
   @Test func keyOfASickShard_isNotServed() throws {
@@ -99,7 +104,7 @@ import Testing
     var screen = try ScriptedScreen(
       yaml:
         "cluster: {nodes: 3}\nworkload: {rate: 50}\nstorage: {read_level: all, write_level: all}")
-    screen.expect("+1 D +6", says: ["the ring has only 2 nodes", "✗ no quorum"])
+    screen.expect("+1 D +6", says: ["the ring has only 2 nodes", "2/2 0% served"])
   }
 
   @Test func raftLearners_areNoVoters() throws {

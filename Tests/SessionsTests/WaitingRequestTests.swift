@@ -34,7 +34,7 @@ import Testing
     screen.expect("+3 \(keys) +8", says: ["waiting", why], not: Self.reassurances)
   }
 
-  /// Half of the requests that begin after the kill hang, so no moment may show a smaller share.
+  /// Four in ten of the reads that begin after the kill hang, so no moment may show a smaller share.
   @Test func shareOfWaitingRequests_isNeverUnderstated() throws {
     var screen = try ScriptedScreen(product: "kafka", nodes: "a=3")
     screen.expect("+2.9 K +2", says: ["Measuring."], not: Self.reassurances)
@@ -42,7 +42,7 @@ import Testing
       let text = screen.text(after: "+0.3")
       let share = try #require(
         text.firstMatch(of: /(\d+)% of (?:reads|requests) have waited/), "\(text)")
-      #expect((40...62).contains(Int(share.1)!), "\(text)")
+      #expect((30...58).contains(Int(share.1)!), "\(text)")
     }
   }
 
@@ -65,7 +65,8 @@ import Testing
         client: {timeout: 10s}
         cache: {enabled: false}
         """)
-    screen.expect("+9", says: ["100% of requests have waited over 1s", "% late"], not: ["Healthy"])
+    screen.expect(
+      "+9", says: ["100% of requests have waited over 1s", "  0% fresh"], not: ["Healthy"])
   }
 
   /// The requests that the old leader holds will time out, although the new one answers others late.

@@ -85,7 +85,12 @@ enum ClusterPanel: Panel {
     canvas.phrase(0, 0, LocationColumns.clientsTitle(scene, location, width: canvas.width))
     let outcomes = scene.diagnosis.byLocation[location]
     let kinds = OutcomeBar.kinds(of: scene.diagnosis.byLocation)
-    OutcomeBar.draw(outcomes, of: kinds, &canvas, 0, 1, width: canvas.width)
+    // A narrow column has room for one bar and its labels. The rows below it tell of failed writes.
+    if canvas.width >= 24 * kinds.count {
+      OutcomeBar.draw(outcomes, of: kinds, &canvas, 0, 1, width: canvas.width)
+    } else {
+      OutcomeBar.draw(outcomes, of: kinds[0], &canvas, 0, 1, width: canvas.width)
+    }
     guard let phase = scene.simulation.metrics.phases.last else { return }
     // The latencies are those since the last action. Not every action begins a phase.
     let start = scene.lesson?.start
@@ -98,20 +103,18 @@ enum ClusterPanel: Panel {
         .value(in: scene.simulation, since: start)
       }.first
     }
-    let possible =
-      scene.simulation.activeFaultTimelines.isEmpty
-      ? (reads: 1, writes: 1) : scene.simulation.availableShare(location: location)
-    for (row, (name, share)) in [("reads", possible.reads), ("writes", possible.writes)]
-      .enumerated()
-    {
-      canvas.text(0, 2 + row, name, .soft)
-      let isFailing = outcomes.failed > 0 && (share == 0 || outcomes.succeeded == 0)
-      let latency = median(name).map { milliseconds -> Phrase in
+    for (row, kind) in RequestKind.allCases.enumerated() {
+      canvas.text(0, 2 + row, kind.plural, .soft)
+      let failed = outcomes[kind].share(\.failed)
+      let failure = ClientsPanel.style(availability: 1 - failed).map {
+        Phrase("\(NumberFormat.percent(failed)) fail", $0)
+      }
+      let latency = median(kind.plural).map { milliseconds -> Phrase in
         let text = Phrase(NumberFormat.duration(milliseconds: milliseconds))
         return .longest([.soft("median ") + text, text], within: canvas.width - 8)
       }
       canvas.phraseRight(
-        canvas.width, 2 + row, isFailing ? .bold("✗ fail", .failed) : latency ?? .soft("-"))
+        canvas.width, 2 + row, failure ?? latency ?? .soft("-"))
     }
   }
 

@@ -123,8 +123,9 @@ extension AppReducer {
     case .kill(let name)?, .freeze(let name)?, .wipe(let name)?, .partition(.isolate(let name))?:
       let host = simulation.hostID(named: name)
       return simulation.storageNodes.first { $0 == host }
-    case .partition?:
-      // Any other partition silences the nodes that reach the fewest others.
+    case .partition? where !simulation.isQuiet:
+      // Any other partition silences the nodes that reach the fewest others. Without traffic, its
+      // story is that of the requests which the user is about to send.
       let nodes = simulation.storageNodes.filter { simulation.host($0).state == .up }
       let reached = nodes.map { node in nodes.count { simulation.reachable(node, $0) } }
       return zip(nodes, reached).filter { $1 < nodes.count }.min { $0.1 < $1.1 }?.0
