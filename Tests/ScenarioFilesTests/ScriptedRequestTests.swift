@@ -55,6 +55,7 @@ import Testing
     try cluster.act("write x as writer holding n2 n3")
     #expect(try cluster.read("x as first from n1 n2") == 1)
     #expect(try cluster.read("x as second from n2 n3") == second)
+    #expect(cluster.simulation.checker.linearizable == (second == 0 ? .no : .yes))
   }
 
   @Test(arguments: ["tcp", "udp"]) func heldWrite_outlastsItsTimeouts(transport: String) throws {

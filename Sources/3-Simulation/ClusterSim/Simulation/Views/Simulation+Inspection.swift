@@ -92,7 +92,11 @@ extension Simulation {
   public var refusedActions: [RefusedAction] { injected.refusedActions }
   /// What was risky about the actions that ran anyway, oldest first.
   public var actionWarnings: [String] { injected.actionWarnings }
-  public var checker: LiveChecker { clients.checker }
+  public var checker: LiveChecker {
+    // The checker puts off a verdict while a write is open, and a held write may stay open for good.
+    heldMessageCount > 0 && world.settings.workload.rate == 0
+      ? clients.checker.concluded() : clients.checker
+  }
 
   /// A bug that a test switches on deliberately, to verify that the correctness checks detect it.
   package var plantedBug: PlantedBug? {
