@@ -44,7 +44,7 @@ extension Dial.Row {
     Dial.Row("stale reads", .share) { run in
       var figure = Figure.stale(run.databaseOutcomes.staleShare)
         .captioned { $0 + " stale" }
-      if run.missesEarlierWrites {
+      if run.missesEarlierWrites, !run.missesLostWrites {
         figure.caption = "\(figure.text) stale (earlier)"
         figure.remark =
           "New writes would be seen, but reads miss those made under earlier settings."
@@ -83,7 +83,7 @@ extension Experiment.Run {
     end.metrics.outcomes.recentInDatabase(end.now - start.now)
   }
 
-  /// Whether reads were stale only because they missed writes that had been lost.
+  /// Whether reads were stale after writes were destroyed, although the settings promise fresh ones.
   fileprivate var missesLostWrites: Bool {
     databaseOutcomes.stale > 0 && end.promises.database.freshReads.holdsInModel
       && end.lostWrites.destroyed > 0

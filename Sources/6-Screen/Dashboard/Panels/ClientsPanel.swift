@@ -90,12 +90,9 @@ enum ClientsPanel: Panel {
       canvas.text(end + 1, y, word, .soft)
     }
     for (y, kind) in RequestKind.allCases.enumerated() {
-      let outcomes = diagnosis.outcomes[kind]
-      let fresh = NumberFormat.percent(outcomes.share(in: .fresh))
-      let style = style(availability: 1 - outcomes.share(\.failed))
+      let fresh = NumberFormat.percent(diagnosis.outcomes[kind].share(in: .fresh))
       canvas.text(0, y, kind.plural, .soft)
-      put(
-        fresh, OutcomeColumn.fresh.word(for: kind), scene.isMeasuring ? nil : style, end: 12, y: y)
+      put(fresh, OutcomeColumn.fresh.word(for: kind), nil, end: 12, y: y)
     }
     let isStale = diagnosis.isStale && !scene.isMeasuring
     let stale = NumberFormat.percent(diagnosis.outcomes.staleShare)
