@@ -217,6 +217,18 @@ struct HeadlessTests {
     #expect(outcome.output.hasSuffix(" min, done\nmy lesson.yaml\ttrue\t100%\n"), "\(outcome)")
   }
 
+  /// `prove-cap` had two steps, and has three.
+  @Test func builtInLesson_thatHasGrown_staysFinished_unlessItWasPlayedSince() {
+    let outcome = Program.shell(
+      """
+      mkdir -p .local/state/clustertop; echo 'prove-cap 2' > .local/state/clustertop/progress
+      "$CT" lessons | grep -c ' prove-cap .* min, done$'
+      echo 'prove-cap 1' > .local/state/clustertop/plays
+      "$CT" lessons | grep -c ' prove-cap .*2 of 3'
+      """)
+    #expect(outcome.output == "1\n1\n", "\(outcome)")
+  }
+
   @Test func themes_toAFile_haveNoColor() {
     let outcome = Program.run("themes")
     #expect(outcome.code == 0)

@@ -66,7 +66,8 @@ import Testing
       advice: "storage.versions=vector", outcome: "lost_items = 0"),
     Experiment(
       lesson: "quorum-is-not-enough",
-      setup: "workload.read_share=80% storage.read_write_back=true", script: "skew n1 500ms, +5",
+      setup: "workload.rate=300 workload.keys=3 storage.blocking_read_repair=true",
+      script: "skew n1 500ms, +5",
       advice: "storage.engine=raft storage.shards=1", outcome: "linearizable"),
     Experiment(
       lesson: "neither-cp-nor-ap",

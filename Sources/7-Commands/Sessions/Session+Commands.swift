@@ -95,6 +95,10 @@ extension Session {
     }
     state.pendingOperation = nil
     guard state.messageView == nil else { return }
-    state.message = Message(.done, answer + ". Enter shows its messages.", operation: asked)
+    // The request may end a lesson's step, and then Enter continues the lesson.
+    state.message =
+      workspace.hasUnfinishedLesson
+      ? Message(.done, answer + ".")
+      : Message(.done, answer + ". Enter shows its messages.", operation: asked)
   }
 }

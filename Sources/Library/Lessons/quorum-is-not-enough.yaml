@@ -1,56 +1,70 @@
+# The bad order is that of DDIA's figure 9-6. Messages 1 and 2 carry the write, 3 and 4 are alice's, and 5 and 6 bob's.
 name: quorum-is-not-enough
 about: Reads overlap writes. Does that act like a single copy?
-cluster:
-  nodes: {east: 3}
-host: {workers: 200, write_service: exponential 40ms}
-storage: {n: 3, r: 2, w: 2, read_targets: quorum}
+nodes: 3
+storage: {n: 3, r: 2, w: 2}
 cache: {enabled: false}
-workload: {rate: 300, read_share: 100%, keys: 3, distribution: uniform}
+workload: {rate: 0}
 lesson:
   title: Is R+W > N linearizable?
   source: ["DDIA 9: Implementing Linearizable Systems"]
   topic: CAP theorem
   review: [CAP Theorem, Consistency]
-  show: cluster
+  show: messages
   steps:
     - say: >
-        With N=3 replicas and R=2 W=2, every read overlaps every acknowledged write. So far clients only
-        read. Let them write, too, to slow disks.
-      control: {share of reads: workload.read_share 100% 80%}
-      predict:
-        ask: What will the consistency checker find?
-        choices:
-          nothing wrong: stale_reads = 0 and linearizable
-          stale reads: stale_reads > 0
-          none stale, not linearizable: stale_reads = 0 and not linearizable
+        You are the network: messages between replicas wait until you deliver them. Write through n1, and leave
+        it unfinished. Let one read see the new value, and a later read, without n1, miss it.
       goal:
-        clients write: settings.workload.read_share <= 80%
-      for: 6s
-      expect: stale_reads = 0 and not linearizable
-      hint: + adds writes.
+        a read has its answer: read_availability(step) > 0%
+        a later one goes back in time: not linearizable
+      hint: w, r, and deliver one of the read's messages. Then choose n2, r, and deliver only its message to n3.
       conclude: >
-        No read was stale, yet {linearizable.violations} of 3 keys aren't linearizable. While a write is on
-        only one replica, one read can see it and a later read can miss it. A single copy never goes back.
-      diagram: violation
-      act: [{set: workload.read_share 80%}]
+        Both reads had a quorum, and neither missed an acknowledged write. Yet the value went back, which it
+        never does in a single copy. R+W > N is not linearizable.
+      act:
+        - {write: x as writer via n1 holding replicas}
+        - {at: 1s, read: x as alice via n1 holding replicas}
+        - {at: 2s, release: 3}
+        - {at: 3s, read: x as bob via n2 holding replicas}
+        - {at: 4s, release: 6}
+      instead:
+        the write arrives first:
+          - {write: x as writer via n1 holding replicas}
+          - {at: 1s, release: 1}
+          - {at: 2s, read: x as alice via n1 holding replicas}
+          - {at: 3s, release: 3}
+          - {at: 4s, read: x as bob via n2 holding replicas}
+          - {at: 5s, release: 6}
+        the second read hears n1:
+          - {write: x as writer via n1 holding replicas}
+          - {at: 1s, read: x as alice via n1 holding replicas}
+          - {at: 2s, release: 3}
+          - {at: 3s, read: x as bob via n2 holding replicas}
+          - {at: 4s, release: 5}
     - say: >
-        New rule: before a read returns a value, it writes that value back to a quorum. Let clients write
-        again.
-      setup: {storage: {read_write_back: true}}
-      control: {share of reads: workload.read_share 100% 80%}
+        The cure: a read whose replicas disagree repairs a quorum before it returns. Turn that on, and every
+        order of these three requests is tried.
+      setup: {}
+      actions:
+        - {at: 1s, write: x as writer via n1 holding replicas}
+        - {at: 2s, read: x as alice via n1 holding replicas}
+        - {at: 3s, release: 3}
+        - {at: 4s, read: x as bob via n2 holding replicas}
+        - {at: 5s, release: 6}
+      control: {blocking read repair: storage.blocking_read_repair false true}
       predict:
-        ask: What will the checker find now?
+        ask: Is a bad order left?
         choices:
-          still not linearizable: not linearizable
-          linearizable, at no cost: linearizable and reads.p99(step) < 20ms
-          linearizable, slower reads: linearizable and reads.p99(step) >= 20ms
+          yes, with a late repair: orders.violations > 0
+          "no": orders.violations = 0
       goal:
-        clients write: settings.workload.read_share <= 80%
-      for: 6s
-      expect: linearizable and reads.p99(step) >= 20ms
-      hint: + adds writes.
+        the cure is on: settings.storage.blocking_read_repair = true
+        "every order is tried, bad ones: {orders.violations}": orders.tried > 0
+      expect: orders.violations = 0
+      hint: + turns it on.
       conclude: >
-        Now whatever one read returns, the next one finds, at a read p99 of {reads.p99(step)}. That holds
-        only while clocks agree, because timestamps order the writes. And "write only if unchanged"
-        (compare-and-set) still needs consensus, such as Raft.
-      act: [{set: workload.read_share 80%}]
+        All {orders.tried} orders are linearizable: what one read returns, the next one finds. That assumes
+        clocks that agree, and disks that survive. "Write only if unchanged" (compare-and-set) still needs
+        consensus, such as Raft.
+      act: [{set: storage.blocking_read_repair true}]

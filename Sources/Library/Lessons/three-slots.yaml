@@ -8,7 +8,6 @@ actions:
   - {at: 1s, read: tea}
   - {at: 2s, read: milk}
   - {at: 3s, read: eggs}
-  - {at: 4s, read: tea}
 lesson:
   title: What does a cache keep?
   source: ["Memcache at Facebook: section 3.2.1, leases (Nishtala et al., 2013)"]
@@ -17,20 +16,48 @@ lesson:
   show: cache
   steps:
     - say: >
-        This cache has three slots, and evicts the least recently used key (LRU). Clients have read tea,
-        milk, eggs, and tea again. Read jam.
+        This cache has three slots, and evicts the least recently used key (LRU). It holds tea, milk and
+        eggs. Read tea again, and then jam.
       predict:
         ask: Which key is evicted?
         choices:
           tea: not cached(tea)
           milk: not cached(milk)
           eggs: not cached(eggs)
-      offer: {read jam: read jam}
+      offer: {read tea: read tea, read jam: read jam}
       goal:
+        tea is a hit: cache.hits(step) > 0 and cached(tea)
         jam is cached: cached(jam)
       expect: not cached(milk)
-      hint: 1 reads jam.
+      hint: Press 1, then 2.
       conclude: >
         tea came first, but its second read made it recent again. That leaves milk. A FIFO cache ignores
         hits, and would have evicted tea.
-      act: [{read: jam}]
+      act: [{read: tea}, {at: 1s, read: jam}]
+      instead:
+        jam first: [{read: jam}, {at: 1s, read: tea}]
+    - say: >
+        A miss fills the cache, and a write invalidates the key. You deliver both messages. Read price, write
+        it, and deliver in an order that leaves the old price cached. Then read again.
+      setup: {}
+      actions: [{at: 1s, write: price as writer}]
+      show: messages
+      goal:
+        a hit is stale: stale_reads.cache > 0
+      hint: r, then w. Select the invalidation, and deliver it with Enter before the fill. Then r.
+      conclude: >
+        The invalidation found nothing to remove, and the late fill stored the old price. It stays until its
+        TTL ends: a stale set. Memcache gives each miss a lease, which an invalidation cancels.
+      act:
+        - {read: price as alice holding c-here}
+        - {at: 1s, write: price as writer holding c-here}
+        - {at: 2s, release: 2}
+        - {at: 3s, release: 1}
+        - {at: 4s, read: price as bob holding c-here}
+      instead:
+        the fill first:
+          - {read: price as alice holding c-here}
+          - {at: 1s, write: price as writer holding c-here}
+          - {at: 2s, release: 1}
+          - {at: 3s, release: 2}
+          - {at: 4s, read: price as bob holding c-here}

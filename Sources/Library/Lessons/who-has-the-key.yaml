@@ -20,23 +20,22 @@ lesson:
   steps:
     - say: >
         A hash gives each key a position on the ring. Its three replicas are the next three nodes
-        clockwise. Write the key at position 65.
+        clockwise, as for user:1. Write the key at position 85.
       predict:
         ask: Which nodes store it?
         choices:
-          D, C and B: nodes.writes(D, step) > 0 and nodes.writes(C, step) > 0 and nodes.writes(B, step) > 0
-          D, E and A: nodes.writes(D, step) > 0 and nodes.writes(E, step) > 0 and nodes.writes(A, step) > 0
+          E, D and C: nodes.writes(E, step) > 0 and nodes.writes(D, step) > 0 and nodes.writes(C, step) > 0
           E, A and B: nodes.writes(E, step) > 0 and nodes.writes(A, step) > 0 and nodes.writes(B, step) > 0
-          only E, the last node: nodes.writes(E, step) > 0 and nodes.writes(A, step) = 0
-      offer: {write key 65: write 65}
+          A, B and C: nodes.writes(A, step) > 0 and nodes.writes(B, step) > 0 and nodes.writes(C, step) > 0
+      offer: {write key 85: write 85}
       goal:
         three replicas have it: nodes.writes(step) >= 3
-      expect: nodes.writes(E, step) > 0 and nodes.writes(A, step) > 0 and nodes.writes(B, step) > 0
+      expect: nodes.writes(A, step) > 0 and nodes.writes(B, step) > 0 and nodes.writes(C, step) > 0
       hint: 1 writes the key.
       conclude: >
-        E, at 80, is the first node after 65: the key's owner. The walk then wraps around to A and B.
+        No node lies after 85, so the walk wraps around to A, the key's owner, and then to B and C.
         Any node can work this out, so no directory is needed.
-      act: [{write: 65}]
+      act: [{write: 85}]
     - say: >
         A read needs two of a key's three replicas (R=2). Make key 25 unreadable, with as few kills
         as you can.

@@ -50,7 +50,8 @@ extension LessonRunner {
     guard instrument == .messages else { return nil }
     // The requests that prepare a step's own cluster are part of its story.
     let begin = step?.cluster == nil ? Instant.zero + Lesson.warmUp : .zero
-    return MessageQuery(.key(keyByHand(in: simulation)), from: begin)
+    let offeredKey = step?.offers.isEmpty == false ? simulation.lastRequestedKey : nil
+    return MessageQuery(.key(offeredKey ?? keyByHand(in: simulation)), from: begin)
   }
 
   /// Whether the learner's writes are appends.

@@ -24,7 +24,7 @@ package struct LessonProgress {
   /// time in nanoseconds and the action.
   private var designs: [String: [Int: StageSolution]] = [:]
 
-  /// How often each lesson with several sets of numbers was begun, stored like `steps`.
+  /// How often a lesson was begun, if it has several sets of numbers or has grown. Stored like `steps`.
   private var plays: [String: Int] = [:]
   /// The user's lesson that each key belongs to. A line has the key, the path, the title and the
   /// fingerprint. A key that isn't listed was stored by an earlier release.
@@ -38,6 +38,12 @@ package struct LessonProgress {
 
     var text: String { StateFolder.read(rawValue, limit: 16 << 20) ?? "" }
   }
+
+  /// The lessons that have grown, with the number of steps that they had before. Their plays have
+  /// been counted ever since, so progress without a count is that of the shorter lesson.
+  static let formerStepCounts = [
+    "a-million-people": 1, "neither-cp-nor-ap": 2, "prove-cap": 2, "url-shortener": 7,
+  ]
 
   /// Loads the saved progress; lines that cannot be read are ignored.
   package static func load() -> LessonProgress {
@@ -56,8 +62,7 @@ package struct LessonProgress {
       let id = Catalog.canonicalName(name)
       progress.record(steps, of: id)
       if Catalog.isFinishedMergedLesson(name, steps: steps) { progress.finished.insert(id) }
-      // This lesson had a single step in the releases that didn't count plays.
-      if id == "a-million-people", steps > 0, progress.plays[id] == nil {
+      if let former = formerStepCounts[id], steps >= former, progress.plays[id] == nil {
         progress.finished.insert(id)
       }
     }

@@ -26,7 +26,8 @@ extension PlayRecord {
   init(_ lesson: ActiveLesson) {
     let runner = lesson.runner
     self.init(steps: runner.stepsDone, isFinished: runner.isComplete, design: lesson.changes)
-    if steps > 0, !runner.lesson.draws.isEmpty { plays = lesson.play + 1 }
+    let hasGrown = LessonProgress.formerStepCounts[lesson.id] != nil
+    if steps > 0, hasGrown || !runner.lesson.draws.isEmpty { plays = lesson.play + 1 }
     for (step, score) in runner.firstScores where step < steps {
       guard let grade = score.grade else { continue }
       predictions[step] = PredictionRecord(
