@@ -13,7 +13,7 @@ lesson:
   show: messages
   steps:
     - say: >
-        You are the network: messages between replicas wait until you deliver them. Write through n1, and leave
+        You are the network: messages between replicas wait until you select and deliver them. Write through n1, and leave
         it unfinished. Let one read see the new value, and a later read, without n1, miss it.
       goal:
         a read has its answer: read_availability(step) > 0%
@@ -44,7 +44,7 @@ lesson:
           - {at: 4s, release: 5}
     - say: >
         The cure: a read whose replicas disagree repairs a quorum before it returns. Turn that on, and every
-        order of these three requests is tried.
+        order of one write and two reads is tried.
       setup: {}
       actions:
         - {at: 1s, write: x as writer via n1 holding replicas}

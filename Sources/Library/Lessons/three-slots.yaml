@@ -37,8 +37,8 @@ lesson:
       instead:
         jam first: [{read: jam}, {at: 1s, read: tea}]
     - say: >
-        A miss fills the cache, and a write invalidates the key. You deliver both messages. Read price, write
-        it, and deliver in an order that leaves the old price cached. Then read again.
+        A miss fills the cache, and a write invalidates the key. Read price, and write it. Select and deliver
+        the two held messages in an order that leaves the old price cached. Then read again.
       setup: {}
       actions: [{at: 1s, write: price as writer}]
       show: messages

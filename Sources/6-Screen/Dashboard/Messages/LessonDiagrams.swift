@@ -48,10 +48,7 @@ extension LessonRunner {
       return query
     }
     guard instrument == .messages else { return nil }
-    // The requests that prepare a step's own cluster are part of its story.
-    let begin = step?.cluster == nil ? Instant.zero + Lesson.warmUp : .zero
-    let offeredKey = step?.offers.isEmpty == false ? simulation.lastRequestedKey : nil
-    return MessageQuery(.key(offeredKey ?? keyByHand(in: simulation)), from: begin)
+    return MessageQuery(.key(keyByHand(in: simulation)), from: .zero + Lesson.warmUp)
   }
 
   /// Whether the learner's writes are appends.
