@@ -11,7 +11,8 @@
 ///
 /// B is the last acknowledged write before the attempt in the order of versions, whichever attempt of B
 /// the replicas hold. Had carol's C replaced B at 3s, only C would be lost. Had nobody heard of C, it
-/// would still be B. Nothing is lost if a write after the attempt replaces B, or if B is stored again.
+/// would still be B. B is not lost if an acknowledged write has replaced any of its attempts, or if it is
+/// stored again.
 struct LateAttempts {
   typealias Acknowledged = (entry: Versioned, at: Int64)
 
@@ -39,6 +40,7 @@ struct LateAttempts {
   private var byKey: [UInt32: [Attempt]] = [:]
 
   var isEmpty: Bool { byKey.isEmpty }
+  func hasAttempts(on key: UInt32) -> Bool { byKey[key] != nil }
   var hasVictims: Bool { byKey.values.joined().contains { $0.victim != nil } }
 
   /// Adds an attempt, which every replica that stores it reports again.
@@ -96,12 +98,20 @@ struct LateAttempts {
       update(key) { attempt in
         guard let victim = attempt.victim, !isAwaited(attempt, key) else { return }
         let (value, record) = (victim.entry.value, retries[victim.entry.value])
-        // Of two writes that have both replaced each other, neither comes before the other.
-        let isReplaced =
-          record.replacedBy.map { attempt.entry.version < $0 || attempt.acknowledgedAt == nil }
-        if isReplaced == true || newest.value == value {
+        if newest.value == value {
           attempt.predecessor = nil
           return
+        }
+        // A write that was replaced is lost only in place of a successor that nobody has heard of.
+        if let successor = record.replacedBy {
+          let isHeard =
+            acknowledged.latest(key)?.write.value != value
+            || acknowledged.newestVersion(of: key, where: { $0.version <= successor }) == successor
+          if isHeard || attempt.entry.version < successor || attempt.acknowledgedAt == nil {
+            attempt.predecessor = nil
+            return
+          }
+          guard waiting[key] == nil else { return }
         }
         guard attempt.entry.version <= newest.version, !evidence.isHeld(value, key: key),
           evidence.isDiscarded(victim.entry.version, key: key),

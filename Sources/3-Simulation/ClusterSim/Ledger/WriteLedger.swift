@@ -77,10 +77,16 @@ struct WriteLedger {
       addLateAttempt(entry, key: key, over: value, wasReplaced: record.replacedBy != nil, at: now)
     case .replaced(let value, let isAcknowledged)?:
       lateAttempts.spare(value, key: key, before: entry.version)
-      guard isRepeated(value) || !isAcknowledged && (clientsRetry || hasRepeats) else { return }
-      retries.update(value) { $0.replacedBy = max($0.replacedBy ?? .none, entry.version) }
+      let mayBeRepeated = isRepeated(value) || !isAcknowledged && (clientsRetry || hasRepeats)
+      if mayBeRepeated || lateAttempts.hasAttempts(on: key) {
+        noteReplaced(value, by: entry.version)
+      }
     case nil: break
     }
+  }
+
+  private mutating func noteReplaced(_ value: UInt64, by version: Version) {
+    retries.update(value) { $0.replacedBy = max($0.replacedBy ?? .none, version) }
   }
 
   /// The leader of a log applies an entry. `wasReplaced` is whether the log has the same write before
@@ -101,6 +107,13 @@ struct WriteLedger {
     let open = conflicts.byKey[key] ?? OpenWrites()
     var predecessor = open.lastAcknowledged(before: entry.version).map {
       (entry: $0.entry, at: $0.acknowledgment.at)
+    }
+    if let value = predecessor?.entry.value,
+      let heir = open.writes.last(where: {
+        $0.ancestor?.entry.value == value && $0.entry.value != value
+      })
+    {
+      noteReplaced(value, by: heir.entry.version)
     }
     if predecessor == nil, !open.hasCompletedWrite(after: entry.version),
       let latest = acknowledged.latest(key), !latest.isLost, latest.version < entry.version
@@ -209,11 +222,8 @@ struct WriteLedger {
   /// lost a conflict.
   mutating func settle(_ evidence: some LedgerEvidence) -> [OpenWrites.Acknowledgment] {
     for victim in lateAttempts.settle(retries, acknowledged, evidence) {
-      // A stranded write is counted already, and so is the loss to a write that came late itself.
-      let value = victim.write.value
-      guard !lost.stranded.contains(where: { $0.value == value }),
-        !lost.latest.contains(where: { $0.cause == .repeated && $0.winner == value })
-      else { continue }
+      // A stranded write is counted already.
+      if lost.stranded.contains(where: { $0.value == victim.write.value }) { continue }
       enter(victim, .repeated, evidence)
     }
     return conflicts.settle(retries, acknowledged, evidence)
