@@ -173,8 +173,7 @@ extension KeyTopic {
           "rejected", .failed,
           because: message.failure - 1 == FailureReason.overloaded.rawValue
             ? "\(sender)'s queue is full."
-            : "\(sender) may not serve this: it is not the primary, or can't reach enough replicas."
-        )
+            : refusalReason(at: from, simulation))
       } else if request.client.isRead {
         row = MessageRow("has \(text(message.entry, simulation))")
         row.value = message.entry.version > .initial ? message.entry.value : 0
@@ -217,6 +216,23 @@ extension KeyTopic {
     case .lease: "\(name) answered alone, because its lease as the leader has not run out."
     case .log, .index: "\(name) answered once a majority had confirmed that it is still the leader."
     }
+  }
+
+  /// Why a server of the key's group refuses a request.
+  private func refusalReason(at host: NodeID, _ simulation: Simulation) -> String {
+    let name = simulation.speaker(host)
+    let servers = simulation.group(ofKey: self.name).flatMap {
+      simulation.replicaGroups.dropFirst($0).first
+    }
+    guard let server = servers?.first(where: { $0.host == host }), server.isReady else {
+      return "\(name) may not serve this now."
+    }
+    if server.role != .primary { return "\(name) is not the primary." }
+    if !server.isServing, simulation.settings.replication.fencing {
+      return
+        "\(name) has lost touch with the majority, so it has fenced itself (replication.fencing)."
+    }
+    return "\(name) may not serve this, because it can't reach enough replicas."
   }
 
   private func writeReason(_ request: Request, at host: NodeID, _ simulation: Simulation) -> String

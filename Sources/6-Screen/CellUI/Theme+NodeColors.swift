@@ -1,6 +1,6 @@
 extension Style {
   /// The number of colors in the family of a location's color.
-  static let familySize = 5
+  static let familySize = 8
 
   /// The color of one node, in the family of its location's color. The last location also gets the
   /// families that no location uses, so with two locations, the second has the violets and the pinks.
@@ -23,14 +23,15 @@ extension Theme {
   /// that mean something else. The first is the location's own color, if that is far enough.
   func nodeColor(_ role: Role, _ number: Int) -> RGB {
     let (own, page) = (self[role], self[.page])
-    let reserved = [Role.fresh, .stale, .failed, .strong].map { self[$0].lab }
+    let outcomes = [Role.fresh, .stale, .failed].map { self[$0].lab }
+    let reserved = outcomes + [self[.strong].lab]
     let otherLocations = (0..<3).map(Role.location).filter { $0 != role }.map { self[$0].lab }
     let variants = own.lab.variants.map(RGB.init).filter { color in
       let lab = color.lab
       let drift = lab.hueDistance(to: own.lab)
       return color.contrast(with: page) >= 4.5
         && otherLocations.allSatisfy { $0.isGray || drift <= 0.15 * lab.hueDistance(to: $0) }
-        && reserved.allSatisfy { $0.isGray || drift <= 0.35 * lab.hueDistance(to: $0) }
+        && outcomes.allSatisfy { $0.isGray || drift <= 0.35 * lab.hueDistance(to: $0) }
     }
     var candidates = ([own] + variants).map { color in
       let lab = color.lab
