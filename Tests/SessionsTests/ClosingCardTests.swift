@@ -17,7 +17,7 @@ import Testing
 
   private func finish(_ dashboard: inout HeadlessDashboard) throws {
     for _ in try #require(dashboard.lesson).lesson.steps {
-      dashboard.press(.character("n"))
+      for key in [Key.character(":"), .paste("skip"), .enter] { dashboard.press(key) }
       try #require(dashboard.lesson?.stage == .concluding)
       dashboard.press(.enter)
     }

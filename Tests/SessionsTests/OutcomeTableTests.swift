@@ -141,7 +141,7 @@ import Testing
     live.session.startLesson(id)
     let steps = try #require(live.session.activeLesson).runner.lesson.steps
     for step in steps[...steps.lastIndex { Self.predictedShare($0) != nil }!] {
-      live.play("n")
+      live.command("skip")
       let runner = try #require(live.session.activeLesson).runner
       try #require(runner.stage == .concluding, "\(live.text)")
       if let (name, location) = Self.predictedShare(step) {

@@ -107,7 +107,7 @@ private struct TruncationSearch {
       if dashboard.lesson?.stage == .asking { dashboard.press(.enter) }
       dashboard.advance(.seconds(2))
       look(at: dashboard, "", after: place + ", running")
-      dashboard.press("n")
+      dashboard.press(": s k i p Enter")
       look(at: dashboard, "", after: place + ", skipped")
       dashboard.press(.enter)
     }
