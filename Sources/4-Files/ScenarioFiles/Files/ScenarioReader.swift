@@ -166,6 +166,10 @@ public struct ScenarioReader {
     _ root: FieldReader.Fields, of own: ClusterConfiguration, _ lessons: LessonReader
   ) throws(ScenarioError) -> Story? {
     guard let node = root.node("story"), knowsNames, knowsEngine else { return nil }
+    guard root.node("opens") != nil else {
+      throw reader.fail(
+        node.position, "a `story` needs its screen; add `opens: {screen: messages}`")
+    }
     let stories = StoryReader(lessons: lessons) { setup, added throws(ScenarioError) in
       var variant = try cluster(root, with: setup.map { [$0] } ?? [])
       var items: [YAMLNode] = []
