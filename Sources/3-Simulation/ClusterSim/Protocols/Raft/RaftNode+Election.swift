@@ -84,8 +84,9 @@ extension RaftNode {
   /// in its own term, which lets entries from earlier terms commit (Ongaro's dissertation, 3.6.2
   /// and 6.4).
   mutating func becomeLeader(_ now: Int64, _ effects: inout [RaftEffect]) {
+    // With `raft.start_with_leader`, the leader of the first term is appointed.
     assert(
-      role == .candidate && disk.vote == me && hasWon,
+      role == .candidate ? disk.vote == me && hasWon : term == 1,
       "Election Safety: a leader has the votes of a majority in its term, including its own")
     role = .leader
     leader = me
