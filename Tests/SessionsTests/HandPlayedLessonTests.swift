@@ -14,7 +14,7 @@ import Testing
   @Test(arguments: [
     ("who-has-the-key", "Enter 1 +1 Enter Down Down K Down K 1 +2 Enter Enter 1 +3", 3),
     ("pass-it-on", "Enter 1 +3 Enter Enter K +7 Enter Enter 1 +5 Enter Enter 1 +7", 4),
-    ("three-slots", "Enter 1 +1 2 +1 Enter r +1 w +1 Down Down Enter +1 Down Enter +1 r +1", 2),
+    ("three-slots", "Enter 1 +1 2 +1 Enter r +1 w +1 G Enter +1 G Enter +1 r +1", 2),
     ("quorum-is-not-enough", "w +1 r +1 Enter +1 Right r +1 Enter +1", 1),
   ])
   func lesson_needsNoCommand(id: String, keys: String, steps: Int) throws {
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test func fillBeforeItsInvalidation_leavesNothingStale() throws {
-    let keys = "n Enter r +1 w +1 Down Enter +1 Down Enter +1 r +1"
+    let keys = "n Enter r +1 w +1 Down Enter +1 r +1 G Enter +1 r +1"
     #expect(try stepsDone("three-slots", keys) == 1)
   }
 }

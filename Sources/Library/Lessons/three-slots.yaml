@@ -43,6 +43,7 @@ lesson:
       actions: [{at: 1s, write: price as writer}]
       show: messages
       goal:
+        both have arrived, and price is cached: messages.held = 0 and messages.lost = 0 and cached(price)
         a hit is stale: stale_reads.cache > 0
       hint: r, then w. Select the invalidation, and deliver it with Enter before the fill. Then r.
       conclude: >
@@ -55,6 +56,18 @@ lesson:
         - {at: 3s, release: 1}
         - {at: 4s, read: price as bob holding c-here}
       instead:
+        no invalidation:
+          - {read: price as alice holding c-here}
+          - {at: 1s, write: price as writer holding c-here}
+          - {at: 2s, release: 1}
+          - {at: 3s, drop: 2}
+          - {at: 4s, read: price as bob holding c-here}
+        a read between the two:
+          - {read: price as alice holding c-here}
+          - {at: 1s, write: price as writer holding c-here}
+          - {at: 2s, release: 1}
+          - {at: 3s, read: price as bob holding c-here}
+          - {at: 4s, release: 2}
         the fill first:
           - {read: price as alice holding c-here}
           - {at: 1s, write: price as writer holding c-here}

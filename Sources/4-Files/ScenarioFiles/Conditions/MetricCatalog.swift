@@ -295,6 +295,9 @@ public enum MetricCatalog {
         return contents.contains { $0.keys.contains(key) } ? 1 : 0
       }),
     ConditionMetric(
+      name: "messages.held", unit: .count, meaning: "messages that wait for a release",
+      source: .cluster { Double($0.heldMessageCount) }),
+    ConditionMetric(
       name: "orders.tried", unit: .count,
       meaning: "orders of the messages of the requests by hand, as `risks --orders` counts them",
       source: .cluster { $0.finishedOrderSearch.map { Double($0.tried) } }),
