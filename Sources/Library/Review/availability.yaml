@@ -183,11 +183,11 @@ review:
       see: nobody-noticed
     Heartbeat:
       means: A message that a node sends regularly to show that it is alive.
-      see: rumours
+      see: pass-it-on
     Gossip:
       means: Spreading information by having each node regularly tell a few random peers what it knows.
       synonyms: [gossip protocol, epidemic protocol]
-      see: rumours
+      see: pass-it-on
     Failure detector:
       means: >
         The rule by which nodes suspect a silent peer and then mark it down, trading speed against false
@@ -206,7 +206,7 @@ review:
         A membership protocol in which each node pings one peer per period, and asks others to try
         before suspecting it.
       related: [Lifeguard]
-      see: rumours
+      see: pass-it-on
     Hinted handoff:
       means: >
         Another node stores the writes that an unreachable replica misses, and delivers them when it
@@ -439,10 +439,10 @@ review:
       see: three-of-five
     Ping:
       means: A message that only asks for a response, to check that a node is reachable.
-      see: rumours
+      see: pass-it-on
     Indirect ping:
       means: In SWIM, asking other nodes to ping a silent one, in case only the direct link is at fault.
-      see: rumours
+      see: pass-it-on
     Piggybacking:
       means: Adding information, such as membership updates, to messages that are sent anyway.
       synonyms: [piggyback]

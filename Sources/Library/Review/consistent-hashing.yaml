@@ -109,7 +109,7 @@ review:
     Hash ring:
       means: The range of a hash function, seen as a circle on which both nodes and keys have positions.
       synonyms: [ring]
-      see: one-server-more
+      see: who-has-the-key
     Token:
       means: In consistent hashing, a position on the ring at which a node's arc ends.
       see: the-wrong-neighbour
