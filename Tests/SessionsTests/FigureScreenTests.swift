@@ -124,5 +124,7 @@ import Testing
     var screen = try ScriptedScreen(yaml: "nodes: 1\nworkload: {rate: 0}")
     screen.expect("O 9 - 6", says: ["Textbook figures", "figure 9-6"], not: ["figure 2"])
     screen.expect("Esc O 1 0 - 6", says: ["figure 9-6"], not: ["figure 9-1"])
+    var lessons = try ScriptedScreen(yaml: "nodes: 1\nworkload: {rate: 0}")
+    lessons.expect("t 1 0 - 6 Enter", says: ["A quorum is not linearizable"])
   }
 }

@@ -40,7 +40,7 @@ extension Theme {
         reserved.map { lab.distance(to: $0) * 0.6 } + otherLocations.map { lab.distance(to: $0) }
       return (color: color, lab: lab, room: distances.min() ?? 0)
     }
-    let isOwnFree = reserved.allSatisfy { own.lab.distance(to: $0) >= 0.005 }
+    let isOwnFree = reserved.allSatisfy { own.lab.distance(to: $0) >= 0.01 }
     var chosen = candidates[0]
     for member in 0...number {
       if member > 0 || !isOwnFree { chosen = candidates.max { $0.room < $1.room } ?? chosen }

@@ -62,10 +62,19 @@ extension LearnMenuState.Search {
         .lowercased()
       return name.count > 2 && words.allSatisfy { text.contains($0) }
     }
+    // A figure's number, in any edition, names it too.
+    let namedFigures = figures.filter { id in
+      let figure = Scenario.figure(id)
+      return id == name
+        || [figure?.source?.text, figure?.story?.alias].contains {
+          $0?.hasSuffix(" " + name) == true
+        }
+          && name.first?.isNumber == true
+    }
     let named =
       course.lessons.filter { $0.id == name || $0.title.lowercased() == name }.map(
         Course.Row.lesson)
-      + figures.filter { $0 == name }.map(Course.Row.figure)
+      + namedFigures.map(Course.Row.figure)
     let exact = results.isName && !results.definitions.isEmpty ? [] : named
     let others = (results.groups + [("Textbook figures", figures.map(Course.Row.figure))]).map {
       group -> LearnMenuState.Group in (group.0, group.1.filter { !exact.contains($0) })
