@@ -46,12 +46,11 @@ lesson:
         The cure: a read whose replicas disagree repairs a quorum before it returns. Turn that on, and every
         order of one write and two reads is tried.
       setup: {}
+      # These come after the warm-up, so that the diagram shows them.
       actions:
-        - {at: 1s, write: x as writer via n1 holding replicas}
-        - {at: 2s, read: x as alice via n1 holding replicas}
-        - {at: 3s, release: 3}
-        - {at: 4s, read: x as bob via n2 holding replicas}
-        - {at: 5s, release: 6}
+        - {at: 6100ms, write: x as writer via n1}
+        - {at: 6200ms, read: x as alice via n1}
+        - {at: 6300ms, read: x as bob via n2}
       control: {blocking read repair: storage.blocking_read_repair false true}
       predict:
         ask: Is a bad order left?
@@ -60,7 +59,7 @@ lesson:
           "no": orders.violations = 0
       goal:
         the cure is on: settings.storage.blocking_read_repair = true
-        "every order is tried, bad ones: {orders.violations}": orders.tried > 0
+        "every order is tried, bad ones: {orders.violations}": succeeded >= 3 and orders.tried > 0
       expect: orders.violations = 0
       hint: + turns it on.
       conclude: >

@@ -45,6 +45,7 @@ lesson:
       goal:
         both have arrived, and price is cached: messages.held = 0 and messages.lost = 0 and cached(price)
         a hit is stale: stale_reads.cache > 0
+      for: 200ms
       hint: r, then w. Select the invalidation, and deliver it with Enter before the fill. Then r.
       conclude: >
         The invalidation found nothing to remove, and the late fill stored the old price. It stays until its

@@ -107,7 +107,7 @@ lesson:
           two replicas: $more_web 1000 $more_nodes 2
           no spare: $web 1000 $more_nodes 3
       goal:
-        "$web web servers are left, now {web.used}": web.used >= $web
+        "at least $web web servers left, now {web.used}": web.used >= $web
         "no link is lost, now {lost_writes}": lost_writes = 0
         "99.9% available afterward, now {availability(recent)}": availability(recent) >= 99.9%
         "p99 within 150ms, now {p99(recent)}": p99(recent) <= 150ms
