@@ -59,7 +59,7 @@ lesson:
           "no": orders.violations = 0
       goal:
         the cure is on: settings.storage.blocking_read_repair = true
-        "every order is tried, bad ones: {orders.violations}": succeeded >= 3 and orders.tried > 0
+        the three requests have ended: succeeded >= 3
       expect: orders.violations = 0
       hint: + turns it on.
       conclude: >

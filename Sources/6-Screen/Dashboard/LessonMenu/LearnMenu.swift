@@ -267,9 +267,11 @@ struct LearnMenu: PageDialog {
       part.placeCursor(0, y)
     }
     let background: Role = isChosen ? .chip : .page
-    part.text(2, y, section.topic.name, (isChosen ? Style.strong : .text).on(background), width: 23)
+    let name = section.topic.name
+    part.text(2, y, name, (isChosen ? Style.strong : .text).on(background), width: part.width - 3)
     let (done, count) = section.lessons.progress
-    guard count > 0 else { return }
+    // A long name takes the room of the count, which the heading also shows.
+    guard count > 0, name.columns <= 23 else { return }
     part.phraseRight(
       part.width - 2, y, Phrase("\(done)/\(count)", done == count ? Style(.fresh) : .soft),
       on: background)
