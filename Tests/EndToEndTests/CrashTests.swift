@@ -7,7 +7,7 @@ struct CrashTests {
     let outcome = Program.shell(
       """
       (cat '\(Program.cases)/crash-rewind.txt'; echo 'run 9s') | "$CT" lesson prove-cap --plain &&
-        "$CT" picture prove-cap --format text --keys 'n Enter Enter { K Space +9'
+        "$CT" picture prove-cap --format text --keys 'n Enter n Enter Enter { K Space +9'
       """)
     #expect(outcome.code == 0 && outcome.output.contains("The step begins here."), "\(outcome)")
   }
