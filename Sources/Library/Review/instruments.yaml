@@ -1,7 +1,7 @@
 name: instruments
 about: The four instruments, first by hand and then under load.
 review:
-  topic: Ring, gossip, quorum, cache
+  topic: The four instruments
   keywords: [instruments]
   path: instruments
   tour:
