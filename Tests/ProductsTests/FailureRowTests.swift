@@ -64,7 +64,8 @@ import Testing
     let scenario = try ProductFailure.scenario("--kind cassandra --nodes 3 --write all")
     let harm = try #require(
       ProductFailure.study(scenario, of: "kill n1").results.rows[0].worst.cost?.worstHarm?.harm)
-    #expect(harm.kind == .failed && harm.requests == .write && harm.share > 0.95)
+    // The latest writes are still waiting for their timeout when the observation ends.
+    #expect(harm.kind == .failedOrWaited && harm.requests == .write && harm.share > 0.95)
   }
 
   @Test(arguments: [

@@ -27,6 +27,6 @@ import Testing
         workload: {rate: 5}
         actions: [{at: 2s, append: cart milk via n1}, {at: 2s, append: cart eggs via n1}]
         """)
-    screen.expect("+5", says: ["1 acknowledged item is lost", "overlapped"])
+    screen.expect("+5", says: ["1 item lost", "overlapped"])
   }
 }

@@ -40,7 +40,7 @@ enum OutcomeBar {
       let end = x + Int((Double(sum) / Double(outcomes.total) * Double(width)).rounded())
       let (area, shade) = column.area
       let cells = Rect(x: from, y: y, width: end - from, height: 1)
-      if column == .waiting {
+      if column == .waiting || column == .late {
         canvas.fill(cells, StackedOutcomes.hatch.scalar, StackedOutcomes.hatch.style)
       } else {
         canvas.fill(cells, " ", Style(.strong, on: area, backgroundShade: shade))
@@ -72,9 +72,8 @@ extension OutcomeColumn {
     switch self {
     case .fresh: (.freshArea, 4)
     case .stale: (.staleArea, 10)
-    case .late: (.track, 0)
     case .failed: (.failedArea, 10)
-    case .waiting: (.page, 0)
+    case .late, .waiting: (.page, 0)
     }
   }
 }
