@@ -72,7 +72,7 @@ struct OrdersCommand {
     lines += [""] + search.plan.requests.map { "  " + $0.text } + [""]
     lines += [
       "An order is a sequence of starts and deliveries, up to the last result. Replies arrive at once.",
-      "Orders that reach the same state share a fork: \(counted(search.states, "state")), "
+      "Orders that reach the same state share a run: \(counted(search.states, "state")), "
         + "of at most \(NumberFormat.count(OrderSearch.maxStates)).",
     ]
     let changes = scenario.configuration.actions.map(\.action).filter { !$0.isOperation }

@@ -3,6 +3,10 @@
 /// Mixing in a word is a bijection on the state, so runs that diverge keep different hashes unless
 /// a later word happens to cancel the difference (probability 2^-64). The hash detects accidental
 /// differences; it is not cryptographic.
+///
+/// Only the build, the scenario, the seed and the actions may decide it. So random numbers come
+/// from streams, one for each purpose, and the simulation never iterates over a `Dictionary` or a
+/// `Set`. Outcomes and causes stay out of it.
 public struct StateHash: Hashable, Sendable {
   private var state: UInt64 = 0x243f_6a88_85a3_08d3
 

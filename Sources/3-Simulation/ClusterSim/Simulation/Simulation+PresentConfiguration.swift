@@ -2,6 +2,7 @@
 extension Simulation {
   /// The cluster as it is now: its settings, data centers, nodes and shards, with its lasting faults
   /// as actions at time zero. The data and the contents of the caches are not part of it.
+  /// Whatever measures or opens a new cluster starts from this, except a restart with `Z`.
   ///
   /// - Parameter keepsPlan: Whether the scenario's remaining actions follow, each after the time
   ///   that is now left until it.

@@ -1,5 +1,8 @@
 extension Simulation.State {
   /// Samples all metrics. Runs twice a second.
+  ///
+  /// It also runs the cluster: it steps machines, reconciles the ring, holds the voters' failovers
+  /// and settles lost writes, so these happen on that grid.
   mutating func takeSample() {
     world.metrics.sample(at: world.now)
     explainStalls()

@@ -1,5 +1,7 @@
 // Changes and looks up the life cycles of hosts.
 extension World {
+  /// This alone changes a host's `Lifecycle`. A host's number is never reused: a removed host stays,
+  /// in the state `left`.
   mutating func transition(_ host: NodeID, _ transition: Lifecycle.Transition) {
     hosts[host.index].lifecycle.apply(transition, at: now)
   }

@@ -3,6 +3,11 @@
 ///
 /// Put state here if several components read it. State that only one component needs stays in
 /// that component.
+///
+/// The world has 6 kB and is passed as `inout`, so a careless call copies it. Code that runs for
+/// every request is therefore `mutating`, or gets only the part that it needs. A class would avoid
+/// that care, but `bench quorum` loses a tenth with it, and the compiler would no longer catch a
+/// read of one fork that changes another.
 struct World {
   let configuration: ClusterConfiguration
   /// The settings as they are now. Actions that add or remove machines keep them up to date.

@@ -4,6 +4,9 @@ import Formatting
 /// The request outcomes during a period, and the causes of the failures, stalls and stale reads
 /// among them. The simulation records those causes as it runs. Every explanation on screen or in a
 /// report is based on a diagnosis.
+///
+/// The latest time slices lack the requests that have neither finished nor stalled, so take shares
+/// only from `outcomes` and `byLocation`.
 public struct Diagnosis: Sendable {
   /// A group of failed or stalled requests, or a group of stale reads, with the same kind of cause.
   /// Each overloaded tier gets its own finding.

@@ -18,6 +18,9 @@ extension Job {
 
 /// A job that nobody waits for. It belongs to a page: it starts when the page opens, writes its
 /// results to the page's `PageState`, and is dropped when the page closes.
+///
+/// It runs in slices of about a millisecond, and only while no key waits and no frame is due. It
+/// asks `hasRoom(forForks:)` before it forks.
 protocol BackgroundJob: Job {
   /// The page that the job should work for now, or nil if none shows its results.
   static func owner(in state: AppState) -> PageID?

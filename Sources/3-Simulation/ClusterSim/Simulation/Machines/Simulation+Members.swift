@@ -16,6 +16,9 @@ extension Simulation.State {
 
   /// Tells `nodes` to leave, and makes `layout` the wanted hosts of the replica groups. A node that
   /// loses its last replica leaves too. On a leaderless ring, `layout` is empty.
+  ///
+  /// This records only what is wanted. The engines compare that with their groups, and take each
+  /// safe step toward it.
   mutating func setMembers(
     _ layout: [[NodeID]] = [], removing nodes: [NodeID] = [], by action: MemberAction
   ) throws(ActionError) {
