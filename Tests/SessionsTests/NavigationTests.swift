@@ -130,7 +130,7 @@ import Testing
     var live = try LiveDashboard("default", Self.light)
     live.play("t")
     #expect(live.text.contains("Textbook figures") && !live.text.contains("Load balancer"))
-    live.play("Tab Tab")
+    live.play("Tab Tab Tab")
     let count = try #require(live.text.firstMatch(of: /On call: 0 of (\d+) lessons/)).1
     #expect(live.text.firstMatch(of: /On call +0\/(\d+)/)?.1 == count, "\(live.text)")
     live.play("End Enter")
