@@ -68,7 +68,8 @@ struct UndoTests {
         case .partition: " halves"
         case .key: fault.verb == "append" ? " cart milk" : " user:1"
         case .newNode: " n9"
-        case .noTarget: ["set": " storage.r 1", "add": " web", "ramp": " 100"][fault.verb] ?? ""
+        case .noTarget:
+          ["set": " storage.r 1", "add": " web", "ramp": " 100", "drop": " 1"][fault.verb] ?? ""
         }
       let action = try ActionGrammar.parse(fault.verb + operand, names: names)
       #expect(UndoRecord(action, before: sim) != nil, "\(fault.verb)")
