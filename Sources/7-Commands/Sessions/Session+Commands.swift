@@ -96,9 +96,7 @@ extension Session {
     state.pendingOperation = nil
     guard state.messageView == nil else { return }
     // The request may end a lesson's step, and then Enter continues the lesson.
-    state.message =
-      workspace.hasUnfinishedLesson
-      ? Message(.done, answer + ".")
-      : Message(.done, answer + ". Enter shows its messages.", operation: asked)
+    let offer = workspace.hasUnfinishedLesson ? "" : " Enter shows its messages."
+    state.message = Message(.done, answer + "." + offer, operation: asked)
   }
 }

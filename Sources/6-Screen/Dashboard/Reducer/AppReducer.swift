@@ -82,7 +82,9 @@ public struct AppReducer {
     case .control("z"): commands.append(.suspend)
     case .mouse(let event): mouse(event)
     default:
-      if let operation, key == .enter, state.line == nil, state.top == nil {
+      if let operation, key == .enter, state.line == nil, state.top == nil,
+        context.lesson?.stage != .concluding
+      {
         openMessages(ofOperation: operation)
       } else {
         press(key)
