@@ -47,6 +47,7 @@ struct ListDialog: Dialog {
   var enterLabel: String
   /// Why Enter does nothing on the selected row, if it does nothing.
   var enterRefusal: String?
+  var enterHelp: String?
   var extraKeys: [ScreenKey] = []
   /// A pane below the list that describes the selected row. `rows` is the pane's minimum and
   /// maximum height.
@@ -115,9 +116,9 @@ struct ListDialog: Dialog {
   }
   var keys: [ScreenKey] {
     let enter = chosenIndex.map { index in
-      ScreenKey.enter(enterLabel, refusal: enterRefusal) { [onEnter] in onEnter(index, &$0) }
+      ScreenKey.enter(enterLabel, help: enterHelp, refusal: enterRefusal) { [onEnter] in onEnter(index, &$0) }
     }
-    return (enterLabel.isEmpty ? [] : [enter].compactMap(\.self)) + [.rows("choose")] + extraKeys
+    return (enterLabel.isEmpty ? [] : [enter].compactMap(\.self)) + [.rows("choose", help: "Select a row.")] + extraKeys
       + [.close()]
   }
 

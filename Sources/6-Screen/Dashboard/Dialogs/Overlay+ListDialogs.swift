@@ -68,6 +68,7 @@ extension Overlay {
       reducer.state.overlays.append(self)
       reducer.edit(all[index].setting)
     }
+    dialog.enterHelp = "Type a new value for the selected setting."
     let chosen = dialog.chosenIndex.map { all[$0].setting }
     dialog.extraKeys = [
       ScreenKey(

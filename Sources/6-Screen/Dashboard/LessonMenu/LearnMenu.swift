@@ -34,7 +34,7 @@ struct LearnMenu: PageDialog {
     let label = chosen?.enterLabel ?? ""
     let enter = ScreenKey.enter(
       label, help: "Open the selected row.", refusal: label.isEmpty ? "" : nil, action: self.enter)
-    if let found { return [enter, .rows("choose")] + keys(among: found.results) }
+    if let found { return [enter, .rows("choose", help: "Select a row.")] + keys(among: found.results) }
     let index = course.sectionIndex(of: row)
     func topic(_ name: String, _ priority: ScreenKey.Priority) -> ScreenKey {
       ScreenKey(name, "topic", priority, help: "Go to another topic.") { key, reducer in
@@ -50,7 +50,7 @@ struct LearnMenu: PageDialog {
         ScreenKey("→", "its lessons", .high) { $1.overlay.isInLeftPane = false },
       ]
       : [
-        enter, .rows("choose", .normal),
+        enter, .rows("choose", .normal, help: "Select a row."),
         ScreenKey("←", "topics", help: "Go to the list of topics. → comes back.") {
           $1.overlay.isInLeftPane = true
         },
