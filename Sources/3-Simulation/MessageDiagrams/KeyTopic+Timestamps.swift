@@ -22,15 +22,26 @@ extension KeyTopic {
         HostLabel(
           state.host, state.text + (byValue[state.text] ?? ""), short: state.short, state.tone)
       }
-      let row = rows[index]
-      guard row.operations.count == 1, let stamp = byOperation[row.operations[0]],
-        row.outcome == .ok || row.value != nil && row.states.isEmpty,
-        row.sender.map(simulation.storageNodes.contains) == true
+      guard rows[index].carriesOneWrite(from: simulation.storageNodes),
+        let stamp = byOperation[rows[index].operations[0]]
       else { continue }
-      rows[index].label += stamp
-      rows[index].shortLabel = row.shortLabel ?? row.label
-      rows[index].explanation += " t is the write's timestamp, in seconds."
+      rows[index].add(timestamp: stamp)
     }
+  }
+}
+
+extension MessageRow {
+  /// Swift 6.3.1 crashed when it optimized this test as part of the loop above.
+  @inline(never)
+  fileprivate func carriesOneWrite(from nodes: [NodeID]) -> Bool {
+    guard let sender, nodes.contains(sender), operations.count == 1 else { return false }
+    return outcome == .ok || value != nil && states.isEmpty
+  }
+
+  fileprivate mutating func add(timestamp: String) {
+    shortLabel = shortLabel ?? label
+    label += timestamp
+    explanation += " t is the write's timestamp, in seconds."
   }
 }
 

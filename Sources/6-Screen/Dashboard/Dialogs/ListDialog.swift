@@ -116,9 +116,13 @@ struct ListDialog: Dialog {
   }
   var keys: [ScreenKey] {
     let enter = chosenIndex.map { index in
-      ScreenKey.enter(enterLabel, help: enterHelp, refusal: enterRefusal) { [onEnter] in onEnter(index, &$0) }
+      ScreenKey.enter(enterLabel, help: enterHelp, refusal: enterRefusal) { [onEnter] in
+        onEnter(index, &$0)
+      }
     }
-    return (enterLabel.isEmpty ? [] : [enter].compactMap(\.self)) + [.rows("choose", help: "Select a row.")] + extraKeys
+    return (enterLabel.isEmpty ? [] : [enter].compactMap(\.self)) + [
+      .rows("choose", help: "Select a row.")
+    ] + extraKeys
       + [.close()]
   }
 

@@ -34,7 +34,9 @@ struct LearnMenu: PageDialog {
     let label = chosen?.enterLabel ?? ""
     let enter = ScreenKey.enter(
       label, help: "Open the selected row.", refusal: label.isEmpty ? "" : nil, action: self.enter)
-    if let found { return [enter, .rows("choose", help: "Select a row.")] + keys(among: found.results) }
+    if let found {
+      return [enter, .rows("choose", help: "Select a row.")] + keys(among: found.results)
+    }
     let index = course.sectionIndex(of: row)
     func topic(_ name: String, _ priority: ScreenKey.Priority) -> ScreenKey {
       ScreenKey(name, "topic", priority, help: "Go to another topic.") { key, reducer in
