@@ -31,8 +31,6 @@ extension KeyTopic {
 }
 
 extension MessageRow {
-  /// Swift 6.3.1 crashed when it optimized this test as part of the loop above.
-  @inline(never)
   fileprivate func carriesOneWrite(from nodes: [NodeID]) -> Bool {
     guard let sender, nodes.contains(sender), operations.count == 1 else { return false }
     return outcome == .ok || value != nil && states.isEmpty

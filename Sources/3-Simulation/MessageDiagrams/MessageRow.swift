@@ -135,7 +135,8 @@ public struct MessageRow: Sendable {
   }
 
   public var sender: NodeID? {
-    if case .message(let host, _) = event { host } else { nil }
+    // The optimizer of Swift 6.3.1 crashes where it inlines this into a loop that changes rows.
+    @inline(never) get { if case .message(let host, _) = event { host } else { nil } }
   }
 
   public var action: Action? {
