@@ -2,6 +2,7 @@ import ClusterSim
 import Consistency
 import FileFormats
 import Formatting
+import HistoryFiles
 import Testing
 
 @testable import Reports
