@@ -30,7 +30,7 @@ struct PlainTests {
     #expect(output.contains("3: isolate, isolates one node"))
     #expect(output.contains("2: n2, node"))
     #expect(output.contains("00:00.0 You: partition isolate n2."))
-    #expect(output.contains("Type a number from 1 to 40."))
+    #expect(output.contains("Type a number from 1 to 41."))
     #expect(
       output.suffix(3) == [
         "List closed.",
