@@ -35,11 +35,11 @@ struct ScriptedScreen {
   }
 
   /// The cluster that `clustertop new` writes, at a quarter of its usual load.
-  init(product: String, nodes: String) throws {
+  init(product: String, nodes: String, _ changes: String...) throws {
     var cluster = UserCluster()
     try cluster.apply(product: product)
     try cluster.apply(nodes: nodes)
-    try self.init(cluster.scenario(), ["workload.rate=150"])
+    try self.init(cluster.scenario(), ["workload.rate=150"] + changes)
   }
 
   /// Presses the keys as `clustertop picture` does, where `+5` waits for five seconds, and returns
