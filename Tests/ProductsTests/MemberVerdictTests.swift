@@ -145,20 +145,29 @@ import Testing
   }
 
   @Test(arguments: [
-    (Paste.replicaSet(hourOld), "kill db2", "assuming db3 stays behind (once caught up: no pause)"),
-    (quorum, "kill s1,kill s2", "assuming ANY 1 (with ANY 2: writes are down)"),
+    (
+      Paste.replicaSet(hourOld), "kill db2",
+      ["assuming db3 stays behind (once caught up: no pause)"]
+    ),
+    (
+      quorum, "kill s1,kill s2",
+      [
+        "assuming ANY 1 (with ANY 2: writes are down)",
+        "assuming no member is missing (the paste can't show dead ones)",
+      ]
+    ),
     (
       Paste.etcd("90000, 90000, memberID:1 alarm:NOSPACE"), "slow b x2",
-      "assuming the alarm 'NOSPACE' is gone (until then: writes are down)"
+      ["assuming the alarm 'NOSPACE' is gone (until then: writes are down)"]
     ),
   ])
   func doubt_standsBesideTheVerdictThatItReverses(
-    _ text: String, _ failure: String, _ expected: String
+    _ text: String, _ failure: String, _ expected: [String]
   ) throws {
     let scenario = try Self.scenario(text)
     var study = AssumptionStudy(
       scenario, risks: try Self.study(scenario, failure).risks, at: .second(5), for: .seconds(15))
     while study.advance(events: .max) {}
-    #expect(study.reversals.map(\.text) == [expected])
+    #expect(study.reversals.map(\.text) == expected)
   }
 }
