@@ -63,15 +63,16 @@ enum SubjectPanel: Panel {
 
   /// Charts the main metric over the last minute, with the user's actions marked below it.
   static func drawChart(_ scene: Scene, _ trace: LessonTrace, _ canvas: inout Canvas) {
-    guard let subject = trace.subject, let first = trace.samples.first, canvas.height > 2,
-      canvas.width > 8
+    guard let subject = trace.subject, let first = trace.samples.first, first.at <= scene.now,
+      canvas.height > 2, canvas.width > 8
     else { return }
     let start = max(first.at, scene.now - .seconds(60))
     let window = max(20, (scene.now - start).seconds)
     let width = canvas.width
     func column(_ at: Instant) -> Int { Int((at - start).seconds / window * Double(width - 1)) }
     var columns = [Double?](repeating: nil, count: width)
-    for index in trace.samples.indices where trace.samples[index].at >= start {
+    // While the run is rewound, the trace still has samples from later.
+    for index in trace.samples.indices where (start...scene.now).contains(trace.samples[index].at) {
       columns[column(trace.samples[index].at)] = trace.value(subject.main, at: index)
     }
     let highest = columns.compactMap { $0 }.max() ?? 0
