@@ -65,7 +65,7 @@ public final class MessageRecorder {
     }
     simulation.state.makeTablesUnique()
     while simulation.eventsProcessed - first < maxEvents,
-      let event = simulation.world.queue.pop(ifAtOrBefore: end.nanoseconds)
+      let event = simulation.state.world.queue.pop(ifAtOrBefore: end.nanoseconds)
     {
       record(event)
     }
@@ -98,7 +98,7 @@ public final class MessageRecorder {
 
   private func begin() {
     isRecording = true
-    simulation.world.sentMessages = []
+    simulation.state.world.sentMessages = []
     faults = FaultSnapshot(simulation)
     _ = changes(of: topic.hosts(in: simulation) + simulation.storageNodes + simulation.cacheServers)
     (settled.initial, initialFaults) = (labels, faults)
@@ -108,7 +108,7 @@ public final class MessageRecorder {
   // MARK: One event
 
   private func record(_ event: Event) {
-    simulation.world.now = Instant(nanoseconds: event.time)
+    simulation.state.world.now = Instant(nanoseconds: event.time)
     let host = event.kind.runsOnHost ? NodeID(event.node) : nil
     // A frozen host postpones its events, so they come by again when it thaws.
     let isPostponed = host.map { simulation.world.hosts[$0.index].state == .frozen } ?? false
@@ -256,7 +256,7 @@ public final class MessageRecorder {
           StoppedMessage(draft: draft, message: message, handle: handle, thread: thread))
       }
     }
-    simulation.world.sentMessages!.removeAll(keepingCapacity: true)
+    simulation.state.world.sentMessages!.removeAll(keepingCapacity: true)
     return stopped
   }
 

@@ -38,7 +38,7 @@ public struct Simulation {
     let orderSearches = OrderSearches()
   }
 
-  private final class Box {
+  final class Box {
     /// Swift's run-time check of exclusive access is not needed here. A box is written only while
     /// one `Simulation` has it, and the compiler checks the access to that value.
     @exclusivity(unchecked) var state: State
@@ -46,7 +46,8 @@ public struct Simulation {
     init(_ state: State) { self.state = state }
   }
 
-  private var box: Box
+  /// Only `MessageDiagrams` reads this directly. Everything else goes through `state`.
+  private(set) var box: Box
 
   var state: State {
     _read { yield box.state }
