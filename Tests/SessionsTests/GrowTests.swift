@@ -35,7 +35,8 @@ import Testing
     /// Walks the diagram to the box in which `A` adds this kind of machine, and presses `A`.
     mutating func add(_ noun: String) throws {
       var stream = RandomStream(seed: 1, purpose: 1)
-      for _ in 0..<500 where !shows("A add a \(noun)") {
+      for _ in 0..<500 {
+        if shows("A add a \(noun)") { break }
         dashboard.press([.left, .right, .up, .down][stream.below(4)])
       }
       let isSelected = shows("A add a \(noun)")
