@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test(arguments: Catalog.lessonNames)
-  func goingBack_inAnyStep_neitherBreaksNorStopsTheLesson(id: String) throws {
+  func goingBack_inAnyStep_neverBreaksTheLesson(id: String) throws {
     Child.useEmptyHome()
     let monkeys = LessonStep.all.filter { $0.lesson == id }.map { step in
       let seed = id.utf8.reduce(UInt64(step.index)) { $0 &* 31 &+ UInt64($1) }
@@ -24,7 +24,9 @@ import Testing
     var dashboard = try #require(monkeys.first.flatMap(KeyTrial.open))
     for monkey in monkeys {
       try #require(dashboard.lesson?.stepIndex == monkey.step)
-      #expect(KeyTrial.play(monkey, from: dashboard) == nil, "\(monkey.presses)")
+      // Only `Trials keys` judges how long a key takes, which depends on the machine.
+      let problem = KeyTrial.play(monkey, from: dashboard)
+      #expect(problem?.hasPrefix("no response") != false, "\(problem ?? ""): \(monkey.presses)")
       dashboard.skipStep()
     }
   }
