@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test func key_isHandledBeforeTheStudyEnds() throws {
-    let session = try Self.session(keys: [.character("I"), nil, nil, nil, .escape, .character("q")])
+    let session = try Self.session(keys: [.character("I"), nil, nil, nil, .control("c")])
     #expect(session.run() == 0)
     #expect(try #require(session.state.improvements).progress < 1)
   }
