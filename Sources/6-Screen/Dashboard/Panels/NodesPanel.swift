@@ -194,9 +194,11 @@ enum NodesPanel: Panel {
     let name = Phrase.bold(
       scene.short(scene.simulation.shortLocationNames[location], 12), .location(location))
     let outcomes = scene.diagnosis.byLocation[location]
-    guard outcomes.total > 0 else { return name }
-    let kind = outcomes.worseKind
-    let availability = outcomes.worst.share(\.succeeded)
+    // One location may have too few writes to show that they fare worse.
+    let kind = outcomes.worseKind ?? scene.diagnosis.worseKind
+    let requests = kind.map { outcomes[$0] } ?? outcomes
+    guard requests.total > 0 else { return name }
+    let availability = requests.share(\.succeeded)
     let style = ClientsPanel.style(availability: availability) ?? .soft
     let percent = Phrase(" \(NumberFormat.percent(availability))", style)
     let word = kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
