@@ -36,7 +36,7 @@ import Testing
 
   /// The diagram as a script, one row per line and without durations.
   private static func script(_ recorder: MessageRecorder) -> String {
-    let name = recorder.simulation.world.name
+    let name = recorder.simulation.state.world.name
     return MessageDiagram(recorder).rows.map { row in
       let arrow = row.fate == .delivered ? " -> " : " -x "
       let hosts = [row.sender, row.receiver].compactMap { $0.map(name) }.joined(separator: arrow)
@@ -117,16 +117,17 @@ import Testing
         let holders = Set(acks.flatMap { [$0.sender!, $0.receiver!] })
         #expect(holders.count > start.settings.storage.n / 2)
         // The history knows only the acknowledgments that reached the leader that took the write.
-        let toServer = acks.filter { run.world.name($0.receiver!) == path.asked[0].node }
+        let toServer = acks.filter { run.state.world.name($0.receiver!) == path.asked[0].node }
         #expect(
-          Set(toServer.map { run.world.name($0.sender!) }).isSubset(of: path.replicas.map(\.node)))
+          Set(toServer.map { run.state.world.name($0.sender!) }).isSubset(
+            of: path.replicas.map(\.node)))
       }
     }
 
     let diagram = MessageDiagram(recorder)
     let states = diagram.states(before: diagram.rows.count)
     for replica in run.replicas(ofKey: key) {
-      let host = run.world.hosts[replica.index]
+      let host = run.state.world.hosts[replica.index]
       let (stored, hinted) = (host.store.get(0), host.hints.latest(0))
       let isHint = !host.hints.isEmpty && stored.version < hinted.version
       #expect(
