@@ -35,7 +35,7 @@ import Testing
 
   @Test func onlyKeysInsideTheViewSendRequests() throws {
     var live = try LiveDashboard("default", ["workload.rate=0"])
-    live.play("+1 . Tab w")
+    live.play("+1 . Tab")
     #expect(live.simulation.actionLog.isEmpty)
     live.play("w +1 Left r +1")
     #expect(
