@@ -1,11 +1,18 @@
 /// Knows which writes were acknowledged, and which of those are lost, as an outside observer would.
 ///
 /// The rest of the simulation reports facts: a write was repeated, stored or acknowledged, copies were
-/// destroyed, a group continued without some writes. The ledger decides who was overwritten, by
-/// `Conflicts` and `LateAttempts`, and counts each write at most once.
+/// destroyed, a group continued from another log. The ledger decides who was overwritten, by `Conflicts`
+/// and `LateAttempts`, and who was left out of a log, by `WriteAudit`. It counts each write at most once.
 struct WriteLedger {
   /// Mistakes that tests plant, to show that the swarm finds them.
   enum Bug: CaseIterable { case dropsEveryOtherLoss, countsLossTwice }
+
+  /// What the event log should say.
+  enum Notice {
+    case inNoLog(group: Int, writes: Int)
+    case missingFromLog(group: Int, earlierWrites: Int)
+    case overflow(BoundedRecord)
+  }
 
   private(set) var lost = LostWrites()
   private(set) var acknowledged = AcknowledgedWrites()
@@ -19,6 +26,11 @@ struct WriteLedger {
   private var retries = RetriedWrites()
   private var conflicts = Conflicts()
   private var lateAttempts = LateAttempts()
+  /// One for each group, if the groups have one primary each.
+  private var audits: [WriteAudit] = []
+  /// The writes that an audit forgot before every member had them.
+  private(set) var unauditedWrites = 0
+  private var notices: [Notice] = []
   var bug: Bug?
 
   /// Whether each write under last-write-wins must be reported as it is stored and completed.
@@ -33,8 +45,15 @@ struct WriteLedger {
   var hasDoomedWrites: Bool { conflicts.hasLosers || hasVictimsOfRetries }
   var hasVictimsOfRetries: Bool { lateAttempts.hasVictims }
   var conflictCounts: (lost: Int, open: Int) { (conflicts.count, conflicts.openCount) }
-  /// The writes that were not checked for conflicts, because too many were open at once.
-  var untrackedWrites: Int { conflicts.untracked }
+  /// The writes that were not checked for loss, because too many were open at once.
+  var untrackedWrites: Int { conflicts.untracked + unauditedWrites }
+  /// Whether the only copy of some acknowledged write is still under way.
+  var hasWritesInDoubt: Bool { !keysInDoubt.isEmpty || audits.contains { $0.doubt != nil } }
+
+  mutating func takeNotices() -> [Notice] {
+    defer { notices = [] }
+    return notices
+  }
 
   // MARK: The life of a write
 
@@ -194,25 +213,26 @@ struct WriteLedger {
     return keysInDoubt
   }
 
-  /// A group continues from a log that lacks exactly these writes, which another server still has.
-  mutating func groupContinued(_ group: Int, without stranded: [LostWrite]) {
-    let counted = Set(lost.latest.map(\.value))
-    lost.setStranded(stranded.filter { !counted.contains($0.value) }, ofGroup: group)
-  }
-
-  /// A write was acknowledged after its group had continued without it.
-  mutating func stranded(_ write: LostWrite) { lost.append(write) }
-
-  /// A retry has stored a write again. If that was lost, returns its former entry.
-  mutating func storedAgain(_ entry: Versioned, key: UInt32, by client: OpenWrites.Acknowledgment)
-    -> LostWrite?
-  {
-    guard let found = lost.remove(entry.value) else { return nil }
+  /// A retry has stored a write again, which is then no longer lost. `group` is given if it has a
+  /// primary, whose log has the write.
+  mutating func storedAgain(
+    _ entry: Versioned, key: UInt32, by client: OpenWrites.Acknowledgment, inLogOf group: Int?
+  ) {
+    if let group, lost.stranded.suffix(LostWrites.kept).contains(where: { $0.value == entry.value })
+    {
+      audits[group].continuation = nil
+    }
+    guard let found = lost.remove(entry.value) else { return }
     acknowledged.markFound(entry.value, key: key)
     var client = client
     client.at = found.acknowledged.nanoseconds
     conflicts.byKey[key]?.acknowledge(entry, client, isRetried: true)
-    return found
+    guard let group else { return }
+    let place = LogPosition(time: entry.version.time)
+    audits[group].follow(
+      LoggedWrite(
+        timeline: place.timelineID, position: place.position, key: key,
+        coordinator: found.coordinator.rawValue, value: entry.value, at: client.at))
   }
 
   /// Whether `settle` has anything to do.
@@ -220,14 +240,17 @@ struct WriteLedger {
 
   /// Counts the overwritten writes that the replicas have discarded. Returns the clients of those that
   /// lost a conflict.
-  mutating func settle(_ evidence: some LedgerEvidence) -> [OpenWrites.Acknowledgment] {
+  mutating func settle(_ evidence: some LedgerEvidence, at now: Instant)
+    -> [OpenWrites.Acknowledgment]
+  {
     for victim in lateAttempts.settle(retries, acknowledged, evidence) {
       // A stranded write is counted already.
       if lost.stranded.contains(where: { $0.value == victim.write.value }) { continue }
       enter(victim, .repeated, evidence)
     }
-    return conflicts.settle(retries, acknowledged, evidence)
-      .filter { enter($0.write, .conflict, evidence) }.map(\.client)
+    let losers = conflicts.settle(retries, acknowledged, evidence)
+    if conflicts.untracked > 0 { overflowed(.openWrites, at: now) }
+    return losers.filter { enter($0.write, .conflict, evidence) }.map(\.client)
   }
 
   @discardableResult
@@ -250,16 +273,100 @@ struct WriteLedger {
     return true
   }
 
+  // MARK: Groups with one primary
+
+  func continuation(of group: Int) -> GroupLogs.Continuation? { audits[group].continuation }
+  /// Why some of the group's writes are only in a message, or nil if none is.
+  func doubt(inGroup group: Int) -> LostWrite.Cause? { audits[group].doubt }
+
+  func has(_ write: LoggedWrite, _ log: ReplicationLog) -> Bool {
+    log.place(of: write, retries) != nil
+  }
+
+  /// The number of the group's acknowledged writes that this log lacks, although another has them.
+  func countMissing(from log: ReplicationLog, inGroup group: Int) -> Int {
+    audits[group].missing(from: log, retries).count { $0.at <= lost.cutoff }
+  }
+
+  mutating func groupAdded() { audits.append(WriteAudit()) }
+
+  mutating func lastGroupRemoved(_ logs: GroupLogs) {
+    enterUnlogged(audits.removeLast().leftBehind(logs), logs.group)
+    lost.setStranded([], ofGroup: logs.group)
+  }
+
+  /// A write was acknowledged that is in the log which its group continues from. Returns false if the
+  /// ledger has to see all logs after all.
+  mutating func logged(_ write: LoggedWrite, inContinuationOf group: Int) -> Bool {
+    guard !audits[group].isFull else { return false }
+    audits[group].follow(write)
+    return true
+  }
+
+  /// A write was acknowledged that may be in a deposed primary's log, or in none.
+  mutating func logged(_ write: LoggedWrite, _ logs: GroupLogs) {
+    let group = logs.group
+    if audits[group].isFull {
+      let forgotten = audits[group].makeRoom(logs, retries)
+      unauditedWrites += forgotten.count
+      overflowed(.unreplicatedWrites, at: logs.now)
+      enterUnlogged(forgotten.lost, group)
+      if !forgotten.lost.isEmpty { groupContinued(logs) }
+    }
+    guard let held = logs.place(of: write, retries) else {
+      return enterUnlogged([audits[group].loss(of: write, .failover, logs)], group)
+    }
+    audits[group].follow(held)
+    if let stranded = audits[group].stranded(held, logs, retries) { lost.append(stranded) }
+  }
+
+  /// Every member has on disk the oldest writes, for as long as `isEverywhere` holds.
+  mutating func replicated(in group: Int, while isEverywhere: (LoggedWrite) -> Bool) {
+    audits[group].release(while: isEverywhere)
+  }
+
+  /// Some keys have moved to another group, with the writes that this log has.
+  mutating func keysLeft(_ group: Int, with log: ReplicationLog, where hasLeft: (UInt32) -> Bool) {
+    let retries = retries
+    audits[group].forget { hasLeft($0.key) && log.place(of: $0, retries) != nil }
+  }
+
+  /// A log has lost entries. The writes with the values `shipped` are on their way to a replica.
+  mutating func entriesLost(_ cause: LostWrite.Cause, _ logs: GroupLogs, shipped: Set<UInt64>) {
+    let gone = audits[logs.group].takeDestroyed(
+      by: cause, logs, shipped: shipped, retries, acknowledged)
+    enterUnlogged(gone, logs.group)
+    groupContinued(logs)
+  }
+
+  /// A group may continue from another log than before.
+  mutating func groupContinued(_ logs: GroupLogs) {
+    let (group, counted) = (logs.group, Set(lost.latest.map(\.value)))
+    let stranded = audits[group].compare(with: logs, retries)
+    lost.setStranded(stranded.filter { !counted.contains($0.value) }, ofGroup: group)
+    guard let earlier = audits[group].takeReleasedLosses(logs, acknowledged) else { return }
+    let before = lost.count
+    destroyed(earlier.lost)
+    if !earlier.isExact { overflowed(.writeHistory, at: logs.now) }
+    notices.append(.missingFromLog(group: group, earlierWrites: lost.count - before))
+  }
+
+  private mutating func enterUnlogged(_ writes: [WriteAudit.Loss], _ group: Int) {
+    guard !writes.isEmpty else { return }
+    destroyed(writes)
+    notices.append(.inNoLog(group: group, writes: writes.count))
+  }
+
   // MARK: Limits
 
   /// Writes that are acknowledged after this time don't count as lost.
   mutating func ignoreWrites(after time: Instant) { lost.cutoff = time.nanoseconds }
 
-  /// A record has forgotten something that could have been lost. Returns false if it has before.
-  mutating func overflowed(_ record: BoundedRecord, at time: Instant) -> Bool {
-    guard !overflows.contains(where: { $0.record == record }) else { return false }
+  /// A record has forgotten something that could have been lost.
+  mutating func overflowed(_ record: BoundedRecord, at time: Instant) {
+    guard !overflows.contains(where: { $0.record == record }) else { return }
     overflows.append((record, time))
+    notices.append(.overflow(record))
     if record != .items { lost.isExact = false }
-    return true
   }
 }

@@ -8,13 +8,13 @@ extension Simulation.State {
     var ledger = WriteLedger()
     swap(&ledger, &world.ledger)
     let before = ledger.lost.overwritten
-    let losers = ledger.settle(self)
+    let losers = ledger.settle(self, at: world.now)
     swap(&ledger, &world.ledger)
     // A leaderless store counts its `conflicts` when it acknowledges a write.
     for client in losers where world.hasGroups {
       world.metrics.discarded(location: Int(client.location), phase: client.phase)
     }
-    if world.ledger.untrackedWrites > 0 { world.noteOverflow(of: .openWrites) }
+    world.logNotices()
     // A healthy cluster may lose a few writes all the time, which must not flood the log.
     let lost = world.ledger.lost.overwritten - before
     if lost >= 10 || lost > 0 && before == 0 {

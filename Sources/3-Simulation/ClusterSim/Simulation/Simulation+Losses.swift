@@ -13,7 +13,7 @@ extension Simulation.State {
   /// write is lost if no copy of it or of a newer version remains. If the only copy is in a message
   /// in flight or in the queue, the key is checked again later.
   mutating func noteLosses(of affected: ContiguousArray<UInt32>, _ cause: LostWrite.Cause) {
-    guard !affected.isEmpty, groups.engine?.detectsLostWrites != true else { return }
+    guard !affected.isEmpty, groups.engine?.reportsLogs != true else { return }
     let keys = Set(affected).sorted()
     guard world.settings.storage.versions != .vector else {
       return noteLostSiblings(of: keys, cause)
@@ -125,7 +125,7 @@ extension Simulation.State {
 
   /// Searches all disks for acknowledged writes that are gone, but that the ledger doesn't list.
   func missingWrites() -> Int {
-    if groups.engine?.detectsLostWrites == true {
+    if groups.engine?.reportsLogs == true {
       return max(0, unservedWrites - world.ledger.lost.stranded.count)
     }
     let (cutoff, keys) = (world.ledger.lost.cutoff, Array(0..<UInt32(world.keys.count)))

@@ -1,3 +1,5 @@
+import Formatting
+
 extension Settings.Storage {
   /// Whether a write waits for its full quorum, and no other node may stand in for a replica.
   @inline(__always)
@@ -89,11 +91,10 @@ extension World {
     ledger.applied(entry, key: key, over: held, wasReplaced: wasReplaced, at: now.nanoseconds)
   }
 
-  /// Called when a retry stores a write again. If that was lost, returns its former entry.
-  @discardableResult
-  mutating func noteStoredAgain(_ entry: Versioned, key: UInt32) -> LostWrite? {
+  /// Called when a retry stores a write again.
+  mutating func noteStoredAgain(_ entry: Versioned, key: UInt32, inLogOf group: Int? = nil) {
     let client = acknowledgment(of: entry, at: now.nanoseconds)
-    return ledger.storedAgain(entry, key: key, by: client)
+    ledger.storedAgain(entry, key: key, by: client, inLogOf: group)
   }
 }
 
@@ -145,8 +146,31 @@ extension World {
 
   /// Call this when a record forgets something that could have been lost.
   mutating func noteOverflow(of record: BoundedRecord) {
-    guard ledger.overflowed(record, at: now) else { return }
-    if record == .items { items.isExact = false }
-    note(.storage, "warning: \(record.warning)")
+    ledger.overflowed(record, at: now)
+    logNotices()
+  }
+
+  /// Reports a fact to the ledger, and logs what that concludes.
+  mutating func report(_ fact: (inout WriteLedger) -> Void) {
+    fact(&ledger)
+    logNotices()
+  }
+
+  mutating func logNotices() {
+    for notice in ledger.takeNotices() {
+      switch notice {
+      case .inNoLog(let group, let writes):
+        note(
+          .storage,
+          "group \(group + 1): \(counted(writes, "acknowledged write")) lost (not in any log)")
+      case .missingFromLog(let group, let writes):
+        note(
+          .storage,
+          "group \(group + 1) continues without \(counted(writes, "earlier acknowledged write"))")
+      case .overflow(let record):
+        if record == .items { items.isExact = false }
+        note(.storage, "warning: \(record.warning)")
+      }
+    }
   }
 }

@@ -351,7 +351,7 @@ extension Clients {
         replicas: groups.servers.replicaNodes(of: operation.key, world))
     }
     let outcome = world.ledger.acknowledge(write, operation, at: world.now.nanoseconds)
-    if world.hasGroups, groups.engine!.detectsLostWrites {
+    if world.hasGroups, groups.engine!.reportsLogs {
       groups.engine!.acknowledged(operation, write, &groups.servers, &world)
     } else {
       switch outcome {

@@ -188,8 +188,8 @@ extension GroupEngine {
 
   private mutating func dropLastGroup(_ servers: inout GroupServers, _ world: inout World) {
     let group = servers.groups.count - 1
-    for server in servers.present(group) { retire(server, &servers) }
     removeLastGroup(&servers, &world)
+    for server in servers.present(group) { retire(server, &servers) }
     servers.removeLastGroup()
     servers.reconciliation!.departing.removeLast()
     world.sharded!.removeLastGroup()

@@ -119,8 +119,8 @@ protocol GroupEngine: SendableMetatype {
 
   // MARK: Lost writes
 
-  /// Whether this engine has its own check for lost acknowledged writes.
-  var detectsLostWrites: Bool { get }
+  /// Whether the ledger looks for acknowledged writes in this engine's logs, and not on the disks.
+  var reportsLogs: Bool { get }
   /// Called when a client receives the acknowledgment of its write.
   mutating func acknowledged(
     _ operation: Operation, _ write: Versioned, _ servers: inout GroupServers,
@@ -202,7 +202,7 @@ extension GroupEngine {
   mutating func forget(_ host: NodeID) {}
   mutating func addHosts(forHosts count: Int, _ servers: GroupServers) {}
 
-  var detectsLostWrites: Bool { false }
+  var reportsLogs: Bool { false }
   mutating func acknowledged(
     _ operation: Operation, _ write: Versioned, _ servers: inout GroupServers,
     _ world: inout World

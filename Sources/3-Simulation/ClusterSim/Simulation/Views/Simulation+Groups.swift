@@ -204,7 +204,7 @@ extension Simulation {
         replication.nodes[$0].role == .primary && !replication.nodes[$0].waitsForReplicas
           && isRunning($0) && !self.groups.servers[$0].isRetired
       },
-      unserved: unservedWrites, auditDropped: replication.auditDropped,
+      unserved: unservedWrites, auditDropped: world.ledger.unauditedWrites,
       worstLagEntries: running.map(\.lagEntries).max() ?? 0,
       worstLag: running.compactMap(\.lag).max() ?? .zero)
   }
@@ -293,6 +293,7 @@ extension Simulation.State {
 
   func unservedWrites(ofGroup group: Int) -> Int {
     guard let engine = groups.engine as? PrimaryReplicaEngine else { return 0 }
-    return engine.unservedWrites(group: group, groups.servers, world)
+    let server = engine.continuation(of: group, groups.servers, world).server
+    return world.ledger.countMissing(from: engine.nodes[server].disk.log, inGroup: group)
   }
 }

@@ -23,9 +23,7 @@ extension Simulation {
 
   /// Whether the only copy of an acknowledged write is still under way, and may yet reach a disk.
   public var hasWritesInDoubt: Bool {
-    let audits = (groups.engine as? PrimaryReplicaEngine)?.audits ?? []
-    return !world.queuedWrites.dropped.isEmpty || !world.ledger.keysInDoubt.isEmpty
-      || audits.contains { $0.pendingCause != nil }
+    !world.queuedWrites.dropped.isEmpty || world.ledger.hasWritesInDoubt
   }
 
   /// A warning for each record that has forgotten something which could have been lost.
@@ -34,9 +32,7 @@ extension Simulation {
   }
 
   /// The writes that were not checked for loss, because too many were open at once.
-  public var untrackedWrites: Int {
-    world.ledger.untrackedWrites + ((groups.engine as? PrimaryReplicaEngine)?.auditDropped ?? 0)
-  }
+  public var untrackedWrites: Int { world.ledger.untrackedWrites }
 
   /// Returns the versions of a key that are stored on a node's disk. A version with an empty vector
   /// clock is the initial value.

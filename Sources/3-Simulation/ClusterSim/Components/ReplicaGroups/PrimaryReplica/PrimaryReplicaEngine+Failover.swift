@@ -15,13 +15,13 @@ extension PrimaryReplicaEngine {
     if failovers.count == Self.maxFailovers {
       failovers.removeFirst()
     }
-    let missing = missingAcknowledgements(group: group, at: server, world)
+    let missing = world.ledger.countMissing(from: nodes[server].disk.log, inGroup: group)
     failovers.append(
       Failover(
         group: group, from: from, to: host, timeline: timeline.number,
         detectedAt: electionBegan[group], promotedAt: world.now, missing: missing)
     )
-    auditContinuation(of: group, servers, &world)
+    reportContinuation(of: group, servers, &world)
     electionBegan[group] = nil
     tellVoters(ofPromoted: server, in: group, at: world.now)
     world.note(

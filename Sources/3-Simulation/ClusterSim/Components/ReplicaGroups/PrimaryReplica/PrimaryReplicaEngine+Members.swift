@@ -114,7 +114,7 @@ extension PrimaryReplicaEngine {
   mutating func noteLeft(
     _ server: Int, leader: Int, _ servers: inout GroupServers, _ world: inout World
   ) {
-    auditLosses(group: servers[server].group, .failover, &servers, &world)
+    reportLostEntries(of: servers[server].group, .failover, servers, &world)
     let slot = servers[server].slot
     act(leader, &servers, &world) { node, _, _ in node.removeLearner(slot) }
   }

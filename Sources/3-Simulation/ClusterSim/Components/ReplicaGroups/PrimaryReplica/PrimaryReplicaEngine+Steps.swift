@@ -129,7 +129,7 @@ extension PrimaryReplicaEngine {
     }
     let write = logged(entry, at: position, server, servers)
     if world.ledger.hasRepeats, nodes[server].role == .primary {
-      auditApplying(write, key: entry.key, at: server, servers, &world)
+      reportApplying(write, key: entry.key, at: server, servers, &world)
     }
     world.storeVersion(write, key: entry.key, at: host)
   }
@@ -331,6 +331,6 @@ extension PrimaryReplicaEngine {
         : "\(world.name(host)) installed a snapshot of group \(message.logGroup + 1) "
           + "(\(counted(payload.keys.count, "key")))"
     )
-    auditLosses(group: message.logGroup, .failover, &servers, &world)
+    reportLostEntries(of: message.logGroup, .failover, servers, &world)
   }
 }

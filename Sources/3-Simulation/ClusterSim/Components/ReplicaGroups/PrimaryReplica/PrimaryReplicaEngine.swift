@@ -13,8 +13,6 @@ struct PrimaryReplicaEngine: LeaderEngine {
   static let maxFailovers = 64
 
   var nodes: ContiguousArray<PrimaryReplicaNode> = []
-  /// For each group, the acknowledged writes that may not have reached every server's log yet.
-  var audits: [WriteAudit] = []
   /// For each group, when the first attempt to elect a new primary began. It is nil if there has
   /// been no attempt since the last promotion.
   var electionBegan: [Instant?] = []
@@ -44,7 +42,6 @@ struct PrimaryReplicaEngine: LeaderEngine {
   var fallbacks = 0
   var entriesShipped = 0
   var acknowledgements = 0
-  var auditDropped = 0
 
   init(_ servers: inout GroupServers, _ world: inout World) {
     if world.settings.replication.decider.hasVoters { voterState = VoterState() }
@@ -53,9 +50,9 @@ struct PrimaryReplicaEngine: LeaderEngine {
 
   /// Creates the state for a new replica group. The group's first server becomes its primary.
   mutating func addGroup(_ servers: inout GroupServers, _ world: inout World) {
-    let group = audits.count
+    let group = addresses.count
     let members = servers.groups[group]
-    audits.append(WriteAudit())
+    world.ledger.groupAdded()
     electionBegan.append(nil)
     addresses.append([])
     for server in members {
@@ -74,13 +71,9 @@ struct PrimaryReplicaEngine: LeaderEngine {
   }
 
   mutating func removeLastGroup(_ servers: inout GroupServers, _ world: inout World) {
-    let group = audits.count - 1
-    // The group's shards took along every write in the log that it continued from.
-    let log = audits[group].continuation.map { nodes[$0.server].disk.log }
-    reportLost(
-      audits[group].entries.filter { log?.contains($0) == false }, group, .failover, &world)
-    world.ledger.groupContinued(group, without: [])
-    audits.removeLast()
+    let group = addresses.count - 1
+    let logs = logs(of: group, servers, world)
+    world.report { $0.lastGroupRemoved(logs) }
     electionBegan.removeLast()
     addresses.removeLast()
     failovers.removeAll { $0.group == group }
@@ -113,7 +106,7 @@ struct PrimaryReplicaEngine: LeaderEngine {
     nodes[server].disk.log.parents = previous.log.parents
     nodes[server].role = .replica
     staged[server] = nil
-    auditLosses(group: servers[server].group, .wiped, &servers, &world)
+    reportLostEntries(of: servers[server].group, .wiped, servers, &world)
   }
 
   /// Call this before a server writes to its disk. The first call after each disk sync saves the
@@ -142,7 +135,7 @@ struct PrimaryReplicaEngine: LeaderEngine {
     // a new rollback point. Otherwise log trimming could remove entries that are needed to roll
     // back after the next crash.
     servers[server].interval = -1
-    auditLosses(group: servers[server].group, .unsynced, &servers, &world)
+    reportLostEntries(of: servers[server].group, .unsynced, servers, &world)
   }
 
   mutating func applySettings(
