@@ -21,32 +21,63 @@ import Testing
     #expect(lost.latest.map(\.value) == [2] && lost.latest.map(\.winner) == [1])
   }
 
-  /// The first attempt of write 1 is delayed until its retry and the later writes have succeeded.
-  /// Each of those replaces the one before, so only the last is lost.
-  @Test(arguments: ["leaderless", "primary-replica", "multi-primary"], 0...3)
-  func lateAttempt_losesOnlyTheLastWrite(_ engine: String, later: Int) throws {
+  /// Three nodes without traffic, and a write of key 0 whose first attempt takes until 6s to arrive.
+  private func clusterWithLateAttempt(_ engine: String) throws -> Simulation {
     var settings = Settings()
     for (path, value) in [
       ("storage.engine", engine), ("storage.shards", "1"), ("cache.enabled", "false"),
-      ("workload.rate", "0"), ("client.retries", "1"), ("client.attempt_timeout", "100ms"),
-      ("network.transport", "udp"),
+      ("workload.rate", "0"), ("workload.keys", "1"), ("workload.read_share", "0%"),
+      ("client.retries", "1"), ("client.attempt_timeout", "100ms"), ("network.transport", "udp"),
     ] { try settings.set(path, to: value) }
     var simulation = try Simulation(
       ClusterConfiguration(
         name: "test", seed: 1, locations: [.init(name: "east")],
         nodes: (1...3).map { .init(name: "n\($0)", location: "east") }, settings: settings))
     simulation.run(until: .second(2))
-    for node in 1...3 { try simulation.inject(.delay(host: "n\(node)", by: .seconds(2))) }
+    for node in 1...3 { try simulation.inject(.delay(host: "n\(node)", by: .seconds(4))) }
     simulation.state.beginOperation(.write, key: 0)
     try simulation.inject(.heal(fault: nil))
+    return simulation
+  }
+
+  /// The retry of write 1 succeeds, and then the later writes do. Each of those replaces the one before, so
+  /// only the last is lost. Raft remembers write 1, and doesn't apply it again.
+  @Test(arguments: ["leaderless", "primary-replica", "multi-primary", "raft"], 0...3)
+  func lateAttempt_losesOnlyTheLastWrite(_ engine: String, later: Int) throws {
+    var simulation = try clusterWithLateAttempt(engine)
     for _ in 0..<later {
       simulation.run(until: simulation.now + .milliseconds(400))
       try simulation.inject(.write(key: simulation.keyName(0), via: "n1"))
     }
-    simulation.run(until: .second(8))
+    simulation.run(until: .second(10))
     try #require(simulation.metrics.total.ok == 1 + later && simulation.metrics.total.retries == 1)
-    #expect(simulation.lostWrites.latest.map(\.value) == (later == 0 ? [] : [UInt64(1 + later)]))
+    let isLost = later > 0 && engine != "raft"
+    #expect(simulation.lostWrites.latest.map(\.value) == (isLost ? [UInt64(1 + later)] : []))
     #expect(simulation.areLostWritesSettled)
+  }
+
+  @Test func lateAttempt_thatRaftHasForgotten_losesTheLastWrite() throws {
+    var simulation = try clusterWithLateAttempt("raft")
+    simulation.run(until: simulation.now + .milliseconds(400))
+    try simulation.inject(.set(path: "workload.rate", value: "1000"))
+    simulation.run(until: .second(5))
+    try simulation.inject(.set(path: "workload.rate", value: "0"))
+    simulation.run(until: simulation.now + .milliseconds(500))
+    try simulation.inject(.write(key: simulation.keyName(0), via: "n1"))
+    simulation.run(until: .second(10))
+    let writes = simulation.metrics.total.ok
+    try #require(writes > RaftWrites.window && writes == simulation.metrics.total.begun)
+    let lost = simulation.lostWrites
+    #expect(lost.latest.map(\.value) == [UInt64(writes)] && lost.latest.map(\.winner) == [1])
+    #expect(lost.count(.repeated) == 1 && simulation.areLostWritesSettled)
+  }
+
+  /// Bob's write is the only one that doesn't wait in the queue, and the last of the run.
+  @Test func writePastTheQueue_isLostToAnOlderOne() throws {
+    let simulation = try run("write-past-the-queue")
+    let lost = simulation.lostWrites
+    #expect(lost.count == 1 && lost.count(.repeated) == 1)
+    #expect(lost.latest.map(\.value) == [simulation.clients.nextWrite])
   }
 
   @Test func writeWhoseOnlyCopyIsHeld_isInDoubtUntilItArrives() throws {
@@ -70,10 +101,12 @@ import Testing
 
   @Test func slowReplica_returnsToTheInSyncSet() throws {
     var simulation = try run("slow-replica-returns")
+    let engine = try #require(simulation.groups.engine as? PrimaryReplicaEngine)
+    #expect(engine.voterState?.inSync.map(\.count) == [3])
     let before = simulation.metrics.total
     simulation.run(until: simulation.now + .seconds(20))
-    let period = simulation.metrics.total.since(before)
-    #expect(period.writeLatency.count > 40 && period.ok == period.operations)
+    let total = simulation.metrics.total
+    #expect(total.since(before).writeLatency.count > 40 && total.operations - total.ok == 0)
   }
 
   /// The west had one replica of each key, and gets two empty ones. The east drops one of its three.

@@ -80,6 +80,9 @@ import Testing
     }
     private var attempts: [Version: Attempt] = [:]
     private var held: [NodeID: Versioned] = [:]
+    /// The values of which an attempt arrived after a newer version. It was answered without being
+    /// stored, and is ordered before that version, so the disks don't show its fate.
+    private(set) var unstored: Set<UInt64> = []
 
     /// The values in the order of their acknowledgments.
     private(set) var acknowledged: [UInt64] = []
@@ -102,33 +105,48 @@ import Testing
           attempts[before.version]?.successors.append(now.version)
         }
       }
+      sim.world.messages.visit { _, message in
+        if message.entry.version > .initial, attempts[message.entry.version] == nil {
+          unstored.insert(message.entry.value)
+        }
+      }
     }
 
-    /// The acknowledged values for which no attempt is still stored or was replaced by a write that
-    /// saw it. A write that arrived after a newer one was never stored, and is ordered before it.
-    /// With `byHeardWrites`, a write is not replaced by a line that no client ever heard of.
-    func lost(byHeardWrites: Bool, _ sim: Simulation) -> Set<UInt64> {
-      let last = sim.world.hosts[sim.storageNodes[0].index].store.get(0).value
+    /// The acknowledged values of which no attempt is still stored, or was replaced by a write that saw it.
+    func certainlyLost(_ sim: Simulation) -> Set<UInt64> {
+      gone(sim) { own in !own.contains(where: \.isReplaced) }.subtracting(unstored)
+    }
+
+    /// The acknowledged values whose last attempt no line of writes continues that a client has heard of.
+    func possiblyLost(_ sim: Simulation) -> Set<UInt64> {
       func isContinued(_ attempt: Attempt) -> Bool {
-        guard byHeardWrites else { return attempt.isReplaced }
-        return attempt.successors.count > 1
+        attempt.successors.count > 1
           || attempt.successors.map { attempts[$0]! }.contains {
-            $0.entry.value == last || acknowledged.contains($0.entry.value) || isContinued($0)
+            $0.entry.value == last(sim) || acknowledged.contains($0.entry.value) || isContinued($0)
           }
       }
-      return Set(
+      return gone(sim) { own in own.last.map(isContinued) == false }.union(unstored)
+    }
+
+    private func gone(_ sim: Simulation, where isLost: ([Attempt]) -> Bool) -> Set<UInt64> {
+      Set(
         acknowledged.filter { value in
           let own = attempts.values.filter { $0.entry.value == value }
-          return value != last && !own.isEmpty && !own.contains(where: isContinued)
+          return value != last(sim) && isLost(own.sorted { $0.entry.version < $1.entry.version })
         })
+    }
+
+    private func last(_ sim: Simulation) -> UInt64 {
+      sim.world.hosts[sim.storageNodes[0].index].store.get(0).value
     }
   }
 
-  /// To repeat one seed, narrow the range.
+  /// In seed 141, a write of a losing line is acknowledged after its successor. In 166, a line forks at a
+  /// write that nobody hears of. In 180, a slow write is ordered between a retry and its victim.
   @Test func randomPartitionsAndRetries_reportExactlyWhatIsLost() throws {
     var lost = 0
     var repeats = 0
-    for seed in 1...30 as ClosedRange<UInt64> {
+    for seed in Array(1...45) + [141, 166, 180] as [UInt64] {
       var sim = try cluster(seed, east: 2, west: 2, [("workload.read_share", "0%")])
       sim.recordHistory(limit: 100_000, includeTraces: false)
       var stream = RandomStream(seed: seed, purpose: 79)
@@ -164,13 +182,12 @@ import Testing
       let reported = Set(sim.lostWrites.latest.map(\.value))
       // A loss to a skewed clock shows in the order of the acknowledgments, and not on the disks.
       let clocks = sim.lostWrites.latest.filter { $0.cause == .clocks }.map(\.value)
-      let missed = watch.lost(byHeardWrites: false, sim).subtracting(reported)
+      let missed = watch.certainlyLost(sim).subtracting(reported)
       // The write before an unacknowledged one counts only if the ledger is sure that it is gone.
-      let extra = reported.subtracting(
-        watch.lost(byHeardWrites: true, sim).union(clocks))
+      let extra = reported.subtracting(watch.possiblyLost(sim)).subtracting(clocks)
       #expect(missed.isEmpty && extra.isEmpty, "seed \(seed): missed \(missed), extra \(extra)")
       #expect(sim.lostWrites.count == reported.count, "seed \(seed)")
-      lost += reported.count
+      lost += watch.certainlyLost(sim).count
       repeats += sim.metrics.total.retries
     }
     #expect(lost > 30 && repeats > 200, "\(lost) lost, \(repeats) retries")

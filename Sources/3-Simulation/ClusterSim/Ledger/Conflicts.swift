@@ -88,7 +88,8 @@ struct Conflicts {
         // A write loses only with its last attempt, and only if none of them was replaced.
         let survives =
           record.isRepeated
-          && (record.replacedBy != nil || open.hasOtherAttempt(of: write.entry, except: closed))
+          && (record.replacedBy != nil || open.hasOtherAttempt(of: write.entry, except: closed)
+            || evidence.newestCopy(of: key).value == write.entry.value)
         if !survives {
           count += 1
           // An earlier write of the line may have come back by a retry of its own.

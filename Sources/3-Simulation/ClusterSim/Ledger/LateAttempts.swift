@@ -11,8 +11,8 @@
 ///
 /// B is the last acknowledged write before the attempt in the order of versions, whichever attempt of B
 /// the replicas hold. Had carol's C replaced B at 3s, only C would be lost. Had nobody heard of C, it
-/// would still be B. B is not lost if an acknowledged write has replaced any of its attempts, or if it is
-/// stored again.
+/// would still be B. B is not lost if its own retry makes it the newest again, or if one of its attempts was replaced and a
+/// newer write is acknowledged.
 struct LateAttempts {
   typealias Acknowledged = (entry: Versioned, at: Int64)
 
@@ -55,12 +55,16 @@ struct LateAttempts {
 
   /// Called when a write is acknowledged that an attempt may have overwritten already.
   mutating func acknowledge(_ write: Acknowledged, key: UInt32, invoked: Int64) {
+    var displaced: [Attempt] = []
     update(key) { attempt in
       guard invoked <= attempt.storedAt, write.entry.version < attempt.entry.version,
         attempt.predecessor?.entry.version ?? .none < write.entry.version
       else { return }
+      // Had this write replaced the one that the attempt found, that one would have been spared.
+      if attempt.predecessor?.entry.value == attempt.held { displaced.append(attempt) }
       attempt.predecessor = write
     }
+    if !displaced.isEmpty { byKey[key]! += displaced }
   }
 
   /// The attempt of an acknowledged write that was stored before `write` began, but has a later

@@ -54,6 +54,8 @@ struct OpenWrites {
     /// The last acknowledged write of the line that only this write continues. That one is lost in
     /// its place if no client ever hears of this one.
     fileprivate(set) var ancestor: Acknowledged?
+    /// The latest writes of that line after `ancestor`, which no client has heard of so far.
+    fileprivate(set) var unheard: [Versioned] = []
 
     /// The last acknowledged write of this write's line, which may be the write itself.
     var lastAcknowledged: Acknowledged? {
@@ -64,6 +66,19 @@ struct OpenWrites {
 
     /// The write that this one loses to, unless another replaces it first.
     var winner: Versioned? { next?.conflicts == true ? next?.entry : nil }
+
+    fileprivate mutating func continueLine(of parent: Write) {
+      ancestor = parent.lastAcknowledged
+      unheard = parent.acknowledgment == nil ? parent.unheard.suffix(15) + [parent.entry] : []
+    }
+
+    /// Lets the line begin with one of the unheard writes, if it has that one. Without an acknowledgment,
+    /// the line begins after it, because another write continues it too.
+    fileprivate mutating func cutLine(at value: UInt64, _ acknowledgment: Acknowledgment?) {
+      guard let index = unheard.lastIndex(where: { $0.value == value }) else { return }
+      ancestor = acknowledgment.map { (unheard[index], $0) }
+      unheard.removeFirst(index + 1)
+    }
 
     fileprivate func receipt(at host: NodeID) -> Receipt? { receipts.first { $0.host == host } }
   }
@@ -142,13 +157,14 @@ struct OpenWrites {
       return .undid(held.value)
     }
     let isAcknowledged = parent.map { writes[$0].acknowledgment != nil } ?? true
-    for index in position(of: held.version)..<writes.count
-    where writes[index].ancestor?.entry == held {
-      writes[index].ancestor = nil
+    for index in position(of: held.version)..<writes.count {
+      if writes[index].ancestor?.entry == held { writes[index].ancestor = nil }
+      writes[index].cutLine(at: held.value, nil)
     }
     if let parent {
       if !write.isReplaced, !writes[parent].isReplaced {
-        writes[own].ancestor = writes[parent].lastAcknowledged
+        let parent = writes[parent]
+        writes[own].continueLine(of: parent)
       }
       writes[parent].isReplaced = true
       if writes[parent].completedAt != nil { writes.remove(at: parent) }
@@ -163,7 +179,16 @@ struct OpenWrites {
       }
     } else if let index = index(of: write.version) {
       writes[index].acknowledgment = acknowledgment
+      return
     }
+    for index in (isRetried ? 0 : position(of: write.version))..<writes.count {
+      writes[index].cutLine(at: write.value, acknowledgment)
+    }
+  }
+
+  /// Records that the writes after this version are gone, so it loses to none of them.
+  mutating func spare(_ version: Version) {
+    if let index = index(of: version) { writes[index].next = nil }
   }
 
   /// The last acknowledged write of the line that ends just before `version`.

@@ -21,6 +21,11 @@ struct WriteAudit {
 
   mutating func follow(_ write: LoggedWrite) { writes.append(write) }
 
+  mutating func followInDoubt(_ write: LoggedWrite) {
+    writes.append(write)
+    doubt = doubt ?? .failover
+  }
+
   /// Stops following the oldest writes for as long as they are safe.
   mutating func release(while isSafe: (LoggedWrite) -> Bool) {
     while let write = writes.first, isSafe(write) {

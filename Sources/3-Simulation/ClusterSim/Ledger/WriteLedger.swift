@@ -145,6 +145,22 @@ struct WriteLedger {
     lateAttempts.add(attempt, key: key)
   }
 
+  /// The database has stored a write that the queue acknowledged at `acknowledgedAt`, in place of one that
+  /// began after that and went past the queue.
+  mutating func delivered(
+    _ entry: Versioned, key: UInt32, acknowledgedAt: Int64,
+    over overtaker: LateAttempts.Acknowledged,
+    at now: Int64
+  ) {
+    if retries[overtaker.entry.value].replacedBy == entry.version {
+      retries.update(overtaker.entry.value) { $0.replacedBy = nil }
+    }
+    let attempt = LateAttempts.Attempt(
+      entry: entry, storedAt: now, acknowledgedAt: acknowledgedAt, held: 0, wasReplaced: false,
+      predecessor: overtaker)
+    lateAttempts.add(attempt, key: key)
+  }
+
   /// A client has heard that its write succeeded.
   @inline(__always)
   mutating func acknowledge(_ write: Versioned, _ operation: Operation, at now: Int64)
@@ -204,6 +220,16 @@ struct WriteLedger {
     for key in values.keys.sorted() { acknowledged.markLost(values: values[key]!, key: key) }
   }
 
+  /// This version is the newest that is left of a key. If it was counted as overwritten while a copy was
+  /// still under way, the writes that took its place are gone, and it is not lost after all.
+  mutating func survived(_ version: Version, key: UInt32) {
+    conflicts.byKey[key]?.spare(version)
+    guard lost.overwritten > 0, let value = acknowledged.lostValue(at: version, key: key),
+      lost.remove(value) != nil
+    else { return }
+    acknowledged.markFound(value, key: key)
+  }
+
   /// The only copy of a key's latest write is under way.
   mutating func doubt(_ key: UInt32, _ cause: LostWrite.Cause) { keysInDoubt.append((key, cause)) }
 
@@ -227,6 +253,8 @@ struct WriteLedger {
     var client = client
     client.at = found.acknowledged.nanoseconds
     conflicts.byKey[key]?.acknowledge(entry, client, isRetried: true)
+    // A late attempt with a newer version will take its place again, as when a new primary replays both.
+    lateAttempts.acknowledge((entry, client.at), key: key, invoked: .min)
     guard let group else { return }
     let place = LogPosition(time: entry.version.time)
     audits[group].follow(
@@ -303,8 +331,10 @@ struct WriteLedger {
     return true
   }
 
-  /// A write was acknowledged that may be in a deposed primary's log, or in none.
-  mutating func logged(_ write: LoggedWrite, _ logs: GroupLogs) {
+  /// A write was acknowledged that may be in a deposed primary's log, or in none: a primary can die
+  /// while its answer is under way.
+  mutating func logged(_ write: LoggedWrite, _ logs: GroupLogs, isShipped: @autoclosure () -> Bool)
+  {
     let group = logs.group
     if audits[group].isFull {
       let forgotten = audits[group].makeRoom(logs, retries)
@@ -314,6 +344,7 @@ struct WriteLedger {
       if !forgotten.lost.isEmpty { groupContinued(logs) }
     }
     guard let held = logs.place(of: write, retries) else {
+      if isShipped() { return audits[group].followInDoubt(write) }
       return enterUnlogged([audits[group].loss(of: write, .failover, logs)], group)
     }
     audits[group].follow(held)

@@ -128,6 +128,7 @@ extension World {
     let writes = ledger.acknowledged.newer(than: version, key: key).reversed().map {
       lostWrite($0.write, key: key, acknowledged: $0.at, cause)
     }
+    ledger.survived(version, key: key)
     lose(writes, key: key)
     if ledger.acknowledged.hasForgotten(newerThan: version, key: key) {
       noteOverflow(of: .writeHistory)

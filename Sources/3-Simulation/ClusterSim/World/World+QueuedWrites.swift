@@ -56,10 +56,29 @@ extension World {
     (deferred.hasDroppedWrites, deferred.isEmpty) = (true, false)
   }
 
+  /// Called when a write is acknowledged that didn't go through the queue, such as one sent `via` a node.
+  @inline(never)
+  mutating func noteWritePastQueue(_ entry: Versioned, _ operation: Operation) {
+    if let write = queuedWrites.overtake(by: entry, operation, at: now.nanoseconds) {
+      reportLateDelivery(write)
+    }
+  }
+
+  private mutating func reportLateDelivery(_ write: QueuedWrites.Write) {
+    guard let client = write.acknowledgment, let storage = write.storage,
+      let overtaker = write.overtaker, overtaker.entry.version < storage.version
+    else { return }
+    queuedWrites.forgetOvertaker(of: write.key)
+    ledger.delivered(
+      Versioned(version: storage.version, value: write.value), key: write.key,
+      acknowledgedAt: client.at, over: overtaker, at: now.nanoseconds)
+  }
+
   /// Starts tracking a queued write as an ordinary acknowledged write. Does nothing until the write
   /// has been both acknowledged to its client and stored in the database.
   mutating func finishIfComplete(_ write: QueuedWrites.Write) {
     guard let client = write.acknowledgment, let storage = write.storage else { return }
+    reportLateDelivery(write)
     let operation = Operation(
       kind: .write, location: client.location, phase: client.phase, process: 0, key: write.key,
       invoked: storage.began, frontier: .none, acknowledgedSet: 0, value: write.value,

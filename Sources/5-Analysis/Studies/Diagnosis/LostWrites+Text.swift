@@ -15,7 +15,7 @@ extension LostWrite.Cause {
     case .splitBrain: "Split brain: a deposed primary went on acknowledging writes."
     case .conflict: "Of two writes that didn't know each other, last-write-wins kept one."
     case .queue: "The message queue dropped those writes after acknowledging them."
-    case .repeated: "A client's retry of an older write overwrote a newer one."
+    case .repeated: "A late attempt of an older write overwrote a newer one."
     }
   }
 

@@ -35,10 +35,12 @@ extension Swarm {
     // A write whose only copy is under way is not counted yet, and the run says so.
     let isFinal = outcome.checkedRest || simulation.areLostWritesSettled
     var (atLeast, atMost) = (0, 0)
+    // A primary that lacks replicas may never apply what it has logged and acknowledged.
+    let logged = copies(in: .logs)
     for (number, values) in finalValues.enumerated() {
       let key = simulation.keyName(UInt32(number))
       guard let own = writes[key] else { continue }
-      let missing = isFinal ? countMissing(own, given: values) : 0
+      let missing = isFinal ? countMissing(own, given: values.union(logged[number])) : 0
       let entries = listed.filter { $0.key == key }
       expect(!isListWhole || entries.count >= missing, "a lost write is not in the ledger")
       let readable = outcome.checkedRest ? values : []
@@ -58,23 +60,26 @@ extension Swarm {
   /// For each key, the values that a read could return. In a cluster at rest, those are on the key's
   /// replicas. In another, any copy may yet win.
   private var finalValues: [Set<HistoryValue>] {
+    guard outcome.checkedRest else { return copies(in: .all) }
     let world = simulation.world
-    let keys = Array(0..<UInt32(world.keys.count))
-    var values = keys.map { _ in Set<HistoryValue>() }
-    func add(_ key: UInt32, _ entry: Versioned) {
-      guard Int(key) < values.count else { return }
-      values[Int(key)].formUnion(world.values(in: entry).filter { $0 != 0 }.map(HistoryValue.init))
+    return (0..<UInt32(world.keys.count)).map { key in
+      let replicas = simulation.groups.servers.replicaNodes(of: key, world)
+      return Set(replicas.flatMap { values(in: world.hosts[$0.index].store.get(key)) })
     }
-    guard outcome.checkedRest else {
-      simulation.state.visitCopies(in: .all, of: keys, add)
-      return values
+  }
+
+  /// For each key, the values that it has in these places.
+  private func copies(in places: CopyPlaces) -> [Set<HistoryValue>] {
+    let keys = Array(0..<UInt32(simulation.world.keys.count))
+    var found = keys.map { _ in Set<HistoryValue>() }
+    simulation.state.visitCopies(in: places, of: keys) { key, entry in
+      if Int(key) < found.count { found[Int(key)].formUnion(values(in: entry)) }
     }
-    for key in keys {
-      for node in simulation.groups.servers.replicaNodes(of: key, world) {
-        add(key, world.hosts[node.index].store.get(key))
-      }
-    }
-    return values
+    return found
+  }
+
+  private func values(in entry: Versioned) -> [HistoryValue] {
+    simulation.world.values(in: entry).filter { $0 != 0 }.map(HistoryValue.init)
   }
 
   /// The number of a key's writes that are certainly lost: they were acknowledged, and began after each

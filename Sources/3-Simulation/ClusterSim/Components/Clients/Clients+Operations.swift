@@ -284,7 +284,11 @@ extension Clients {
         noteStale(operation, message, since: since, behind: 1, isOvertaken: true, &world)
       }
     case .write where message.isQueued: world.acknowledgeQueuedWrite(operation)
-    case .write: finishWrite(operation, message.entry.version, &groups, &world)
+    case .write:
+      finishWrite(operation, message.entry.version, &groups, &world)
+      guard !world.queuedWrites.isEmpty else { return }
+      let write = Versioned(version: message.entry.version, value: operation.value)
+      world.noteWritePastQueue(write, operation)
     }
   }
 

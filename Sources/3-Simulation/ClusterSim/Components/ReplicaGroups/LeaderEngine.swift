@@ -29,6 +29,8 @@ protocol LeaderEngine: GroupEngine {
     from leader: Int, to successor: Int, _ servers: inout GroupServers, _ world: inout World)
   /// Whether the server may be given the leadership without an operator's order.
   func maySucceed(_ server: Int) -> Bool
+  /// Whether the group has recorded another leader elsewhere than in its members' logs.
+  func isDeposed(_ leader: Int, _ servers: GroupServers) -> Bool
   /// Called after a server has left its group.
   mutating func noteLeft(
     _ server: Int, leader: Int, _ servers: inout GroupServers, _ world: inout World)
@@ -56,6 +58,7 @@ extension LeaderEngine {
   static var reusesSlots: Bool { true }
 
   func maySucceed(_ server: Int) -> Bool { true }
+  func isDeposed(_ leader: Int, _ servers: GroupServers) -> Bool { false }
 
   /// Returns the leader that may change the replica group's membership, or nil if there is none.
   /// Only the leader with the newest term qualifies. Without fencing, a deposed primary may still
@@ -65,7 +68,7 @@ extension LeaderEngine {
   ) -> Int? {
     guard let leader = leader(of: group, &servers, &world) else { return nil }
     let latest = servers.running(group, &world).compactMap { ledTerm(of: $0) }.max()
-    return ledTerm(of: leader) == latest ? leader : nil
+    return ledTerm(of: leader) == latest && !isDeposed(leader, servers) ? leader : nil
   }
 
   func refreshVoters(of group: Int, _ servers: inout GroupServers, _ world: inout World) {

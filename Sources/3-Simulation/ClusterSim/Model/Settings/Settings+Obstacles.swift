@@ -78,14 +78,15 @@ extension Settings {
     func add(_ paths: String..., text: String) { found.append((paths, text)) }
     let options = primaryReplicaOptions
     let needed = "replication.min_in_sync is \(replication.minInSync), but "
+    let outcome = options.mode == .async ? "no write can be read" : "every write fails"
     if options.commitsAtInSyncSet, options.minInSync > replicas {
       add(
         "replication.min_in_sync", "storage.n",
-        text: needed + "the replication factor is \(replicas), so every write fails")
+        text: needed + "the replication factor is \(replicas), so \(outcome)")
     } else if options.commitsAtInSyncSet, options.minInSync > replication.maxInSync {
       add(
         "replication.min_in_sync", "replication.max_in_sync",
-        text: needed + "replication.max_in_sync is \(replication.maxInSync), so every write fails")
+        text: needed + "replication.max_in_sync is \(replication.maxInSync), so \(outcome)")
     }
     if options.mode == .semiSync, !options.fallsBack, replicas == 1 {
       add(

@@ -182,6 +182,16 @@ struct AcknowledgedWrites {
     return version
   }
 
+  /// The value of the write with this version, if that is on record and counted as lost.
+  func lostValue(at version: Version, key: UInt32) -> UInt64? {
+    var value: UInt64?
+    visit(key) { advance in
+      if advance.version == version, advance.isLost { value = advance.write.value }
+      return advance.version > version
+    }
+    return value
+  }
+
   /// Whether writes that may be newer than `version` have dropped out of the history.
   func hasForgotten(newerThan version: Version, key: UInt32) -> Bool {
     var isCutShort = false
@@ -194,30 +204,30 @@ struct AcknowledgedWrites {
 
   /// Marks an acknowledged write as permanently lost.
   mutating func markLost(_ version: Version, key: UInt32) {
-    markLost(key, while: { $0 >= version }, where: { $0.version == version })
+    mark(isLost: true, key, while: { $0 >= version }, where: { $0.version == version })
   }
 
   mutating func markLost(values: Set<UInt64>, key: UInt32) {
-    markLost(key, while: { _ in true }, where: { values.contains($0.value) })
+    mark(isLost: true, key, while: { _ in true }, where: { values.contains($0.value) })
   }
 
-  /// Lets the key's latest write be lost again, if it has this value.
+  /// Lets a write that has come back be lost again.
   mutating func markFound(_ value: UInt64, key: UInt32) {
-    guard latest(key)?.write.value == value else { return }
-    advances[slot(Int(key), counts[Int(key)] - 1)].isLost = false
+    mark(isLost: false, key, while: { _ in true }, where: { $0.value == value })
   }
 
-  private mutating func markLost(
-    _ key: UInt32, while isInRange: (Version) -> Bool, where isLost: (Versioned) -> Bool
+  private mutating func mark(
+    isLost: Bool, _ key: UInt32, while isInRange: (Version) -> Bool,
+    where isMeant: (Versioned) -> Bool
   ) {
     let index = Int(key)
     guard index < counts.count else { return }
     for age in 0..<min(counts[index], UInt32(Self.kept)) {
       let slot = slot(index, counts[index] - 1 - age)
       guard isInRange(advances[slot].version) else { return }
-      if isLost(advances[slot].write) { advances[slot].isLost = true }
+      if isMeant(advances[slot].write) { advances[slot].isLost = isLost }
     }
-    older.markLost(key: index, while: isInRange, where: isLost)
+    older.mark(isLost: isLost, key: index, while: isInRange, where: isMeant)
   }
 
   /// Visits a key's recorded acknowledged writes in descending version order, until `body` returns

@@ -21,7 +21,7 @@ public struct LostWrite: Sendable, Equatable {
     case splitBrain
     /// Neither this write nor the next one knew the other, and last-write-wins kept that one.
     case conflict
-    /// A client retried an older write, and the retry overwrote this one.
+    /// An older write was retried, or waited in the queue, and then overwrote this one.
     case repeated
     /// The write was still in a message queue that was purged or lost its memory.
     case queue
@@ -87,7 +87,7 @@ public struct LostWrites: Sendable {
   public func count(_ cause: LostWrite.Cause) -> Int { counts[Int(cause.rawValue)] }
   public var overwritten: Int { count(.conflict) + count(.clocks) + count(.repeated) }
   public var destroyed: Int { count - overwritten }
-  /// The lost writes that are not stranded. Only a late retry of one of them lowers this.
+  /// The lost writes that are not stranded. Only a late copy of one of them lowers this.
   public var permanent: Int { count - stranded.count }
 
   /// The causes that have lost writes, the most frequent first.
@@ -113,7 +113,7 @@ public struct LostWrites: Sendable {
     latest.append(write)
   }
 
-  /// Takes one of the `latest` writes out of the ledger, because a retry has stored it again.
+  /// Takes one of the `latest` writes out of the ledger, because it has come back.
   mutating func remove(_ value: UInt64) -> LostWrite? {
     guard let index = latest.lastIndex(where: { $0.value == value }) else { return nil }
     tally(latest[index], by: -1)

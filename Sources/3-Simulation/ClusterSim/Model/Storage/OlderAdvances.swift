@@ -50,15 +50,16 @@ struct OlderAdvances {
     }
   }
 
-  /// Marks some of the key's recorded writes as permanently lost, beginning with the newest.
-  mutating func markLost(
-    key index: Int, while isInRange: (Version) -> Bool, where isLost: (Versioned) -> Bool
+  /// Marks some of the key's recorded writes as lost or not, beginning with the newest.
+  mutating func mark(
+    isLost: Bool, key index: Int, while isInRange: (Version) -> Bool,
+    where isMeant: (Versioned) -> Bool
   ) {
     var number = index < last.count ? last[index] : 0
     while let (chunk, offset) = position(of: number) {
       let write = chunks[chunk][offset].advance.write
       guard isInRange(write.version) else { return }
-      if isLost(write) { chunks[chunk][offset].advance.isLost = true }
+      if isMeant(write) { chunks[chunk][offset].advance.isLost = isLost }
       number = chunks[chunk][offset].previous
     }
   }

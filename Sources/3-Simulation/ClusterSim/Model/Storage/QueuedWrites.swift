@@ -10,6 +10,8 @@ struct QueuedWrites {
     let value: UInt64
     var acknowledgment: Acknowledgment?
     var storage: Storage?
+    /// The newest write to the key that began after the acknowledgment, and went past the queue.
+    var overtaker: (entry: Versioned, at: Int64)?
   }
 
   /// The message queue's acknowledgment of a write. `at` is when the client received it, in
@@ -76,6 +78,30 @@ struct QueuedWrites {
     byKey[key]![index].storage = storage
     stored.append((key, storage.at))
     return byKey[key]![index]
+  }
+
+  /// Records that a write which went past the queue was acknowledged. Returns a queued write that has
+  /// overwritten it already.
+  mutating func overtake(by entry: Versioned, _ operation: Operation, at now: Int64) -> Write? {
+    let key = operation.key
+    for index in byKey[key]?.indices ?? 0..<0 {
+      var write = byKey[key]![index]
+      guard write.acknowledgment?.at ?? .max < operation.invoked,
+        write.overtaker?.entry.version ?? .none < entry.version
+      else { continue }
+      write.overtaker = (entry, now)
+      guard let storage = write.storage else {
+        byKey[key]![index] = write
+        continue
+      }
+      if entry.version < storage.version { return write }
+    }
+    return nil
+  }
+
+  /// Called when the key's overtaking write is overwritten, which happens only once.
+  mutating func forgetOvertaker(of key: UInt32) {
+    for index in byKey[key]?.indices ?? 0..<0 { byKey[key]![index].overtaker = nil }
   }
 
   /// Removes and returns a queued write that the database will never store. Returns nil if the

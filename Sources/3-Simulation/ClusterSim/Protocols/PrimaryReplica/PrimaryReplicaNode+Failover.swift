@@ -108,6 +108,12 @@ extension PrimaryReplicaNode {
     seen = max(seen, message.promised)
     if now - message.sentAt >= electionTimeout { hadLateVote = true }
     guard election != nil, election!.timeline == message.timeline else { return }
+    // A server that doesn't vote hears of no elections, so it may have asked for a timeline that another
+    // candidate has used. An operator's order is not repeated by a timer.
+    if election!.isManual, !message.isGranted, message.promised > message.timeline {
+      election = nil
+      return startElection(now, isManual: true, &effects)
+    }
     election!.responded.insert(Int(message.from))
     if message.hearsPrimary { election!.wasHeard = true }
     let other = LogStatus(

@@ -2,9 +2,14 @@
 extension RaftNode {
   /// Whether the log entry that set the current voters is committed. If it is, no membership change
   /// is in progress.
-  var votersAreCommitted: Bool {
-    (disk.log.voters(upTo: commit) ?? disk.baseVoters) == voters
-  }
+  var votersAreCommitted: Bool { committedVoters == voters }
+
+  private var committedVoters: SlotSet { disk.log.voters(upTo: commit) ?? disk.baseVoters }
+
+  /// A server whose removal isn't committed still stands for election, without a vote of its own
+  /// (Ongaro's dissertation, section 4.2.2). Say A logs its removal from {A, B}, and steps down before B
+  /// has the entry. B needs A's vote, and can't get it with the shorter log, so only A can lead.
+  var mayCampaign: Bool { isVoter || committedVoters.contains(Int(me)) }
 
   /// Whether the leader has committed an entry in its own term. Until then, starting a membership
   /// change is unsafe. An earlier leader's change could still commit, and the two configurations'

@@ -156,7 +156,7 @@ struct RaftNode {
       guard now >= electionDue else { return }
       resetElectionTimer(now, &stream)
       leader = nil
-      guard isVoter else { return }
+      guard mayCampaign else { return }
       if options.preVote {
         startPreVote(now, &stream, &effects)
       } else {

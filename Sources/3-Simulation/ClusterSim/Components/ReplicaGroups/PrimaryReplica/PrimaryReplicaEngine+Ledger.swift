@@ -34,17 +34,15 @@ extension PrimaryReplicaEngine {
       return
     }
     let logs = logs(of: group, servers, world)
-    world.report { $0.logged(write, logs) }
+    world.report { $0.logged(write, logs, isShipped: shippedValues.contains(write.value)) }
   }
 
   /// Call this after a disk of the group has lost data, or has left the group.
   func reportLostEntries(
     of group: Int, _ cause: LostWrite.Cause, _ servers: GroupServers, _ world: inout World
   ) {
-    var shipped: Set<UInt64> = []
-    payloads.visit { shipped.formUnion($0.content.entries.lazy.map(\.value)) }
     let logs = logs(of: group, servers, world)
-    world.report { $0.entriesLost(cause, logs, shipped: shipped) }
+    world.report { $0.entriesLost(cause, logs, shipped: shippedValues) }
   }
 
   func reportContinuation(of group: Int, _ servers: GroupServers, _ world: inout World) {
@@ -125,6 +123,13 @@ extension PrimaryReplicaEngine {
       promotions: failovers.filter { $0.group == group }.map { ($0.timeline, $0.promotedAt) },
       generations: generations(in: group, servers, world), shardOfKey: world.sharded!.shardOfKey,
       keyNames: world.keys.names, now: world.now)
+  }
+
+  /// The values of the writes that are on their way to a replica.
+  private var shippedValues: Set<UInt64> {
+    var values: Set<UInt64> = []
+    payloads.visit { values.formUnion($0.content.entries.lazy.map(\.value)) }
+    return values
   }
 
   /// The log that the group continues from. That is not the log of a primary that was deposed or that

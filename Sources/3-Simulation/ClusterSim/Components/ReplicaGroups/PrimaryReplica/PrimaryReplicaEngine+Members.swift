@@ -98,6 +98,10 @@ extension PrimaryReplicaEngine {
     nodes[server].exceptions.allowsHandover(to: Int(nodes[server].me))
   }
 
+  func isDeposed(_ leader: Int, _ servers: GroupServers) -> Bool {
+    voterState.map { $0.primaries[servers[leader].group] != leader } == true
+  }
+
   /// Suspends `replication.fail_back` in each group whose original primary is being resized or
   /// removed. Otherwise that server would get the role back as soon as it had handed it over.
   mutating func updateFailBack(_ servers: GroupServers, _ world: inout World) {

@@ -105,6 +105,7 @@ extension RaftEngine {
         version: Version(time: Int64(time), node: entry.host), value: entry.value)
       if entry.outcome == .applied {
         if world.ledger.hasRepeats, ledTerm(of: server) == entry.term {
+          if world.ledger.isRepeated(write.value) { world.noteStoredAgain(write, key: entry.key) }
           world.noteApplying(write, key: entry.key, at: host)
         }
         world.storeVersion(write, key: entry.key, at: host)
