@@ -88,6 +88,16 @@ import Testing
     #expect(simulation.lostWrites.count == 0 && simulation.areLostWritesSettled)
   }
 
+  /// Write 2 is destroyed at once. Write 1 is in doubt until its held copy meets a dead node.
+  @Test func earlierWriteWhoseOnlyCopyIsHeld_isLostWithThatCopy() throws {
+    var simulation = try run("held-copy-of-an-earlier-write")
+    #expect(simulation.lostWrites.latest.map(\.value) == [2] && !simulation.areLostWritesSettled)
+    try simulation.inject(.kill(host: "n3"))
+    try simulation.inject(.release)
+    simulation.run(until: simulation.now + .seconds(1))
+    #expect(simulation.lostWrites.latest.map(\.value) == [2, 1] && simulation.areLostWritesSettled)
+  }
+
   @Test(arguments: [("removed-group-changes-members", 2), ("removed-group-needs-a-replica", 4)])
   func groupThatIsBeingRemoved_handsOverItsShards(_ name: String, groups: Int) throws {
     var simulation = try run(name)

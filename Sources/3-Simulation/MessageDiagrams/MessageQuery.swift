@@ -160,7 +160,7 @@ extension Simulation {
 
   /// Whether the workload sends requests for this key.
   public func hasTraffic(on key: String) -> Bool {
-    (settings.workload.rate > 0 || settings.workload.greedyRate > 0)
+    settings.workload.hasTraffic
       && world.keys.number(of: key).map { $0 < settings.workload.keys } == true
   }
 

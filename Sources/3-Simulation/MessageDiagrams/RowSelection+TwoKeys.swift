@@ -4,8 +4,7 @@ extension Simulation {
   /// The other key, if there is no traffic and the requests so far have used exactly one other.
   public func secondKey(besides key: String) -> String? {
     let others = Set(pastActions.compactMap(\.action.requestedKey)).subtracting([key])
-    let hasTraffic = settings.workload.rate > 0 || settings.workload.greedyRate > 0
-    return !hasTraffic && others.count == 1 ? others.first : nil
+    return !settings.workload.hasTraffic && others.count == 1 ? others.first : nil
   }
 }
 

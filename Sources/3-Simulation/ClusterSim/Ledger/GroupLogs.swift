@@ -39,9 +39,8 @@ struct GroupLogs {
   let store: ReplicaStore
   /// The group's recent promotions, oldest first.
   let promotions: [(timeline: Int, at: Instant)]
-  /// How often each shard has moved, or nil if another group has it.
-  let generations: [Int?]
-  let shardOfKey: ContiguousArray<UInt16>
+  /// How often a key's shard has moved, or nil if another group has it.
+  let generation: (_ key: UInt32) -> Int?
   let keyNames: ContiguousArray<String>
   let now: Instant
 

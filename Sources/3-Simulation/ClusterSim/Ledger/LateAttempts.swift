@@ -11,8 +11,11 @@
 ///
 /// B is the last acknowledged write before the attempt in the order of versions, whichever attempt of B
 /// the replicas hold. Had carol's C replaced B at 3s, only C would be lost. Had nobody heard of C, it
-/// would still be B. B is not lost if its own retry makes it the newest again, or if one of its attempts was replaced and a
-/// newer write is acknowledged.
+/// would still be B. B is not lost if its own retry makes it the newest again, or if one of its attempts
+/// was replaced and a newer write is acknowledged.
+///
+/// A write that waits in the message queue has been acknowledged too, so the same rule applies when it
+/// takes the place of one that went past the queue.
 struct LateAttempts {
   typealias Acknowledged = (entry: Versioned, at: Int64)
 

@@ -156,7 +156,7 @@ struct WriteAudit {
     var lost: [Loss] = []
     var isExact = true
     for key in 0..<UInt32(logs.keyNames.count) {
-      guard let generation = logs.generations[Int(logs.shardOfKey[Int(key)])] else { continue }
+      guard let generation = logs.generation(key) else { continue }
       let held = acknowledged.newestVersion(of: key) {
         let place = LogPosition(time: $0.version.time)
         // A write from before the shard's last move came into this log with the shard.

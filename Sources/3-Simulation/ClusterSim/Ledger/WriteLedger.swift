@@ -20,7 +20,7 @@ struct WriteLedger {
   private(set) var overflows: [(record: BoundedRecord, at: Instant)] = []
   /// When and why copies of writes were last destroyed, in nanoseconds.
   private(set) var lastDestruction = (at: Int64.min, cause: LostWrite.Cause.wiped)
-  /// The keys whose latest acknowledged write is on no disk, but was still in a message or in the queue
+  /// The keys with an acknowledged write that is on no disk, but was still in a message or in the queue
   /// when last checked. `cause` applies if that copy is lost too.
   private(set) var keysInDoubt: [(key: UInt32, cause: LostWrite.Cause)] = []
   private var retries = RetriedWrites()
@@ -149,8 +149,7 @@ struct WriteLedger {
   /// began after that and went past the queue.
   mutating func delivered(
     _ entry: Versioned, key: UInt32, acknowledgedAt: Int64,
-    over overtaker: LateAttempts.Acknowledged,
-    at now: Int64
+    over overtaker: LateAttempts.Acknowledged, at now: Int64
   ) {
     if retries[overtaker.entry.value].replacedBy == entry.version {
       retries.update(overtaker.entry.value) { $0.replacedBy = nil }
@@ -230,7 +229,7 @@ struct WriteLedger {
     acknowledged.markFound(value, key: key)
   }
 
-  /// The only copy of a key's latest write is under way.
+  /// The only copy of one of a key's writes is under way.
   mutating func doubt(_ key: UInt32, _ cause: LostWrite.Cause) { keysInDoubt.append((key, cause)) }
 
   /// Returns the keys in doubt, which the caller must check again.

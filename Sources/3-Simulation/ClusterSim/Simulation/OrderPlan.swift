@@ -62,7 +62,7 @@ public struct OrderPlan: Equatable, Sendable {
       return "trying every order needs storage.engine leaderless, not "
         + settings.storage.engine.rawValue
     }
-    guard settings.workload.rate > 0 || settings.workload.greedyRate > 0 else { return nil }
+    guard settings.workload.hasTraffic else { return nil }
     let path = settings.workload.rate > 0 ? "workload.rate" : "workload.greedy_rate"
     return "trying every order needs a run without traffic; set \(path) to 0"
   }

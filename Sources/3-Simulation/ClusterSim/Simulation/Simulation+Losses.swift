@@ -34,6 +34,10 @@ extension Simulation.State {
         world.ledger.doubt(key, cause)
       } else {
         world.lose(newerThan: left, key: key, cause)
+        // An earlier write may be left only in a message.
+        if !world.ledger.acknowledged.newer(than: stored[Int(key)], key: key).isEmpty {
+          world.ledger.doubt(key, .message)
+        }
       }
     }
   }
@@ -45,7 +49,9 @@ extension Simulation.State {
     let remaining = siblingSets(in: [.stored, .transit], of: endangered)
     for key in endangered {
       let lost = world.uncovered(key, by: remaining[key] ?? [])
-      if lost.isEmpty { world.ledger.doubt(key, .message) }
+      if lost.count < world.uncovered(key, by: stored[key] ?? []).count {
+        world.ledger.doubt(key, .message)
+      }
       for sibling in lost {
         world.vector.table.change(world.vector.acknowledged(key), value: sibling.write.value) {
           $0.isLost = true

@@ -96,5 +96,5 @@ extension AppState {
 
 extension Simulation {
   /// Whether the only requests are those that the user sends by hand.
-  public var isQuiet: Bool { settings.workload.rate == 0 && settings.workload.greedyRate == 0 }
+  public var isQuiet: Bool { !settings.workload.hasTraffic }
 }

@@ -41,7 +41,7 @@ extension CacheServer {
   /// Adds a step to the journal, after the store has changed.
   @inline(__always)
   mutating func record(_ event: CacheJournal.Event, of key: UInt32, _ world: inout World) {
-    guard world.settings.workload.rate == 0, world.settings.workload.greedyRate == 0 else { return }
+    guard !world.settings.workload.hasTraffic else { return }
     journal.record(event, of: key, in: store, &world)
   }
 }

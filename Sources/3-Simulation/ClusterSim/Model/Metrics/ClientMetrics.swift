@@ -67,7 +67,8 @@ public struct ClientMetrics: Equatable, Sendable {
   public internal(set) var versionsBehind = 0
   /// A histogram of stale reads by the number of acknowledged writes that they missed. The buckets
   /// are 1 through 7, and 8 or more.
-  public internal(set) var staleByVersions = [Int](repeating: 0, count: AcknowledgedWrites.depth)
+  public internal(set) var staleByVersions = [Int](repeating: 0, count: versionBuckets)
+  static var versionBuckets: Int { 8 }
   /// The number of writes that were acknowledged even though last-write-wins had already discarded
   /// them in favor of a concurrent write.
   public internal(set) var conflicts = 0

@@ -289,7 +289,7 @@ public struct Metrics: Sendable {
       }
       metrics.staleness.record(time)
       metrics.versionsBehind = max(metrics.versionsBehind, versions)
-      metrics.staleByVersions[max(1, min(versions, AcknowledgedWrites.depth)) - 1] += 1
+      metrics.staleByVersions[max(1, min(versions, ClientMetrics.versionBuckets)) - 1] += 1
     }
     windows[Int(operation.location)].stale += 1
     guard source == .cache else { return }

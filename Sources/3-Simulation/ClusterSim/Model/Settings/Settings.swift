@@ -338,6 +338,8 @@ public struct Settings: Equatable, Sendable {
     /// The extra operations per second that misbehaving ("greedy") clients send on top of `rate`.
     /// Each location has one such client.
     public var greedyRate = 0.0
+    /// Whether clients send anything but the requests made by hand.
+    public var hasTraffic: Bool { rate > 0 || greedyRate > 0 }
     /// The share of `rate` that comes from remote locations. A scenario marks a location as remote
     /// by giving it a weight of 0.
     public var remoteShare = 0.0

@@ -121,8 +121,8 @@ extension PrimaryReplicaEngine {
       group: group, members: servers.present(group).map { ($0, servers[$0].host) }, servers: nodes,
       continuation: continuation, store: world.hosts[servers[continuation.server].host.index].store,
       promotions: failovers.filter { $0.group == group }.map { ($0.timeline, $0.promotedAt) },
-      generations: generations(in: group, servers, world), shardOfKey: world.sharded!.shardOfKey,
-      keyNames: world.keys.names, now: world.now)
+      generation: generations(in: group, servers, world), keyNames: world.keys.names, now: world.now
+    )
   }
 
   /// The values of the writes that are on their way to a replica.
@@ -151,19 +151,19 @@ extension PrimaryReplicaEngine {
       last: isPrimary ? nil : nodes[server].last)
   }
 
-  /// How often each shard has moved, or nil if another group has it. During a move, the target has the
-  /// shard before the directory says so.
-  private func generations(in group: Int, _ servers: GroupServers, _ world: World) -> [Int?] {
-    var generations = world.sharded!.directory.shards.enumerated().map { shard, entry in
-      entry.group == group ? world.sharded!.generation(of: shard) : nil
-    }
-    if let move = servers.moves.current, move.target < addresses.count {
-      let held = nodes[leading(move.target, servers)].disk.log.holding(of: move.shard)
-      if held.ownership == .owned {
-        generations[move.shard] = move.target == group ? Int(held.generation) : nil
+  /// During a move, the target has the shard before the directory says so.
+  private func generations(in group: Int, _ servers: GroupServers, _ world: World)
+    -> (_ key: UInt32) -> Int?
+  {
+    let (sharded, move) = (world.sharded!, servers.moves.current)
+    let held = move.map { nodes[leading($0.target, servers)].disk.log.holding(of: $0.shard) }
+    return { key in
+      let shard = Int(sharded.shardOfKey[Int(key)])
+      if let move, let held, move.shard == shard, held.ownership == .owned {
+        return move.target == group ? Int(held.generation) : nil
       }
+      return sharded.directory.shards[shard].group == group ? sharded.generation(of: shard) : nil
     }
-    return generations
   }
 
   func visitCopies(

@@ -24,9 +24,6 @@ struct AcknowledgedWrites {
     var version: Version { write.version }
   }
   static let kept = 2
-  /// Stale reads are counted by how many versions they are behind, up to this number. Reads that
-  /// are further behind share the last bucket.
-  static let depth = 8
   private var advances: ContiguousArray<Advance> = []
   private var counts: ContiguousArray<UInt32> = []
   private var older = OlderAdvances()
@@ -99,7 +96,7 @@ struct AcknowledgedWrites {
   func acknowledgedVersion(_ found: Versioned, key: UInt32) -> Version {
     guard found.version > .initial else { return found.version }
     var version = found.version
-    var remaining = Self.depth
+    var remaining = ClientMetrics.versionBuckets
     visit(key) { advance in
       if advance.write.value == found.value { version = advance.version }
       remaining -= 1
