@@ -77,6 +77,19 @@ extension LeaderEngine {
     if known.areSettled, known.areFinal { servers.setVoters(known.voters, of: group) }
   }
 
+  /// Starts the reconciliation again if the leader doesn't know a member. Without fencing, a server that
+  /// was cut off while the member was added can win the next failover.
+  func readmitForgottenMembers(of group: Int, _ servers: inout GroupServers, _ world: inout World) {
+    guard servers.reconciliation == nil, servers.memberChanges > 0,
+      let leader = latestLeader(of: group, &servers, &world)
+    else { return }
+    let known = members(knownTo: leader)
+    let isForgotten = servers.present(group).contains {
+      servers[$0].counts && !known.voters.contains(servers[$0].slot)
+    }
+    if known.areSettled, isForgotten { servers.setLayout(servers.layout, clones: false, &world) }
+  }
+
   /// The new server is first a learner. It is a full member once a majority has the log entry that
   /// makes it a voter.
   mutating func add(

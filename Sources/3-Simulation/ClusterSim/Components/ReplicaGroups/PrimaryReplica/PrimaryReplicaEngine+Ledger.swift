@@ -89,22 +89,18 @@ extension PrimaryReplicaEngine {
   }
 
   /// Reports the writes that every member has on disk, which neither a failover nor a power failure can
-  /// lose. Also runs the failover voters' periodic checks.
-  mutating func sampled(_ servers: inout GroupServers, _ world: inout World) {
-    for group in addresses.indices {
-      if let cause = world.ledger.doubt(inGroup: group) {
-        reportLostEntries(of: group, cause, servers, &world)
-      }
-      let (members, synced) = (servers.present(group), syncedPosition(of: group, servers, world))
-      world.ledger.replicated(in: group) { write in
-        write.position <= synced && members.allSatisfy { nodes[$0].disk.log.contains(write) }
-      }
-      if world.ledger.continuation(of: group) != continuation(of: group, servers, world) {
-        reportContinuation(of: group, servers, &world)
-      }
+  /// lose, and whatever else has changed since the last sample.
+  func reportLogs(of group: Int, _ servers: GroupServers, _ world: inout World) {
+    if let cause = world.ledger.doubt(inGroup: group) {
+      reportLostEntries(of: group, cause, servers, &world)
     }
-    updateFailBack(servers, &world)
-    pollVoters(&servers, &world)
+    let (members, synced) = (servers.present(group), syncedPosition(of: group, servers, world))
+    world.ledger.replicated(in: group) { write in
+      write.position <= synced && members.allSatisfy { nodes[$0].disk.log.contains(write) }
+    }
+    if world.ledger.continuation(of: group) != continuation(of: group, servers, world) {
+      reportContinuation(of: group, servers, &world)
+    }
   }
 
   /// The log index up to which no server of the group has unsynced entries.

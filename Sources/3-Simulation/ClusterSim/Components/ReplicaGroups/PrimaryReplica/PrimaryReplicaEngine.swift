@@ -81,6 +81,15 @@ struct PrimaryReplicaEngine: LeaderEngine {
     voterState?.inSync.removeLast()
   }
 
+  mutating func sampled(_ servers: inout GroupServers, _ world: inout World) {
+    for group in addresses.indices {
+      reportLogs(of: group, servers, &world)
+      readmitForgottenMembers(of: group, &servers, &world)
+    }
+    updateFailBack(servers, &world)
+    pollVoters(&servers, &world)
+  }
+
   mutating func boot(_ server: Int, now: Int64, _ world: inout World) {
     let previous = nodes[server]
     nodes[server] = PrimaryReplicaNode(
