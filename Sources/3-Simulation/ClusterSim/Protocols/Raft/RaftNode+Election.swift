@@ -54,6 +54,7 @@ extension RaftNode {
     _ message: RaftMessage, _ now: Int64, _ effects: inout [RaftEffect]
   ) {
     let isGranted = message.term > term && isUpToDate(message) && !hearsLeader(now)
+    hasRefusedShorterLog = hasRefusedShorterLog || !isVoter && !isUpToDate(message)
     effects.append(
       .send(
         RaftMessage(
@@ -69,6 +70,7 @@ extension RaftNode {
     let isGranted =
       message.term == term && free && role != .leader
       && (isUpToDate(message) || has(.staleLogLeads))
+    hasRefusedShorterLog = hasRefusedShorterLog || !isVoter && !isUpToDate(message)
     if isGranted {
       disk.vote = message.from
       role = .follower

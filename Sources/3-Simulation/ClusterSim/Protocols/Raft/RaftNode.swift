@@ -52,6 +52,8 @@ struct RaftNode {
   /// The voters, according to the latest membership entry in the log. Such an entry takes effect as
   /// soon as it is appended (Ongaro's dissertation, section 4.1).
   var voters: SlotSet
+  /// Whether a candidate has asked for this server's vote since its removal, and lacked some of its log.
+  var hasRefusedShorterLog = false
   var votes = SlotSet()
   /// The servers that receive the log but don't vote. These are new servers, and any removed server
   /// that has not yet learned of its removal.
