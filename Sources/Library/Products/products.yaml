@@ -228,7 +228,7 @@ postgresql:
     - https://patroni.readthedocs.io/en/latest/dynamic_configuration.html
   known:
     - events:
-        crash leader, crash follower, outage leader no-majority, outage voter no-majority,
+        crash leader, crash follower, outage leader no-majority, outage follower, outage voter no-majority,
         pause leader, partition leader data-center, partition leader lossy, partition leader peers
       cluster: nodes=2 voters=1+ write=async
       measured: Patroni 4.1 with PostgreSQL 18
@@ -237,6 +237,9 @@ postgresql:
       measured: Patroni 4.1 with PostgreSQL 18
     - events: crash follower
       cluster: nodes=2 voters=1+ write=strict
+      measured: Patroni 4.1 with PostgreSQL 18
+    - events: crash follower
+      cluster: nodes=3 voters=1+ write=async
       measured: Patroni 4.1 with PostgreSQL 18
     - events: crash follower
       cluster: nodes=3 voters=1+ write=strict
@@ -352,7 +355,9 @@ mongodb:
     - https://github.com/mongodb/mongo/blob/master/src/mongo/db/repl/oplog_fetcher.cpp (fetch timeouts)
     - https://github.com/mongodb/docs (footnote-two-primaries-edge-cases.rst)
   known:
-    - events: crash leader, crash follower, pause leader, partition leader data-center, partition leader lossy
+    - events:
+        crash leader, crash follower, pause leader, partition leader data-center, partition leader lossy,
+        partition leader peers
       cluster: nodes=3 write=majority
       measured: MongoDB 8.3
     - events: pause leader, partition leader data-center, partition leader peers
@@ -363,6 +368,9 @@ mongodb:
       measured: MongoDB 8.3
     - events: crash follower
       cluster: nodes=2 voters=1 write=majority
+      measured: MongoDB 8.3
+    - events: crash follower no-majority
+      cluster: nodes=2 write=majority
       measured: MongoDB 8.3
     - events: crash follower no-majority
       cluster: nodes=2 write=1
@@ -468,7 +476,7 @@ redis:
     - https://github.com/redis/redis/blob/unstable/redis.conf (appendfsync)
   known:
     - events:
-        crash leader, crash follower, outage leader no-majority, outage follower no-majority,
+        crash leader, crash follower, outage leader no-majority, outage follower, outage follower no-majority,
         pause leader, partition leader data-center, partition leader data-center no-majority,
         partition leader lossy, crash leader > empty-return leader
       cluster: nodes=3
