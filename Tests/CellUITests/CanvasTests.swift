@@ -176,13 +176,14 @@ import Testing
     }
     canvas.inside(Rect(x: 30, y: 0, width: 30, height: 12)) {
       $0.frame(.text)
-      $0.inside($0.bounds.inset(1)) {
-        ListBox(items: (0..<30).map { .init("→ \($0)", note: "·") }, selected: 3).draw(&$0)
+      $0.inside($0.bounds.inset(x: 1, y: 1)) {
+        $0.text(0, 0, "→ 1 · 2", .text)
+        Scroll.drawBar(&$0, x: 27, y: 0, rows: 10, offset: 3, count: 30)
       }
     }
     Bar(0.5).draw(&canvas, 0, 13, width: 20)
     #expect(canvas.grid.cells.allSatisfy { $0.code >= 32 && $0.code < 127 })
-    for glyph in [Glyphs.ascii.alive, Glyphs.ascii.frozen, Glyphs.ascii.leader, Glyphs.ascii.hint] {
+    for glyph in [Glyphs.ascii.alive, Glyphs.ascii.frozen, Glyphs.ascii.leader] {
       #expect(glyph.isASCII)
     }
   }

@@ -23,11 +23,10 @@ import Testing
       for (one, two) in zip(parts, parts.dropFirst()) { #expect(one.maxX == two.x) }
     }
     #expect(rect.columns([1, 3]).map(\.width) == [25, 76])
-    #expect(Rect(x: 0, y: 3, width: 2, height: 9).rows([1, 2]).map(\.height) == [3, 6])
   }
 
   @Test func inset_tooMuch_isEmptyAndNeverNegative() {
-    let rect = Rect(x: 0, y: 0, width: 3, height: 3).inset(2)
+    let rect = Rect(x: 0, y: 0, width: 3, height: 3).inset(x: 2, y: 2)
     #expect(rect.isEmpty && rect.width == 0 && rect.height == 0)
     #expect(
       Rect(x: 0, y: 0, width: 9, height: 5).centered(width: 3, height: 30)

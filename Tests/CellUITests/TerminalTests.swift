@@ -17,7 +17,7 @@ private func picture(_ terminal: NcursesTerminal) -> Canvas {
     width: terminal.size.width, height: terminal.size.height, glyphs: terminal.glyphs)
   canvas.frame(.text)
   canvas.text(2, 0, "Ring 日本", .strong)
-  canvas.inside(canvas.bounds.inset(1)) {
+  canvas.inside(canvas.bounds.inset(x: 1, y: 1)) {
     for y in 0..<$0.height {
       Bar(Double(y) / Double($0.height), style: Style(.location1)).draw(&$0, 0, y, width: $0.width)
     }

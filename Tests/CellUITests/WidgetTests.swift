@@ -27,9 +27,8 @@ import Testing
     #expect(Scroll.offset(3, selected: 2, rows: 0, count: 3) == 0)
   }
 
-  @Test func listBox_long_showsPointerNoteAndBar() {
-    let items = (0..<8).map { ListBox.Item("fault \($0)", note: "K\($0)") }
-    let text = drawn(18, 3, .ascii) { ListBox(items: items, selected: 4).draw(&$0) }
-    #expect(text == "  fault 2      K2|\n  fault 3      K3#\n> fault 4      K4|\n")
+  @Test func scrollBar_marksTheVisiblePart() {
+    let text = drawn(1, 3, .ascii) { Scroll.drawBar(&$0, x: 0, y: 0, rows: 3, offset: 2, count: 8) }
+    #expect(text == "|\n#\n|\n")
   }
 }

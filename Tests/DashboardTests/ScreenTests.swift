@@ -158,22 +158,17 @@ import Testing
     }
   }
 
-  /// With many nodes, a forecast takes longer than a frame, so it must be cached.
-  @Test func partitionForecast_isCached_untilTheKeysChange() {
-    let pictures = PictureCache()
-    var count = 0
-    func lookUp() {
-      _ = pictures.forecast(.halves) {
-        count += 1
-        return ""
+  @Test func memo_buildsAValueAgain_onlyWhenOneOfItsInputsChanges() {
+    let memo = Memo()
+    var builds = 0
+    let inputs: [[any Equatable]] = [[1, "a"], [1, "a"], [1, "b"], [1, "b"], [1], [1.0]]
+    let values = inputs.map {
+      memo.value(for: $0) {
+        builds += 1
+        return builds
       }
     }
-    lookUp()
-    lookUp()
-    #expect(count == 1)
-    pictures.keysChanged()
-    lookUp()
-    #expect(count == 2)
+    #expect(values == [1, 1, 2, 2, 3, 4])
   }
 
   /// Simultaneous detections by several nodes are merged into one event, and the user's actions are

@@ -69,8 +69,6 @@ public struct Rect: Equatable, Hashable, Sendable {
     inset(left: dx, top: dy, right: dx, bottom: dy)
   }
 
-  public func inset(_ margin: Int) -> Rect { inset(x: margin, y: margin) }
-
   public func inset(left: Int = 0, top: Int = 0, right: Int = 0, bottom: Int = 0) -> Rect {
     Rect(x: x + left, y: y + top, width: width - left - right, height: height - top - bottom)
   }
@@ -116,31 +114,14 @@ public struct Rect: Equatable, Hashable, Sendable {
   /// Splits into columns whose widths are proportional to `weights` and add up to the full width.
   /// Negative weights count as 0; if all are 0, the columns are equal.
   public func columns(_ weights: [Int]) -> [Rect] {
-    var left = x
-    return Rect.shares(of: width, weights).map { share in
-      defer { left += share }
-      return Rect(x: left, y: y, width: share, height: height)
-    }
-  }
-
-  /// Splits into rows whose heights are proportional to `weights`.
-  public func rows(_ weights: [Int]) -> [Rect] {
-    var top = y
-    return Rect.shares(of: height, weights).map { share in
-      defer { top += share }
-      return Rect(x: x, y: top, width: width, height: share)
-    }
-  }
-
-  private static func shares(of length: Int, _ weights: [Int]) -> [Int] {
     let positive = weights.map { max(0, $0) }
     let total = positive.reduce(0, +)
-    if total == 0 && !weights.isEmpty { return shares(of: length, weights.map { _ in 1 }) }
+    if total == 0 && !weights.isEmpty { return columns(weights.map { _ in 1 }) }
     var before = 0
     return positive.map { weight in
-      let start = length * before / total
+      let start = width * before / total
       before += weight
-      return length * before / total - start
+      return Rect(x: x + start, y: y, width: width * before / total - start, height: height)
     }
   }
 }

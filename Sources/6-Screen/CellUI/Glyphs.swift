@@ -31,7 +31,6 @@ public enum Glyphs: String, CaseIterable, Sendable {
   public var ellipsis: Unicode.Scalar { pick("…", ".") }
   public var arrowRight: Unicode.Scalar { pick("→", ">") }
   public var dot: Unicode.Scalar { pick("·", ".") }
-  public var hint: Unicode.Scalar { pick("⚑", "h") }
   public var leader: Unicode.Scalar { pick("★", "L") }
 
   // The glyphs for drawing lines.

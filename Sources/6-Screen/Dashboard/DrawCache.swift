@@ -1,22 +1,12 @@
 import CellUI
 import ClusterSim
 import Plots
-import Predictions
 import Studies
 
 /// A cache of values that are slow to compute and seldom change. The drawing loop keeps the cache
 /// between frames. Every value can be recomputed, so the cache can be dropped at any time.
 public final class DrawCache {
-  /// The inputs from which `access` is computed. When any of them changes, the cache recomputes
-  /// which keys each location's clients can read and write.
-  private struct AccessInputs: Equatable {
-    var availability: Simulation.AvailabilityInputs
-    var settings: Settings
-    var placement: ClusterPlacement
-    var primaries: Int
-    var up: Int
-  }
-  private var accessInputs: AccessInputs?
+  let memo = Memo()
   /// The app state when the previous frame was drawn.
   private var state: AppState?
   private var status = SessionStatus()
@@ -38,15 +28,6 @@ public final class DrawCache {
   /// The number of metrics samples that the cached panels show.
   private var drawnSamples = -1
 
-  private struct Predicted {
-    var samples: Int
-    var since: Instant
-    var faults: Int
-    var settings: Settings
-    var rows: [Prediction]
-  }
-  private var predicted: Predicted?
-
   public init() {}
 
   /// Measures the open dial for about a millisecond. Returns false if there is nothing to measure.
@@ -62,22 +43,6 @@ public final class DrawCache {
   /// Discards the panels' drawings, which show what the forks measure. While the run is paused,
   /// nothing else would.
   public func forksAdvanced() { pictures.metricsChanged() }
-
-  /// Returns the values that formulas predict for the cluster. They are cached until the metrics
-  /// are sampled again or the faults or settings change.
-  func predictions(_ simulation: Simulation) -> [Prediction] {
-    let (samples, since) = (simulation.metrics.samples, simulation.steadyPeriod.since)
-    let faults = simulation.activeFaultTimelines.count
-    if let predicted, predicted.samples == samples, predicted.since == since,
-      predicted.faults == faults, predicted.settings == simulation.settings
-    {
-      return predicted.rows
-    }
-    let rows = PredictionCatalog.all(simulation)
-    predicted = Predicted(
-      samples: samples, since: since, faults: faults, settings: simulation.settings, rows: rows)
-    return rows
-  }
 
   /// Updates the cached values for the next frame. Computing `access` visits every key, so it is
   /// recomputed only when one of its inputs has changed.
@@ -110,18 +75,19 @@ public final class DrawCache {
       differingKeys = isRecovering ? simulation.differingKeys : 0
     }
     let locations = simulation.locationNames.indices
-    let now = AccessInputs(
-      availability: simulation.availabilityInputs, settings: simulation.settings,
-      placement: simulation.placement, primaries: simulation.primaryChanges,
-      up: simulation.nodesUp)
-    guard now != accessInputs || usable.count != locations.count else { return }
-    accessInputs = now
-    access = locations.map { simulation.keyAccess(location: $0) }
-    usable = access.map { keys in
-      keys.isEmpty ? 1 : Double(keys.count { $0 != .unavailable }) / Double(keys.count)
+    let inputs: [any Equatable] = [
+      simulation.availabilityInputs, simulation.settings, simulation.placement,
+      simulation.primaryChanges, simulation.nodesUp, locations,
+    ]
+    access = memo.value(for: inputs) {
+      let access = locations.map { simulation.keyAccess(location: $0) }
+      usable = access.map { keys in
+        keys.isEmpty ? 1 : Double(keys.count { $0 != .unavailable }) / Double(keys.count)
+      }
+      pictures.update(nil)
+      metricsChanged(simulation)
+      return access
     }
-    pictures.keysChanged()
-    metricsChanged(simulation)
   }
 
   private func metricsChanged(_ simulation: Simulation) {
@@ -135,7 +101,6 @@ public final class DrawCache {
 /// data changes.
 final class PictureCache {
   let ring = RingCache()
-  private var forecasts: [String: String] = [:]
   enum Part: Hashable {
     case panel(PanelID)
     /// The dividing lines between the panels.
@@ -203,23 +168,6 @@ final class PictureCache {
       cursor: canvas.cursor == cursor
         ? nil : canvas.cursor.map { Point($0.x - frame.x, $0.y - frame.y) },
       regions: Array(canvas.regions[earlierRegions...]))
-  }
-
-  /// Clears the cached forecasts. Call this when the set of keys that clients can read or write
-  /// changes.
-  func keysChanged() {
-    forecasts = [:]
-    update(nil)
-  }
-
-  /// Returns the sentence that predicts availability during a partition, calling `tryOut` to
-  /// compute it. The sentence is cached until the set of keys that clients can read or write
-  /// changes.
-  func forecast(_ partition: PartitionShape, _ tryOut: () -> String) -> String {
-    if let known = forecasts[partition.text] { return known }
-    let text = tryOut()
-    forecasts[partition.text] = text
-    return text
   }
 
   /// Fills the canvas with a cached picture. `draw` runs again only when `key` or the size changes.

@@ -1,14 +1,11 @@
 import CellUI
 import Formatting
 
-/// Builds the wrapped lines of text for lessons and detail dialogs. A line can start with a symbol,
-/// such as a bullet.
+/// Builds the wrapped lines of text for lessons and detail dialogs.
 struct LineWriter {
   struct Line: Equatable {
     let text: String
     let style: Style
-    let mark: Unicode.Scalar?
-    let isChosen: Bool
     /// The bar charts in this line. They are drawn over the blank parts of the line's text.
     var strips: [Strip] = []
   }
@@ -28,22 +25,16 @@ struct LineWriter {
 
   init(width: Int) { self.width = width }
 
-  mutating func add(
-    _ text: String, _ style: Style = .text, mark: Unicode.Scalar? = nil, hanging: Int = 0,
-    isChosen: Bool = false
-  ) {
+  mutating func add(_ text: String, _ style: Style = .text, hanging: Int = 0) {
     // Text that fits is not wrapped: wrapping would collapse the spaces of a table.
     let wrapped =
       text.columns <= width ? [text] : TextWrap.lines(text, width: width, hanging: hanging)
-    for (row, line) in wrapped.enumerated() {
-      lines.append(
-        Line(text: line, style: style, mark: row == 0 ? mark : nil, isChosen: row == 0 && isChosen))
-    }
+    lines += wrapped.map { Line(text: $0, style: style) }
   }
 
   /// Adds a table row that contains small bar charts, given by `strips`.
   mutating func add(_ text: String, _ style: Style = .text, strips: [Strip]) {
-    lines.append(Line(text: text, style: style, mark: nil, isChosen: false, strips: strips))
+    lines.append(Line(text: text, style: style, strips: strips))
   }
 
   /// Adds a heading, after a blank line unless it is the first line.

@@ -84,9 +84,11 @@ public final class Scene {
     $0.missedLatencyLimit(in: simulation)
   }.first
   let gossipSpread: GossipSpread
-  /// Analytical predictions for the cluster, computed from formulas. The list is empty unless a
-  /// dialog is showing them.
-  let predictions: [Prediction]
+  /// What formulas predict for the cluster.
+  private(set) lazy var predictions: [Prediction] = (cache?.memo ?? Memo()).value(for: [
+    simulation.metrics.samples, simulation.steadyPeriod.since,
+    simulation.activeFaultTimelines.count, settings,
+  ]) { PredictionCatalog.all(simulation) }
   /// The host that keyboard shortcuts such as `K` act on.
   private(set) lazy var selectedHost = state.target(in: simulation)
   /// The selected host as an index into `nodes`, or nil if it is not a storage node.
@@ -104,8 +106,7 @@ public final class Scene {
     cache.update(simulation, state, status, blame, inLesson: lesson != nil)
     self.init(
       simulation, state, status: status, lesson: lesson, counterfactuals: counterfactuals,
-      cached: cache,
-      predictions: Self.showsPredictions(state) ? cache.predictions(simulation) : [])
+      cached: cache)
     self.objectives = objectives
     pictures.update(keyInputs)
   }
@@ -113,8 +114,7 @@ public final class Scene {
   init(
     _ simulation: Simulation, _ state: AppState, status: SessionStatus = SessionStatus(),
     lesson: LessonRunner?,
-    counterfactuals: Counterfactuals = Counterfactuals(), cached cache: DrawCache? = nil,
-    predictions: [Prediction] = []
+    counterfactuals: Counterfactuals = Counterfactuals(), cached cache: DrawCache? = nil
   ) {
     let state = state.fitting(simulation)
     self.simulation = simulation
@@ -128,14 +128,6 @@ public final class Scene {
     pictures = cache?.pictures ?? PictureCache()
     dialStudy = cache?.dialStudy ?? DialStudy()
     gossipSpread = cache?.gossipSpread ?? GossipSpread()
-    self.predictions = predictions
-  }
-
-  private static func showsPredictions(_ state: AppState) -> Bool {
-    state.overlays.contains {
-      if case .prediction? = $0.kind.detail { return true }
-      return $0.kind == .predictions
-    }
   }
 
   /// Returns the index of the node whose view of cluster membership is shown.
@@ -221,5 +213,4 @@ public final class Scene {
     guard location < simulation.clientHosts.count else { return true }
     return simulation.reachable(simulation.clientHosts[location], node.id)
   }
-
 }

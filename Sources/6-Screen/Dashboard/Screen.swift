@@ -145,13 +145,8 @@ public enum Screen {
     } else if line.purpose == .command, y > 2 {
       let choices = AppReducer.choices(line.input.text, scene.simulation, lessons)
       let rows = min(choices.count, 9, y - 1)
-      let widest = min(30, choices.reduce(0) { max($0, $1.text.columns) })
-      let items = choices.map {
-        ListBox.Item($0.text.leftAligned(widest) + "  " + $0.meaning)
-      }
       let area = Rect(x: 0, y: y - rows, width: min(canvas.width, 100), height: rows)
-      canvas.fill(area)
-      canvas.inside(area) { ListBox(items: items, selected: line.choice).draw(&$0) }
+      canvas.inside(area) { drawChoices(choices, selected: line.choice, &$0) }
     }
     if canvas.height >= 8 {
       canvas.inside(Rect(x: 0, y: y + 1, width: canvas.width, height: 1)) {
@@ -163,5 +158,22 @@ public enum Screen {
     if line.input.text.isEmpty {
       canvas.phrase(x, y, .longest([.soft(line.placeholder)], within: canvas.width - x))
     }
+  }
+
+  private static func drawChoices(_ choices: [PromptChoice], selected: Int?, _ canvas: inout Canvas)
+  {
+    let (rows, count) = (canvas.height, choices.count)
+    let first = Scroll.offset(0, selected: selected, rows: rows, count: count)
+    let widest = min(30, choices.reduce(0) { max($0, $1.text.columns) })
+    let width = canvas.width - (count > rows ? 1 : 0)
+    canvas.fill()
+    for (y, choice) in choices[first...].prefix(rows).enumerated() {
+      let style = Style.text.selected(first + y == selected)
+      canvas.fill(Rect(x: 0, y: y, width: width, height: 1), " ", style)
+      if first + y == selected { canvas.put(0, y, canvas.glyphs.pointer, Style.strong.selected()) }
+      let text = choice.text.leftAligned(widest) + "  " + choice.meaning
+      canvas.text(2, y, text, style, width: max(0, width - 2))
+    }
+    Scroll.drawBar(&canvas, x: width, y: 0, rows: rows, offset: first, count: count)
   }
 }

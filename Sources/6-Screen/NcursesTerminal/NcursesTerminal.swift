@@ -9,7 +9,6 @@ public final class NcursesTerminal: Terminal {
   public private(set) var depth: ColorDepth
   public let environment: TerminalEnvironment
   public private(set) var theme = Theme.standard
-  public private(set) var isMouseOn = false
 
   /// The cells that are currently on the screen, or nil if they are unknown.
   private var shown: CellGrid?
@@ -150,10 +149,7 @@ public final class NcursesTerminal: Terminal {
     shown = nil
   }
 
-  public func setMouse(_ on: Bool) {
-    isMouseOn = on && environment.hasXtermModes
-    ct_mouse(on)
-  }
+  public func setMouse(_ on: Bool) { ct_mouse(on) }
 
   public func redraw() {
     ct_forget()

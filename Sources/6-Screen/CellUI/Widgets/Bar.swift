@@ -8,9 +8,9 @@ public struct Bar {
   }
 
   /// How full the bar is, from 0 (empty) to 1 (full). Other values are clamped.
-  public var share: Double
-  public var look: Look
-  public var style: Style
+  private let share: Double
+  private let look: Look
+  private let style: Style
 
   public init(_ share: Double, look: Look = .meter, style: Style = .text) {
     self.share = share.isNaN ? 0 : min(max(share, 0), 1)
@@ -20,7 +20,7 @@ public struct Bar {
 
   public func draw(_ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int) {
     guard width > 0 else { return }
-    let eighths = share.isNaN ? 0 : Int((min(max(share, 0), 1) * Double(width) * 8).rounded())
+    let eighths = Int((share * Double(width) * 8).rounded())
     for column in 0..<width {
       let filled = min(max(eighths - column * 8, 0), 8)
       let isFilled = filled >= 4

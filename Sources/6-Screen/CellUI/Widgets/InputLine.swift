@@ -64,10 +64,10 @@ public struct InputLine: Equatable, Sendable {
   /// hardware cursor.
   public func draw(
     _ canvas: inout Canvas, _ x: Int, _ y: Int, width: Int, prompt: String = "",
-    style: Style = .text, promptStyle: Style = Style(.strong, .bold)
+    style: Style = .text
   ) {
     canvas.fill(Rect(x: x, y: y, width: width, height: 1), " ", style)
-    let used = canvas.text(x, y, prompt, promptStyle, width: width)
+    let used = canvas.text(x, y, prompt, Style(.strong, .bold), width: width)
     let available = width - used
     guard available > 0 else { return }
     // `first` is the index of the first visible Unicode scalar. `before` is the number of columns

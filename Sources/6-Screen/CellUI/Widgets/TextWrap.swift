@@ -1,5 +1,16 @@
 import Formatting
 
+extension Canvas {
+  /// Writes text that is wrapped to `width` columns, in at most `rows` rows.
+  public mutating func paragraph(
+    _ x: Int, _ y: Int, _ string: String, _ style: Style, width: Int, rows: Int = .max
+  ) {
+    for (y, line) in zip(y..., TextWrap.lines(string, width: width).prefix(rows)) {
+      text(x, y, line, style)
+    }
+  }
+}
+
 /// Wraps text into lines.
 public enum TextWrap {
   /// Wraps text into lines of at most `width` columns, with a minimum width of 2. Breaks at spaces,

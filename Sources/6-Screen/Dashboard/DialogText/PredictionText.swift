@@ -6,9 +6,7 @@ import Predictions
 /// The details of one prediction: its inputs, formula, source and assumptions.
 enum PredictionText {
   private static func find(_ name: String, _ scene: Scene) -> Prediction? {
-    let rows =
-      scene.predictions.isEmpty ? PredictionCatalog.all(scene.simulation) : scene.predictions
-    return rows.first { $0.name == name }
+    scene.predictions.first { $0.name == name }
   }
 
   static func title(_ name: String, _ scene: Scene) -> String {

@@ -82,14 +82,7 @@ enum ConsistencyMenu {
         if reducer.state.top?.kind != .why { reducer.perform(.show(.why)) }
       },
     ]
-    dialog.detail = (
-      2...2,
-      { canvas in
-        for (y, line) in TextWrap.lines(meaningOfCP, width: canvas.width).enumerated() {
-          canvas.text(0, y, line, .text)
-        }
-      }
-    )
+    dialog.detail = (rows: 2, text: meaningOfCP)
     return dialog
   }
 

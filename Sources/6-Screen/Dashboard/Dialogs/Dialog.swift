@@ -89,7 +89,7 @@ extension Dialog {
       box.inside(inside(box.bounds)) { draw(&$0) }
       if box.height >= 8 { box.hline(1, box.height - 3, box.width - 2) }
     }
-    canvas.restyle(area) { $0.background == .page ? $0.onPop : $0 }
+    canvas.restyle(area) { $0.background == .page ? $0.on(.pop) : $0 }
   }
 }
 
@@ -99,11 +99,6 @@ extension Dialog {
     canvas.fill()
     canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
   }
-}
-
-extension Style {
-  /// A copy of this style with the dialog background color.
-  fileprivate var onPop: Style { Style(role, attributes, on: .pop, shade: shade) }
 }
 
 extension LineWriter.Strip {
@@ -127,10 +122,10 @@ struct TextDialog: Dialog {
   let lines: (Int) -> [LineWriter.Line]
   let first: Int
   var isPage = false
+  var keys: [ScreenKey] = [.rows("scroll"), .rows("next page", name: "PgDn"), .close()]
 
   func count(_ size: Size) -> Int { max(1, lines(size.width - 2).count - size.height + 1) }
   func height(width: Int) -> Int { lines(width - 2).count + 2 }
-  var keys: [ScreenKey] { [.rows("scroll"), .rows("next page", name: "PgDn"), .close()] }
 
   func draw(_ canvas: inout Canvas) {
     let lines = lines(canvas.width - 2)

@@ -75,17 +75,7 @@ enum FaultMenu {
       let words = restarts(entry) ? ["restart", host] : [entry.verb, host, amount]
       reducer.run(words.compactMap { $0 }.joined(separator: " "))
     }
-    if let chosen {
-      let sentence = summary(entries[chosen]).capitalizedFirst + "."
-      dialog.detail = (
-        2...2,
-        { canvas in
-          for (y, line) in TextWrap.lines(sentence, width: canvas.width).enumerated() {
-            canvas.text(0, y, line, .text)
-          }
-        }
-      )
-    }
+    dialog.detail = chosen.map { (rows: 2, text: summary(entries[$0]).capitalizedFirst + ".") }
     let entry = chosen.map { entries[$0] }
     let hasAmounts = entry.map { choice($0, -1) != choice($0, 1) }
     let current = entry.flatMap(host)

@@ -18,12 +18,6 @@ enum HelpDialog {
     var showsAll = false
   }
 
-  /// What the rows depend on.
-  private struct Inputs: Equatable {
-    let covered: ArraySlice<StackEntry>
-    let keys: KeyInputs
-  }
-
   /// The heading of the bindings that don't work while the covered dialog is open.
   static let outside = "Outside this dialog"
 
@@ -33,8 +27,7 @@ enum HelpDialog {
   static func dialog(_ overlay: Overlay, _ scene: Scene, _ lessons: () -> [LessonEntry])
     -> ListDialog
   {
-    let inputs = Inputs(covered: scene.state.stack.dropLast(), keys: scene.keyInputs)
-    let pages = overlay.cached(for: inputs) {
+    let pages = overlay.cached(for: scene.state.stack.dropLast(), scene.keyInputs) {
       let covered = scene.state.overlays.last { $0.kind != overlay.kind }
       let table =
         covered.map { KeyTable($0.kind.dialog($0, scene, lessons), $0, size: size) }

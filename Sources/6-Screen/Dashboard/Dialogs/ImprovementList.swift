@@ -177,9 +177,7 @@ struct ImprovementList: Dialog {
         }
       } else {
         let text = results.refusal ?? "Measuring the current system…"
-        for (y, line) in TextWrap.lines(text, width: width).enumerated() {
-          box.text(3, 2 + y, line, .soft)
-        }
+        box.paragraph(3, 2, text, .soft, width: width)
       }
     }
   }

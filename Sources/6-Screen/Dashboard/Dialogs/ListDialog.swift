@@ -16,9 +16,8 @@ struct ListDialog: Dialog {
   var enterRefusal: String?
   var enterHelp: String?
   var extraKeys: [ScreenKey] = []
-  /// A pane below the list that describes the selected row. `rows` is the pane's minimum and
-  /// maximum height.
-  var detail: (rows: ClosedRange<Int>, draw: (inout Canvas) -> Void)?
+  /// A pane below the list that describes the selected row, with as many whole sentences as fit.
+  var detail: (rows: Int, text: String)?
   var isFilterable = true
   let overlay: Overlay
   private let table: Table
@@ -39,8 +38,8 @@ struct ListDialog: Dialog {
     self.overlay = overlay
     self.enterLabel = enterLabel
     self.onEnter = onEnter
-    let inputs = Table.Inputs(rows: rows, filter: overlay.filter.text, columns: columns, rest: rest)
-    table = overlay.cached(for: inputs) { Table(inputs) }
+    let filter = overlay.filter.text
+    table = overlay.cached(for: rows, filter, columns, rest) { Table(rows, filter, columns, rest) }
     self.width = max(
       width,
       Self.nameColumn(table.widest.key) + min(Self.nameLimit, table.widest.name) + table.widest.text
@@ -49,13 +48,6 @@ struct ListDialog: Dialog {
 
   /// The filtered, measured and wrapped rows, which stay the same while the selection moves.
   private final class Table {
-    struct Inputs: Equatable {
-      let rows: [ListRow]
-      let filter: String
-      let columns: [String]
-      let rest: String
-    }
-
     /// The rows that pass the filter, with their indices in the full list.
     let rows: [(index: Int, row: ListRow)]
     /// The heading that counts the rows that only a search shows, if there are any.
@@ -66,11 +58,10 @@ struct ListDialog: Dialog {
     /// The lines for the width that was last asked for.
     var wrapped: (width: Int, lines: [Line])?
 
-    init(_ inputs: Inputs) {
-      let (all, columns) = (inputs.rows, inputs.columns)
-      rows = all.matching(inputs.filter).map { ($0, all[$0]) }
-      let hidden = inputs.filter.isEmpty ? all.count - rows.count : 0
-      restHeading = hidden > 0 ? "\(hidden) \(inputs.rest)" : nil
+    init(_ all: [ListRow], _ filter: String, _ columns: [String], _ rest: String) {
+      rows = all.matching(filter).map { ($0, all[$0]) }
+      let hidden = filter.isEmpty ? all.count - rows.count : 0
+      restHeading = hidden > 0 ? "\(hidden) \(rest)" : nil
       // Measure all rows, not only the matches, so that the columns don't move while the user types.
       widest = all.reduce(into: (key: 0, name: 0, text: 0)) {
         $0.key = max($0.key, $1.key.columns)
@@ -152,20 +143,16 @@ struct ListDialog: Dialog {
   }
 
   /// The height of the detail pane with its rule, or 0 if there is none.
-  private func detailHeight(_ width: Int, _ height: Int = .max) -> Int {
-    guard let rows = detail?.rows else { return 0 }
-    let spare = height - lines(width: width).count - 2
-    return 1 + (spare >= rows.upperBound ? rows.upperBound : rows.lowerBound)
-  }
+  private var detailHeight: Int { detail.map { 1 + $0.rows } ?? 0 }
 
   func height(width: Int) -> Int {
-    max(2, lines(width: width).count) + (columns.isEmpty ? 1 : 2) + detailHeight(width)
+    max(2, lines(width: width).count) + (columns.isEmpty ? 1 : 2) + detailHeight
   }
 
   /// The index of the first visible line, and the canvas rows that the list occupies.
   private func window(_ size: Size) -> (first: Int, rows: Range<Int>) {
     let lines = lines(width: size.width)
-    let below = size.height >= 10 ? detailHeight(size.width, size.height) : 0
+    let below = size.height >= 10 ? detailHeight : 0
     // Reserve the top row for the column titles. If there are none, reserve it as padding, but only
     // if the list has room to spare.
     let top = columns.isEmpty && lines.count + below >= size.height ? 0 : 1
@@ -239,9 +226,10 @@ struct ListDialog: Dialog {
     if hasValues { drawTitles(&canvas) }
     guard shown.upperBound < canvas.height, let detail else { return }
     canvas.hline(0, shown.upperBound, canvas.width)
-    canvas.inside(canvas.bounds.inset(left: 1, top: shown.upperBound + 1, right: 1)) {
-      detail.draw(&$0)
-    }
+    let width = canvas.width - 2
+    let fitsWhole = TextWrap.lines(detail.text, width: width).count <= detail.rows
+    let text = TextWrap.sentences(detail.text, width: fitsWhole ? .max : (width - 6) * detail.rows)
+    canvas.paragraph(1, shown.upperBound + 1, text, .text, width: width)
   }
 
   private var chosen: Int { max(0, min(overlay.row, rows.count - 1)) }

@@ -88,15 +88,8 @@ enum OpenMenu {
     return designs[Settings.Engine.allCases.firstIndex(of: settings.storage.engine)!]
   }
 
-  /// What the rows depend on.
-  private struct Inputs: Equatable {
-    let menu: OpenMenuState
-    let openClusters: [OpenCluster]
-    let engine: Settings.Engine
-  }
-
   /// The rows, with the command and the description of each, and the columns of the engines.
-  private static func rows(_ inputs: Inputs)
+  private static func rows(_ menu: OpenMenuState, _ scene: Scene)
     -> (rows: [ListRow], commands: [AppCommand], descriptions: [String], columns: [OutcomeRow])
   {
     var rows: [ListRow] = []
@@ -116,7 +109,7 @@ enum OpenMenu {
       commands.append(command)
     }
     add("", "My own cluster", "Answer five questions, or paste a status.", .showMyClusterForm)
-    let left = inputs.openClusters.filter { $0.role != .shown }
+    let left = scene.status.openClusters.filter { $0.role != .shown }
     for open in left.filter({ $0.role == .previous }) + left.filter({ $0.role != .previous }) {
       var command = AppCommand.switchTo(open.id)
       if case .lesson(let id) = open.role { command = .lesson(.start(id: id)) }
@@ -126,10 +119,10 @@ enum OpenMenu {
         "Still open", open.title, open.summary + (open.role == .previous ? " (shortcut: b)" : ""),
         command, about: "Continue where you left off.")
     }
-    for own in inputs.menu.ownClusters {
+    for own in menu.ownClusters {
       add("Your files", own.name, "", .open(own.name), about: own.about)
     }
-    let results = inputs.menu.engineResults
+    let results = menu.engineResults
     // A small screen has no room for the latency.
     let columns = OutcomeRow.rows(comparing: Array(results.values)).filter { $0 != .p99 }
     for engine in Settings.Engine.allCases {
@@ -137,7 +130,7 @@ enum OpenMenu {
         "This cluster with another engine"
           + (results.isEmpty ? "" : ", during a 20s partition"),
         engine.title,
-        engine == inputs.engine ? "In use." : "", .openEngine(engine),
+        engine == scene.settings.storage.engine ? "In use." : "", .openEngine(engine),
         about: engine.record?.about
           ?? "Any node accepts writes, and reads use a quorum, as in Cassandra.",
         metrics: results[engine].map { cells(columns, of: $0) } ?? [])
@@ -162,10 +155,10 @@ enum OpenMenu {
   }
 
   static func dialog(_ overlay: Overlay, _ scene: Scene) -> ListDialog {
-    let inputs = Inputs(
-      menu: overlay[OpenMenuState.self], openClusters: scene.status.openClusters,
-      engine: scene.settings.storage.engine)
-    let (rows, commands, descriptions, columns) = overlay.cached(for: inputs) { Self.rows(inputs) }
+    let menu = overlay[OpenMenuState.self]
+    let (rows, commands, descriptions, columns) = overlay.cached(
+      for: menu, scene.status.openClusters, scene.settings.storage.engine
+    ) { Self.rows(menu, scene) }
     var dialog = ListDialog(
       "Open", width: 96, columns: columns.map { $0 == .staleReads ? "stale (DB)" : $0.name },
       overlay, rows: rows, enterLabel: "open"
@@ -179,16 +172,7 @@ enum OpenMenu {
         "Paste", "", help: "Read your cluster from a pasted status table.", accepts: \.isStatusTable
       ) { if case .paste(let text) = $0 { $1.importCluster(text) } }
     ]
-    let description = dialog.chosenIndex.map { descriptions[$0] } ?? ""
-    dialog.detail = (
-      4...4,
-      { canvas in
-        let text = TextWrap.sentences(description, width: (canvas.width - 6) * canvas.height)
-        for (y, line) in TextWrap.lines(text, width: canvas.width).enumerated() {
-          canvas.text(0, y, line, .text)
-        }
-      }
-    )
+    dialog.detail = (rows: 4, text: dialog.chosenIndex.map { descriptions[$0] } ?? "")
     return dialog
   }
 

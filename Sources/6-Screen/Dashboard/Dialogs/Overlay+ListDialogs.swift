@@ -1,6 +1,5 @@
 import CellUI
 import ClusterSim
-import Predictions
 
 // These dialogs are plain lists or text, so they need no type of their own.
 extension Overlay.Kind {
@@ -31,11 +30,6 @@ extension Overlay {
     TextDialog(
       title: DetailText.title(detail, scene), width: 96,
       lines: { DetailText.lines(detail, scene, width: $0) }, first: row)
-  }
-
-  private struct SettingInputs: Equatable {
-    let settings: Settings
-    let offersDials: Bool
   }
 
   /// The rows of the settings, with the setting of each and whether it has a dial.
@@ -73,10 +67,9 @@ extension Overlay {
   }
 
   fileprivate func settings(_ scene: Scene) -> ListDialog {
-    let inputs = SettingInputs(
-      settings: scene.settings, offersDials: scene.lesson?.stage != .asking)
-    let (rows, all) = cached(for: inputs) {
-      Self.settingRows(scene, offersDials: inputs.offersDials)
+    let offersDials = scene.lesson?.stage != .asking
+    let (rows, all) = cached(for: scene.settings, offersDials) {
+      Self.settingRows(scene, offersDials: offersDials)
     }
     var dialog = ListDialog(
       "Settings", width: 116, self, rows: rows, enterLabel: "change"
@@ -120,8 +113,7 @@ extension Overlay {
   }
 
   fileprivate func predictions(_ scene: Scene) -> ListDialog {
-    let all =
-      scene.predictions.isEmpty ? PredictionCatalog.all(scene.simulation) : scene.predictions
+    let all = scene.predictions
     let rows = all.map { prediction in
       let unit = prediction.unit
       let isTrusted = prediction.predicted != nil && prediction.violatedAssumptions.isEmpty

@@ -7,7 +7,7 @@ struct PartitionDialog: Dialog {
 
   private let overlay: Overlay
   private let simulation: Simulation
-  private let pictures: PictureCache
+  private let keyAccess: [[KeyAccess]]
   let choices: [Choice]
   /// A sample input for a custom partition: the names of the nodes on one side.
   private let example: String
@@ -18,7 +18,7 @@ struct PartitionDialog: Dialog {
   init(_ overlay: Overlay, _ scene: Scene) {
     self.overlay = overlay
     simulation = scene.simulation
-    pictures = scene.pictures
+    keyAccess = scene.keyAccess
     hasPrediction = scene.lesson?.answer != nil
     let filter = overlay.filter.text.lowercased()
     let names = scene.nodes.filter { $0.state != .left }.map(\.name)
@@ -123,7 +123,7 @@ struct PartitionDialog: Dialog {
     let outlook =
       hasPrediction
       ? "You will see whether your prediction was right."
-      : pictures.forecast(shape) { forecast(shape) }
+      : overlay.cached(for: shape, keyAccess) { forecast(shape) }
     canvas.phrase(1, canvas.height - 1, .strong(question) + Phrase(outlook))
   }
 
@@ -151,9 +151,7 @@ struct PartitionDialog: Dialog {
       let isChosen = index == chosen
       picture(&cell)
       cell.text(2, 5, title, .strong)
-      for (y, line) in TextWrap.lines(meaning, width: 21).prefix(2).enumerated() {
-        cell.text(2, 6 + y, line, isChosen ? .text : .soft)
-      }
+      cell.paragraph(2, 6, meaning, isChosen ? .text : .soft, width: 21, rows: 2)
       guard isChosen else { return }
       cell.restyle(cell.bounds) { $0.background == .page ? $0.on(.chip) : $0 }
       cell.placeCursor(2, 5)
@@ -179,8 +177,7 @@ struct PartitionDialog: Dialog {
     let x = width + 4
     PartitionDiagram(choices[chosen].shape, simulation).draw(x, 2, &canvas)
     canvas.text(x, 6, choices[chosen].title, .strong)
-    let text = TextWrap.lines(choices[chosen].meaning, width: max(1, canvas.width - x))
-    for (y, line) in text.prefix(3).enumerated() { canvas.text(x, 7 + y, line, .text) }
+    canvas.paragraph(x, 7, choices[chosen].meaning, .text, width: canvas.width - x, rows: 3)
   }
 
   /// Applies the partition to a copy of the cluster, to estimate the availability in each data

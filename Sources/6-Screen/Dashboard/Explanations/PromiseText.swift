@@ -26,15 +26,6 @@ enum PromiseText {
     return line(role, texts, width)
   }
 
-  /// One line on whether an acknowledged write can be lost, in the longest wording that fits.
-  static func durability(_ promises: Promises, width: Int) -> Phrase {
-    let promise = promises.clients.durability
-    guard let hazard = promise.hazards.first, promise.unmodeled == nil else {
-      return line(.soft, ["acknowledged writes survive a crash", "writes survive a crash"], width)
-    }
-    return line(.stale, labels(hazard), width)
-  }
-
   private static func line(_ role: Role, _ texts: [String], _ width: Int) -> Phrase {
     .longest(texts.map { Phrase($0, Style(role)) }, within: width)
   }

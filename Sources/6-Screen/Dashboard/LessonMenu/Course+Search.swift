@@ -36,7 +36,6 @@ extension Course {
       let rest = isUndefined && !isTopic ? related + others : others + related
       return ([("Cheat sheets", cheatSheets.map(Row.results))] + rest).filter { !$0.1.isEmpty }
     }
-    var rows: [Row] { groups.flatMap(\.rows) }
     public var isEmpty: Bool { groups.isEmpty }
   }
 

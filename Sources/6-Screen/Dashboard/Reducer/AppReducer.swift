@@ -192,7 +192,6 @@ public struct AppReducer {
       performLesson(intent)
     }
   }
-
 }
 
 // These methods control how fast simulated time runs, and move it forward or back.

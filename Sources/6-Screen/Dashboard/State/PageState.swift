@@ -14,24 +14,17 @@ public final class PageID: Equatable, Sendable {
   public static func == (one: PageID, other: PageID) -> Bool { one === other }
 }
 
-/// Keeps what is slow to build, such as a list's rows, for as long as its inputs stay the same.
-///
-/// The copies of a page share it. They are all used on one thread, and a value follows from its
-/// inputs, so none can see another's.
-private final class RowCache: @unchecked Sendable {
-  var slots: [ObjectIdentifier: Any] = [:]
-}
-
 /// The identity, the state and the cached rows of a page. Two pages that show the same are equal.
 struct PageStorage: Equatable, Sendable {
   let id = PageID()
   var state: (any PageState)?
-  fileprivate let cache = RowCache()
+  fileprivate let memo = Memo()
 
   static func == (one: PageStorage, other: PageStorage) -> Bool {
-    func matches<State: PageState>(_ state: State) -> Bool { state == other.state as? State }
-    guard let state = one.state else { return other.state == nil }
-    return matches(state)
+    guard let state = one.state, let other = other.state else {
+      return one.state == nil && other.state == nil
+    }
+    return state.equals(other)
   }
 }
 
@@ -44,21 +37,9 @@ extension Overlay {
     set { storage.state = newValue }
   }
 
-  /// Returns the value that was built for these inputs, or builds it. A page keeps one value of each
-  /// type. The value must not hold on to the page or to a `Scene`.
-  func cached<Inputs: Equatable, Value>(for inputs: Inputs, _ build: () -> Value) -> Value {
-    let slot = ObjectIdentifier(Value.self)
-    if let known = storage.cache.slots[slot] as? Cached<Inputs, Value>, known.inputs == inputs {
-      return known.value
-    }
-    let value = build()
-    storage.cache.slots[slot] = Cached(inputs: inputs, value: value)
-    return value
-  }
-
-  private struct Cached<Inputs, Value> {
-    let inputs: Inputs
-    let value: Value
+  /// Returns what the page has built for these inputs, such as its rows, or builds it.
+  func cached<Value>(for inputs: any Equatable..., build: () -> Value) -> Value {
+    storage.memo.value(for: inputs, build)
   }
 
   public init(_ kind: Kind, state: some PageState) {
