@@ -7,7 +7,7 @@ protocol LedgerEvidence {
   /// For each key with writes whose clients still wait, when the oldest of them began.
   func oldestWaitingWrites() -> [UInt32: Int64]
   func isQueued(_ value: UInt64, key: UInt32) -> Bool
-  /// Whether a request that writes this value is on its way to the database.
+  /// Whether a request that writes this value is on its way to the database, or to a replica.
   func isRequestInFlight(_ value: UInt64) -> Bool
   /// Whether no write can replace this version any more: every running replica has a newer one, and
   /// neither a dead replica nor a stand-in holds it.

@@ -51,7 +51,8 @@ extension Simulation.State: LedgerEvidence {
   func isRequestInFlight(_ value: UInt64) -> Bool {
     var isFound = false
     world.messages.visit { _, message in
-      if message.kind.isWriteRequest, message.entry.value == value { isFound = true }
+      guard message.kind.isWriteRequest || message.kind.changesDisk else { return }
+      if message.entry.value == value { isFound = true }
     }
     return isFound
   }
