@@ -28,11 +28,13 @@ package struct PeerMessage: Equatable {
   ///
   /// In `ship`, the attached entries start just after this position. In `received` and `behind`,
   /// the sender has received everything up to this position. In `snapshot`, the snapshot covers the
-  /// sender's log up to this position.
+  /// sender's log up to this position. In `snapshotRequest`, it is the sender's `lostThrough`.
   var position: UInt64 = 0
   package var entries: [PeerEntry] = []
   /// In a `snapshot` message, the last log index that the sender had received from each primary.
   var received: [UInt64] = []
+  /// In a `snapshot` message, the highest position of any request that the receiver has sent.
+  var requested: UInt64 = 0
 }
 
 /// An effect that a primary's state machine asks its caller to carry out. Effects must be carried
@@ -68,6 +70,12 @@ struct MultiPrimaryNode {
     /// snapshot, from any peer. A primary that has lost its own writes needs one from every peer,
     /// because some of those writes may have reached only a single peer.
     var snapshotSources = SlotSet()
+    /// The log index up to which this primary has lost its own entries, in a crash or a wipe.
+    var lostThrough: UInt64 = 0
+    /// Each primary's `lostThrough`, as of its last request for a snapshot. Messages from before its
+    /// crash can still arrive, and would leave a write on one primary alone. So its older entries are
+    /// refused from then on, and it asks again if a snapshot answers only an older request.
+    var requested = [UInt64](repeating: 0, count: MultiPrimaryNode.maxServers)
     var last: UInt64 { base + UInt64(entries.count) }
   }
 
@@ -148,7 +156,7 @@ struct MultiPrimaryNode {
     source = (first..<first + Self.maxServers).map { $0 % Self.maxServers }
       .first { candidates.contains($0) }
     silentBeats = 1
-    if let source { send(.snapshotRequest, to: source, after: 0, [], &effects) }
+    if let source { send(.snapshotRequest, to: source, after: disk.lostThrough, [], &effects) }
   }
 
   /// Keeps this primary from asking another one for a snapshot. Call this while one is on its way.
@@ -199,7 +207,7 @@ struct MultiPrimaryNode {
     case .ship:
       blankPeers.remove(from)
       // A primary with no data ignores log entries, because it must install a snapshot first.
-      guard !disk.isBlank else { return }
+      guard !disk.isBlank, message.position >= disk.requested[from] else { return }
       let isGap = message.position > disk.received[from]
       if !isGap {
         let known = Int(disk.received[from] - message.position)
@@ -229,6 +237,7 @@ struct MultiPrimaryNode {
       next[from] = message.position + 1
       if message.position < disk.base { sendSnapshot(to: from, &effects) }
     case .snapshotRequest:
+      disk.requested[from] = max(disk.requested[from], message.position)
       if disk.isBlank {
         send(.noSnapshot, to: from, after: 0, [], &effects)
       } else {
@@ -248,7 +257,7 @@ struct MultiPrimaryNode {
     case .snapshot:
       effects.append(.merge)
       disk.isBlank = false
-      disk.snapshotSources.remove(from)
+      if message.requested >= disk.lostThrough { disk.snapshotSources.remove(from) }
       source = nil
       silentBeats = 0
       disk.received[from] = max(disk.received[from], message.position)
@@ -266,7 +275,8 @@ struct MultiPrimaryNode {
     effects.append(
       .send(
         PeerMessage(
-          kind: .snapshot, from: me, to: UInt8(slot), position: last, received: disk.received)))
+          kind: .snapshot, from: me, to: UInt8(slot), position: last, received: disk.received,
+          requested: disk.requested[slot])))
   }
 
   /// Once the log has more than twice `log_limit` entries, trims it to the last `log_limit`. A

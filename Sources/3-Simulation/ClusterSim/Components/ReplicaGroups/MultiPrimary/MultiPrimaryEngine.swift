@@ -34,7 +34,8 @@ package struct MultiPrimaryEngine: GroupEngine {
   /// reused.
   mutating func wipe(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
     nodes[server].disk = MultiPrimaryNode.Disk(
-      base: nodes[server].last, isBlank: true, snapshotSources: nodes[server].peers)
+      base: nodes[server].last, isBlank: true, snapshotSources: nodes[server].peers,
+      lostThrough: nodes[server].last)
   }
 
   /// Saves the state that the server would roll back to in a crash. Call this before every disk
@@ -50,6 +51,7 @@ package struct MultiPrimaryEngine: GroupEngine {
   /// Handles a crash that lost unsynced writes. The server empties its log but never reuses a log
   /// index. It later recovers from the other primaries' snapshots.
   mutating func loseUnsynced(_ server: Int, _ servers: inout GroupServers, _ world: inout World) {
+    nodes[server].disk.lostThrough = nodes[server].last
     nodes[server].disk.base = nodes[server].last
     nodes[server].disk.entries.removeAll()
     nodes[server].disk.received = syncedReceived[server]!
