@@ -57,7 +57,7 @@ import Testing
       script: "partition data-center east, +8, heal, +5",
       advice: "replication.mode=semi-sync replication.fencing=true", outcome: "lost_writes = 0"),
     Experiment(
-      lesson: "saved-on-the-shelf", script: "+2, kill c-dc1, +5",
+      lesson: "saved-on-the-shelf", setup: "workload.rate=300", script: "+2, kill c-dc1, +5",
       advice: "cache.mode=write-through", outcome: "lost_writes = 0"),
     Experiment(
       lesson: "where-is-my-milk",

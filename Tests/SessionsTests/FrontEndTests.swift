@@ -114,7 +114,7 @@ import Testing
   @Test func plain_afterALongWait_measuresFromTheAction() throws {
     var shares: [Int] = []
     for seconds in [1.0, 20] {
-      var players = try Players("one-way")
+      var players = try Players("one-department")
       _ = try players.playStep(try #require(players.lesson.step), waiting: .seconds(seconds))
       let score = try #require(players.plain.activeLesson?.runner.results.first?.score)
       shares.append(try #require(Int(score.measured.prefix { $0.isNumber })))

@@ -15,8 +15,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        The regions are partitioned, and every request in the west fails. You can't fix the network. Let a
-        read (R) and a write (W) wait for only one replica: R=1 W=1.
+        Both regions write the same keys equally often. They are partitioned, and every request in the west
+        fails. Let a read (R) and a write (W) wait for only one replica: R=1 W=1.
       predict:
         ask: What share of the west's reads will be stale?
         number: {metric: "stale_share(west, step)", tolerance: 15%, start: 0%}

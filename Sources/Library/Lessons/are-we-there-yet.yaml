@@ -1,5 +1,6 @@
 name: are-we-there-yet
 about: 100 browsers wait for updates. How often do they ask?
+seed: 2
 cluster:
   nodes: {shop: 1}
 storage: {n: 1, r: 1, w: 1}
@@ -14,20 +15,23 @@ lesson:
   review: [Networking HTTP Web Sockets]
   steps:
     - say: >
-        A hundred browsers follow a live score that changes every few seconds. They poll every five
+        A hundred browsers follow a score that changes about 15 times a minute. They poll every five
         seconds, so updates arrive late. Poll every second.
       control: {polling interval: path.realtime.interval 5s 1s}
       predict:
-        ask: How many messages are sent in the next 20 seconds?
-        number: {metric: realtime.messages(step), tolerance: 1000, max: 20000}
+        ask: What share of polls will bring an update?
+        choices:
+          nearly all: realtime.received(step) >= 1700
+          most: realtime.received(step) >= 1100 and realtime.received(step) < 1700
+          a minority: realtime.received(step) < 1100
       goal:
         browsers poll every second: settings.path.realtime.interval <= 1s
       for: 20s
-      expect: realtime.messages(step) > 3000 and realtime.received(step) < 1500
+      expect: realtime.messages(step) > 3000 and realtime.received(step) < 1100
       hint: + shortens the interval.
       conclude: >
-        Of {realtime.messages(step)} messages, only {realtime.received(step)} carried an update. The
-        rest were requests and empty responses. Polling trades server load against delay.
+        The others come back empty: a request and a response for nothing. Updates arrive sooner, but for
+        five times the messages. Polling trades server load against delay.
       act: [{set: path.realtime.interval 1s}]
     - say: >
         Now each browser keeps a WebSocket open, and the server pushes updates. Raise the rate to
@@ -35,14 +39,17 @@ lesson:
       setup: {path: {realtime: {mode: websocket, rate: 2}}}
       control: {updates per second: path.realtime.rate 2 10}
       predict:
-        ask: How long does an update take to reach a browser?
-        number: {metric: realtime.delay, tolerance: 5ms, max: 5000ms}
+        ask: How many messages a second do the 100 browsers cause then?
+        choices:
+          about 200, as with polling: realtime.messages(step) < 4000
+          about 1,000: realtime.messages(step) >= 4000 and realtime.messages(step) < 12000
+          about 2,000: realtime.messages(step) >= 12000
       goal:
         ten updates a second: settings.path.realtime.rate >= 10
       for: 8s
-      expect: realtime.delay < 20ms
+      expect: realtime.delay < 20ms and realtime.messages(step) >= 4000 and realtime.messages(step) < 12000
       hint: + raises the rate.
       conclude: >
-        It takes {realtime.delay} within one data center; distance adds its latency. Nobody has to
-        ask. The price is state: the server holds a hundred open connections.
+        One message per update and browser, and none is empty. Nobody has to ask, so an update is late only
+        by the network's latency. The price is state: the server holds a hundred open connections.
       act: [{set: path.realtime.rate 10}]

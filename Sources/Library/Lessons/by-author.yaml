@@ -13,19 +13,22 @@ lesson:
   review: [SQL Tuning]
   steps:
     - say: >
-        A feed shows the latest posts of the people you follow. During a cleanup, someone drops the
-        index on the author column. Do it.
+        A feed picks twenty posts out of thousands, by author. The database is about 70% busy. During a
+        cleanup, someone drops the index on the author column. Do it.
       control: {index on author: path.feed.index true false}
       predict:
-        ask: What is the page latency eight seconds later?
-        number: {metric: feed.page_time, tolerance: 750ms, max: 10s}
+        ask: What happens to the page latency?
+        choices:
+          it hardly changes: feed.page_time < 30ms
+          it triples, and stays there: feed.page_time >= 30ms and feed.page_time < 200ms
+          it keeps rising: feed.page_time >= 200ms
       goal:
         the index is gone: settings.path.feed.index = false
       for: 8s
       expect: feed.page_time > 500ms
       hint: + turns the index off.
       conclude: >
-        A page takes {feed.page_time}, and rising. Without the index, each one reads thousands of
-        rows to return twenty: a full table scan. The database saturates, and its queue grows.
-        EXPLAIN shows such plans before they hurt.
+        Without the index, each page reads thousands of rows to return twenty: a full table scan. That is
+        more than the database has to spare, so its queue keeps growing. EXPLAIN shows such plans before
+        they hurt.
       act: [{set: path.feed.index false}]

@@ -24,9 +24,9 @@ lesson:
   steps:
     - say: >
         November 2, 2020. A Cloudflare switch degrades: etcd node n1 can't reach the leader, n3, but n2
-        reaches both. Partition them, with n2 as the bridge.
+        reaches both. A node that hears a leader ignores candidates. Partition them, with n2 as the bridge.
       predict:
-        ask: n1 hears no leader, and calls elections. Does n3 stay?
+        ask: n1 calls elections. Does n3 stay the leader?
         choices:
           it stays: elections(step) = 0
           it is deposed: elections(step) > 0
@@ -38,10 +38,11 @@ lesson:
       conclude: >
         n2 still hears the leader, so it ignores n1, and {availability(step)} of requests succeed. But each
         attempt raises n1's term, the number of its election. It is now {term(step)} ahead of the others.
+      diagram: election
       act: [{partition: bridge n2}]
     - say: >
-        Yet Cloudflare's etcd kept holding elections. Assume that the link came and went: it flapped.
-        Let it come back.
+        Yet Cloudflare's etcd kept holding elections. Assume that the link came and went: it flapped. A
+        leader steps down when a reply carries a higher term. Heal the link.
       predict:
         ask: The network is whole again. What do clients see?
         choices:

@@ -31,10 +31,13 @@ lesson:
         database hardly notices. It is four times too small for this load, and nobody knows.
       act: [{set: workload.rate 500}]
     - say: >
-        Someone cleans up. Flush the cache, at peak.
+        Someone cleans up: flush the cache, at peak. Every miss goes to the database, and its response
+        refills the cache, unless it comes after the timeout.
       predict:
-        ask: The cache refills by itself. What is the availability 15 seconds later?
-        number: {metric: availability(recent), tolerance: 20%, start: 100%}
+        ask: What do clients see 15 seconds later?
+        choices:
+          all is well again: availability(recent) >= 90%
+          many requests still fail: availability(recent) < 90%
       goal:
         the cache was flushed: faults(step) >= 1
         the load is still 500 req/s: settings.workload.rate >= 500

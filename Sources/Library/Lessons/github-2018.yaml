@@ -1,10 +1,10 @@
 # Source: "October 21 post-incident analysis", https://github.blog/2018-10-30-oct21-post-incident-analysis/
 # The figure of 954 writes is from quotations of that report.
+# GitHub's majority was the West Coast and a cloud site. Here the west stands for both.
 name: github-2018
 about: A 43-second partition. Why did recovery take a day?
 cluster:
-  locations: [west, cloud, east]
-  nodes: {east: 2, west: 2, cloud: 1}
+  nodes: {east: 2, west: 3}
 network: {between: 30ms}
 storage: {engine: primary-replica, n: 5, shards: 1}
 replication: {mode: async, fencing: true}
@@ -15,10 +15,12 @@ lesson:
   source: ["GitHub: October 21 post-incident analysis (github.blog, 2018)"]
   topic: Replication
   review: [Master Slave Replication, Data Centers, Availability]
+  show: cluster
   steps:
     - say: >
         October 21, 2018. Maintenance disconnects GitHub's East Coast data center, home of its MySQL
-        primaries, for 43 seconds. Failover is automatic. Partition the east from the rest.
+        primaries, for 43 seconds. Replication is asynchronous, and a majority promotes automatically.
+        Partition the regions.
       predict:
         ask: What does the failover do?
         choices:
@@ -26,21 +28,22 @@ lesson:
           promotes, loses nothing: promotions(step) >= 1 and lost_writes(step) = 0
           promotes, strands writes: promotions(step) >= 1 and lost_writes(step) > 0
       goal:
-        the east is partitioned: reachable(n1, n2) and not reachable(n1, n3) and reachable(n3, n5)
+        east and west are partitioned: reachable(n1, n2) and not reachable(n1, n3) and reachable(n3, n5)
       for: 6s
       expect: promotions(step) >= 1 and lost_writes(step) > 0
       hint: P, then Enter.
       conclude: >
-        A replica outside the east is promoted, and {lost_writes(step)} acknowledged writes exist only in
-        the east. GitHub's Orchestrator promoted the West Coast. Here a lease stops the old primary, and
-        its extra writes are discarded. GitHub kept them for reconciliation.
+        A western replica is promoted, as at GitHub, and {lost_writes(step)} acknowledged writes exist only
+        in the east. Here a lease stops the old primary, and its extra writes are discarded. GitHub kept
+        them for reconciliation.
       published:
         by: GitHub
         figure: "954 writes in one busy cluster existed only in the east"
         yours: "{lost_writes(step)} acknowledged writes existed only in the east"
       act: [{partition: data-center east}]
     - say: >
-        The link is back. Before all this, a write in the east took 2ms. Heal the network.
+        The new primary stays in the west, about 30ms away. Before all this, a write in the east took 2ms.
+        Heal the network.
       predict:
         ask: What is the east's median write latency afterward?
         number: {metric: "writes.p50(east, step)", tolerance: 10ms, max: 200ms, start: 0ms}
@@ -55,8 +58,8 @@ lesson:
         and was degraded for 24 hours and 11 minutes.
       act: [{heal: }]
     - say: >
-        GitHub's first fix was to forbid promotions across regions. Here, nobody is promoted while the
-        east is away. Partition the east again, and heal it five seconds later.
+        GitHub's first fix was to forbid promotions across regions. Here, nobody is promoted while the east
+        is away. Partition the regions again, and heal them five seconds later.
       setup: {replication: {failover: manual, fencing: false}}
       predict:
         ask: What does the partition cost now?
@@ -64,12 +67,12 @@ lesson:
           lost writes: lost_writes(step) > 0
           errors while it lasts: lost_writes(step) = 0
       goal:
-        the other regions had errors: failed(step) > 100
+        the west had errors: failed(step) > 100
         the network is healed: reachable(n1, n4)
       for: 4s
       expect: lost_writes(step) = 0 and availability(recent) > 99%
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
-        {failed(step)} requests failed outside the east, and the outage ended with the partition. Nothing is
-        left to reconcile. If the east is ever lost for good, a person has to decide.
+        The west's requests failed, but the outage ended with the partition, and the east's writes are still
+        fast. Nothing is left to reconcile. If the east is ever lost for good, a person has to decide.
       act: [{partition: data-center east}, {at: 5s, heal: }]

@@ -15,8 +15,8 @@ lesson:
   ending: 1
   steps:
     - say: >
-        Your API can serve about 230 req/s, and its clients send 100. Then one client's script starts
-        looping. Add its 500 req/s.
+        Your API serves up to 230 req/s, and can queue 800 requests. Its clients send 100 req/s, and wait
+        one second at most. Then one client's script starts looping. Add its 500 req/s.
       control: {greedy client's req/s: workload.greedy_rate 0 500}
       predict:
         ask: What share of all requests succeeds?
@@ -59,7 +59,7 @@ lesson:
       for: 5s
       hint: A request that waits longer than its timeout is wasted work. How long can the queue be?
       conclude: >
-        With a short queue, {availability(recent)} succeed, in {p50(recent)}, and the rest fail fast. That is
-        load shedding. A rate limit protects clients from each other; load shedding protects the server from
-        all of them.
+        With a short queue, the servers work only for clients that are still waiting, and the rest fail
+        fast. That is load shedding. A rate limit protects clients from each other; load shedding protects
+        the server from all of them.
       act: [{set: path.web.queue 10}]

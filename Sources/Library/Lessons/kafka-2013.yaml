@@ -19,7 +19,7 @@ lesson:
   steps:
     - say: >
         2013: Jepsen tests a beta of Kafka 0.8. The leader, n1, acknowledges a write when all in-sync
-        replicas have it (acks=all). Kill both followers, n2 and n3.
+        replicas have it (acks=all). A follower that falls behind is no longer in sync. Kill n2 and n3.
       predict:
         ask: What share of requests succeeds eight seconds later?
         number: {metric: availability(recent), tolerance: 10%, start: 0%}
@@ -33,20 +33,22 @@ lesson:
         replicas" now means the leader alone.
       act: [{kill: n2}, {kill: n3}]
     - say: >
-        Now the leader fails, and the followers return. Kill n1, then restart n2 and n3.
+        Now the leader fails, and the followers return. With no in-sync replica left, Kafka 0.8 elects any
+        live one. Kill n1, then restart n2 and n3.
       predict:
-        ask: No in-sync replica is left. What does Kafka 0.8 do?
+        ask: Which acknowledged writes are lost?
         choices:
-          waits for n1: promotions(step) = 0
-          elects a stale follower: promotions(step) >= 1
+          none: lost_writes = 0
+          the few in flight: lost_writes > 0 and lost_writes < 50
+          all since the followers died: lost_writes >= 50
       goal:
         only the followers run: nodes.up(n1) = 0 and nodes.up = 2
       for: 6s
-      expect: promotions(step) >= 1 and lost_writes > 0
+      expect: promotions(step) >= 1 and lost_writes >= 50
       hint: K kills a running node, and restarts a dead one.
       conclude: >
-        It elects one, in an unclean election, and whatever only n1 had is lost. Jepsen lost 520 of 987
-        acknowledged writes (53%).
+        The new leader lacks whatever only n1 had. That is an unclean election. Jepsen lost 520
+        of 987 acknowledged writes (53%).
       diagram: lost-write
       published:
         by: Jepsen

@@ -15,24 +15,27 @@ lesson:
   review: [SQL, ACID]
   steps:
     - say: >
-        Each purchase reads the number of tickets sold, takes the payment, and writes that number
-        plus one. Payment takes 5ms. Make it 200ms.
+        Ten people a second buy a ticket. Each purchase reads the number sold, takes the payment, and writes
+        that number plus one. Payment takes 5ms. Make it 200ms.
       control: {payment latency: path.tickets.think 5ms 50ms 200ms}
       predict:
-        ask: Of 100 tickets, how many are sold but not counted?
-        number: {metric: tickets.sold_twice(step), tolerance: 15, max: 100, start: 0}
+        ask: How many of the next 100 tickets go uncounted?
+        choices:
+          none: tickets.sold_twice(step) < 1
+          a handful: tickets.sold_twice(step) >= 1 and tickets.sold_twice(step) < 25
+          dozens: tickets.sold_twice(step) >= 25
       goal:
         payment takes 200ms: settings.path.tickets.think >= 200ms
         "100 tickets are sold, now {tickets.sold(step)}": tickets.sold(step) >= 100
-      expect: tickets.sold_twice(step) > 0
+      expect: tickets.sold_twice(step) >= 25
       hint: + makes payment slower.
       conclude: >
-        The count misses {tickets.sold_twice(step)} tickets. Two transactions read the same number
-        and both write it plus one, without any error. This is a lost update, and read committed,
-        PostgreSQL's default, allows it.
+        Most purchases now overlap with another. Both read the same number, and both write it plus one,
+        without any error. This is a lost update, and read committed, PostgreSQL's default, allows it.
       act: [{set: path.tickets.think 200ms}]
     - say: >
-        Raise the isolation level to PostgreSQL's repeatable read.
+        Raise the isolation level to PostgreSQL's repeatable read. A transaction then works on a snapshot,
+        and may not overwrite a row that has changed since.
       control: {isolation level: path.tickets.isolation read_committed repeatable_read}
       predict:
         ask: What happens to the second of two concurrent buyers?
@@ -45,7 +48,7 @@ lesson:
       expect: tickets.retries(step) >= 5
       hint: + changes the level.
       conclude: >
-        The database aborted {tickets.retries(step)} transactions. MySQL's repeatable read would
-        still lose updates. Two fixes work in both: increment atomically (SET sold = sold + 1), or
-        lock the row first (SELECT FOR UPDATE).
+        Once the earlier purchases have finished, no more are lost: the database aborted
+        {tickets.retries(step)} transactions instead. MySQL's repeatable read would still lose updates. In
+        both, you can increment atomically, or lock the row first (SELECT FOR UPDATE).
       act: [{set: path.tickets.isolation repeatable_read}]

@@ -15,7 +15,7 @@ lesson:
   ending: 1
   steps:
     - say: >
-        A shop runs on one big web server, web1, with a p99 latency of {p99(recent)}. Kill it.
+        A shop runs on one big web server, web1. Note its p99 latency, and then kill it.
       predict:
         ask: What share of requests succeeds then?
         number: {metric: availability(recent), tolerance: 5%}
@@ -30,21 +30,24 @@ lesson:
         standby can take over its address.
       act: [{kill: web1}]
     - say: >
-        Eight small servers have the same capacity, but a p99 of {p99(recent)}: the load balancer
-        picks one at random. Let it pick the one with the fewest open requests.
+        Eight small servers have the same capacity, but a much higher p99. The load balancer picks one at
+        random, even if it has a queue. Let it pick the one with the fewest open requests.
       setup: {path: {web: {servers: 8, workers: 1}}}
       control: {balancing policy: path.balancer.policy random least-connections}
       predict:
-        ask: What is the p99 latency then?
-        number: {metric: p99(recent), tolerance: 30ms, max: 400ms}
+        ask: What happens to the p99?
+        choices:
+          it rises: p99(recent) >= 400ms
+          it hardly changes: p99(recent) >= 100ms and p99(recent) < 400ms
+          it falls a lot: p99(recent) < 100ms
       goal:
         the policy is least connections: settings.path.balancer.policy = least-connections
       for: 8s
-      expect: p99(recent) < 120ms
+      expect: p99(recent) < 100ms
       hint: + changes the policy.
       conclude: >
-        The p99 is {p99(recent)}, nearly that of the big server. The small ones were slower because
-        requests queued at one while another was idle.
+        The p99 is nearly that of the big server again. The small ones were slower only because requests
+        queued at one while another was idle.
       act: [{set: path.balancer.policy least-connections}]
     - say: >
         Kill one of the eight.

@@ -12,8 +12,8 @@ lesson:
   review: [Federation, Sharding, Databases]
   steps:
     - say: >
-        Users, orders and products each have a database of three nodes, which needs a majority. A
-        page queries all three. Take orders down: kill n4 and n5.
+        Users (n1 to n3), orders (n4 to n6) and products (n7 to n9) each have a database, which needs a
+        majority. A page queries all three. Take orders down: kill n4 and n5.
       predict:
         ask: A third of the data is unavailable. What share of pages loads?
         number: {metric: queries.availability(step), tolerance: 15%}
@@ -23,7 +23,7 @@ lesson:
       expect: queries.availability(step) < 25% and availability(recent) > 40%
       hint: n4 is selected, and K kills it. The arrow keys select n5.
       conclude: >
-        Of the pages, {queries.availability(step)} load, although {availability(recent)} of single
-        requests succeed. A page that needs three services fails when any of them does. Render
-        what you have instead: graceful degradation.
+        Most single requests succeed, as the panel shows. But {queries.availability(step)} of pages load,
+        because each needs orders, too. A page that needs three databases fails when any of them does.
+        Render what you have instead: graceful degradation.
       act: [{kill: n4}, {kill: n5}]

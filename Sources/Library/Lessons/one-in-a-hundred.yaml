@@ -27,7 +27,7 @@ lesson:
       expect: queries.p50(step) > 40ms
       hint: + adds pages.
       conclude: >
-        The median page takes {queries.p50(step)}, and the median read {p50(recent)}. A page waits
+        The median page takes {queries.p50(step)}, although most reads are fast. A page waits
         for its slowest read, and 1 - 0.99^100 = 63% of pages have a slow one, as Google's "The Tail at
         Scale" (2013) points out. At fan-out, the tail becomes the median.
       published:

@@ -14,21 +14,23 @@ lesson:
   show: cache
   steps:
     - say: >
-        Everybody reads one key, which expires every two seconds. One request then fetches it, and
-        the others wait. Turn that coalescing off.
+        600 req/s read one key, which expires every two seconds. One request fetches it, in 300ms, while the
+        others wait. The database can do 20 such fetches a second. Turn that coalescing off.
       control: {request coalescing: cache.coalesce true false}
       predict:
-        ask: What share of requests succeeds?
-        number: {metric: availability(recent), tolerance: 10%}
+        ask: What do clients see then?
+        choices:
+          no change: availability(recent) >= 99%
+          a blip at each expiry: availability(recent) >= 50% and availability(recent) < 99%
+          an outage: availability(recent) < 50%
       goal:
         every miss goes to the database: settings.cache.coalesce = false
       for: 15s
-      expect: availability(recent) < 90%
+      expect: availability(recent) < 50%
       hint: + turns coalescing off.
       conclude: >
-        Availability is {availability(recent)}. Hundreds of misses reach the database at once. It
-        computes the same value again and again, too late for almost everybody. This is a cache
-        stampede, or thundering herd.
+        At each expiry, some 180 misses reach the database: nine seconds of work. Soon every fetch times out
+        in its queue, and the cache stays empty. This is a cache stampede, or thundering herd.
       act: [{set: cache.coalesce false}]
     - say: >
         Restore availability, with the same three nodes.

@@ -17,7 +17,7 @@ lesson:
         A load balancer sends requests to four web servers in turn: round robin. Make web2 ten times
         slower.
       predict:
-        ask: The p99 latency is {p99(recent)}. What happens to it?
+        ask: What happens to the p99 latency?
         choices:
           it hardly moves: p99(step) < 30ms
           it about doubles: p99(step) >= 30ms and p99(step) < 60ms
@@ -29,25 +29,27 @@ lesson:
       expect: p99(step) > 120ms and p50(step) < 50ms
       hint: S makes web2 slower.
       conclude: >
-        The p99 is {p99(step)}, while the median stays at {p50(step)}. The slow server passes
-        its health checks and still gets a quarter of the requests. A dashboard of medians wouldn't
-        show it.
+        The slow server passes its health checks, and still gets a quarter of the requests, which queue
+        there. The other three quarters are as fast as before, so a dashboard of medians wouldn't show it.
       act: [{slow: web2 x10}]
     - say: >
         It stays slow. Let the load balancer pick the server with the fewest open requests.
       control: {balancing policy: path.balancer.policy round-robin random least-connections}
       predict:
-        ask: What is the p99 latency then?
-        number: {metric: p99(recent), tolerance: 60ms, max: 2000ms}
+        ask: What happens to the p99 now?
+        choices:
+          it falls a lot: p99(recent) < 150ms
+          it hardly changes: p99(recent) >= 150ms and p99(recent) < 2s
+          it rises further: p99(recent) >= 2s
       goal:
         four servers, one still slow: web.used = 4 and faults.active = 1
         the policy is least connections: settings.path.balancer.policy = least-connections
       for: 10s
-      expect: p99(recent) < 120ms
+      expect: p99(recent) < 150ms
       hint: + changes the policy. Press it twice.
       conclude: >
-        The p99 falls to {p99(recent)}. Requests join the shortest queue, so the slow server gets
-        only what it can handle. nginx calls this least_conn, and HAProxy leastconn.
+        Requests join the shortest queue, so the slow server gets only what it can handle, and its queue is
+        gone. nginx calls this least_conn, and HAProxy leastconn.
       act: [{set: path.balancer.policy least-connections}]
       instead:
         at random: [{set: path.balancer.policy random}]

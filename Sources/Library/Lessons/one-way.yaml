@@ -12,13 +12,17 @@ lesson:
   source: ["DDIA 8: Network Faults in Practice"]
   topic: Availability
   review: [Availability, Networking HTTP Web Sockets]
+  show: cluster
   steps:
     - say: >
-        Five nodes run basic Raft. The east has the leader and a majority, so it wouldn't notice a clean
-        partition. Block only its messages to the west.
+        In basic Raft, a node that hears no leader calls an election, and its call deposes any leader. The
+        east has the leader and a majority. Block only its messages to the west.
       predict:
-        ask: What share of the east's requests succeeds?
-        number: {metric: "availability(east, step)", tolerance: 12%, start: 100%}
+        ask: What happens in the east?
+        choices:
+          nothing at all: elections(step) < 1
+          one election, then calm: elections(step) >= 1 and elections(step) < 2
+          one election after another: elections(step) >= 2
       goal:
         east can't reach west: not reaches(n1, n5)
         west can reach east: reaches(n5, n1)
@@ -26,9 +30,9 @@ lesson:
       expect: elections(step) >= 2 and availability(east, step) < 95%
       hint: P, choose "one way", Enter.
       conclude: >
-        Only {availability(east, step)}, worse than a clean partition. The west hears no leader and keeps
-        calling elections. Its calls do arrive, and each deposes the healthy leader: {elections(step)}
-        elections. Raft's pre-vote extension prevents this.
+        The west hears no leader, and keeps calling elections. Each call arrives and deposes a healthy
+        leader: {elections(step)} elections, during which the east's requests fail. A clean partition would
+        have spared the east. Raft's pre-vote extension prevents this.
       act: [{partition: one-way}]
       instead:
         a clean partition: [{partition: halves}]

@@ -15,15 +15,18 @@ lesson:
   review: [Message Queue]
   steps:
     - say: >
-        Four consumers take payments from a queue. A message that isn't acknowledged within 500ms is
-        delivered again. Make worker1 ten times slower.
+        Four consumers take payments from a queue, 60ms each. A message that isn't acknowledged within 500ms
+        is delivered again. Make worker1 ten times slower.
       predict:
-        ask: Of 800 payments in 20 seconds, how many are charged twice?
-        number: {metric: queue.done_twice(step), tolerance: 15, max: 200}
+        ask: Which payments are charged twice?
+        choices:
+          none: queue.done_twice(step) < 1
+          the few that worker1 takes: queue.done_twice(step) >= 1 and queue.done_twice(step) < 100
+          a quarter of all: queue.done_twice(step) >= 100
       goal:
         one consumer is slow: faults(step) >= 1 and faults.active = 1
       for: 20s
-      expect: queue.done_twice(step) > 2
+      expect: queue.done_twice(step) > 2 and queue.done_twice(step) < 100
       hint: S makes worker1 slower.
       conclude: >
         It charged {queue.done_twice(step)} cards twice, because the slow consumer finished, too. A
@@ -34,7 +37,7 @@ lesson:
         It stays slow. Give each payment an ID, and let consumers skip IDs that are already done.
       control: {deduplicate by ID: path.queue.idempotent false true}
       predict:
-        ask: How many are charged twice in the next 20 seconds?
+        ask: How many more are charged twice in the next 20 seconds?
         number: {metric: queue.done_twice(step), tolerance: 5, max: 200}
       goal:
         consumers deduplicate: settings.path.queue.idempotent = true
@@ -43,7 +46,6 @@ lesson:
       expect: queue.redelivered(step) > 5 and queue.done_twice(step) <= 2
       hint: + turns deduplication on.
       conclude: >
-        Now {queue.done_twice(step)} are charged twice, although {queue.redelivered(step)} were
-        redelivered. The consumer is idempotent. The check and the charge must be one atomic step,
-        or a crash between them charges again.
+        The queue still redelivers, but the count of double charges has stopped growing. The consumer is
+        idempotent. The check and the charge must be one atomic step, or a crash between them charges again.
       act: [{set: path.queue.idempotent true}]

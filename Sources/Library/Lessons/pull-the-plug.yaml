@@ -15,8 +15,8 @@ lesson:
   review: [Databases, ACID]
   steps:
     - say: >
-        A database makes 100 transfers a second between 50 accounts, which hold 5,000 in total. Cut
-        its power, then restart it.
+        Fifty accounts hold 5,000 in total. A database makes 100 transfers a second between them, each a
+        debit and a credit in one transaction. Cut its power, then restart it.
       predict:
         ask: What is the total afterward?
         choices:

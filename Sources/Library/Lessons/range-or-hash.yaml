@@ -13,11 +13,12 @@ lesson:
   source: ["DDIA 6: Partitioning of Key-Value Data"]
   topic: Sharding
   review: [Sharding, Partitioning]
-  show: ring
+  show: cluster
   steps:
     - say: >
-        Four shards each hold a range of order numbers, the shard key, and can serve 300 req/s. The
-        numbers rise with time, and clients want the newest orders. Raise the load to 600 req/s.
+        Four shards each hold a range of order numbers, the shard key. Each has its own leader, which can
+        serve 350 req/s. Clients want the newest orders, with the highest numbers. Raise the load to 600
+        req/s.
       control: {req/s: workload.rate 100 600}
       predict:
         ask: What share of requests succeeds?

@@ -5,20 +5,24 @@ cluster:
 cache: {enabled: false}
 observe: {verdict: false}
 host: {workers: 1, queue: 300, coordinators: 2000, read_service: exponential 3ms}
-client: {timeout: 3s, attempt_timeout: 300ms, retries: 5, retry_backoff: 20ms}
+client: {timeout: 3s, attempt_timeout: 300ms, retries: 5, retry_budget: 5, retry_backoff: 20ms}
 workload: {rate: 200, read_share: 100%, keys: 200}
 lesson:
   title: Do retries help in a burst?
   source: ["Metastable Failures: request retries (Bronson et al., 2021), second-hand"]
   topic: Application layer
   review: [Availability, Latency vs Throughput]
+  show: cluster
   steps:
     - say: >
-        Clients retry a failed request up to five times. Send a burst: five times the usual load,
-        for ten seconds.
+        A cluster can serve 330 req/s, and gets 200. Clients retry a request that times out, up to five
+        times. Send a burst: five times the usual load, for ten seconds.
       predict:
-        ask: What is the availability ten seconds after the burst?
-        number: {metric: availability(recent), tolerance: 10%}
+        ask: What do clients see ten seconds after the burst?
+        choices:
+          all is well again: availability(recent) >= 99%
+          a few still fail: availability(recent) >= 50% and availability(recent) < 99%
+          most requests still fail: availability(recent) < 50%
       goal:
         the burst is over: faults(step) >= 1 and faults.active = 0
       for: 10s
@@ -32,11 +36,13 @@ lesson:
       instead:
         twice the load: [{burst: x2 10s}]
     - say: >
-        Maybe the load is still too high. Halve it.
+        Maybe the load is still too high. Halve it, to 100 req/s. Clients still retry up to five times.
       control: {req/s: workload.rate 100 200}
       predict:
-        ask: What is the availability now?
-        number: {metric: availability(recent), tolerance: 10%}
+        ask: What happens to the cluster, which can serve 330 req/s?
+        choices:
+          it stays down: availability(recent) < 50%
+          it recovers: availability(recent) >= 50%
       goal:
         the load is halved: settings.workload.rate <= 100
         all three nodes run: nodes.up = 3
@@ -54,18 +60,18 @@ lesson:
       act: [{set: workload.rate 100}]
     - say: >
         Restore availability, with the same three nodes.
-      control: {retries: client.retries 0 1 2 5}
+      control: {retry budget per request: client.retry_budget 0.1 5}
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
         the same three nodes: nodes.up = 3 and settings.host.workers = 1
-        at most two retries: settings.client.retries <= 2
+        retries are limited: settings.client.retry_budget <= 1 or settings.client.retries <= 2
       for: 5s
-      hint: How many retries are safe?
+      hint: On average, how many retries per request can the cluster afford?
       conclude: >
         Availability is back at {availability(recent)}. Nothing was broken but the retry policy. These
         clients already waited longer each time (exponential backoff), and at random (jitter). They also
-        need a cap on retries: a retry budget.
-      act: [{set: client.retries 0}]
+        needed a retry budget: one retry per ten requests.
+      act: [{set: client.retry_budget 0.1}]
       instead:
         twice the nodes: [{join: n4 in dc1}, {join: n5 in dc1}, {join: n6 in dc1}]
         every node restarts:

@@ -11,6 +11,7 @@ lesson:
   title: "Riak 2013: 91% lost"
   topic: Famous results
   review: [Consistency, CAP Theorem]
+  show: cluster
   source:
     - "Jepsen: Riak (Kingsbury, 2013), aphyr.com/posts/285"
     - "DDIA 5: Detecting Concurrent Writes"

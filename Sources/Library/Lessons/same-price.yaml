@@ -14,18 +14,22 @@ lesson:
   show: ring
   steps:
     - say: >
-        Nine nodes run in three data centers, with N=3 R=2 W=2. Take Rome down.
+        Nine nodes run in three data centers, with N=3 R=2 W=2. The ring puts a key's replicas on any three
+        nodes. Take Rome down: n7, n8 and n9.
       predict:
-        ask: What share of requests succeeds?
-        number: {metric: availability(recent), tolerance: 10%}
+        ask: Which requests succeed?
+        choices:
+          all of them: availability(recent) >= 99%
+          most, but not all: availability(recent) >= 50% and availability(recent) < 99%
+          fewer than half: availability(recent) < 50%
       goal:
         Rome is down: nodes.up = 6 and nodes.up(n7) = 0 and faults.active = 1
       for: 8s
       expect: availability(recent) < 95%
       hint: Press x and type outage. ← → choose the data center.
       conclude: >
-        Availability is {availability(recent)}. Every key had three replicas, but nothing said
-        where. Many keys had two of them in Rome, and lost their quorum.
+        Every key had three replicas, but nothing said where. A key can lose one, but about a quarter of
+        them had two in Rome, and lost their quorum.
       act: [{outage: rome}]
       instead:
         Oslo fails: [{outage: oslo}]

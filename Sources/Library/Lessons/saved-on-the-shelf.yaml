@@ -1,31 +1,30 @@
 name: saved-on-the-shelf
 about: The cache says "saved". Then it dies.
 cluster:
-  nodes: {dc1: 5}
-workload: {rate: 300, read_share: 50%}
-cache: {mode: write-back, flush_interval: 5s, ttl: 60s, capacity: 1000}
+  nodes: {dc1: 3}
+workload: {rate: 0}
+cache: {mode: write-back, flush_interval: 600s, ttl: 24h, capacity: 1000}
+actions: [{at: 1s, write: score via n1}]
 lesson:
   title: "Write-back: is it saved?"
   topic: Cache
   review: [Cache, Consistency]
-  show: cache
+  show: messages
   steps:
     - say: >
-        For fast writes, the cache acknowledges at once and flushes to the database every five
-        seconds. Kill the cache server, c-dc1.
+        The database has score = 1. For fast writes, the cache acknowledges at once, and flushes to the database every ten minutes. Write, kill the cache server, c-dc1, and then read.
       predict:
-        ask: The database is fine. Which acknowledged writes are lost?
+        ask: The database is fine. What does the read get?
         choices:
-          none: lost_writes(step) = 0
-          those of the last seconds: lost_writes(step) > 0 and lost_writes(step) < 2000
-          all since the morning: lost_writes(step) >= 2000
+          the acknowledged value: stale_reads(step) = 0
+          the value before it: stale_reads(step) > 0
       goal:
-        the cache server is dead: faults(step) >= 1 and faults.active = 1
-        the database is fine: nodes.up = 5
-      for: 3s
-      expect: lost_writes(step) > 0
-      hint: K kills c-dc1.
+        the cache has acknowledged a write: cache.dirty > 0 or lost_writes(step) > 0
+        the cache server is dead: faults(step) >= 1 and faults.active = 1 and nodes.up = 3
+        the database answers a read: nodes.reads(step) > 0
+      expect: lost_writes(step) > 0 and stale_reads(step) > 0
+      hint: w writes, K kills c-dc1, and r reads.
       conclude: >
-        The last few seconds are gone: {lost_writes(step)} writes that only the cache had. This is
-        write-back caching. Write-through waits for the database, which is slower but durable.
-      act: [{kill: c-dc1}]
+        Only the cache had the write, so it died with the cache, as would every write since the last flush.
+        This is write-back caching. Write-through waits for the database, which is slower but durable.
+      act: [{write: score}, {at: 1s, kill: c-dc1}, {at: 3s, read: score}]

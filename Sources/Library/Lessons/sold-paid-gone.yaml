@@ -12,10 +12,11 @@ lesson:
   source: ["DDIA 5: Synchronous Versus Asynchronous Replication"]
   topic: Replication
   review: [Master Slave Replication, Availability]
+  show: cluster
   steps:
     - say: >
-        The primary, n1, sells tickets and ships its log to two replicas 100ms later. If it dies,
-        one is promoted. Kill it, and restart it ten seconds later.
+        The primary, n1, sells 270 tickets a second, and ships its log to two replicas 100ms later. If it
+        dies, one is promoted. Kill it, and restart it ten seconds later.
       predict:
         ask: How many acknowledged sales are lost?
         number: {metric: lost_writes.failover(step), tolerance: 20, max: 100, start: 100}
@@ -31,11 +32,15 @@ lesson:
         replication.
       act: [{kill: n1}, {at: 10s, restart: n1}]
     - say: >
-        New rule: the primary acknowledges a write only when a replica has it, too.
+        New rule: the primary ships each write at once, and acknowledges it only when a replica has it, too.
+        All three are in one data center.
       control: {replication mode: replication.mode async semi-sync}
       predict:
-        ask: What is the median write latency then?
-        number: {metric: writes.p50(step), tolerance: 1ms, max: 20ms}
+        ask: How long does a write take then?
+        choices:
+          a few milliseconds: writes.p50(step) < 20ms
+          about 100ms: writes.p50(step) >= 20ms and writes.p50(step) < 500ms
+          about a second: writes.p50(step) >= 500ms
       goal:
         writes wait for a replica: settings.replication.mode = semi-sync
       for: 5s

@@ -13,38 +13,41 @@ lesson:
   review: [Denormalizing]
   steps:
     - say: >
-        To show a feed, the database joins the posts of everybody you follow. Precompute each user's
-        feed instead, and update them all with every post.
+        To show a feed, the database joins the posts of the ten people you follow. Precompute each user's
+        feed instead, and update it with every post. The first build stalls the database.
       control: {precomputed feeds: path.feed.copy none with_post later}
       predict:
-        ask: "A post takes {feed.post_time} now. How long will it take then?"
-        number: {metric: feed.post_time, tolerance: 1s, start: 0s, max: 5s}
+        ask: Afterward, what happens to the page latency?
+        choices:
+          it falls a lot: feed.page_time < 3ms
+          it hardly changes: feed.page_time >= 3ms and feed.page_time < 20ms
+          it rises: feed.page_time >= 20ms
       goal:
         feeds are updated with each post: settings.path.feed.copy = with_post
-      for: 8s
-      expect: feed.post_time > 500ms and feed.page_time < 50ms
+      for: 32s
+      expect: feed.page_time < 3ms and feed.post_time < 20ms
       hint: + selects "with post".
       conclude: >
-        A post takes {feed.post_time}, and a feed only {feed.page_time}. Each post is written to
-        every follower's feed: fan-out on write. Denormalization makes reads cheap and writes
-        expensive.
+        The spike was that first build. Now a page is one lookup instead of a join. But each post is written
+        to every follower's feed, fan-out on write, and takes {feed.post_time}. Denormalization moves the
+        work from reads to writes.
       act: [{set: path.feed.copy with_post}]
     - say: >
-        Authors complain that posting is slow. Update the feeds in the background, once a second.
+        An author waits for that fan-out, the longer the more followers she has. Do it in the background,
+        once a second. A feed gets a new post about every 20 seconds.
       control: {precomputed feeds: path.feed.copy with_post later}
       predict:
-        ask: How many feeds are stale in the next ten seconds?
+        ask: How many pages will miss a post?
         choices:
-          none: feed.old_pages(step) = 0
-          a few percent: feed.old_pages(step) > 0 and feed.old_pages(step) < 150
-          most: feed.old_pages(step) >= 150
+          none: feed.old_pages(step) < 1
+          a few percent: feed.old_pages(step) >= 1 and feed.old_pages(step) < 300
+          most: feed.old_pages(step) >= 300
       goal:
         feeds are updated later: settings.path.feed.copy = later
-      for: 10s
-      expect: feed.old_pages(step) > 0 and feed.page_time < 200ms and feed.post_time < 500ms
+      for: 20s
+      expect: feed.old_pages(step) > 0 and feed.page_time < 3ms and feed.post_time < 3ms
       hint: + selects "later".
       conclude: >
-        Reads and writes are both fast now, but {feed.old_pages(step)} feeds were stale. For
-        celebrities with millions of followers, sites skip the fan-out and merge their posts at read
-        time.
+        Reads and writes are both fast now, but {feed.old_pages(step)} pages were stale. For celebrities
+        with millions of followers, sites skip the fan-out and merge their posts at read time.
       act: [{set: path.feed.copy later}]

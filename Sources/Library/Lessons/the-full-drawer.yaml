@@ -16,6 +16,7 @@ lesson:
   title: "Incident: one busy node"
   topic: Sharding
   review: [Sharding, Partitioning]
+  show: ring
   steps:
     - say: >
         You are paged: this cluster has four shards and six healthy nodes, but many requests fail.
@@ -27,9 +28,9 @@ lesson:
       for: 5s
       hint: M shows where the four shards are. E moves one.
       conclude: >
-        Availability is back at {availability(recent)}. All four shards were on one replica group,
-        whose leader did all the work. Sharding helps only if the shards are spread out:
-        rebalancing.
+        Availability is back at {availability(recent)}. All four shards were on one replica group, whose
+        leader did all the work. Each shard that moves away takes its load along: rebalancing. Sharding
+        helps only as far as the shards are spread out.
       act: [{move-shard: }, {at: 1500ms, move-shard: }]
       instead:
         a restart: [{kill: n1}, {at: 500ms, restart: n1}]

@@ -13,10 +13,11 @@ lesson:
   title: Why not run at 90%?
   topic: "Latency, throughput"
   review: [Latency vs Throughput]
+  show: cluster
   steps:
     - say: >
-        A server needs 1ms per request. At 186 req/s its utilization is 19%, and its median latency
-        {p50(recent)}. Raise the load to 930 req/s: 93%.
+        A server needs 1ms per request, and is 19% busy. With random arrivals, latency grows like
+        1/(1-utilization). Raise the load to 930 req/s: 93% busy.
       control: {req/s: workload.rate 186 558 930}
       predict:
         ask: It still keeps up. What is the median latency?
@@ -27,7 +28,6 @@ lesson:
       expect: p50(step) > 4ms
       hint: + raises the load.
       conclude: >
-        The median is {p50(step)}, nearly all of it queueing. With one worker, random arrivals and
-        random service times, mean latency is service time / (1 - utilization): 2.5 times at 60%, 14
-        times at 93%. So leave headroom.
+        The median is {p50(step)}, nearly all of it queueing. With one worker and random service times, the
+        mean latency is 2.5 times the service time at 60%, and 14 times at 93%. So leave headroom.
       act: [{set: workload.rate 930}]

@@ -10,13 +10,14 @@ lesson:
   title: What does packet loss cost?
   topic: "Networking, WebSockets"
   review: [Networking HTTP Web Sockets, Latency vs Throughput]
+  show: cluster
   steps:
     - say: >
-        Three nodes replicate over TCP, with a p99 latency of {p99(recent)}. Drop one packet in fifty. TCP
-        will retransmit it.
+        Three nodes replicate over TCP, which delivers in order, and resends a lost packet after 200ms. Drop
+        one packet in fifty.
       control: {packet loss: network.loss 0% 2%}
       predict:
-        ask: What happens to the p99?
+        ask: What happens to the p99 latency?
         choices:
           it rises by about 2%: p99(recent) < 8ms
           it about doubles: p99(recent) >= 8ms and p99(recent) < 20ms
@@ -24,19 +25,22 @@ lesson:
       goal:
         2% of packets are lost: settings.network.loss >= 2%
       for: 8s
-      expect: p99(recent) >= 20ms
+      expect: p99(recent) >= 20ms and p50(recent) > 20ms
       hint: + adds packet loss.
       conclude: >
-        The p99 is {p99(recent)}. TCP delivers in order, so everything behind a lost packet waits:
-        head-of-line blocking. Here each loss costs a 200ms timeout. Real TCP often retransmits sooner on
-        a busy connection, so its delay is smaller.
+        Even the median has risen, because everything behind a lost packet waits for it: head-of-line
+        blocking. Here each loss costs the whole 200ms. Real TCP often retransmits sooner on a busy
+        connection, so its delay is smaller.
       act: [{set: network.loss 2%}]
     - say: >
         Switch to UDP. A lost packet stays lost, and no other waits for it.
       control: {transport: network.transport tcp udp}
       predict:
-        ask: What share of requests succeeds?
-        number: {metric: availability(recent), tolerance: 3%}
+        ask: Which requests succeed?
+        choices:
+          all: availability(recent) >= 100%
+          all but a few percent: availability(recent) >= 80% and availability(recent) < 100%
+          about half: availability(recent) < 80%
       goal:
         packets are still lost: settings.network.loss >= 2%
         the transport is UDP: settings.network.transport = udp
@@ -44,6 +48,6 @@ lesson:
       expect: availability(recent) > 80% and availability(recent) < 100% and p50(recent) < 10ms
       hint: + changes the transport.
       conclude: >
-        Now {availability(recent)} succeed, with a median of {p50(recent)}. A voice call wants each
+        The latency is back to normal, but a lost request or response now fails. A voice call wants each
         packet now or never. A shop wants every order, even late.
       act: [{set: network.transport udp}]

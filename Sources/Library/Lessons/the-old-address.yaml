@@ -15,8 +15,8 @@ lesson:
   review: [DNS]
   steps:
     - say: >
-        DNS sends clients to the nearer of two load balancers: lb1 in the east, or one in the west.
-        Its TTL is five minutes. Kill lb1.
+        DNS sends clients to the nearest live load balancer: lb1 in the east, or lb2 in the west. Resolvers
+        may cache its answer for five minutes, the time to live (TTL). Kill lb1.
       predict:
         ask: What share of the east's requests succeeds?
         number: {metric: "availability(east, recent)", tolerance: 10%}
@@ -26,8 +26,9 @@ lesson:
       expect: availability(east, recent) < 10%
       hint: K kills lb1.
       conclude: >
-        The east gets {availability(east, recent)}. The west is up, but resolvers keep the cached
-        address until its time to live (TTL) expires. DNS failover can take as long as the TTL.
+        The east gets {availability(east, recent)}, so half of all requests fail. The west is up, but the
+        east's resolvers keep the dead address until its TTL expires. DNS failover can take as long as the
+        TTL.
       act: [{kill: lb1}]
     - say: >
         Now the TTL is two seconds. Kill lb1 again.

@@ -14,10 +14,11 @@ lesson:
   title: What does a CDN buy you?
   topic: CDN
   review: [CDN, Data Centers]
+  show: cluster
   steps:
     - say: >
-        A newspaper's origin is in Oslo, so the median latency in Sydney is {p50(sydney, recent)}.
-        Let an edge server in Sydney cache pages for a minute.
+        A newspaper's origin is in Oslo, 150ms from Sydney. Everybody reads the same hundred pages. Let an
+        edge server in Sydney cache them for a minute.
       control: {CDN TTL: path.cdn.ttl 1ms 60s}
       predict:
         ask: What is the median latency in Sydney then?

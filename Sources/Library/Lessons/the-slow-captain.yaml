@@ -12,8 +12,7 @@ lesson:
   review: [Consistency, Availability]
   steps:
     - say: >
-        You are paged: all five Raft nodes are alive, but only {availability(recent)} of requests
-        succeed. Find the cause, and fix it.
+        You are paged: all five Raft nodes are alive, but requests time out. Find the cause, and fix it.
       unguided: true
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%

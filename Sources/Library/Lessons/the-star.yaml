@@ -6,7 +6,7 @@ storage: {n: 3, r: 1, w: 1, read_targets: quorum}
 cache: {enabled: false}
 observe: {verdict: false}
 host: {workers: 1, queue: 100, read_service: exponential 2ms}
-workload: {rate: 2000, read_share: 99%, keys: 400, distribution: hot, hot_share: 1%}
+workload: {rate: 2000, read_share: 100%, keys: 400, distribution: hot, hot_share: 1%}
 lesson:
   title: Do more nodes fix a hot key?
   source: ["DDIA 6: Skewed Workloads and Relieving Hot Spots"]
@@ -15,12 +15,12 @@ lesson:
   show: cluster
   steps:
     - say: >
-        Eight nodes hold 400 profiles, with three replicas each. One user becomes a celebrity. Send
-        90% of all requests to her key.
+        Eight nodes hold 400 profiles, with three replicas each. A node can serve 500 of the 2,000 req/s.
+        One user becomes a celebrity. Send 90% of all requests to her key.
       control: {share of the hot key: workload.hot_share 1% 50% 90%}
       predict:
         ask: What share of all requests succeeds?
-        number: {metric: availability(recent), tolerance: 7%}
+        number: {metric: availability(recent), tolerance: 10%}
       goal:
         90% of requests want one key: settings.workload.hot_share >= 90%
       for: 16s
@@ -34,7 +34,7 @@ lesson:
         Scale out: add four nodes.
       predict:
         ask: What share succeeds now?
-        number: {metric: availability(recent), tolerance: 7%}
+        number: {metric: availability(recent), tolerance: 10%}
       goal:
         twelve nodes run: nodes.up = 12
         the key is still hot: settings.workload.hot_share >= 90%

@@ -17,8 +17,8 @@ lesson:
   review: [System Design Framework, Data Centers, CAP Theorem]
   steps:
     - say: >
-        Design a shop in three regions, 20ms apart. The load will double. Then Oslo goes down, and
-        the shop must stay up.
+        Design a shop in three regions, 20ms apart. A node serves 250 req/s. The load will double. Then Oslo
+        goes down, and the shop must stay up.
       design:
         budget: 60
         for: 60s
@@ -41,6 +41,5 @@ lesson:
         no write is lost: lost_writes = 0
       hint: What must each region have?
       conclude: >
-        Availability was {availability}. With a replica in each region, every key keeps two when one
-        region fails. With R=1, the median was {p50}, with {stale_share} stale. Fresh reads (R=2) would
-        cost a round trip each.
+        Availability was {availability}. With a replica in each region, every key keeps two when one region
+        fails. With R=1, the median was {p50}. R=2 would rule out stale reads, but cost a round trip each.

@@ -31,12 +31,15 @@ lesson:
       instead:
         dead for a second: [{kill: web2}, {at: 1s, restart: web2}]
     - say: >
-        The same health checks, but the load balancer now picks the server with the fewest open
-        requests. Kill web2.
+        The same health checks, but the load balancer now picks the server with the fewest open requests. A
+        dead server never responds. Kill web2.
       setup: {path: {balancer: {policy: least-connections}}}
       predict:
-        ask: How many requests go to it now?
-        number: {metric: web.unanswered(step), tolerance: 60, max: 2000}
+        ask: How many requests go to it, compared with round robin?
+        choices:
+          far fewer: web.unanswered(step) < 200
+          about as many: web.unanswered(step) >= 200 and web.unanswered(step) < 800
+          far more: web.unanswered(step) >= 800
       goal:
         "three servers are in use, now {web.used}": web.used = 3
       for: 3s

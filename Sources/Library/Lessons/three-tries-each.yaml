@@ -16,31 +16,33 @@ lesson:
   review: [Application Layer, Availability]
   steps:
     - say: >
-        The web tier calls the cart service, which calls pricing, which calls tax. Each caller makes
-        up to three attempts. Let tax fail.
-      control: {tax error rate: path.services.errors 0% 100%}
+        The web tier calls service1, which calls service2, which calls service3. Each caller makes up to
+        three attempts. Let service3 fail.
+      control: {errors of service3: path.services.errors 0% 100%}
       predict:
-        ask: In ten seconds, 100 requests made 300 calls. How many now?
-        number: {metric: services.calls(step), tolerance: 1500, max: 10000, start: 0}
+        ask: Ten requests a second make 30 calls. How many will they make?
+        choices:
+          about 50: services.calls(step) < 700
+          about 90: services.calls(step) >= 700 and services.calls(step) < 2000
+          about 400: services.calls(step) >= 2000
       goal:
-        the tax service fails: settings.path.services.errors = 100%
+        service3 fails: settings.path.services.errors = 100%
       for: 10s
       expect: services.calls(step) > 2000
       hint: + makes it fail.
       conclude: >
-        They make {services.calls(step)} calls. Each request causes 3 + 9 + 27 = 39, and 27 of them
-        hit the service that is already failing. Retries multiply along a chain, so retry in one
-        layer only.
+        Each request causes 3 + 9 + 27 = 39 calls, and 27 of them hit the service that is already failing.
+        Retries multiply along a chain, so retry in one layer only.
       act: [{set: path.services.errors 100%}]
     - say: >
-        Tax still fails. Let callers stop calling a service that keeps failing.
+        service3 still fails. Let callers stop calling a service that keeps failing.
       control: {circuit breaker: path.services.breaker false true}
       goal:
-        the tax service still fails: settings.path.services.errors = 100%
+        service3 still fails: settings.path.services.errors = 100%
         "calls are skipped, {services.not_asked(step)} so far": services.not_asked(step) > 50
       for: 3s
       hint: + turns the breaker on.
       conclude: >
-        Hardly any call reaches tax now. Clients get their error at once, and the service has room
+        Hardly any call reaches service3 now. Clients get their error at once, and the service has room
         to recover. Now and then, one call probes it. This is a circuit breaker.
       act: [{set: path.services.breaker true}]

@@ -1,10 +1,11 @@
 name: what-nobody-reads
 about: A node was down for a while. How does it catch up?
 cluster:
-  nodes: {dc1: 5}
+  nodes: {dc1: 3}
 storage: {hints: false, read_repair: true, anti_entropy: false, anti_entropy_interval: 1s}
 cache: {enabled: false}
-workload: {rate: 600, read_share: 90%, keys: 3000}
+workload: {rate: 0}
+actions: [{at: 500ms, write: address via n2}, {at: 1s, kill: n1}, {at: 2s, write: address via n2}]
 lesson:
   title: Is read repair enough?
   source:
@@ -12,39 +13,44 @@ lesson:
     - "DDIA 5: Writing to the Database When a Node Is Down"
   topic: Replication
   review: [Replication, Consistency]
+  show: messages
+  ending: 2
   steps:
     - say: >
-        A read repairs any stale replica it finds, and nothing else does. Kill a node, wait 15
-        seconds, and restart it.
+        n1 was down, and missed address = 2. Nobody kept a hint for it. A read compares the replies of all
+        three replicas, and updates any that is behind. Restart n1, and then read.
       predict:
-        ask: Ten seconds later, has the node caught up?
+        ask: The read waits for two replies (R=2). What happens?
         choices:
-          "yes": divergent_keys = 0
-          no, and reads are stale: divergent_keys > 0 and stale_share(recent) >= 1%
-          no, but reads are fresh: divergent_keys > 0 and stale_share(recent) < 1%
+          it is stale: stale_reads(step) > 0
+          it is fresh, and n1 stays behind: stale_reads(step) = 0 and divergent_keys > 0
+          it is fresh, and n1 catches up: stale_reads(step) = 0 and divergent_keys = 0
       goal:
-        one died, and all run again: faults(step) >= 1 and nodes.up = 5
-        it was down long enough to miss writes: divergent_keys > 10
-      for: 10s
-      expect: stale_share(recent) < 1%
-      hint: K kills. After 15 seconds, K restarts it. R restarts the step.
+        n1 runs: nodes.up = 3
+        a read has reached it: nodes.reads(n1, step) > 0
+      for: 1s
+      expect: read_repairs(step) > 0 and stale_reads(step) = 0 and divergent_keys = 0
+      hint: K restarts n1, and r reads. If the others still think that n1 is dead, read again.
       conclude: >
-        Still {divergent_keys} keys diverge. Read repair has fixed the popular ones, and
-        quorum reads hide the rest: {stale_share(recent)} are stale. But cold keys wait for a read
-        that may never come.
-      act: [{kill: n3}, {at: 15s, restart: n3}]
+        Any two replies include the new value, so the read was fresh. It also sent that value to n1: read
+        repair. But n1 was behind until somebody read this key.
+      act: [{restart: n1}, {at: 2s, read: address}]
     - say: >
-        Repair what nobody reads. Let the replicas compare their data in the background.
+        Again n1 has missed a write and is back, but nobody reads this key. So the new value has only two
+        replicas. Let the replicas compare their data in the background.
+      setup: {}
+      actions:
+        - {at: 500ms, write: address via n2}
+        - {at: 1s, kill: n1}
+        - {at: 2s, write: address via n2}
+        - {at: 3s, restart: n1}
       control: {anti-entropy: storage.anti_entropy false true}
-      predict:
-        ask: How many keys will still diverge?
-        number: {metric: divergent_keys, tolerance: 10, max: 200}
       goal:
         anti-entropy is on: settings.storage.anti_entropy = true
-      for: 8s
-      expect: divergent_keys < 10
+        the replicas agree: divergent_keys = 0
+      for: 1s
       hint: + turns it on.
       conclude: >
-        Now {divergent_keys} diverge. Replicas compare hashes of whole key ranges (Merkle trees),
-        and send only what differs. This is anti-entropy.
+        n1 has caught up without a read. Replicas compare hashes of whole key ranges (Merkle trees), and
+        send only what differs. This is anti-entropy.
       act: [{set: storage.anti_entropy true}]

@@ -8,7 +8,7 @@ observe: {verdict: false}
 workload: {rate: 100}
 path:
   web: {servers: 2, workers: 200, queue: 400, service: exponential 1ms}
-  services: {count: 1, pods: 3, service: exponential 10ms, timeout: 500ms, retries: 0}
+  services: {count: 1, pods: 3, service: exponential 10ms, timeout: 500ms, retries: 0, breaker: false}
   autoscaler: {target: 50%, start_up: 20s}
 lesson:
   title: Is autoscaling in time?
@@ -16,21 +16,23 @@ lesson:
   review: [Application Layer, Vertical vs Horizontal Scaling]
   steps:
     - say: >
-        Three instances of a service (pods) serve 100 req/s, and could serve 300. An autoscaler adds
-        more when they are busy. Raise the load to 500 req/s.
+        Three instances of a service (pods) can serve 300 req/s. Further requests queue, and time out after
+        500ms. An autoscaler adds pods, which take 20 seconds to start. Raise the load to 500 req/s.
       control: {req/s: workload.rate 100 500}
       predict:
-        ask: What is the availability 15 seconds later?
-        number: {metric: availability(recent), tolerance: 20%}
+        ask: Which requests succeed 15 seconds later?
+        choices:
+          all: availability(recent) >= 90%
+          300 of 500: availability(recent) >= 40% and availability(recent) < 90%
+          almost none: availability(recent) < 40%
       goal:
         the load is 500 req/s: settings.workload.rate >= 500
       for: 15s
       expect: availability(recent) < 40%
       hint: + raises the load.
       conclude: >
-        Availability is {availability(recent)}. Every request is admitted, so every request waits
-        too long. The autoscaler checks every 15 seconds, and a pod takes 20 to start. It follows
-        trends, not bursts.
+        Every request is admitted, so every request waits too long, and the pods work for callers that have
+        left. The new pods aren't ready yet. An autoscaler follows trends, not bursts.
       act: [{set: workload.rate 500}]
     - say: >
         The same burst, but now the queue is short, and the excess is rejected at once.

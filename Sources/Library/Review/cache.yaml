@@ -45,7 +45,7 @@ review:
       keywords: [write-through, write-behind, write policy]
       takeaway: What only the cache has dies with the cache.
       advice: Write to the database first, unless you can afford to lose the data.
-      try: K restart the cache. Do the lost writes come back?
+      try: K restart the cache. Does the lost write come back?
       select: killed
   statements:
     - pro: A cache lowers latency.

@@ -53,7 +53,7 @@ review:
       keywords: [anti-entropy, Merkle tree, repair]
       takeaway: A read repairs its key. What nobody reads stays stale.
       advice: Run anti-entropy repair regularly.
-      try: K kill a node, and restart it with K. How long is it behind?
+      try: K kill a node, write, and restart it. How long is it behind?
   statements:
     - pro: More replicas serve more reads.
       id: more-replicas-serve
