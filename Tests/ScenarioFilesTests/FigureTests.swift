@@ -55,6 +55,22 @@ import Testing
     #expect(scenario.configuration.warnings.isEmpty && scenario.ignoredSettings.isEmpty)
   }
 
+  /// A variant that owes its result to timing would end otherwise with some seed, or need its held
+  /// messages released earlier than the figure's own run does.
+  @Test(arguments: Catalog.figureNames) func variant_doesNotWorkByLuck(name: String) throws {
+    let story = try #require(try Catalog.builtIn(name)?.story)
+    let variant = try #require(story.variant).run
+    let added = variant.cluster.actions.filter { !story.run.cluster.actions.contains($0) }
+    #expect(!added.contains { $0.action.verb == "release" })
+    for seed in 1...5 as ClosedRange<UInt64> {
+      var cluster = variant.cluster
+      cluster.seed = seed
+      var simulation = try Simulation(cluster)
+      simulation.run(until: variant.end)
+      #expect(variant.describes(simulation), "seed \(seed)")
+    }
+  }
+
   @Test func chord_givesEachKeyToItsSuccessor() throws {
     let (before, after) = (try run("chord-figure2", until: 2), try run("chord-figure2"))
     #expect(["1", "2", "6"].flatMap { replicas($0, before) } == ["n1", "n3", "n0"])

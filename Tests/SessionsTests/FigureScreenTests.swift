@@ -39,6 +39,7 @@ import Testing
     dashboard.press(.character("s"))
     check(variant.run.conclusion, "≠ marks what changed")
     #expect(words(&dashboard).count { $0 == "≠" } > 1)
+    #expect(words(&dashboard).contains("gossip about") == (scenario.opening?.screen == .gossip))
     dashboard.press(.character("s"))
     check(story.run.conclusion)
   }
@@ -48,21 +49,45 @@ import Testing
     ("chord-figure2", "The range 4 to 7 moved from n0 to n7.", "n7 n0 ≠ was n7"),
     ("ring-of-64", "◆ 60 A E B", "◆ 60 F A E"), ("dynamo-figure2", "K at 45 B C D", "E for C"),
     ("dynamo-figure3", "D1 D2 D3 [Sx:1-2 Sy:1] and D1 D2 D4 [Sx:1-2 Sz:1]", "D3 is lost"),
-    ("ddia-5-3", "none, stale", "─ 1 ─"), ("ddia-5-4", "none, stale", "none, after 1 was read"),
-    ("ddia-5-7", "write 1 is lost", "1+2"), ("ddia-5-10", "repair: 2", "original≠"),
-    ("ddia-8-3", "ok t=0.50", "have 2 [n1:1 n3:1]"), ("ddia-9-1", "none, stale", "─ 1 ─"),
+    ("ddia-5-3", "none, stale", "n1 answered"),
+    ("ddia-5-4", "none, stale", "none, after 1 was read"),
+    ("ddia-5-7", "write 1 is lost", "1+2"), ("ddia-5-10", "n3's reply was stale", "original≠"),
+    ("ddia-8-3", "ok t=0.50", "have 2 [n1:1 n3:1]"), ("ddia-9-1", "none, stale", "n1 answered"),
     ("ddia-9-6", "none, after 1 was read", "─ 1 ─"), ("ddia-9-7", "timed out", "─ 2 ─"),
-    ("gifford-quorums", "timed out", "none, stale"), ("gossip-merge", "keeps ↑", "suspects n1"),
-    ("swim-probe", "ping n1 for me", "suspects n1"), ("stale-set", "hit: 1, stale", "hit: 2"),
-    ("belady-anomaly", "3 hits and 9 misses", "2 hits and 10 misses"),
+    ("gifford-quorums", "timed out", "none, stale"),
+    ("gossip-merge", "n4 had 4 5 4 5 n1 sent 5 4 5 5 n4 keeps ↑5 5 ↑5 5", "suspects n1"),
+    ("swim-probe", "ping n1 for me", "partition n1 ╱ n3"), ("stale-set", "hit: 1, stale", "hit: 2"),
+    ("belady-anomaly", "3 hits and 9 misses", "it had been evicted. It took the place of k1."),
   ])
   func figure_showsItsPoint(name: String, point: String, variant: String) throws {
     var dashboard = try open(name)
     dashboard.press(.character(" "))
-    dashboard.advance(.seconds(name == "dynamo-figure3" ? 2 : 5))
+    dashboard.advance(.seconds(5))
     #expect(words(&dashboard).contains(point), "\(dashboard.draw().text)")
     dashboard.press(.character("s"))
     #expect(words(&dashboard).contains(variant), "\(dashboard.draw().text)")
+  }
+
+  @Test func figure_pausesBeforeALaterAction_andThenGoesOn() throws {
+    var screen = try ScriptedScreen(builtIn: "dynamo-figure3")
+    screen.expect("Space +8", says: ["paused", "Spc play"], not: ["D5"])
+    screen.expect("Space +3", says: ["stored D1 D2 D3 D4 D5"], not: ["…"])
+  }
+
+  @Test func namesOfColumns_neverTouch() throws {
+    var screen = try ScriptedScreen(
+      yaml: """
+        nodes: 9
+        storage: {n: 9, r: 5, w: 5}
+        cache: {enabled: false}
+        workload: {rate: 0}
+        opens: {screen: messages, at: 2s}
+        actions:
+          - {at: 1s, write: x as annabelle}
+          - {at: 1s, write: x as bernadette}
+          - {at: 1s, write: x as christopher}
+        """)
+    screen.expect("+1", says: ["annabell bernadet christop"])
   }
 
   @Test func conclusion_isLeftOut_ifTheRunWasChanged() throws {
@@ -117,7 +142,8 @@ import Testing
 
   @Test func join_showsTheOneRangeThatMoves() throws {
     var screen = try ScriptedScreen(builtIn: "ring-of-64")
-    screen.expect("Space +5", says: ["The range 1 to 8 moved from B to E.", "B→E 8"])
+    screen.expect(
+      "Space +5", says: ["The range 1 to 8 moved from B to E.", "B→E 8"], not: ["Streamed"])
   }
 
   @Test func openMenu_findsAFigureBySourceAndNumber() throws {

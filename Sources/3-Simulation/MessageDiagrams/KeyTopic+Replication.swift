@@ -61,6 +61,7 @@ extension KeyTopic {
         "repair: \(value)",
         because:
           "\(receiver)'s reply was stale, so \(sender) sends it the newest value: read repair.")
+      row.isReadRepair = true
     case .repairWrite:
       row = MessageRow(
         "repair: \(value)", because: "\(sender) has found that \(receiver) is behind.")

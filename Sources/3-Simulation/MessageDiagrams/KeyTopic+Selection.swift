@@ -74,7 +74,10 @@ extension KeyTopic {
         row.action == nil && row.harm != .lostWrite
           && row.operations.allSatisfy { requests[$0]?.ended != nil }
       }
-      return isLatest ? rows[index].id : rows.last { $0.harm != nil && $0.id > rows[index].id }?.id
+      guard isLatest else { return rows[(index + 1)...].last { $0.harm != nil }?.id }
+      // A read that went well says less than the repair that follows it.
+      let repair = rows[index...].first { $0.isReadRepair && $0.sender != $0.receiver }
+      return (rows[index].harm == nil ? repair?.id : nil) ?? rows[index].id
     }
     let harmful = rows.filter { $0.harm != nil && $0.harm != .lostWrite }
     return

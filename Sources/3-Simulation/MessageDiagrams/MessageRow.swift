@@ -74,6 +74,7 @@ public struct MessageRow: Sendable {
   /// The faults that were in effect after this row.
   public internal(set) var faults = FaultSnapshot()
   var purpose = Purpose.step
+  var isReadRepair = false
 
   /// Why a row was recorded. Each topic uses this to choose the rows that it draws.
   enum Purpose: Equatable {

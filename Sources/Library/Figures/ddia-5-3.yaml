@@ -14,18 +14,18 @@ cache: {enabled: false}
 workload: {rate: 0}
 actions:
   - {at: 1s, write: comment as author via n1 holding n3}
-  - {at: 2s, read: comment as author from n3}
+  - {at: 2s, read: comment as author via n3}
 story:
   title: Reading your own write
   alias: DDIA, second edition, figure 6-3
-  settings: "{settings.replication.mode} replication"
+  settings: "{settings.replication.mode}, reads: {settings.replication.reads}"
   ask: The author's comment is written to the primary, n1, but the log to n3 is late. The author now reads from n3. Is the comment there?
   until: 2500ms
   expect: not read_your_writes
   conclude: No. The write was acknowledged, but n3 didn't have it yet, so its own author found nothing.
   variant:
-    with: the log on time
-    actions: [{at: 1500ms, release: true}]
+    with: reads from the primary
+    setup: {replication: {reads: primary}}
     until: 2500ms
     expect: read_your_writes
-    conclude: The log beat the read, by luck. Reading your own writes from the primary would make it certain.
+    conclude: The primary has the comment, however late the log is. So send users there for what they may have changed.

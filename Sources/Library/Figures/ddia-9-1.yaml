@@ -14,19 +14,19 @@ cache: {enabled: false}
 workload: {rate: 0}
 actions:
   - {at: 1s, write: score as referee via n1 holding n3}
-  - {at: 2s, read: score as alice from n2}
-  - {at: 3s, read: score as bob from n3}
+  - {at: 2s, read: score as alice via n2}
+  - {at: 3s, read: score as bob via n3}
 story:
   title: The final score
   alias: DDIA, second edition, figure 10-1
-  settings: "{settings.replication.mode} replication"
+  settings: "{settings.replication.mode}, reads: {settings.replication.reads}"
   ask: alice has read the final score from n2, and tells bob. He reloads, and his request goes to n3, whose log is late. What will he see?
   until: 3500ms
   expect: not linearizable
-  conclude: No score, although he asked after alice had seen it. One copy could never do that, so it is not linearizable.
+  conclude: No score, although he asked after alice had seen it. That is not linearizable.
   variant:
-    with: the log on time
-    actions: [{at: 2500ms, release: true}]
+    with: reads from the primary
+    setup: {replication: {reads: primary}}
     until: 3500ms
     expect: linearizable
-    conclude: Both saw the score, so this run is linearizable. Nothing guarantees it while any replica may answer.
+    conclude: One replica answered both, so the late log didn't matter. That is linearizable for as long as n1 is the only primary.

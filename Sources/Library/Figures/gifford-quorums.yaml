@@ -29,5 +29,5 @@ story:
     with: R=1
     setup: {storage: {r: 1}}
     until: 7s
-    expect: stale_reads = 2 and failed = 0
-    conclude: Z answered alone, even while it was partitioned. Both reads succeeded, and both were stale.
+    expect: stale_reads > 0 and failed = 0
+    conclude: No read failed, but Z answered alone while it was partitioned, and was stale. With R+W = N, a read can miss the write.

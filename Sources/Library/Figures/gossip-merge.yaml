@@ -13,9 +13,9 @@ story:
   title: Merging heartbeats
   settings: fanout {settings.membership.fanout}
   ask: Each node keeps a heartbeat counter for every node, and sends that table to a random one. What does the receiver keep?
-  until: 3s
+  until: 5s
   expect: false_suspicions = 0
-  conclude: It keeps the larger counter of each pair, marked ↑. So a heartbeat also spreads through the other nodes.
+  conclude: It keeps the larger of each pair, which is the sender's where ↑ marks it. So heartbeats also spread second-hand.
   variant:
     with: n1 dead
     actions: [{at: 5s, kill: n1}]

@@ -26,6 +26,8 @@ story:
   variant:
     with: write-through
     setup: {cache: {mode: write-through}}
+    # Without the flush, the first read would be a hit, and there would be no fill to be late.
+    actions: [{at: 1500ms, cold-cache: }]
     until: 5500ms
     expect: stale_reads = 0
-    conclude: Each write passed through the cache, so no reader had to fill it. The paper's own cure is a lease.
+    conclude: The write put 2 into the cache, which then ignored the older fill of 1. The paper's own cure is a lease.

@@ -23,4 +23,4 @@ story:
     setup: {membership: {indirect: 0}}
     until: 5500ms
     expect: false_suspicions > 0
-    conclude: n3 suspected the healthy n1 at once, and the rumor spread until n1 refuted it.
+    conclude: With nobody to ask, n3 suspected the healthy n1. n2 believed the rumor until n1 refuted it.

@@ -108,9 +108,11 @@ extension World {
   /// An entry as its items, such as `tea milk`, or nil if its key has none. Siblings are merged.
   package func itemsText(_ entry: Versioned, key: UInt32) -> String? {
     guard items.hasItems(key) else { return nil }
-    let names = items.list(values(in: entry), limit: 5)
-    return names.isEmpty
-      ? "empty" : (names.count == 5 ? ["…"] + names.suffix(3) : names).joined(separator: " ")
+    let names = items.list(values(in: entry), limit: 13)
+    let whole = names.isEmpty ? "empty" : names.joined(separator: " ")
+    // Thirteen names take more than 24 characters, so a list that was cut never counts as whole.
+    return names.count <= 4 || whole.count <= 24
+      ? whole : "… " + names.suffix(3).joined(separator: " ")
   }
 
   /// The items that the write with this number stores.

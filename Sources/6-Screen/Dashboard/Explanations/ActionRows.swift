@@ -321,7 +321,12 @@ struct ActionRows {
   /// Names the two sides of a partition.
   static func partitionLabel(_ shape: PartitionShape, _ simulation: Simulation) -> Phrase {
     let locations = simulation.locationNames
-    let words = shape.labels(simulation.storageNodes.count, locations).sides
+    var words = shape.labels(simulation.storageNodes.count, locations).sides
+    // With one node on each side of a bridge, only the link between those two is down.
+    if case .bridge(let bridge) = shape, simulation.storageNodes.count <= 3 {
+      let ends = simulation.storageNodes.map { simulation.host($0).name }.filter { $0 != bridge }
+      if ends.count == 2 { words = ends }
+    }
     let sides = (isBetweenLocations(shape, simulation) ? locations : words).map { side in
       locations.firstIndex(of: side).map { .bold(simulation.shortLocationNames[$0], .location($0)) }
         ?? Phrase.strong(side)

@@ -15,7 +15,7 @@ struct DiagramColumns {
   struct Column {
     /// Nil for the column that stands for all hosts without one of their own.
     let party: Party?
-    let name: String
+    var name: String
     let role: Role
     var x = 0
   }
@@ -42,7 +42,7 @@ struct DiagramColumns {
     let kept = wanted.count > room ? Array(wanted.prefix(room - 1)) : wanted
     let pitch = (width - Self.margin) / max(1, min(room, wanted.count))
     columns = names.ordered(kept).map {
-      Column(party: $0, name: names.name($0, width: pitch + 1), role: names.role($0))
+      Column(party: $0, name: names.name($0, width: pitch), role: names.role($0))
     }
     if kept.count < wanted.count { columns.append(Column(party: nil, name: "others", role: .soft)) }
     guard let first = columns.first, let last = columns.last else { return }
@@ -52,7 +52,13 @@ struct DiagramColumns {
     let span = width - Self.margin - left - right
     self.pitch = min(Self.maxPitch, max(1, span / max(1, columns.count - 1)))
     let start = Self.margin + left + max(0, span - self.pitch * (columns.count - 1)) / 2
-    for index in columns.indices { columns[index].x = start + index * self.pitch }
+    for (index, party) in columns.map(\.party).enumerated() {
+      columns[index].x = start + index * self.pitch
+      // The margins can leave the lifelines closer together than the names were made for.
+      if let party, self.pitch < pitch {
+        columns[index].name = names.name(party, width: self.pitch)
+      }
+    }
   }
 
   /// The column in which `host` takes part in `row`.
@@ -119,6 +125,7 @@ struct PartyNames {
 
   func role(_ party: Party) -> Role { .location(simulation.host(party.host).location) }
 
+  /// A name that is shorter than `width`, so that it doesn't touch its neighbor's.
   func name(_ party: Party, width: Int = .max) -> String {
     if let name = party.name { return String(name.prefix(max(4, width - 1))) }
     let host = simulation.host(party.host)
@@ -127,7 +134,8 @@ struct PartyNames {
       let alike = sessions.filter { $0.writes == session.writes && $0.party.name == nil }
       let noun = !session.writes ? "reader" : session.reads ? "client" : "writer"
       let rank = alike.firstIndex { $0.party == party }!
-      return alike.count == 1 ? noun : "\(noun) \(Unicode.Scalar(UInt8(65 + rank % 26)))"
+      let gap = noun.columns + 2 < width ? " " : ""
+      return alike.count == 1 ? noun : noun + gap + String(Unicode.Scalar(UInt8(65 + rank % 26)))
     }
     let location = simulation.shortLocationNames[host.location]
     switch host.kind {

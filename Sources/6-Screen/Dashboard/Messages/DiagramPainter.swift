@@ -208,7 +208,7 @@ struct DiagramPainter {
   /// A state that is alone on its line may reach past the neighboring lifelines.
   private func text(of state: HostLabel, isAlone: Bool) -> String {
     let room = columns.columns.count > 1 ? columns.pitch - 1 : Int.max
-    let text = state.text.columns + 2 <= room ? state.text : state.short
+    let text = state.text.columns <= room ? state.text : state.short
     if text.columns + 2 <= room { return " \(text) " }
     let limit = isAlone ? max(room, 2 * room - 4) : max(2, room)
     return text.columns <= limit ? text : text.prefix(limit - 1) + "…"

@@ -61,8 +61,11 @@ struct MessageView {
     let role = view.showsExample ? "shortest failing order" : view.isNetwork ? "you deliver" : nil
     // The names of two keys leave no room for the other subjects.
     let twoKeys = view.content.flatMap { $0.diagram.keys.isEmpty ? nil : $0.diagram }
+    // In a lesson or a figure, they would only distract from its own.
+    let hasTabs =
+      role == nil && twoKeys == nil && !scene.isInLesson && scene.state.home.story == nil
     for subject in AppReducer.subjects(around: view.query.subject, scene.state, simulation)
-    where role == nil && twoKeys == nil || subject == view.query.subject && !view.showsExample {
+    where hasTabs || subject == view.query.subject && !view.showsExample {
       let name =
         twoKeys.map { MessageText.name(of: $0, simulation) }
         ?? MessageText.name(of: subject, simulation)

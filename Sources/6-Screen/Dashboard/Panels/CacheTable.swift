@@ -60,9 +60,10 @@ struct CacheTable {
     let before = steps.dropLast().last?.contents ?? []
     let gone = before.filter { $0 != step.key && step.contents?.contains($0) == false }
     let last = scene.simulation.cacheContents(server, limit: CacheJournal.maxKeys)?.lastEvicted
-    let eviction = gone.first { $0 == last }.map { " \($0) was evicted for it." } ?? ""
+    let eviction = gone.first { $0 == last }.map { " It took the place of \($0)." } ?? ""
     return switch step.event {
     case .hit: "\(step.key) was a hit."
+    case .miss(.evicted): "\(step.key) was a miss: it had been evicted." + eviction
     case .miss(let reason): "\(step.key) was a miss: \(CacheText.name(reason))." + eviction
     case .set: "\(step.key) was stored." + eviction
     case .invalidation: "A write invalidated \(step.key)."

@@ -30,7 +30,8 @@ struct RingZoom {
       if heights.values.reduce(height, +) <= rows { heights[section] = height }
     }
     if hasBands { add(.bands, 3) }
-    if RingModel.rebalance(scene.simulation) != nil { add(.streaming, 2) }
+    // Beside the few keys in use, a count of all stored keys would make no sense.
+    if keys == nil, RingModel.rebalance(scene.simulation) != nil { add(.streaming, 2) }
     if let keys { add(.keysInUse, 1 + min(max(1, keys.keys.count), 3)) }
     if marks.model.current.form == .ring, !scene.hidesFollowedKey {
       add(.key, KeyWalk.rows)

@@ -52,8 +52,11 @@ public final class StagedStory: Equatable, Sendable {
 
   public var isVariant: Bool { baseline != nil }
 
-  /// Whether the run pauses at the figure's end. Gossip never rests, so its diagram would move on.
-  public var stopsAtEnd: Bool { screen == .gossip }
+  /// Whether the run pauses at the figure's end. Gossip, which never rests, or a later action would move
+  /// the diagram on.
+  public var stopsAtEnd: Bool {
+    screen == .gossip || run.cluster.actions.contains { $0.at > run.end }
+  }
 
   /// The run that the cluster is, or was before someone changed it.
   public var run: Story.Run { (isVariant ? story.variant?.run : nil) ?? story.run }

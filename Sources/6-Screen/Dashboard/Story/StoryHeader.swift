@@ -75,7 +75,8 @@ struct StoryHeader {
 
   /// The keys that come before the screen's own.
   var keys: [ScreenKey] {
-    let play = isAsking && scene.state.isPaused ? [ScreenKey.pause("play", .essential)] : []
+    let hasMore = isAsking || staged.run.cluster.actions.contains { $0.at > scene.now }
+    let play = hasMore && scene.state.isPaused ? [ScreenKey.pause("play", .essential)] : []
     guard let variant = story.variant else { return play }
     // Once the header names the variant, the footer needn't.
     let label = staged.isVariant ? "original" : isAsking ? "with " + variant.name : "variant"
