@@ -6,9 +6,11 @@ import ScenarioFiles
 public struct LessonSubject: Sendable {
   public struct Value: Sendable {
     public let label: String
-    public let metric: Metric
+    let name: String
     /// Whether the value is shown per second rather than as a running total.
     public let isRate: Bool
+
+    public var metric: Metric { .measured(name: name, of: .part(nil, .run)) }
   }
   public let title: String
   /// The values to show, at most three.
@@ -24,11 +26,7 @@ public struct LessonSubject: Sendable {
   ) {
     self.isBacklog = isBacklog
     self.title = title
-    self.values = values.map {
-      Value(
-        label: $0.label, metric: .measured(name: $0.name, of: .part(nil, .run)),
-        isRate: $0.isRate)
-    }
+    self.values = values.map { Value(label: $0.label, name: $0.name, isRate: $0.isRate) }
     self.main = main
   }
 
@@ -44,9 +42,7 @@ public struct LessonSubject: Sendable {
       ?? all.first { tiers.contains(tier($0.mainName)) }
   }
 
-  private var mainName: String {
-    if case .measured(let name, _) = values[main].metric { name } else { "" }
-  }
+  private var mainName: String { values[main].name }
 
   static let all = [
     LessonSubject(

@@ -75,10 +75,12 @@ public enum Screen {
     for tile in layout.visibleTiles {
       // If the lesson is about another system, such as a queue or a bank, show that system's panels
       // in place of the idle database's.
-      let subject =
-        tile.panel == .clients
-        ? SubjectPanel.of(scene) : tile.panel == .cache ? SubjectHosts.of(scene) : nil
-      let panel = subject ?? PanelCatalog.panel(tile.panel)
+      let panel: any Panel.Type =
+        switch tile.panel {
+        case .clients where scene.lesson?.trace.subject != nil: SubjectPanel.self
+        case .cache where SubjectHosts.isShown(scene.lesson, scene.simulation): SubjectHosts.self
+        default: PanelCatalog.panel(tile.panel)
+        }
       canvas.clickable(tile.frame, .panel(tile.panel))
       scene.pictures.draw(.panel(panel.id), at: tile.frame, &canvas) { part in
         let title = panel.title(scene)

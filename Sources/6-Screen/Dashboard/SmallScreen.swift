@@ -9,7 +9,7 @@ enum SmallScreen {
   /// those don't fit, draws only two metrics, a small chart and a single row of nodes.
   static func draw(_ scene: Scene, _ area: Rect, _ canvas: inout Canvas) {
     canvas.inside(area) { part in
-      if SubjectPanel.of(scene) != nil, part.height >= 6 {
+      if scene.lesson?.trace.subject != nil, part.height >= 6 {
         part.inside(part.bounds.inset(bottom: 1)) { SubjectPanel.draw(scene, &$0) }
         if scene.state.message != nil { drawLast(scene, &part, part.height - 1) }
       } else if part.width >= 56 && part.height >= 7 {

@@ -9,13 +9,7 @@ import Lessons
 enum SubjectHosts: Panel {
   static let id = PanelID.cache
 
-  /// Returns this panel type if the lesson is about servers other than the database, and nil
-  /// otherwise. Also returns nil if there is a web tier, because the system diagram then shows
-  /// those servers.
-  static func of(_ scene: Scene) -> (any Panel.Type)? {
-    isShown(scene.lesson, scene.simulation) ? self : nil
-  }
-
+  /// False if there is a web tier, because the system diagram then shows those servers.
   static func isShown(_ lesson: LessonRunner?, _ simulation: Simulation) -> Bool {
     lesson?.trace.subject != nil && OtherServerPanel.tier(simulation) != nil
   }
@@ -41,8 +35,7 @@ enum SubjectHosts: Panel {
     drawTitle(title, note: .soft("since the start"), scene, &canvas)
     let hosts = scene.simulation.tierMembers.behind.filter { $0.tier == tier.name }
     for (y, member) in hosts.enumerated() where y + 1 < canvas.height {
-      var host = scene.simulation.host(member.host)
-      if scene.hidesCause { host.hideHostFault() }
+      let host = scene.shown(member.host)
       let truth = Words.truth(host, canvas.glyphs)
       if scene.selectedHost?.id == member.host { canvas.put(1, y + 1, "▸", .strong) }
       canvas.text(2, y + 1, host.name, Style(.strong, .bold), width: 11)
@@ -57,7 +50,7 @@ enum SubjectHosts: Panel {
       let meaning = String(metric.meaning.prefix { $0 != "," && $0 != ";" })
       let value = metric.value(scene.simulation)
       return (
-        text: metric.unit.text(value), isZero: value ?? 0 == 0,
+        text: value.map(metric.unit.words) ?? "-", isZero: value ?? 0 == 0,
         lines: TextWrap.lines(meaning, width: max(8, canvas.width - x))
       )
     }

@@ -8,20 +8,13 @@ import Lessons
 enum SubjectPanel: Panel {
   static let id = PanelID.clients
 
-  /// Returns this panel's type if the current lesson is about a component other than the database,
-  /// such as a queue. Otherwise returns nil.
-  static func of(_ scene: Scene) -> (any Panel.Type)? {
-    scene.lesson?.trace.subject == nil ? nil : self
-  }
-
   static func detail(_ scene: Scene) -> Overlay { ClientsPanel.detail(scene) }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard let trace = scene.lesson?.trace, let subject = trace.subject else { return }
     drawTitle(subject.title, note: .soft(trend(trace, subject)), scene, &canvas)
-    let values = subject.values.enumerated().map { index, value in
-      let (number, unit) = words(trace.value(index, at: trace.samples.count - 1), value)
-      return number + unit
+    let values = subject.values.enumerated().map {
+      words(trace.value($0, at: trace.samples.count - 1), $1)
     }
     let end = 1 + (values.map(\.columns).max() ?? 0)
     for (index, value) in subject.values.enumerated() {
@@ -35,19 +28,9 @@ enum SubjectPanel: Panel {
     }
   }
 
-  /// Formats a metric's value as a short number and its unit.
-  private static func words(_ value: Double?, _ of: LessonSubject.Value) -> (String, String) {
-    guard let value, value.isFinite else { return ("-", "") }
-    switch of.metric.unit {
-    case .milliseconds where value >= 1000: return (short(value / 1000), "s")
-    case .milliseconds: return (short(value), "ms")
-    default:
-      return value >= 10_000 ? (short(value / 1000), "k") : ("\(Int(value.rounded()))", "")
-    }
-  }
-
-  private static func short(_ value: Double) -> String {
-    value > 0 && value < 10 ? NumberFormat.fixed(value, 1) : "\(Int(value.rounded()))"
+  private static func words(_ value: Double?, _ of: LessonSubject.Value) -> String {
+    guard let value, value.isFinite else { return "-" }
+    return of.metric.unit.words(of.isRate ? value.rounded() : value)
   }
 
   /// Says whether the queue is growing or shrinking. The text is empty if the lesson is not about a
@@ -88,8 +71,7 @@ enum SubjectPanel: Panel {
       }
     }
     if highest > 0 {
-      let (number, unit) = words(highest, subject.values[subject.main])
-      canvas.text(0, 0, "peak: \(number)\(unit)", .text)
+      canvas.text(0, 0, "peak: " + words(highest, subject.values[subject.main]), .text)
     }
     var end = width
     for row in ActionRows.rows(scene, limit: 12) where row.at >= start {
