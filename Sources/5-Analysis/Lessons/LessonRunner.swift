@@ -109,6 +109,8 @@ public struct LessonRunner {
   /// A copy of the simulation from the moment when all of the step's goals were first met. Only
   /// steps about scaling use it.
   private var settled: Simulation?
+  /// The system as the learner last saw it before they changed it, in a step about scaling.
+  private var unchanged: Simulation?
   /// The help that the learner has had in this step. A restart of the step doesn't undo it.
   public var help: StageReport.Help?
   /// The indices of the questions that the learner has put to the interviewer, by step.
@@ -166,6 +168,10 @@ public struct LessonRunner {
   /// learner has taken an action that the step asks for, further calls do nothing.
   public mutating func willAct(in simulation: Simulation) {
     followRewind(to: simulation)
+    // A load that comes in bursts is judged by the burst that the learner watched.
+    if stage == .acting, let growth = step?.growth, growth.period == nil {
+      unchanged = unchanged ?? simulation
+    }
     guard stage == .acting, let step, step.design == nil, step.growth == nil, step.puzzle == nil,
       !step.isBegun(LessonChanges(from: start, to: simulation), in: simulation)
     else { return }
@@ -438,7 +444,7 @@ public struct LessonRunner {
       StepResult(
         at: simulation.now, conclusion: text(step.conclude, in: simulation), score: earlyScore,
         report: StageReport(
-          before: since, settled: settled, after: simulation,
+          before: unchanged ?? since, settled: settled, after: simulation,
           goalMetrics: step.goals.flatMap(\.text.metrics), explanations: lesson.explanations,
           par: step.growth?.par, help: help)))
     stage = .concluding
@@ -523,6 +529,7 @@ public struct LessonRunner {
     earlyScore = nil
     loadedThrough = nil
     settled = nil
+    unchanged = nil
     (lastChangeAt, needsAnotherChange) = (nil, false)
     askedQuestions[stepIndex] = nil
     twinRuns = step?.comparesTwin == true ? TwinRuns(of: simulation) : nil

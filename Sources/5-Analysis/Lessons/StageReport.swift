@@ -37,7 +37,7 @@ public struct StageReport: Equatable, Sendable {
   public let explanations: [String]
 
   /// - Parameters:
-  ///   - before: The system under the stage's load, before the learner could change it.
+  ///   - before: The system under the stage's load, before the learner changed it.
   ///   - settled: The system at the moment when the goals began to hold.
   ///   - after: The system at the end of the stage.
   ///   - goalMetrics: The metrics that the stage's goals show. Those beyond availability, p99 and
@@ -49,17 +49,13 @@ public struct StageReport: Equatable, Sendable {
     (self.par, self.help) = (par, help)
     let (old, new) = (Architecture(before), Architecture(after))
     machines = new.changes(since: old)
-    func row(_ label: String, _ first: Metric, _ last: Metric) -> Row? {
-      guard let from = first.value(in: before), let to = last.value(in: after, since: settled)
+    func row(_ label: String, _ metric: Metric) -> Row? {
+      guard let from = metric.value(in: before), let to = metric.value(in: after, since: settled)
       else { return nil }
-      return Row(label: label, before: first.unit.words(from), after: last.unit.words(to))
+      return Row(label: label, before: metric.unit.words(from), after: metric.unit.words(to))
     }
-    let usual = [("available", "availability"), ("p99", "p99"), ("stale reads", "old_share")]
-    var rows = usual.compactMap { label, name in
-      row(
-        label, .measured(name: name, of: .part(nil, .recent)),
-        .measured(name: name, of: .part(nil, .step)))
-    }
+    let usual = [("available", "availability"), ("p99", "p99"), ("stale reads", "stale_share")]
+    var rows = usual.compactMap { row($0, .measured(name: $1, of: .part(nil, .recent))) }
     for metric in goalMetrics {
       guard case .measured(let name, .part(let part, _)) = metric,
         part != nil || !usual.contains(where: { $0.1 == name })
@@ -67,7 +63,7 @@ public struct StageReport: Equatable, Sendable {
       let label =
         name.replacing("_", with: " ").replacing("queue.waiting", with: "queued writes")
         + (part.map { " in \($0)" } ?? "")
-      if let own = row(label, metric, metric) { rows.append(own) }
+      if let own = row(label, metric) { rows.append(own) }
     }
     service = rows.filter { $0.before != $0.after }
     (priceBefore, price) = (before.monthlyPrice, after.monthlyPrice)

@@ -28,9 +28,10 @@ struct Layout: Equatable {
     /// Whether the list of suggested improvements is open. If so, the list takes the bottom rows of
     /// the screen, and the system diagram is shown above it.
     var hasImprovements = false
-    /// Whether the lesson is about scaling a system as its traffic grows. If so, the system diagram
-    /// needs the full width of the screen.
-    var isGrowth = false
+    /// Whether the lesson's picture is the system diagram, which needs the full width.
+    var showsSystem = false
+    /// False in a lesson without traffic, where the clients panel would have nothing to say.
+    var hasClients = true
     /// Whether the learner is choosing a number of servers. If so, only that design is shown.
     var isDesigning = false
     /// The height of a figure's header.
@@ -58,7 +59,8 @@ struct Layout: Equatable {
         hasCachePanel: CachePanel.hasContent(simulation), hasWebTier: simulation.hasWebTier,
         hasSubject: SubjectHosts.isShown(lesson, simulation),
         hasMatrix: simulation.storageNodes.count <= 16, hasImprovements: state.showsImprovements,
-        isGrowth: lesson?.lesson.isGrowth == true, isDesigning: DesignPicture.hidesCluster(lesson),
+        showsSystem: lesson?.showsSystem == true, hasClients: lesson == nil || !simulation.isQuiet,
+        isDesigning: DesignPicture.hidesCluster(lesson),
         headerRows: StoryHeader.rows(state, size)))
   }
 
@@ -86,7 +88,7 @@ struct Layout: Equatable {
       return
     }
     let hasRoom = rest.width >= 76 && rest.height >= 19
-    if content.isGrowth, rest.width >= 72 {
+    if content.showsSystem, rest.width >= 72 {
       (area, lesson) = rest.splitBottom(min(rest.height, rest.height >= 30 ? 11 : 9))
     } else if withLesson, hasRoom || size.width >= 100 {
       (lesson, area) = rest.splitLeft(size.width >= 100 ? 42 : 40)
@@ -98,7 +100,7 @@ struct Layout: Equatable {
       tiles = [(.cluster, area)]
     } else if isZoomed, focus != .lesson {
       tiles = [(focus, area)]
-    } else if content.isGrowth {
+    } else if content.showsSystem {
       tiles =
         [.path, .lesson, .clients].contains(focus)
         ? Self.system(area, below: nil, rows: 0) : [(focus, area)]
@@ -151,7 +153,7 @@ struct Layout: Equatable {
     let spare = max(0, area.height - top - bottom - max(21, area.width / 8))
     top += spare / 3
     bottom += spare - spare / 3
-    let (clients, rest) = area.splitTop(top)
+    let (clients, rest) = area.splitTop(content.hasClients ? top : 0)
     let (middle, below) = rest.splitBottom(bottom)
     let (instruments, side) = middle.splitRight(
       area.width >= 170 && (content.hasWebTier || content.hasMatrix) ? area.width / 4 : 0)
@@ -186,11 +188,11 @@ struct Layout: Equatable {
       return [(.clients, subject), (.cache, hosts)]
     }
     let taught = content.instrument ?? (content.hasWebTier ? .path : .nodes)
+    let shown = focus == .lesson || focus == .clients ? taught : focus
+    if !content.hasClients, !isWide || content.instrument != nil { return [(shown, area)] }
     let least = taught == .cluster && area.height >= 21 ? 6 : 4
     let (clients, rest) = area.splitTop(area.height >= 32 ? 9 : area.height >= 26 ? 6 : least)
-    if !isWide {
-      return [(.clients, clients), (focus == .lesson || focus == .clients ? taught : focus, rest)]
-    }
+    if !isWide { return [(.clients, clients), (shown, rest)] }
     if taught == .path, area.height >= 32 { return [(.clients, clients), (.path, rest)] }
     if taught == .cluster {
       let (chart, below) = area.splitTop(max(clients.height, area.height / 3))
@@ -204,6 +206,13 @@ struct Layout: Equatable {
     }
     guard content.instrument != nil else { return dashboard(area, content) }
     return [(.clients, clients), (taught, rest)]
+  }
+}
+
+extension LessonRunner {
+  /// Whether the learner grows a system or watches their design run, and the step names no picture.
+  var showsSystem: Bool {
+    lesson.isGrowth || step?.design != nil && step?.instrument == nil && stage != .asking
   }
 }
 

@@ -64,9 +64,10 @@ public final class Scene {
     self.counterfactuals.recovery.counts.last ?? self.cache?.differingKeys ?? 0
   }
   /// The outcomes of client requests in the last two seconds, and the causes of failures and stale
-  /// reads.
+  /// reads. Beside a lesson's text, the outcomes are those that it quotes.
   public private(set) lazy var diagnosis: Diagnosis = Diagnosis(
-    simulation, blame: cache?.blame ?? .init(), table: lesson?.gradedRequests(in: simulation))
+    simulation, blame: cache?.blame ?? .init(),
+    table: state.top == nil ? lesson?.quotedRequests(in: simulation) : nil)
   /// The leaders of the replica groups.
   private(set) lazy var leaders = Leaders(simulation)
   private(set) lazy var gossip = GossipSnapshot(simulation, nodes)

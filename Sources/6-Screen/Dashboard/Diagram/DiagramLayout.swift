@@ -59,6 +59,7 @@ struct DiagramLayout {
   /// Divides the available height among the diagram's three horizontal bands of boxes and the gaps
   /// between them.
   private static func rows(for bands: [[DiagramBox]], in area: Rect) -> [Rect] {
+    if bands[0].isEmpty, bands[2].isEmpty, area.height < 10 { return [.zero, area, .zero] }
     let full = bands.map { $0.map(\.fullHeight).max() ?? 1 }
     var heights = [1, 3, 1]
     var gap = 0

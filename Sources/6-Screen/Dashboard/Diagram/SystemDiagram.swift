@@ -162,7 +162,8 @@ struct SystemDiagram {
     func percent(_ share: Double) -> String { "\(NumberFormat.wholePercent(share))%" }
     switch tier {
     case .cdn, .proxy, .cache:
-      guard let hits = share(\.hits), hits > 0 || tier != .proxy else { return [] }
+      let quoted = tier == .cache ? scene.lesson?.quotedValue(of: "hit_ratio", in: simulation) : nil
+      guard let hits = quoted ?? share(\.hits), hits > 0 || tier != .proxy else { return [] }
       let ratio = Phrase(percent(hits) + " hits")
       return [
         [ratio + .soft(", " + DiagramBox.label(traffic?.hits)), ratio, Phrase(percent(hits))]
@@ -233,6 +234,8 @@ struct SystemDiagram {
       machines.contains { $0.workers != workers }
       ? "mixed" : MachineSize.text(workers: workers)
     let all = machines.count == 1 ? size : "\(NumberFormat.count(machines.count)) × \(size)"
+    // A design with a budget has prices of its own.
+    guard scene.lesson?.step?.design?.budget == nil else { return [.soft(all)] }
     let price = NumberFormat.dollars(machines.reduce(0) { $0 + $1.price })
     return [.soft("\(all), \(price)"), .soft(all)]
   }
@@ -263,11 +266,13 @@ struct SystemDiagram {
   /// Returns a line that shows the share of all reads that are stale because of this tier, or nil
   /// if the tier is not a main cause of stale reads.
   private func staleReads(_ tier: SystemTier) -> DiagramBox.Line? {
-    let source = scene.diagnosis.mainStaleReads.first {
+    let own = scene.diagnosis.staleReads.filter {
       $0.kind.isStaleInDatabase ? tier == .database : SystemTier(rawValue: $0.kind.rawValue) == tier
     }
-    guard let source, !scene.hidesCause else { return nil }
-    let share = NumberFormat.percent(scene.diagnosis.staleShare * source.share)
+    guard scene.diagnosis.mainStaleReads.contains(where: { $0.kind == own.first?.kind }),
+      !scene.hidesCause
+    else { return nil }
+    let share = NumberFormat.percent(scene.diagnosis.staleShare * own.reduce(0) { $0 + $1.share })
     return [.bold("\(share) stale reads", .stale), .bold("\(share) stale", .stale)]
   }
 
@@ -275,13 +280,13 @@ struct SystemDiagram {
 
   private func machines(in box: BoxID) -> [DiagramBox.Machine] {
     let views = outline.machines.filter { .tier($0.tier) == box }
-    guard !views.isEmpty else { return outline.hosts(in: box).map { machine(simulation.host($0)) } }
+    guard !views.isEmpty else { return outline.hosts(in: box).map { machine(scene.shown($0)) } }
     let hasWork =
       [.web, .services, .cache, .database].contains(views[0].tier)
       || views.contains { $0.work > .zero }
     let nodes = Dictionary(uniqueKeysWithValues: scene.nodes.map { ($0.id, $0) })
     return views.map { view in
-      var machine = machine(nodes[view.id] ?? simulation.host(view.id))
+      var machine = machine(nodes[view.id] ?? scene.shown(view.id))
       if hasWork { machine.utilization = simulation.sustainedUtilization(of: view.id) }
       if hasWork, machine.detail.isEmpty, machine.condition == nil {
         machine.detail = view.size?.rawValue ?? ""
@@ -300,8 +305,6 @@ struct SystemDiagram {
   }
 
   private func machine(_ host: HostView) -> DiagramBox.Machine {
-    var host = host
-    if scene.hidesCause { host.hideHostFault() }
     var machine = DiagramBox.Machine(id: host.id, name: host.name, location: host.location)
     if outline.hasSeveralLocations {
       machine.detail = simulation.shortLocationNames[host.location]

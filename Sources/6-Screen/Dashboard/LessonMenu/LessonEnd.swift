@@ -139,8 +139,10 @@ struct LessonEnd: PageDialog {
     }
     let bar = Phrase("▌ ", Style(.fresh))
     let sentence = TextWrap.lines(takeaway, width: width - 2).map { bar + .strong($0) }
-    let advice = TextWrap.lines(card.advice ?? "", width: width - 2).map { bar + Phrase($0) }
-    return sentence + (isBrief || card.advice == nil ? [] : advice)
+    // What a design ends on has the learner's own numbers.
+    let own = scene.lesson?.lesson.steps.last?.design == nil ? nil : scene.lesson?.results.last
+    guard let more = own?.conclusion ?? (isBrief ? nil : card.advice) else { return sentence }
+    return sentence + TextWrap.lines(more, width: width - 2).map { bar + Phrase($0) }
   }
 
   /// The learner's result beside the published one.

@@ -26,7 +26,8 @@ enum ClusterPanel: Panel {
     let findings = findings(scene)
     // Two rows are always kept for findings, so that the picture stays in place when one appears.
     let layout = LocationColumns(
-      groups.map(\.count), clientRows: 4, in: canvas.bounds.inset(top: 1, bottom: 2))
+      groups.map(\.count), clientRows: scene.simulation.isQuiet ? 1 : 4,
+      in: canvas.bounds.inset(top: 1, bottom: 2))
     for (location, column) in layout.columns.enumerated() {
       canvas.inside(column.clients) { drawClients(scene, location, &$0) }
       let reachesNodes =

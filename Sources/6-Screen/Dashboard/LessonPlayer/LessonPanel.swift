@@ -33,7 +33,8 @@ enum LessonPanel: Panel {
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard let lesson = scene.lesson else { return }
-    let isWide = canvas.width >= 70
+    // A design's verdict is one paragraph, which one of two short columns couldn't hold.
+    let isWide = canvas.width >= 70 && (lesson.step?.design == nil || lesson.stage != .concluding)
     let width = (isWide ? canvas.width / 2 : canvas.width) - 3
     let text = LessonLines(scene, lesson, width: width, rows: canvas.height)
     var (left, right) = (text.first, text.second)

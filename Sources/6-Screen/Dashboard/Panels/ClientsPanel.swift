@@ -106,7 +106,9 @@ enum ClientsPanel: Panel {
       .enumerated()
     {
       canvas.text(0, 2 + row, name, .soft)
-      put(latency(series, tail: tail, diagnosis), "", nil, end: 12, y: 2 + row)
+      let quoted = scene.lesson?.quotedValue(of: name, in: simulation)
+      let text = quoted.map { NumberFormat.duration(milliseconds: $0) }
+      put(text ?? latency(series, tail: tail, diagnosis), "", nil, end: 12, y: 2 + row)
     }
     guard diagnosis.stalledCount > 0 else { return }
     put(NumberFormat.count(diagnosis.stalledCount), "waiting", .strong, end: 22, y: 2)
