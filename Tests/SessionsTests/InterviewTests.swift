@@ -29,16 +29,49 @@ import Testing
     var live = try start("url-shortener")
     live.play("2 Enter Enter 5 Enter 7 Enter")
     #expect(live.text.contains("4 of the 4"), "\(live.text)")
-    live.play("Enter 1 k Enter Enter 3 T B Enter Enter 7 Enter Enter")
-    live.play("Down Right Right Right Down Right Enter +16 Enter +21")
-    #expect(live.session.activeLesson?.runner.hasFailed == true)
-    live.play("Enter Right Down Down Right Right Down Right Right Enter +21 Enter")
+    live.play("Enter 1 k Enter Enter 3 T B Enter Enter 6 Enter")
+    #expect(live.text.contains("Right: 6 servers"), "\(live.text)")
+    live.play("Enter Enter +16")
+    for words in ["Not yet", "Web servers", "Cache", "DB: bottleneck"] {
+      #expect(live.text.contains(words), "\(live.text)")
+    }
+    #expect(!live.text.contains("web at most") && !live.text.contains("$"), "\(live.text)")
+    live.play("Enter Down Right Right Right Down Right Enter +16 Enter")
     live.play("Enter + +5 Enter 1 +6")
     #expect(live.session.activeLesson?.runner.stage == .acting, "a timestamp rises too")
-    live.play("2 +12 Enter")
+    live.play("2 +12 Enter +21")
+    #expect(live.session.activeLesson?.runner.hasFailed == true)
+    live.play("Enter Right Right Down Down Right Right Down Right Right Enter +21 Enter")
     while live.session.doBackgroundWork() {}
     live.session.draw()
     #expect(live.text.contains(/replicas: 2 +99.9% available/), "\(live.text)")
+    #expect(live.text.contains("For 1,042 req/s and 2.7 TB, I run 8 web"), "\(live.text)")
+  }
+
+  @Test func goal_andPanel_showOneValue_whichTheReportRepeats() throws {
+    var live = try start("grow")
+    live.play("2 Enter +8")
+    var available = 0
+    for _ in 1...6 {
+      live.play("+0.7")
+      let goals = try #require(live.text.firstMatch(of: /(?s)now (\d+)%.*?400ms, now (\d+ms)/))
+      available = try #require(Int(goals.1))
+      #expect(live.text.firstMatch(of: /p99 +(\d+ms)/)?.1 == goals.2, "\(live.text)")
+      // The headline may speak of reads alone, and the two shares are rounded separately.
+      if let failing = live.text.firstMatch(of: /(\d+)% of requests are failing/) {
+        #expect(abs(Int(failing.1)! + available - 100) <= 1, "\(live.text)")
+      }
+    }
+    live.play("A +20")
+    #expect(live.text.contains("\(available)% → 100%"), "\(live.text)")
+    let after = try #require(live.text.firstMatch(of: /ms → (\d+ms)/))
+    #expect(live.text.firstMatch(of: /p99 +(\d+ms)/)?.1 == after.1, "\(live.text)")
+  }
+
+  @Test(arguments: ["who-has-the-key", "three-slots", "where-is-my-milk"])
+  func lessonWithoutTraffic_hasNoClientsPanel_andNoOtherSubject(id: String) throws {
+    let live = try start(id)
+    #expect(!live.text.contains("Clients") && !live.text.contains("gossip"), "\(live.text)")
   }
 
   @Test func lastPage_showsTheDecisiveMoment() throws {

@@ -17,21 +17,24 @@ lesson:
         No partition today. But every quorum in the west crosses the country, so its median latency is
         {p50(west, recent)}. Switch to R=1 W=1.
       predict:
-        ask: On a healthy network, what share of reads is stale?
-        number: {metric: stale_share(step), tolerance: 6%, max: 40%, start: 0%}
+        ask: On a healthy network, how many reads are then stale?
+        choices:
+          none: stale_share(step) = 0%
+          some: stale_share(step) > 0% and stale_share(step) < 50%
+          most: stale_share(step) >= 50%
       goal:
         R=1 W=1: settings.storage.r = 1 and settings.storage.w = 1
       for: 8s
       expect: stale_share(step) > 1% and p50(west, recent) < 10ms
       hint: a switches between a quorum and one replica.
       conclude: >
-        The west now answers in {p50(west, recent)}, and {stale_share(step)} of reads are stale: they beat the
-        write across the country. This is PACELC: in a Partition, choose Availability or Consistency; Else,
-        choose Latency or Consistency.
+        The west now answers in {p50(west, recent)}, but {stale_share(recent)} of reads are stale, and {lost_writes}
+        writes are lost to others that hadn't seen them. This is PACELC: in a Partition, choose Availability or
+        Consistency; Else, Latency or Consistency.
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
-        Keep the fast reads, and make them fresh: with W=3, every replica has a write before it is
-        acknowledged.
+        Keep the fast reads, make them fresh, and lose no more writes: with W=3, every replica has a write before
+        it is acknowledged.
       control: {write quorum W: storage.w 1 3}
       predict:
         ask: What is the median write latency in the east?

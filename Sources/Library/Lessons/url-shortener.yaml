@@ -1,5 +1,5 @@
 # The four steps of a design interview. The rate is 0 until the learner has estimated it. A web server has four
-# workers, and a request holds one for about 20ms, including its wait for the cache or the database.
+# workers, and a request keeps one busy for 16ms: 250 req/s. Each set's estimate leaves the servers 69% busy.
 name: url-shortener
 about: One interview, from the first question to the first failure.
 cluster:
@@ -18,9 +18,9 @@ lesson:
   review: [System Design Framework, Cache, Replication]
   show: cluster
   numbers:
-    - {links: 3M, peak: 3, years: 5, web: 7, fewer_web: 6, budget: 150, raised: 210, nodes: 2, more_web: 8, more_nodes: 4}
-    - {links: 2M, peak: 3, years: 10, web: 5, fewer_web: 4, budget: 110, raised: 170, nodes: 1, more_web: 6, more_nodes: 3}
-    - {links: 6M, peak: 2, years: 2, web: 10, fewer_web: 8, budget: 180, raised: 260, nodes: 2, more_web: 11, more_nodes: 5}
+    - {links: 3M, peak: 3, years: 5, web: 6, fewer_web: 5, budget: 140, raised: 200, nodes: 2, more_web: 7, more_nodes: 4}
+    - {links: 2M, peak: 3, years: 10, web: 4, fewer_web: 3, budget: 100, raised: 160, nodes: 1, more_web: 5, more_nodes: 3}
+    - {links: 6M, peak: 2, years: 2, web: 8, fewer_web: 7, budget: 160, raised: 240, nodes: 2, more_web: 9, more_nodes: 5}
   steps:
     - say: >
         Step 1: scope. "Design a URL shortener." There is time for four questions. Find out how large it must be.
@@ -55,15 +55,15 @@ lesson:
       hint: Find the bytes per day first. A million kilobytes are a gigabyte.
       conclude: That fits on one disk. So load and failures, not size, decide the number of database nodes.
     - say: >
-        A web server handles about 200 req/s when it is always busy. Keep each at most 75% busy.
+        A web server handles about 250 req/s when it is always busy. Keep each at most 75% busy.
       estimate:
         name: web_servers
         ask: How many web servers?
         unit: servers
-        is: $peak_load req/s / 200 req/s a server / 75% busy
+        is: $peak_load req/s / 250 req/s a server / 75% busy
         within: 1.1
       hint: Divide the peak load by what one server should carry.
-      conclude: Your design starts with your own figure. You can still change it.
+      conclude: Your design starts with your own figure. The cache and the database are still to be sized.
     - say: >
         Step 2: design it, for $peak_load req/s. This cluster is scaled down: 2,000 links, and 250 reads a second per
         node. Real nodes serve thousands.
@@ -80,16 +80,57 @@ lesson:
           no cache: $web 1 $nodes
           too few web servers: $fewer_web 1000 $nodes
       goal:
-        "web at most 75% busy, now {web.held}": web.held <= 75%
+        "web at most 75% busy, so far {web.working}": web.working <= 75%
         "99.9% available, now {availability(recent)}": availability(recent) >= 99.9%
         "p99 within 150ms, now {p99(recent)}": p99(recent) <= 150ms
       hint: Which is cheaper, a read from the cache or a read from another node?
       conclude: >
-        The p99 is {p99(recent)}. A few links get most clicks, so the cache takes {hit_ratio(recent)} of the reads. The interviewer nods, and
-        asks what happens when a machine dies.
+        The p99 is {p99(recent)}. A few links get most clicks, so the cache takes {hit_ratio(recent)} of the reads,
+        and few database nodes are enough.
     - say: >
-        Step 3: deep dive. A web server dies, and a database node with its disk. A write waits for a majority of its
-        replicas.
+        Step 3: deep dive. "How do you make the short keys?" Try a counter: aaaaaa1, aaaaaa2. Each of four nodes
+        holds one shard, a range of keys. Start creating links.
+      setup:
+        cluster: {nodes: {dc1: 4}}
+        storage: {engine: raft, n: 1, shards: 4, sharding: range}
+        raft: {start_with_leader: true}
+        cache: {enabled: false}
+        path: {web: {servers: 0}}
+        host: {write_service: exponential 20ms}
+        workload: {rate: 0, read_share: 0%, distribution: latest}
+      control: {new links a second: workload.rate 0 200}
+      predict:
+        ask: What share of new links goes to the busiest shard?
+        number: {metric: shards.hottest, tolerance: 10%, start: 25%}
+      goal:
+        links are being created: settings.workload.rate >= 200
+      for: 4s
+      expect: shards.hottest > 90% and availability(recent) < 90%
+      hint: + starts the writes.
+      conclude: >
+        A counter never collides, but its keys are neighbors: the last range gets {shards.hottest} of the writes, and
+        only {availability(recent)} succeed. Anybody can also guess the next link.
+      act: [{set: workload.rate 200}]
+    - say: >
+        Choose another way to make the keys, so that all four shards take writes.
+      offer:
+        from the time of day: set workload.distribution latest
+        from a hash of the URL: set workload.distribution uniform
+        from a random number: set workload.distribution uniform
+      goal:
+        "99% of new links are stored, now {availability(recent)}": availability(recent) >= 99%
+        at 200 links a second: settings.workload.rate >= 200
+      for: 2s
+      hint: Which keys don't rise with time?
+      conclude: >
+        Hashed and random keys scatter. They can collide, so insert only if the key is free, and retry. Seven
+        base-62 characters make 3.5 trillion keys, so that is rare.
+      act: [{set: workload.distribution uniform}]
+      instead:
+        a timestamp: [{set: workload.distribution latest}]
+    - say: >
+        "What if machines die?" Back to your design: a web server dies, and a database node with its disk. A write
+        waits for a majority of its replicas.
       setup: {}
       actions: [{at: 8s, kill: web1}, {at: 8s, wipe: n1}]
       design:
@@ -113,48 +154,6 @@ lesson:
         "p99 within 150ms, now {p99(recent)}": p99(recent) <= 150ms
       hint: How many replicas still have a majority after one has died? Each write also costs more.
       conclude: >
-        No link is lost: two of three replicas are a majority. The crashes cost {failed} failed requests, and then
-        the spare web server took over the load.
-    - say: >
-        "How do you make the short keys?" Try a counter in base 62: aaaaaa1, aaaaaa2. Four shards each hold a
-        range of keys. Start creating links.
-      setup:
-        cluster: {nodes: {dc1: 4}}
-        storage: {engine: raft, n: 1, shards: 4, sharding: range}
-        raft: {start_with_leader: true}
-        cache: {enabled: false}
-        path: {web: {servers: 0}}
-        host: {write_service: exponential 20ms}
-        workload: {rate: 0, read_share: 0%, distribution: latest}
-      show: ring
-      control: {new links a second: workload.rate 0 200}
-      predict:
-        ask: What share of new links goes to the busiest shard?
-        number: {metric: shards.hottest, tolerance: 10%, start: 25%}
-      goal:
-        links are being created: settings.workload.rate >= 200
-      for: 4s
-      expect: shards.hottest > 90% and availability(recent) < 90%
-      hint: + starts the writes.
-      conclude: >
-        A counter never collides, but its keys are neighbors: the last range gets {shards.hottest} of the writes, and
-        only {availability(recent)} succeed. Anybody can also guess the next link.
-      act: [{set: workload.rate 200}]
-    - say: >
-        Choose another way to make the keys, so that all four shards take writes.
-      show: ring
-      offer:
-        from the time of day: set workload.distribution latest
-        from a hash of the URL: set workload.distribution uniform
-        from a random number: set workload.distribution uniform
-      goal:
-        "99% of new links are stored, now {availability(recent)}": availability(recent) >= 99%
-        at 200 links a second: settings.workload.rate >= 200
-      for: 2s
-      hint: Which keys don't rise with time?
-      conclude: >
-        Hashed and random keys scatter. They can collide, so insert only if the key is free, and retry. Step 4,
-        wrap up: seven base-62 characters make 3.5 trillion keys, enough for ten times the users.
-      act: [{set: workload.distribution uniform}]
-      instead:
-        a timestamp: [{set: workload.distribution latest}]
+        Step 4, wrap up: "For $peak_load req/s and $storage, I run {settings.path.web.servers} web servers, including a
+        spare. A cache takes {hit_ratio(recent)} of reads. With {settings.storage.n} replicas, a dead node loses no link: the
+        other {nodes.up} keep the p99 at {p99(recent)}."
