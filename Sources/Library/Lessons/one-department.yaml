@@ -10,6 +10,7 @@ lesson:
   title: "One database down: how bad?"
   topic: Federation
   review: [Federation, Sharding, Databases]
+  show: cluster
   steps:
     - say: >
         Users (n1 to n3), orders (n4 to n6) and products (n7 to n9) each have a database, which needs a

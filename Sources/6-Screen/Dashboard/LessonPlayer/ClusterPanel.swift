@@ -105,14 +105,16 @@ enum ClusterPanel: Panel {
       }.first
     }
     for (row, kind) in RequestKind.allCases.enumerated() {
-      canvas.text(0, 2 + row, kind.plural, .soft)
+      let room = canvas.width - canvas.text(0, 2 + row, kind.plural, .soft) - 1
       let failed = outcomes[kind].share(\.failed)
-      let failure = ClientsPanel.style(availability: 1 - failed).map {
-        Phrase("\(NumberFormat.percent(failed)) fail", $0)
+      let failure = ClientsPanel.style(availability: 1 - failed).map { style in
+        let share = NumberFormat.percent(failed)
+        return Phrase.longest(
+          [Phrase("\(share) fail", style), Phrase("✗" + share, style)], within: room)
       }
       let latency = median(kind.plural).map { milliseconds -> Phrase in
         let text = Phrase(NumberFormat.duration(milliseconds: milliseconds))
-        return .longest([.soft("median ") + text, text], within: canvas.width - 8)
+        return .longest([.soft("median ") + text, text], within: room)
       }
       canvas.phraseRight(
         canvas.width, 2 + row, failure ?? latency ?? .soft("-"))
@@ -172,11 +174,17 @@ enum ClusterPanel: Panel {
         in: scene.simulation, since: lesson.start)
     }
     var lines: [Phrase] = []
+    let asked = (lesson.step ?? lesson.lesson.steps.last)?.metricNames ?? []
+    if asked.contains("queries.availability"), let share = value("queries.availability", .step) {
+      lines.append(.strong(NumberFormat.percent(share)) + .soft(" of multi-key queries succeed"))
+    }
+    if asked.contains("queries.groups"), let groups = value("queries.groups", .step) {
+      lines.append(.soft("shards per query ") + .strong(NumberFormat.fixed(groups, 1)))
+    }
     if let median = value("queries.p50", .step) {
       lines.append(
         .soft("median query latency ") + .strong(NumberFormat.duration(milliseconds: median)))
     }
-    let asked = (lesson.step ?? lesson.lesson.steps.last)?.metricNames ?? []
     if asked.contains(where: { $0.hasPrefix("lost_writes") || $0 == "overwritten_writes" }),
       let lost = value("lost_writes", .step), lost > 0
     {

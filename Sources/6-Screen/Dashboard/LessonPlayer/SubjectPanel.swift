@@ -13,8 +13,9 @@ enum SubjectPanel: Panel {
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     guard let trace = scene.lesson?.trace, let subject = trace.subject else { return }
     drawTitle(subject.title, note: .soft(trend(trace, subject)), scene, &canvas)
-    let values = subject.values.enumerated().map {
-      words(trace.value($0, at: trace.samples.count - 1), $1)
+    let values = subject.values.enumerated().map { index, value in
+      let rate = value.isRate ? trace.value(index, at: trace.samples.count - 1) : nil
+      return words(value.isRate ? rate : value.metric.value(in: scene.simulation), value)
     }
     let end = 1 + (values.map(\.columns).max() ?? 0)
     for (index, value) in subject.values.enumerated() {
@@ -56,7 +57,8 @@ enum SubjectPanel: Panel {
     var columns = [Double?](repeating: nil, count: width)
     // While the run is rewound, the trace still has samples from later.
     for index in trace.samples.indices where (start...scene.now).contains(trace.samples[index].at) {
-      columns[column(trace.samples[index].at)] = trace.value(subject.main, at: index)
+      let x = column(trace.samples[index].at)
+      columns[x] = [columns[x], trace.value(subject.main, at: index)].compactMap(\.self).max()
     }
     let highest = columns.compactMap { $0 }.max() ?? 0
     let maxValue = max(1, highest)
