@@ -24,7 +24,6 @@ palette:
 clustertop:
   pop: "#131a25"
   track: "#1c2532"
-  place3: "#f3a6c8"
   newestArea: "#0e3f40 #34d1a9"
   oldArea: "#a8701c #f0b23e"
   noneArea: "#5f1830 #c92f56"

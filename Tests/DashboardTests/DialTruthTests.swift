@@ -123,7 +123,7 @@ import Testing
       let count = Double(run.lostWrites.count - start.lostWrites.count)
       return count / 2 - slack...count * 2 + slack
     }
-    if name.hasPrefix("all detect") {
+    if name.hasPrefix("detects ") {
       try run.inject(.kill(host: "n4"))
       let time = seconds { $0.activeFaultTimelines.last?.agreement != nil }
       return time * 0.65 - 0.5...time * 1.5 + 0.5
@@ -142,7 +142,7 @@ import Testing
       try run.inject(.heal(fault: nil))
       run.run(for: 8)
       return lost(slack: 6)
-    } else if name == "10s of traffic lose" {
+    } else if name == "the next 10s lose" {
       run.run(for: 10)
       return lost(slack: 5)
     } else if name == "a lost invalidation lasts" {
@@ -304,16 +304,17 @@ import Testing
 
   @Test func detectors_areEquallyFast_andOnlyPlainSWIMMindsASlowObserver() throws {
     let rows = try Self.figures("membership.detector", Fixture.cluster(seconds: 1)).rows
-    let times = try #require(rows["all detect a crash"]).compactMap(\.value)
+    let times = try #require(rows["detects a crash in"]).compactMap(\.value)
     #expect(times.count == 4 && times.max()! < 1.3 * times.min()!, "\(times)")
-    let dead = try #require(rows["dead to a slow observer"]).compactMap(\.value)
+    let dead = try #require(rows["false deaths if a node is slow"]).compactMap(\.value)
     #expect(dead[2] > 5 && dead[3] < dead[2] / 4, "\(dead)")
   }
 
   /// With one token and N=3, a node shares keys with two neighbors on each side: 16 of 28 pairs.
   @Test func tokens_raiseTheChanceOfAnOutage() throws {
     let cluster = try Fixture.cluster(seconds: 0) { $0.ring.vnodes = 3 }
-    let chances = try #require(Self.figures("ring.vnodes", cluster).rows["outage if 2 nodes die"])
+    let chances = try #require(
+      Self.figures("ring.vnodes", cluster).rows["chance 2 crashes block a key"])
     #expect(abs(try #require(chances[0].value) - 16.0 / 28) < 1e-9 && chances.last?.text == "100%")
   }
 

@@ -119,6 +119,53 @@ import Testing
     #expect(abs(RingModel(cluster).shares(replicatedOn: [dead]).some - counted) < 0.05)
   }
 
+  /// The keys that have lost a replica are counted by asking the cluster for the replicas of each.
+  @Test(arguments: [1, 3, 256, 0], [["n1"], ["n3", "n7"]])
+  func band_coversTheKeysThatLostAReplica(_ tokens: Int, dead: [String]) throws {
+    let cluster = try Self.cluster(tokens: max(1, tokens), dead.map { (0.5, .kill(host: $0)) }) {
+      if tokens == 0 { ($0.storage.engine, $0.storage.shards) = (.raft, 8) }
+    }
+    let scene = Scene(cluster, AppState(), cache: DrawCache())
+    let (marks, size) = (RingMarks(scene), Size(width: 120, height: 42))
+    var canvas = Canvas(width: size.width, height: size.height)
+    try #require(RingFigure(scene, marks, size, legendWidth: 0)).draw(&canvas)
+    let circle = try #require(RingCircle(marks, size, margin: 8, bands: [.lostReplicas([])]))
+    func dots(_ cell: Point) -> Int {
+      let drawn = canvas.grid[cell.x, cell.y]
+      let isInside = PolarGrid(size: size).polar(cell).radius < circle.inner - 1
+      let isBand = isInside && drawn.style.role == .failed && drawn.code > 0x2800
+      return isBand ? (drawn.code & 255).nonzeroBitCount : 0
+    }
+    let keys = (0..<4000).map { "key \($0)" }
+    let lost = keys.map { cluster.replicas(ofKey: $0).contains { dead.contains(scene.name($0)) } }
+    let share = Double(lost.count { $0 }) / 4000
+    let drawn = (0..<size.width * size.height).map { dots(Point($0 % size.width, $0 / size.width)) }
+    // A whole band is 1.8 dots thick, and dots are 5% closer together in a row than in a column.
+    let whole = 2 * .pi * circle.innermost * 1.8 * 1.05
+    #expect(abs(Double(drawn.reduce(0, +)) / whole - share) < 0.03)
+    let caption = try #require(Self.screen(cluster).text.firstMatch(of: /(\d+)% of keys/))
+    #expect(abs(Double(caption.1)! / 100 - share) < 0.03)
+    guard !circle.isDense else { return }
+    // A cell at the end of a range also lies on keys beyond it.
+    let misplaced = try zip(keys, lost).count { key, isLost in
+      let position = try #require(cluster.position(ofKey: key, in: marks.model.current))
+      return (dots(circle.cell(position, circle.innermost)) > 0) != isLost
+    }
+    #expect(misplaced < 200)
+  }
+
+  @Test func keyGrid_marksTheKeysThatLostAReplica() throws {
+    let cluster = try Self.cluster(.modulo, [(0.5, .kill(host: "n4"))])
+    var canvas = Canvas(width: 50, height: 20)
+    KeyGrid(RingMarks(Scene(cluster, AppState(), cache: DrawCache())), canvas.bounds.size).draw(
+      &canvas)
+    let dead = try #require(cluster.hostID(named: "n4"))
+    for key in 0..<500 {
+      let isMarked = canvas.grid[key % 25 * 2, key / 25].style.role == .failed
+      #expect(isMarked == cluster.replicas(ofKey: cluster.keyName(UInt32(key))).contains(dead))
+    }
+  }
+
   @Test func click_onALabel_selectsItsNode() throws {
     var bench = ReducerBench(try Self.cluster())
     let grid = Self.screen(bench.simulation)
@@ -216,6 +263,22 @@ import Testing
       #expect(!(nodes[..<index] + reserved).contains(where: color.isClose), "n\(index + 1)")
       #expect(color.contrast(with: palette.theme[.page]) >= 4.5)
     }
+  }
+
+  @Test func aNode_hasOneColor_onEveryPanel() throws {
+    let cluster = try Self.cluster()
+    var colors: [Int: Set<RGB>] = [:]
+    for panel in [nil, PanelID.ring, .nodes, .quorum, .path] {
+      var state = AppState()
+      if let panel { (state.focus, state.isZoomed) = (panel, true) }
+      let cells = Self.screen(cluster, state, 200, 50).cells
+      for (letter, digit) in zip(cells, cells.dropFirst())
+      where letter.scalar == "n" && (0..<3).map(Role.location).contains(letter.style.role) {
+        guard let number = Int(String(digit.scalar)) else { continue }
+        colors[number, default: []].insert(Palette.standard.ink(letter.style))
+      }
+    }
+    #expect(colors.count == 8 && colors.values.allSatisfy { $0.count == 1 }, "\(colors)")
   }
 
   @Test func gaps_appearOnlyWhereColorsAreClose() throws {

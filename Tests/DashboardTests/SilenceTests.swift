@@ -23,7 +23,7 @@ import Testing
     let scene = Scene(cluster, state, lesson: nil)
     guard let silence = scene.silence(node) else { return 0 }
     var canvas = Canvas(width: 30, height: 1)
-    SilenceBar(scene, width: 30).draw(silence, scene.nodes[node], &canvas, x: 0, y: 0)
+    SilenceBar(scene, width: 30).draw(silence, .text, &canvas, x: 0, y: 0)
     return silence.thresholds.count - canvas.grid.text.count { $0 == "┊" }
   }
 
@@ -113,7 +113,7 @@ import Testing
       let timer = try SimDuration.parse(value.label).get().seconds
       #expect((0.6 * timer...4 * timer + 1).contains(try #require(own[0].value)), "\(value.label)")
     }
-    #expect(figures.first?[1].text == "deposed" && figures.last?[1].text == "stays")
+    #expect(figures.first?[1].text == "yes" && figures.last?[1].text == "no")
   }
 
   /// The groups that have a server on n1 can't lose another, and one of them has the newest leader.
@@ -148,6 +148,15 @@ import Testing
     try cluster.inject(.kill(host: "n1"))
     cluster.run(until: cluster.now + .seconds(2.5))
     #expect(Self.zoom(cluster).contains("has not heard its leader for 2."))
+  }
+
+  @Test(arguments: [(80, 24), (120, 40)], [false, true])
+  func homeScreen_namesTheThresholds(_ size: (Int, Int), afterACrash: Bool) throws {
+    let kill: [(Double, Action)] = afterACrash ? [(1, .kill(host: "n1"))] : []
+    let cluster = try Fixture.cluster(seconds: 6, actions: kill) { $0.workload.rate = 5 }
+    let text = Fixture.draw(cluster, AppState(), width: size.0, height: size.1).grid.text
+    #expect(text.contains(/suspected at 1.5s\W+dead at 3s/), "\(text)")
+    #expect(text.contains("detected in") == afterACrash, "\(text)")
   }
 
   private static func zoom(_ cluster: Simulation) -> String {

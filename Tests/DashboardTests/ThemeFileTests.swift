@@ -265,6 +265,24 @@ import Testing
     for role in written { #expect(strong[role].contrast(with: strong[.page]) >= 7, "\(role)") }
   }
 
+  /// Two colors that are 0.02 apart in OKLab can just be told apart side by side.
+  @Test(arguments: [ColorDepth.direct, .indexed])
+  func nodeColors_areFarFromTheRedOfADeadNode(_ depth: ColorDepth) throws {
+    let redAccent = "theme[main_bg]=\"#101010\"\ntheme[hi_fg]=\"#ff6070\"\n"
+    for theme in try bundled.map({ try ThemeFile($0.bytes).theme }) + [theme(redAccent)] {
+      let palette = Palette(theme, depth)
+      let red = palette.ink(Style(.failed)).lab
+      for rank in 0..<24 {
+        let color = palette.ink(Style(node: rank, inLocation: 0, of: 1))
+        let (lab, note) = (color.lab, Comment("\(theme.name): node \(rank), \(color.description)"))
+        #expect(lab.distance(to: red).squareRoot() >= 0.1, note)
+        let turn = abs(atan2(lab.b, lab.a) - atan2(red.b, red.a)) / .pi * 180
+        #expect(min(lab.chroma, red.chroma) < 0.03 || min(turn, 360 - turn) >= 45, note)
+        #expect(depth == .indexed || color.contrast(with: theme[.page]) >= 4.5, note)
+      }
+    }
+  }
+
   /// Text on the filled part of a bar can be read in every theme.
   @Test func textOnAreas_isReadable() throws {
     for file in bundled {

@@ -70,6 +70,60 @@ import Testing
     #expect(cells["R=1 W=3"]?.contains { $0.text == "fresh for new writes" } == true)
   }
 
+  private static func quorumZoom(_ cluster: Simulation) -> String {
+    let (state, cache) = (zoomed(.quorum), DrawCache())
+    while cache.advanceDial(cluster, state) {}
+    var canvas = Canvas(width: 80, height: 24)
+    Screen.draw(Scene(cluster, state, cache: cache), &canvas)
+    return canvas.grid.text
+  }
+
+  /// Each cell's R and W are tried in a run on another seed, which has them from its start and is
+  /// then partitioned, so that whatever can be stale is.
+  @Test(arguments: [nil, Action.kill(host: "n1")], [Settings.Quorum.strict, .sloppy])
+  func quorumGrid_saysWhichCellsCanBeStale_andPrintsNoZero(
+    _ fault: Action?, _ kind: Settings.Quorum
+  ) throws {
+    func cluster(seconds: Double, seed: UInt64, _ more: [(Double, Action)], r: Int, w: Int) throws
+      -> Simulation
+    {
+      try Fixture.cluster(
+        seconds: seconds, seed: seed, actions: (fault.map { [(1, $0)] } ?? []) + more
+      ) {
+        ($0.storage.r, $0.storage.w, $0.storage.quorum) = (r, w, kind)
+        ($0.cache.enabled, $0.workload.rate, $0.workload.keys) = (false, 100, 100)
+      }
+    }
+    let text = Self.quorumZoom(try cluster(seconds: 6, seed: 1, [], r: 2, w: 2))
+    let grid = text[try #require(text.firstRange(of: "R=1")).lowerBound...]
+    #expect(!grid.contains(/\s0(\.0)?%/), "\(text)")
+    let cells = grid.matches(of: /always fresh|can be stale|% stale/).map {
+      $0.output != "always fresh"
+    }
+    try #require(cells.count == 9, "\(text)")
+    for (index, canBeStale) in cells.enumerated() {
+      let (r, w) = (1 + index % 3, 1 + index / 3)
+      let run = try cluster(seconds: 20, seed: 2, [(6, .partition(.halves))], r: r, w: w)
+      #expect((run.metrics.total.staleFromQuorum > 0) == canBeStale, "R=\(r) W=\(w)")
+    }
+  }
+
+  /// The replicas of user:1 are n1 in east, and n7 and n8 in west.
+  @Test(arguments: [
+    (nil, 2, "■■□ □■■"), (Action.kill(host: "n1"), 2, "■■ ■■"), (.kill(host: "n7"), 1, "■□ □■"),
+    (.kill(host: "n8"), 3, "■■✗ ■■✗"), (.partition(.dataCenter(location: "west")), 2, "□■■ □■■"),
+  ])
+  func quorumPicture_usesReplicasThatAnswer(_ fault: Action?, _ size: Int, _ expected: String)
+    throws
+  {
+    let cluster = try Fixture.cluster(seconds: 0.1, actions: fault.map { [(0, $0)] } ?? []) {
+      ($0.ring.vnodes, $0.storage.r, $0.storage.w) = (3, size, size)
+    }
+    let rows = Fixture.draw(cluster, Self.zoomed(.quorum), width: 80, height: 24).grid.text
+      .split(separator: "\n").filter { $0.hasPrefix(" a write") || $0.hasPrefix(" a read") }
+    #expect(rows.map { $0.filter("■□✗".contains) }.joined(separator: " ") == expected)
+  }
+
   @Test func crash_gossipForecastMatchesTheRun() throws {
     var settings = Settings()
     settings.membership.detector = .swim

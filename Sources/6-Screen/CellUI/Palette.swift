@@ -5,10 +5,7 @@ public struct Palette: Equatable, Sendable {
 
   public static let standard = Palette(.standard, .direct)
 
-  /// Searches for the colors of the nodes, so keep the result for as long as the theme stays.
   public init(_ theme: Theme, _ depth: ColorDepth) {
-    var theme = theme
-    theme.keepNodeFamilies()
     (self.theme, self.depth) = (theme, depth)
   }
 

@@ -55,7 +55,7 @@ extension Theme {
     case .failed: 203
     case .location1: isFaint ? 236 : shade == 0 ? 75 : 24
     case .location2: isFaint ? 236 : shade == 0 ? 183 : 60
-    case .location3: isFaint ? 236 : shade == 0 ? 218 : 96
+    case .location3: isFaint ? 236 : shade == 0 ? 80 : 30
     case .freshArea: shade == 15 ? 36 : 29
     case .staleArea: 214
     case .failedArea: 124

@@ -1,87 +1,59 @@
 extension Style {
-  /// The number of colors in the family of a location's color.
-  static let familySize = 8
-
-  /// The color of one node, in the family of its location's color. The last location also gets the
-  /// families that no location uses, so with two locations, the second has the violets and the pinks.
+  /// The color of one node, in the family of its location's color. The first location also gets the
+  /// families that no location uses, so with two locations, it has the blues and the cyans.
   ///
   /// - Parameter rank: The node's position among the nodes of its location, counted from 0.
   public init(node rank: Int, inLocation location: Int, of locations: Int) {
-    let families = location == locations - 1 ? max(1, 3 - location) : 1
+    let spare = location == 0 ? Array(min(3, locations)..<3) : []
+    let (member, family) = rank.quotientAndRemainder(dividingBy: 1 + spare.count)
     self.init(
-      .location(location + rank % families), .nodeColor,
-      shade: UInt8(rank / families % Self.familySize))
+      .location(([location] + spare)[family]), .nodeColor,
+      shade: UInt8(member % Theme.families[.location1]!.count))
   }
 }
 
 extension Theme {
+  /// How the colors of a location's nodes differ from its own. `contrast` runs from the faintest
+  /// color that can be read on the page to the strongest, `turn` is the sine of the change of hue,
+  /// and `chroma` is in OKLab. They are chosen so that the first members lie far apart.
+  fileprivate static let families: [Role: [(contrast: Double, turn: Double, chroma: Double)]] = [
+    .location1: [
+      (0.5, 0, 0.16), (0, 0, 0.16), (1, 0.15, 0.13), (0.25, 0, 0.19), (0.25, 0.15, 0.1),
+    ],
+    .location2: [
+      (0.75, 0, 0.13), (0, 0.3, 0.19), (0.2, 0.15, 0.1), (0.5, -0.15, 0.19), (0.5, -0.15, 0.07),
+    ],
+    .location3: [
+      (0.75, 0.15, 0.13), (0, 0.15, 0.1), (1, 0, 0.1), (0.25, 0.3, 0.13), (0.5, 0.15, 0.07),
+    ],
+  ]
+
+  /// The color with this number in the family of a location's color. Whatever the theme, its hue is
+  /// turned until it can't be taken for the red of a dead node.
   func nodeColor(_ role: Role, _ number: Int) -> RGB {
-    (nodeFamilies[role] ?? family(of: role))[number % Style.familySize]
-  }
-
-  /// Finds the families once, for a theme that many frames are drawn with.
-  mutating func keepNodeFamilies() {
-    for role in (0..<3).map(Role.location) { nodeFamilies[role] = family(of: role) }
-  }
-
-  /// Returns the family of a location's color.
-  ///
-  /// The family is chosen among lighter, darker and turned variants that can be read on the page,
-  /// and whose hue stays much nearer to this location's than to another's, or to an outcome's.
-  /// Each member is the variant that lies farthest from the earlier members and from the colors
-  /// that mean something else. The first is the location's own color, if that is far enough.
-  private func family(of role: Role) -> [RGB] {
-    let (own, page) = (self[role], self[.page])
-    let outcomes = [Role.fresh, .stale, .failed].map { self[$0].lab }
-    let reserved = outcomes + [self[.strong].lab]
-    let otherLocations = (0..<3).map(Role.location).filter { $0 != role }.map { self[$0].lab }
-    let variants = own.lab.variants.map(RGB.init).filter { color in
-      let lab = color.lab
-      let drift = lab.hueDistance(to: own.lab)
-      return color.contrast(with: page) >= 4.5
-        && otherLocations.allSatisfy { $0.isGray || drift <= 0.15 * lab.hueDistance(to: $0) }
-        && outcomes.allSatisfy { $0.isGray || drift <= 0.35 * lab.hueDistance(to: $0) }
+    guard let member = Self.families[role]?.dropFirst(number).first else { return self[role] }
+    let (own, red) = (self[role].lab, self[.failed].lab)
+    // A muted theme stays muted, and a gray one gray.
+    let scale = member.chroma / max(own.chroma, member.chroma / 2)
+    let lightness = variant == .dark ? 0.6 + 0.27 * member.contrast : 0.57 - 0.21 * member.contrast
+    var color = RGB.Lab(l: lightness, a: own.a * scale, b: own.b * scale).turned(by: member.turn)
+    for _ in 0..<12 where color.resembles(red) {
+      color = color.turned(by: red.a * color.b > red.b * color.a ? 0.15 : -0.15)
     }
-    var candidates = ([own] + variants).map { color in
-      let lab = color.lab
-      // The distances are squared. A reserved color counts as nearer than it is.
-      let distances =
-        reserved.map { lab.distance(to: $0) * 0.6 } + otherLocations.map { lab.distance(to: $0) }
-      return (color: color, lab: lab, room: distances.min() ?? 0)
-    }
-    let isOwnFree = reserved.allSatisfy { own.lab.distance(to: $0) >= 0.01 }
-    var chosen = candidates[0]
-    return (0..<Style.familySize).map { member in
-      if member > 0 || !isOwnFree { chosen = candidates.max { $0.room < $1.room } ?? chosen }
-      for index in candidates.indices {
-        candidates[index].room = min(
-          candidates[index].room, candidates[index].lab.distance(to: chosen.lab))
-      }
-      return chosen.color
-    }
+    return RGB(color).readable(on: [self[.page]], toward: self[.strong])
   }
 }
 
 extension RGB.Lab {
-  private var chroma: Double { (a * a + b * b).squareRoot() }
-  fileprivate var isGray: Bool { chroma < 0.02 }
+  var chroma: Double { (a * a + b * b).squareRoot() }
 
-  /// From 0 for the same hue to 2 for opposite ones. It is 0 if either color is nearly gray.
-  fileprivate func hueDistance(to other: RGB.Lab) -> Double {
-    isGray || other.isGray ? 0 : 1 - (a * other.a + b * other.b) / (chroma * other.chroma)
+  /// Whether the hues are less than about 60° apart, or the colors are near each other.
+  fileprivate func resembles(_ other: RGB.Lab) -> Bool {
+    a * other.a + b * other.b > 0.45 * chroma * other.chroma || distance(to: other) < 0.13 * 0.13
   }
 
-  /// The colors of this hue and of the hues up to 27° beside it, from dark to light, and from pale
-  /// to vivid.
-  fileprivate var variants: [RGB.Lab] {
-    let turns = [(0.89, -0.45), (0.98, -0.2), (1, 0), (0.98, 0.2), (0.89, 0.45)]
-    return turns.flatMap { (cosine: Double, sine: Double) in
-      stride(from: 0.3, to: 0.9, by: 0.06).flatMap { lightness in
-        [0.55, 1, 1.6].map { (chroma: Double) in
-          RGB.Lab(
-            l: lightness, a: (a * cosine - b * sine) * chroma, b: (a * sine + b * cosine) * chroma)
-        }
-      }
-    }
+  fileprivate func turned(by sine: Double) -> RGB.Lab {
+    let cosine = (1 - sine * sine).squareRoot()
+    return RGB.Lab(l: l, a: a * cosine - b * sine, b: a * sine + b * cosine)
   }
 }

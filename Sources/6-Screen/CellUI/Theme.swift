@@ -13,9 +13,6 @@ public struct Theme: Equatable, Sendable {
   /// a guess at that color, which is used for blending.
   private var terminalColorRoles: UInt32 = 0
 
-  /// The colors of the nodes of each location, if they have been found ahead of time.
-  var nodeFamilies: [Role: [RGB]] = [:]
-
   /// Whether a role uses the terminal's default color.
   public func usesTerminalColor(_ role: Role) -> Bool {
     terminalColorRoles & 1 << UInt32(role.rawValue) != 0
@@ -38,7 +35,6 @@ public struct Theme: Equatable, Sendable {
 
   public mutating func set(_ role: Role, _ color: RGB, top: RGB? = nil) {
     terminalColorRoles &= ~(1 << UInt32(role.rawValue))
-    nodeFamilies = [:]
     colors[Int(role.rawValue)] = color
     if role.isArea { colors[Theme.top(role)] = top ?? color }
   }
@@ -84,7 +80,7 @@ public struct Theme: Equatable, Sendable {
     write(.failed, palette[0x8])
     write(.location1, palette[0xD])
     write(.location2, palette[0xE])
-    write(.location3, palette[0xE].mixed(with: palette[0x8], 0.5))
+    write(.location3, palette[0xC])
     set(.freshArea, page.mixed(with: palette[0xB], 0.3), top: palette[0xB])
     set(.staleArea, page.mixed(with: palette[0xA], 0.65), top: palette[0xA])
     set(
@@ -97,7 +93,6 @@ public struct Theme: Equatable, Sendable {
     var theme = Theme(name: "Clustertop Dark", palette: standardPalette)
     theme.set(.pop, RGB(hex: 0x131A25))
     theme.set(.track, RGB(hex: 0x1C2532))
-    theme.set(.location3, RGB(hex: 0xF3A6C8))
     theme.set(.freshArea, RGB(hex: 0x0E3F40), top: RGB(hex: 0x34D1A9))
     theme.set(.staleArea, RGB(hex: 0xA8701C), top: RGB(hex: 0xF0B23E))
     theme.set(.failedArea, RGB(hex: 0x5F1830), top: RGB(hex: 0xC92F56))
@@ -153,7 +148,7 @@ extension RGB {
 
   /// Mixes this color with `ink` until it is readable on all of `backgrounds`. Readable means a
   /// contrast ratio of at least 4.5, which WCAG 2 requires for text.
-  fileprivate func readable(on backgrounds: [RGB], toward ink: RGB) -> RGB {
+  func readable(on backgrounds: [RGB], toward ink: RGB) -> RGB {
     let steps = (0...16).lazy.map { self.mixed(with: ink, Double($0) / 16) }
     return steps.first { step in backgrounds.allSatisfy { step.contrast(with: $0) >= 4.5 } } ?? ink
   }

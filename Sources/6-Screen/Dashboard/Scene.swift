@@ -26,6 +26,7 @@ public final class Scene {
   /// The state of the storage nodes, in ID order. Faults are hidden if a lesson asks the learner to
   /// find them.
   var nodes: [HostView] { record.nodes }
+  private(set) lazy var colors = NodeColors(nodes)
   /// The dashboard shows cluster membership as one node sees it. This is that node's index in
   /// `nodes`, or nil if there are no nodes.
   private(set) lazy var observer: Int? = Scene.observer(state, nodes, simulation)

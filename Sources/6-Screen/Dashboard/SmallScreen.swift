@@ -44,20 +44,17 @@ enum SmallScreen {
     let y = 1 + chartRows
     var note = scene.detection.notes(scene.settings).last ?? ""
     if scene.settings.actsOnGossip, let observer = scene.observer {
-      let node = scene.nodes[observer]
-      note = .soft("seen by ") + .bold(node.name, .location(node.location))
+      note = .soft("seen by ") + scene.label(scene.nodes[observer])
     }
     canvas.inside(Rect(x: 0, y: y, width: canvas.width, height: nodeRows + 1)) { part in
       part.hline(0, 0, part.width)
       part.title(3, scene.detection.title, note)
       let shown = NodesPanel.order(scene).prefix(nodeRows * 2)
-      let name = min(8, shown.map { scene.nodes[$0].name.columns }.max() ?? 2) + 1
+      let name = scene.nameWidth + 1
       for (position, index) in shown.enumerated() {
         let x = 1 + 30 * (position / nodeRows)
         let row = 1 + position % nodeRows
-        part.text(
-          x, row, scene.nodes[index].name, Style(.location(scene.nodes[index].location), .bold),
-          width: name)
+        part.phrase(x, row, scene.label(scene.nodes[index]), end: x + name)
         Heartbeats.draw(scene, &part, index, y: row, x: x + name, seconds: 8)
         part.phrase(x + name + 9, row, NodesPanel.mark(scene, index))
       }
@@ -101,7 +98,7 @@ enum SmallScreen {
       let node = scene.nodes[index]
       let mark = NodesPanel.mark(scene, index)
       guard x + node.name.columns + 1 < canvas.width else { break }
-      x = canvas.phrase(x, y, .bold(node.name, .location(node.location)))
+      x = canvas.phrase(x, y, scene.label(node))
       if let first = mark.parts.first {
         x += canvas.text(x, y, String(first.text.prefix(1)), first.style) + gap
       }
@@ -140,9 +137,7 @@ enum SmallScreen {
     guard canvas.height > 0 else { return }
     canvas.phrase(0, 0, numbers(scene).reduce("") { $0 + $1.value + .soft(" \($1.name) ") })
     for y in 1..<max(1, canvas.height) where y - 1 < scene.nodes.count {
-      let node = scene.nodes[y - 1]
-      canvas.phrase(
-        0, y, .bold(node.name + " ", .location(node.location)) + NodesPanel.mark(scene, y - 1))
+      canvas.phrase(0, y, scene.label(scene.nodes[y - 1]) + " " + NodesPanel.mark(scene, y - 1))
     }
     canvas.placeCursor(0, 0)
   }

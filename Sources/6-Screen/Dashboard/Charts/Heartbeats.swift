@@ -4,8 +4,8 @@ import ClusterSim
 /// Draws the heartbeats that one node receives from another. Each second is a square if a heartbeat
 /// arrived, and a dot otherwise.
 enum Heartbeats {
-  /// Draws one node's heartbeats as a row of squares. Older squares are dimmer, and the latest
-  /// square flashes when its heartbeat arrives.
+  /// Draws one node's heartbeats as a row of squares. The latest square flashes when its heartbeat
+  /// arrives.
   ///
   /// - Parameter receiver: The node that receives the heartbeats, or nil for the cluster's failure
   ///   detector.
@@ -33,11 +33,8 @@ enum Heartbeats {
         canvas.put(x + cell, y, "·", .soft)
         continue
       }
-      let share = Double(cell) / Double(max(1, seconds - 1))
       let isFresh = ago == 0 && (age ?? .seconds(1)) < .milliseconds(100) && receiver != node.id
-      let faint = UInt8(10 * (1 - share * share.squareRoot()))
-      canvas.put(
-        x + cell, y, "▪", isFresh ? Style(.strong) : Style(.location(node.location), shade: faint))
+      canvas.put(x + cell, y, "▪", isFresh ? Style(.strong) : scene.colors[node])
     }
   }
 }

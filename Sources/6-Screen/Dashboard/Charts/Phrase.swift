@@ -54,6 +54,12 @@ struct Phrase: Equatable, ExpressibleByStringLiteral {
   static func += (lhs: inout Phrase, rhs: Phrase) { lhs.parts += rhs.parts }
 }
 
+extension [Phrase] {
+  func joined(_ separator: Phrase) -> Phrase {
+    dropFirst().reduce(first ?? "") { $0 + separator + $1 }
+  }
+}
+
 extension Canvas {
   /// Writes a phrase from column `x`, clipped at `end`. Returns the column after it.
   @discardableResult
@@ -90,6 +96,12 @@ extension Canvas {
   /// Draws a right-aligned phrase that ends just before column `end`.
   mutating func phraseRight(_ end: Int, _ y: Int, _ phrase: Phrase, on background: Role = .page) {
     self.phrase(end - phrase.columns, y, phrase, end: end, on: background)
+  }
+
+  /// Draws a rule with a title in the first row.
+  mutating func section(_ name: String, _ note: Phrase = "") {
+    hline(0, 0, width)
+    title(nil, name, note)
   }
 
   /// Draws a panel's title over the dividing line in the panel's first row. The title consists of

@@ -16,10 +16,7 @@ extension OutcomeChart {
 
 extension CacheChart {
   var legend: Phrase {
-    shownLayers.reduce(Phrase()) { legend, layer in
-      legend + Phrase(legend.isEmpty ? "" : "  ")
-        + Phrase("■", Style(layer.role, shade: layer.shade))
-        + .soft(" " + layer.name)
-    }
+    shownLayers.map { Phrase("■", Style($0.role, shade: $0.shade)) + .soft(" " + $0.name) }
+      .joined("  ")
   }
 }

@@ -1,3 +1,4 @@
+import CellUI
 import ClusterSim
 
 extension Scene {
@@ -7,6 +8,16 @@ extension Scene {
     guard name.utf8.count > width else { return name }
     return Self.short(name, among: simulation.locationNames + nodes.map(\.name), width)
   }
+
+  /// The width of a column of node names.
+  var nameWidth: Int { min(8, nodes.reduce(2) { max($0, $1.name.columns) }) }
+
+  /// A host's name in its own color, shortened for a column of this width.
+  func label(_ host: HostView, width: Int = .max) -> Phrase {
+    Phrase(short(host.name, width), colors[host].with(.bold))
+  }
+
+  func label(_ id: NodeID) -> Phrase { label(simulation.host(id)) }
 
   static func short(_ name: String, among all: [String], _ width: Int) -> String {
     let letters = Array(name.utf8)

@@ -7,7 +7,7 @@ struct DiagramBox {
   struct Machine {
     let id: NodeID
     public let name: String
-    let location: Int
+    let color: Style
     /// The share of the machine's workers that are busy. Nil for a machine whose work is not
     /// simulated, such as a load balancer.
     var utilization: Double?
@@ -283,11 +283,11 @@ struct DiagramBox {
 
   private func name(_ machine: Machine) -> Phrase {
     let isChosen = machine.id == selectedMachine && machines.count > 1
-    return .bold(machine.name, isChosen ? .strong : .location(machine.location))
+    return Phrase(machine.name, isChosen ? .strong : machine.color.with(.bold))
   }
 
   private func barStyle(_ machine: Machine) -> Style {
-    Style(machine.isOverloaded ? .failed : .location(machine.location))
+    machine.isOverloaded ? Style(.failed) : machine.color
   }
 
   // MARK: Text

@@ -302,7 +302,7 @@ struct SystemDiagram {
   private func machine(_ host: HostView) -> DiagramBox.Machine {
     var host = host
     if scene.hidesCause { host.hideHostFault() }
-    var machine = DiagramBox.Machine(id: host.id, name: host.name, location: host.location)
+    var machine = DiagramBox.Machine(id: host.id, name: host.name, color: scene.colors[host])
     if outline.hasSeveralLocations {
       machine.detail = simulation.shortLocationNames[host.location]
     }

@@ -75,7 +75,7 @@ enum ShardText {
         strips: [
           .init(
             x: head + 2, width: bar, to: shard.rate / maxRate,
-            style: Style(leader.map { .location(scene.simulation.host($0).location) } ?? .text))
+            style: leader.map { scene.colors[scene.simulation.host($0)] } ?? .text)
         ])
     }
   }

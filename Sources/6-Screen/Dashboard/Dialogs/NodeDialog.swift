@@ -66,7 +66,7 @@ struct NodeDialog: Dialog {
     for x in 0..<width {
       let quarters = all[x] == 0 ? 0 : (kept[x] * 4 + all[x] - 1) / all[x]
       canvas.put(
-        1 + x, 2, canvas.glyphs.shade(quarters), Style(.location(host.location), on: .track))
+        1 + x, 2, canvas.glyphs.shade(quarters), scene.colors[host].on(.track))
     }
     guard kept.contains(where: { $0 > 0 }) else { return }
     canvas.text(
@@ -118,7 +118,7 @@ struct NodeDialog: Dialog {
       let y = 3 + index * 3
       canvas.text(half, y, name, .soft)
       canvas.textRight(half + 24, y, value, .strong)
-      Bar(share, look: .solid, style: Style(.location(host.location), on: .track))
+      Bar(share, look: .solid, style: scene.colors[host].on(.track))
         .draw(&canvas, half + 26, y, width: max(0, canvas.width - half - 28))
       canvas.text(half, y + 1, text, .soft)
     }
@@ -167,7 +167,7 @@ struct NodeDialog: Dialog {
   }
 
   private func drawName(of node: HostView, _ y: Int, _ canvas: inout Canvas) {
-    canvas.text(1, y, scene.short(node.name, 5), Style(.location(node.location), .bold), width: 5)
+    canvas.phrase(1, y, scene.label(node, width: 5), end: 6)
   }
 
   /// Describes what `other` believes about this node, and how long ago `other` last received a

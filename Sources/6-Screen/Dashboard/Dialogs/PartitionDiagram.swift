@@ -1,10 +1,12 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Plots
 
 /// Draws the nodes on both sides of a network partition, in an area about 20 columns wide and 3
 /// rows high.
 struct PartitionDiagram {
+  private let colors: NodeColors
   private var left: [HostView] = []
   private var right: [HostView] = []
   private var bridge: HostView?
@@ -13,7 +15,9 @@ struct PartitionDiagram {
   private var blockCount = 0
 
   init(_ shape: PartitionShape, _ simulation: Simulation) {
-    let nodes = simulation.storageViews.filter { $0.state != .left }
+    let all = simulation.storageViews
+    colors = NodeColors(all)
+    let nodes = all.filter { $0.state != .left }
     guard let blocks = try? simulation.blockedLinks(of: shape) else { return }
     self.blockCount = blocks.count
     left = nodes.filter { blocks.count > 2 || blocks[0].from.contains($0.id) }
@@ -66,6 +70,6 @@ struct PartitionDiagram {
   }
 
   private func drawName(_ node: HostView, _ x: Int, _ y: Int, _ canvas: inout Canvas) {
-    canvas.text(x, y, node.name, Style(.location(node.location), .bold))
+    canvas.text(x, y, node.name, colors[node].with(.bold))
   }
 }

@@ -46,7 +46,7 @@ struct CacheDials {
       "TTL", trade,
       Dial.ladder(steps, including: [configured.ttl, now.ttl], size: \.seconds).map {
         Dial.Value($0 == .seconds(60) ? "60s" : "\($0)", setting: [("cache.ttl", "\($0)")])
-      }, then: hasWrites ? lostInvalidations : nil)
+      }, rows: [.p99], then: hasWrites ? lostInvalidations : nil)
   }
 
   private var size: Dial {
@@ -63,32 +63,32 @@ struct CacheDials {
       "Size", trade,
       Dial.ladder(steps, including: [configured.capacity, now.capacity], size: Double.init).map {
         Dial.Value(NumberFormat.count($0), setting: [("cache.capacity", "\($0)")])
-      }, row: objects)
+      }, rows: [objects, .p99])
   }
 
   private var invalidation: Dial {
     let hasOwn =
       simulation.locationNames.count > 1 || [configured, now].contains { $0.invalidate == .own }
     let values = Settings.Invalidate.allCases.filter { $0 != .own || hasOwn }.map { value in
-      let about =
+      let (label, about) =
         switch value {
-        case .none: "a write leaves the caches alone, and only the TTL ends a stale value"
-        case .own: "a write invalidates the key only in its own data center"
-        case .all: "a write invalidates the key in every data center"
+        case .none:
+          ("never", "a write leaves the caches alone, and only the TTL ends a stale value")
+        case .own: ("own data center", "a write invalidates the key only where it was made")
+        case .all:
+          (hasOwn ? "all data centers" : "on every write", "a write invalidates the key everywhere")
         }
-      return Dial.Value(
-        value.rawValue, setting: [("cache.invalidate", value.rawValue)], about: about)
+      return Dial.Value(label, setting: [("cache.invalidate", value.rawValue)], about: about)
     }
     let trade = Trade(
       subject: "Invalidating a written key", gains: [.init(.staleReads, "makes stale reads rarer")],
       costs: [Self.hitRatio, Self.databaseReads].map { .init($0, "causes misses") })
-    var dial = dial("Invalidation", trade, values, row: Self.staleness)
-    if !hasWrites {
-      dial.noEffect = "This workload has no writes, so nothing is invalidated."
-    } else if [.writeThrough, .writeBack].contains(now.mode), simulation.cacheServers.count == 1 {
-      dial.noEffect = "Every write passes through the only cache, so nothing is invalidated."
-    }
-    return dial
+    return dial("Invalidation", trade, values, rows: [Self.staleness, .p99])
+      .pointless(
+        if: [.writeThrough, .writeBack].contains(now.mode) && simulation.cacheServers.count == 1,
+        "Every write passes through the only cache, so nothing is invalidated."
+      )
+      .pointless(if: !hasWrites, "This workload has no writes, so nothing is invalidated.")
   }
 
   private var mode: Dial {
@@ -110,9 +110,6 @@ struct CacheDials {
         let running = cluster.cacheServers.map(cluster.host).filter { $0.state == .up }
         return running.drawn(draw).map { [(.zero, .kill(host: $0.name))] } ?? []
       }, rows: [loss])
-    let steady = Experiment(
-      for: Self.measuredTime,
-      rows: [Self.hitRatio, .staleReads, Self.databaseReads, writes, .failed])
     let trade = Trade(
       subject: values[values.count - 1].label.capitalizedFirst,
       gains: [.init(writes, "writes faster"), .init(Self.databaseReads, "saves misses")],
@@ -120,13 +117,8 @@ struct CacheDials {
         .init(loss, "loses writes in a crash"), .init(.staleReads, "serves more stale reads"),
         .init(writes, "writes more slowly"),
       ])
-    var dial = Dial(
-      title: "Mode", trade: trade, values: values, settleTime: Self.settleTime,
-      experiments: [steady, crash], noEffect: idleness)
-    if !hasWrites {
-      dial.noEffect = "The modes differ in their writes, and this workload has none."
-    }
-    return dial
+    return dial("Mode", trade, values, rows: [writes], then: crash)
+      .pointless(if: !hasWrites, "The modes differ in their writes, and this workload has none.")
   }
 
   private var policy: Dial {
@@ -144,17 +136,13 @@ struct CacheDials {
       subject: "Keeping popular keys",
       gains: [.init(Self.hitRatio, "raises the hit ratio")],
       costs: [.init(.staleReads, "keeps stale ones too")], compared: ("FIFO", "LFU"))
-    var dial = dial(
-      "Policy", trade,
-      policies.map {
-        Dial.Value($0.rawValue.uppercased(), setting: [("cache.policy", $0.rawValue)])
-      },
-      row: evictions)
-    let keys = simulation.settings.workload.keys
-    if simulation.cacheServers.indices.allSatisfy({ simulation.cache($0).capacity >= keys }) {
-      dial.noEffect = "Every key fits in this cache, so the policy has nothing to evict."
+    let values = policies.map {
+      Dial.Value($0.rawValue.uppercased(), setting: [("cache.policy", $0.rawValue)])
     }
-    return dial
+    let keys = simulation.settings.workload.keys
+    return dial("Policy", trade, values, rows: [evictions, .p99]).pointless(
+      if: simulation.cacheServers.indices.allSatisfy { simulation.cache($0).capacity >= keys },
+      "Every key fits in this cache, so the policy has nothing to evict.")
   }
 
   private var coalescing: Dial {
@@ -167,14 +155,12 @@ struct CacheDials {
       subject: "Coalescing concurrent misses",
       gains: [peak, Self.databaseReads].map { .init($0, "spares the database") },
       costs: [.init(.staleReads, "is more often stale")])
-    var dial = dial(
+    return dial(
       "Coalescing", trade,
       [("off", false), ("on", true)].map { Dial.Value($0, setting: [("cache.coalesce", "\($1)")]) },
-      row: peak)
-    if now.mode == .cacheAside {
-      dial.noEffect = "With cache-aside, each client reads the database itself."
-    }
-    return dial
+      rows: [peak, .p99]
+    ).pointless(
+      if: now.mode == .cacheAside, "With cache-aside, each client reads the database itself.")
   }
 
   /// The dial of a cluster without a cache.
@@ -189,28 +175,22 @@ struct CacheDials {
       subject: "A cache",
       gains: [.init(Self.databaseReads, "spares the database"), .init(latency, "answers sooner")],
       costs: [.init(.staleReads, "serves stale reads"), .init(latency, "adds a hop to a miss")])
-    return Dial(
-      title: "Cache", trade: trade, values: values,
-      settleTime: { Self.settleTime($0) + Simulation.startUpTime },
-      experiments: [
-        Experiment(
-          for: Self.measuredTime,
-          rows: [Self.hitRatio, .staleReads, Self.databaseReads, latency, .failed])
-      ], noEffect: idleness)
+    var dial = dial("Cache", trade, values, rows: [latency])
+    dial.settleTime = { Self.settleTime($0) + Simulation.startUpTime }
+    return dial
   }
 
-  /// A dial with the usual figures, and a row or an experiment of its own.
+  /// A dial with the usual figures, and with rows and an experiment of its own.
   private func dial(
-    _ title: String, _ trade: Trade, _ values: [Dial.Value], row: Dial.Row? = nil,
+    _ title: String, _ trade: Trade, _ values: [Dial.Value], rows: [Dial.Row],
     then experiment: Experiment? = nil
   ) -> Dial {
-    let rows = [Self.hitRatio, .staleReads, Self.databaseReads, row, .p99, .failed]
-    let steady = Experiment(for: Self.measuredTime, rows: rows.compactMap { $0 })
-    var dial = Dial(
+    let usual = [Self.hitRatio, .staleReads, Self.databaseReads]
+    let steady = Experiment(for: Self.measuredTime, rows: usual + rows + [.failed])
+    return Dial(
       title: title, trade: trade, values: values, settleTime: Self.settleTime,
-      experiments: [steady, experiment].compactMap { $0 }, noEffect: idleness)
-    if now.ttl > Self.maxWait { dial.scope = "after 60s" }
-    return dial
+      experiments: [steady, experiment].compactMap { $0 },
+      scope: now.ttl > Self.maxWait ? "after 60s" : nil, noEffect: idleness)
   }
 
   /// Why no setting of the cache matters, if none does.

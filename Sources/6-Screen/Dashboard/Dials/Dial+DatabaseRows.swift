@@ -4,14 +4,14 @@ import Studies
 
 // The rows about the database alone, which leave out what a cache adds or hides.
 extension Dial.Row {
-  static var meanRead: Dial.Row { latency("read", \.databaseReads, at: .columnTitle) }
-  static var meanWrite: Dial.Row { latency("write", \.databaseWrites, at: .rowTitle) }
+  static var meanRead: Dial.Row { latency("read", \.databaseReads) }
+  static var meanWrite: Dial.Row { latency("write", \.databaseWrites) }
   static var readP99: Dial.Row { latency("read p99", \.databaseReads, at: .detail) }
   static var writeP99: Dial.Row { latency("write p99", \.databaseWrites, at: .detail) }
 
   /// A grid has means in its titles, and p99s in its cells.
-  private static func latency(
-    _ word: String, _ histogram: KeyPath<ForkProbe, LatencyHistogram>, at place: Place
+  static func latency(
+    _ word: String, _ histogram: KeyPath<ForkProbe, LatencyHistogram>, at place: Place = .cell
   ) -> Dial.Row {
     Dial.Row(
       place == .detail ? word : "mean " + word, place == .detail ? .tail : .duration, at: place
@@ -43,37 +43,44 @@ extension Dial.Row {
   static var databaseStaleReads: Dial.Row {
     Dial.Row("stale reads", .share) { run in
       var figure = Figure.stale(run.databaseOutcomes.staleShare)
-        .captioned { $0 + " stale" }
-      if run.missesEarlierWrites, !run.missesLostWrites {
-        figure.caption = "\(figure.text) stale (earlier)"
+      if run.missesLostWrites {
+        figure.remark = "These reads miss acknowledged writes that were lost."
+      } else if run.missesEarlierWrites {
         figure.remark =
           "New writes would be seen, but reads miss those made under earlier settings."
-      } else if run.missesLostWrites {
-        figure.caption = "\(figure.text) stale (lost)"
-        figure.remark = "These reads miss acknowledged writes that were lost."
       }
       return figure
     }
   }
 
-  /// What the settings promise about reads.
+  /// What the settings promise about reads, under the present faults. In the cell of a grid, a
+  /// measured share of stale reads takes its place.
   static var freshness: Dial.Row {
     Dial.Row("reads", .outcome) { run in
       let promise = run.end.promises.database.freshReads
-      let text: String
-      switch promise.hazards.first {
-      case _ where promise.unmodeled == .consumerOffsets: text = "offsets not modeled"
-      case nil where run.missesEarlierWrites || run.missesLostWrites: text = "fresh for new writes"
-      case nil: text = promise.holds == true ? "always fresh" : "fresh in this model"
-      case .failover?, .unacknowledgedVoter?, .uncleanElection?, .splitBrain?, .lateFencing?,
-        .forcedPromotion?:
-        text = "fresh until failover"
-      case .crash?: text = "fresh until a crash"
-      case .powerFailure?: text = "fresh until outage"
-      case .retriedWrite?: text = "fresh until a retry"
-      default: return Figure("can be stale", rank: 2, role: .stale, caption: "can be stale")
+      let missesPastWrites = run.missesEarlierWrites || run.missesLostWrites
+      var figure = Figure("can be stale", rank: 2, role: .stale)
+      let text: String? =
+        switch promise.hazards.first {
+        case _ where promise.unmodeled == .consumerOffsets: "offsets not modeled"
+        case nil where missesPastWrites: "fresh for new writes"
+        case nil: promise.holds == true ? "always fresh" : "fresh in this model"
+        case .failover?, .unacknowledgedVoter?, .uncleanElection?, .splitBrain?, .lateFencing?,
+          .forcedPromotion?:
+          "fresh until failover"
+        case .crash?: "fresh until a crash"
+        case .powerFailure?: "fresh until outage"
+        case .retriedWrite?: "fresh until a retry"
+        default: nil
+        }
+      if let text { figure = Figure(text, rank: promise.holdsInModel ? 0 : 1) }
+      figure.caption = figure.text
+      if let share = run.databaseOutcomes.staleShare, share > 0 {
+        figure.caption =
+          NumberFormat.percent(share) + (missesPastWrites ? " still stale" : " stale")
+        figure.role = .stale
       }
-      return Figure(text, rank: promise.holdsInModel ? 0 : 1, caption: text)
+      return figure
     }
   }
 }

@@ -30,7 +30,7 @@ struct Dial {
     let unit: Figure.Unit
     /// Nil if the row only explains the others.
     let better: Direction?
-    private(set) var place: Place
+    let place: Place
     /// The figure of one draw.
     let figure: (Experiment.Run) -> Figure
 
@@ -43,11 +43,6 @@ struct Dial {
       )
     }
 
-    func placed(at place: Place) -> Row {
-      var row = self
-      row.place = place
-      return row
-    }
   }
 
   /// The titles of a dial that crosses two settings. Its values are listed row by row.
@@ -67,7 +62,8 @@ struct Dial {
   var sufficientRate: Double?
   /// What the figures are limited to, such as `databaseScope`.
   var scope: String?
-  /// Why the dial makes no difference on this cluster, or doesn't exist in its product. Tab skips such a dial, but `:dial` opens it.
+  /// Why the dial makes no difference on this cluster, or doesn't exist in its product. Tab skips
+  /// such a dial, but `:dial` opens it.
   var noEffect: String?
 
   var rows: [Row] { experiments.flatMap(\.rows) }
@@ -83,16 +79,20 @@ struct Dial {
     values.contains { $0.changes.contains { SettingCatalog.find($0.path)?.path == setting.path } }
   }
 
+  /// The same dial, but without any effect if the condition holds.
+  func pointless(if condition: Bool, _ reason: String) -> Dial {
+    var dial = self
+    if condition { dial.noEffect = reason }
+    return dial
+  }
+
   /// The dial as the product with this ID has it.
   func offered(by id: String?, in simulation: Simulation) -> Dial {
     guard let product = id.flatMap({ Product(named: $0, simulation.settings) }) else { return self }
     let paths = values.flatMap(\.changes).map(\.path)
     if paths.contains("replication.mode") { return PrimaryDial.make(simulation, product: id) }
-    var dial = self
-    if !paths.allSatisfy(product.offersChoice) {
-      dial.noEffect = "\(product.name) has no such choice."
-    }
-    return dial
+    return pointless(
+      if: !paths.allSatisfy(product.offersChoice), "\(product.name) has no such choice.")
   }
 
   /// Returns `steps` in order of size, with each of `required` in place of the step nearest to it.

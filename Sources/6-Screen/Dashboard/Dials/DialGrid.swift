@@ -117,7 +117,7 @@ struct DialGrid {
     view.figures.joined().contains { $0.outcomes?.worseKind != nil }
   }
 
-  /// Draws a line such as `writes ━━━━ 89% fail` for each kind of request.
+  /// Draws a line such as `writes ━━━━ 89% fail` for each kind of request. A zero is not printed.
   private func drawKinds(_ outcomes: Outcomes, _ canvas: inout Canvas) {
     for (y, kind) in RequestKind.allCases.enumerated() {
       let own = outcomes[kind]
@@ -126,9 +126,10 @@ struct DialGrid {
       let width = max(2, canvas.width - 18)
       drawBar(own, x: 8, y: y, width: width, &canvas)
       let share = own.share(\.unserved)
-      let text =
-        "\(NumberFormat.wholePercent(share))% \(own.stalled > own.failed ? "wait" : "fail")"
-      canvas.text(9 + width, y, text, Figure.failed(share).role.map { Style($0) } ?? .soft)
+      guard own.unserved > 0 else { continue }
+      let percent = NumberFormat.percent(share, decimals: share < 0.0095 ? 1 : 0)
+      let text = percent + (own.stalled > own.failed ? " wait" : " fail")
+      canvas.text(9 + width, y, text, Style(Figure.failed(share).role ?? .soft))
     }
   }
 

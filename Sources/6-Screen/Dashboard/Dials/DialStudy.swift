@@ -60,15 +60,16 @@ struct DialStudy {
 
   /// For each value of `dial`, the figures that are known so far.
   func figures(of dial: Dial, in simulation: Simulation) -> [[Figure]] {
-    guard let known = results[dial.title], known.inputs == Inputs(dial, simulation) else {
-      return dial.values.map { _ in [] }
-    }
-    return known.figures
+    current(dial, simulation)?.figures ?? dial.values.map { _ in [] }
   }
 
   /// The time that the figures of `dial` describe, unless that is like the time when they were taken.
   func timing(of dial: Dial, in simulation: Simulation) -> String? {
-    results[dial.title].flatMap { $0.inputs == Inputs(dial, simulation) ? $0.timing : nil }
+    current(dial, simulation)?.timing
+  }
+
+  private func current(_ dial: Dial, _ simulation: Simulation) -> Results? {
+    results[dial.title].flatMap { $0.inputs == Inputs(dial, simulation) ? $0 : nil }
   }
 
   /// Measures `dial` for about a millisecond. If it is nil, frees the forks instead.

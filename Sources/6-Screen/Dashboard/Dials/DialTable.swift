@@ -11,16 +11,18 @@ struct DialTable {
   init(_ view: DialView) { (self.view, dial, rows) = (view, view.open.dial, view.open.dial.rows) }
 
   func draw(_ canvas: inout Canvas) {
-    let texts = dial.values.map { "▸" + $0.label } + view.figures.joined().map(\.text)
-    let textWidth = max(6, texts.map(\.columns).max() ?? 0)
+    let figureWidth = view.figures.joined().reduce(6) { max($0, $1.text.columns) }
+    let textWidth = dial.values.reduce(figureWidth) { max($0, 1 + $1.label.columns) }
     let left = min((rows.map(\.name.columns).max() ?? 0) + 1, max(0, canvas.width - textWidth - 2))
+    // The last column needs no gap after it.
+    let room = canvas.width - left + 1
     let shown = DialView.window(
-      (canvas.width - left) / (textWidth + 1), of: dial.values.count, around: view.open.cursor)
-    let width = min(textWidth + 18, (canvas.width - left) / shown.count)
-    let barWidth = width - textWidth >= 9 ? width - textWidth - 4 : 0
+      room / (textWidth + 1), of: dial.values.count, around: view.open.cursor)
+    let width = min(textWidth + 18, room / shown.count)
+    let barWidth = width - figureWidth >= 9 ? min(14, width - figureWidth - 4) : 0
     for (y, row) in rows.enumerated() { canvas.text(0, y + 1, row.name, .soft, width: left) }
     if shown.count < dial.values.count {
-      canvas.text(0, 0, "\(view.open.cursor + 1) of \(dial.values.count)", .soft)
+      canvas.text(0, 0, "←→ \(dial.values.count - shown.count) more", .soft)
     }
     for (column, value) in shown.enumerated() {
       let frame = Rect(x: left + column * width, y: 0, width: width, height: rows.count + 1)
@@ -34,16 +36,17 @@ struct DialTable {
     let label = (value == view.open.present ? "▸" : "") + dial.values[value].label
     let isAtCursor = value == view.open.cursor
     canvas.textRight(
-      end, 0, label,
+      max(end, label.columns), 0, label,
       isAtCursor ? Style.strong.selected(value != view.open.present) : Style(.soft, .bold))
     for row in rows.indices {
       let figure = view.figures[value].dropFirst(row).first
       canvas.textRight(
         end, row + 1, figure?.text ?? view.placeholder, view.style(figure, of: value))
-      let largest = view.figures.compactMap { $0.dropFirst(row).first?.value }.max() ?? 0
-      guard barWidth > 0, let number = figure?.value, number > 0, largest > 0 else { continue }
-      let cells = max(
-        1, Int((number / max(largest, figure?.fullScale ?? 0) * Double(barWidth)).rounded()))
+      guard barWidth > 0, let number = figure?.value, number > 0 else { continue }
+      var largest = view.figures.compactMap { $0.dropFirst(row).first?.value }.max() ?? number
+      // Noise among tiny shares must not look large.
+      if case .share = rows[row].unit { largest = max(largest, 0.1) }
+      let cells = max(1, Int((number / largest * Double(barWidth)).rounded()))
       canvas.fill(
         Rect(x: end + 1, y: row + 1, width: cells, height: 1), "━",
         Style(figure?.role ?? .soft, shade: isAtCursor ? 0 : 5))

@@ -69,6 +69,13 @@ struct Experiment {
     return experiment
   }
 
+  /// The faults of an experiment that hits one host. A draw that finds no victim has none.
+  static func on(
+    _ victim: @escaping (Simulation, Int) -> NodeID?, _ faults: @escaping (String) -> [Fault]
+  ) -> (Simulation, Int) -> [Fault] {
+    { cluster, draw in victim(cluster, draw).map { faults(cluster.host($0).name) } ?? [] }
+  }
+
   /// Long enough for about 6,000 requests, in which a share of 1% has a relative error of 13%.
   static func steadyTime(_ settings: Settings) -> SimDuration {
     .seconds(min(10, max(2, 6000 / max(1, settings.workload.rate))).rounded())

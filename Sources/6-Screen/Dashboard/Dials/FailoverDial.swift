@@ -68,23 +68,20 @@ enum FailoverDial {
     }
     return Experiment(
       for: { $0.reactionTime + $0.raft.electionMax * 4 + .seconds(5) }, draws: draws,
-      faults: { cluster, draw in
-        cluster.victim(draw).map { [(.zero, .kill(host: cluster.host($0.host).name))] } ?? []
-      },
+      faults: Experiment.on({ $0.victim($1)?.host }) { [(.zero, .kill(host: $0))] },
       until: { run in run.victim.map { run.takeover(from: $0) != nil } ?? true }, rows: [row])
   }
 
   private static func pause(_ length: SimDuration) -> Experiment {
-    let row = Dial.Row("after a \(length) pause", .outcome) { run in
+    let row = Dial.Row("failover on a \(length) pause", .outcome) { run in
       guard let victim = run.victim else { return .unknown }
       return run.takeover(from: victim) == nil
-        ? Figure("stays", rank: 0) : Figure("deposed", rank: 1, role: .failed, brief: "out")
+        ? Figure("no", rank: 0) : Figure("yes", rank: 1, role: .failed)
     }
     return Experiment(
       for: { _ in length + .seconds(2) }, draws: draws,
-      faults: { cluster, draw in
-        guard let name = cluster.victim(draw).map({ cluster.host($0.host).name }) else { return [] }
-        return [(.zero, .freeze(host: name)), (length, .thaw(host: name))]
+      faults: Experiment.on({ $0.victim($1)?.host }) {
+        [(.zero, .freeze(host: $0)), (length, .thaw(host: $0))]
       },
       until: { run in run.victim.map { run.takeover(from: $0) != nil } ?? true }, rows: [row])
   }

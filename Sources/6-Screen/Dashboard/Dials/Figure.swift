@@ -11,8 +11,6 @@ struct Figure: Equatable {
   var rank: Double?
   /// A shorter text, for when it has to say in how many draws it happened.
   let brief: String?
-  /// The least value that fills a whole bar, so that noise among tiny values doesn't look large.
-  private(set) var fullScale = 0.0
   /// The color of a figure that is bad news.
   var role: Role?
   /// The figure in words that need no label, for the cell of a grid. A grid omits a figure that has
@@ -44,9 +42,7 @@ struct Figure: Equatable {
   }
 
   static func percent(_ share: Double?, role: Role? = nil) -> Figure {
-    var figure = Figure(NumberFormat.percent(share), value: share, role: role)
-    figure.fullScale = 0.1
-    return figure
+    Figure(NumberFormat.percent(share), value: share, role: role)
   }
 
   static func count(_ count: Int, role: Role? = nil) -> Figure {

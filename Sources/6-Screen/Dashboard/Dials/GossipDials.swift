@@ -37,28 +37,26 @@ struct GossipDials {
   }
 
   /// A dial whose values wait longer and longer before they give up on a node.
-  private func patienceDial(
-    _ title: String, subject: String, _ values: [Dial.Value], usual: Dial.Value
-  )
-    -> Dial
-  {
+  private func patienceDial<Step>(
+    _ title: String, subject: String, _ steps: [Step], usual: Step, value: (Step) -> Dial.Value
+  ) -> Dial {
     // The pause fits the dial's usual value, so that it stays the same while the dial is turned.
-    let pause = Self.pause(pauseLength(usual.applied(to: simulation.settings).membership))
+    let pause = Self.pause(pauseLength(value(usual).applied(to: simulation.settings).membership))
     let trade = Trade(
       subject: subject,
       gains: [
         .init(pause.rows[0], "waits out a pause"), .init(Self.falseAlarms, "avoids false alarms"),
         .init(Self.messages, "sends less"),
       ], costs: [.init(crash.rows[0], "finds a crash later")])
-    return dial(title, trade, values, trouble: pause)
+    return dial(title, trade, steps.map(value), trouble: pause)
   }
 
   // MARK: Dials
 
+  private typealias Pair = SIMD2<Double>
+
   /// The values of a setting with another that keeps its configured proportion to it.
-  private func pairs(_ steps: [Double], _ pair: (Settings.Membership) -> SIMD2<Double>) -> [SIMD2<
-    Double
-  >] {
+  private func pairs(_ steps: [Double], _ pair: (Settings.Membership) -> Pair) -> [Pair] {
     let own = both.map(pair)
     let scaled = steps.map { SIMD2($0, ($0 * own[0].y / own[0].x * 1000).rounded() / 1000) }
     let others = scaled.map { step in own.last { $0.x == step.x } ?? step }
@@ -72,7 +70,10 @@ struct GossipDials {
   private static func label(_ seconds: Double) -> String { NumberFormat.trimmed(seconds, 2) + "s" }
 
   private var timeout: Dial {
-    func value(_ step: SIMD2<Double>) -> Dial.Value {
+    let steps = pairs([0.5, 1, 3, 10, 30]) {
+      [($0.suspectAfter + $0.deadAfter).seconds, $0.deadAfter.seconds]
+    }
+    return patienceDial("Timeout", subject: "A longer timeout", steps, usual: [3, 1.5]) { step in
       Dial.Value(
         Self.label(step.x),
         setting: [
@@ -81,15 +82,11 @@ struct GossipDials {
         ], about: "suspected after \(Self.label(step.x - step.y)), dead after \(Self.label(step.x))"
       )
     }
-    let steps = pairs([0.5, 1, 3, 10, 30]) {
-      SIMD2(($0.suspectAfter + $0.deadAfter).seconds, $0.deadAfter.seconds)
-    }
-    return patienceDial(
-      "Timeout", subject: "A longer timeout", steps.map(value), usual: value([3, 1.5]))
   }
 
   private var phi: Dial {
-    func value(_ step: SIMD2<Double>) -> Dial.Value {
+    let steps = pairs([1, 2, 4, 8, 16]) { [$0.phiThreshold, $0.phiSuspect] }
+    return patienceDial("Threshold", subject: "A higher threshold", steps, usual: [8, 5]) { step in
       Dial.Value(
         "phi " + NumberFormat.trimmed(step.x, 2),
         setting: [
@@ -97,13 +94,11 @@ struct GossipDials {
           ("membership.phi_threshold", "\(step.x)"),
         ])
     }
-    let steps = pairs([1, 2, 4, 8, 16]) { SIMD2($0.phiThreshold, $0.phiSuspect) }
-    return patienceDial(
-      "Threshold", subject: "A higher threshold", steps.map(value), usual: value([8, 5]))
   }
 
   private var period: Dial {
-    func value(_ step: SIMD2<Double>) -> Dial.Value {
+    let steps = pairs([0.25, 0.5, 1, 2, 5]) { [$0.swimPeriod.seconds, $0.pingTimeout.seconds] }
+    return patienceDial("Period", subject: "A longer period", steps, usual: [1, 0.5]) { step in
       Dial.Value(
         Self.label(step.x),
         setting: [
@@ -111,20 +106,15 @@ struct GossipDials {
           ("membership.ping_timeout", Self.text(step.y)),
         ])
     }
-    let steps = pairs([0.25, 0.5, 1, 2, 5]) { SIMD2($0.swimPeriod.seconds, $0.pingTimeout.seconds) }
-    return patienceDial(
-      "Period", subject: "A longer period", steps.map(value), usual: value([1, 0.5]))
   }
 
   private var suspicion: Dial {
-    func value(_ periods: Int) -> Dial.Value {
+    let steps = Dial.ladder([1, 2, 4, 8, 16], including: both.map(\.suspicionMult)) { Double($0) }
+    return patienceDial("Suspicion", subject: "A longer suspicion", steps, usual: 4) { periods in
       Dial.Value(
         "x\(periods)", setting: [("membership.suspicion_mult", "\(periods)")],
         about: "at least \(counted(periods, "period")), and more in a large cluster")
     }
-    let steps = Dial.ladder([1, 2, 4, 8, 16], including: both.map(\.suspicionMult)) { Double($0) }
-    return patienceDial(
-      "Suspicion", subject: "A longer suspicion", steps.map(value), usual: value(4))
   }
 
   private var detector: Dial {
@@ -172,13 +162,12 @@ struct GossipDials {
         .init(crash.rows[0], "finds a crash sooner"),
         .init(pause.rows[0], "clears a pause sooner"),
       ], costs: [.init(Self.messages, "takes more messages")])
-    var dial = dial(
+    return dial(
       "Fanout", trade,
       Dial.ladder(steps, including: both.map(\.fanout), size: { Double($0) }).map {
         Dial.Value("\($0)", setting: [("membership.fanout", "\($0)")])
-      }, trouble: pause, learns: true)
-    if steps.count < 2 { dial.noEffect = "Each node has only one peer to gossip to." }
-    return dial
+      }, trouble: pause, learns: true
+    ).pointless(if: steps.count < 2, "Each node has only one peer to gossip to.")
   }
 
   // MARK: Experiments
@@ -197,14 +186,14 @@ struct GossipDials {
   }
 
   /// The node that a draw stops or slows down: a running one without a fault, which another can reach.
-  private static func victim(_ cluster: Simulation, _ draw: Int) -> HostView? {
+  private static func victim(_ cluster: Simulation, _ draw: Int) -> NodeID? {
     let faulty = cluster.failures.compactMap(\.action.host)
     let running = cluster.storageNodes.lazy.map { cluster.host($0) }.filter { $0.state == .up }
     let candidates = running.filter { node in
       !faulty.contains(node.name)
         && running.contains { $0.id != node.id && cluster.reachable($0.id, node.id) }
     }
-    return Array(candidates.prefix(5)).drawn(draw)
+    return Array(candidates.prefix(5)).drawn(draw)?.id
   }
 
   private static func fault(_ run: Experiment.Run) -> FaultTimeline? {
@@ -213,7 +202,7 @@ struct GossipDials {
   }
 
   private var crash: Experiment {
-    let row = Dial.Row("all detect \(simulation.aCrash)", .duration) { run in
+    let row = Dial.Row("detects \(simulation.aCrash) in", .duration) { run in
       guard let fault = Self.fault(run) else { return .unknown }
       return fault.agreement.map { .duration(seconds: ($0 - fault.at).seconds) }
         ?? Figure(
@@ -221,16 +210,14 @@ struct GossipDials {
     }
     return Experiment(
       for: { $0.reactionTime + .seconds(120) }, draws: Self.draws,
-      faults: { cluster, draw in
-        Self.victim(cluster, draw).map { [(.zero, .kill(host: $0.name))] } ?? []
-      },
+      faults: Experiment.on(Self.victim) { [(.zero, .kill(host: $0))] },
       until: { Self.fault($0).map { $0.agreement != nil } ?? true }, rows: [row])
   }
 
   private static func pause(_ length: SimDuration) -> Experiment {
     /// Nodes beyond a partition take the paused node for dead anyway.
     func isDeclaredDead(_ run: Experiment.Run) -> Bool {
-      guard let node = victim(run.start, run.draw)?.id, run.end.census(of: node).dead > 0 else {
+      guard let node = victim(run.start, run.draw), run.end.census(of: node).dead > 0 else {
         return false
       }
       return run.end.storageNodes.contains {
@@ -238,7 +225,7 @@ struct GossipDials {
           && run.end.host($0).state == .up
       }
     }
-    let row = Dial.Row("a \(length) pause is", .outcome) { run in
+    let row = Dial.Row("verdict on a \(length) pause", .outcome) { run in
       guard let fault = fault(run) else { return .unknown }
       if isDeclaredDead(run) { return Figure("dead", rank: 2, role: .failed) }
       return fault.firstSuspicion == nil
@@ -249,16 +236,13 @@ struct GossipDials {
         $0.membership.detector == .swim
           ? length + $0.membership.swimPeriod * 4 : length + .seconds(1)
       }, draws: draws,
-      faults: { cluster, draw in
-        victim(cluster, draw).map {
-          [(.zero, .freeze(host: $0.name)), (length, .thaw(host: $0.name))]
-        } ?? []
-      }, until: isDeclaredDead, rows: [row])
+      faults: Experiment.on(victim) { [(.zero, .freeze(host: $0)), (length, .thaw(host: $0))] },
+      until: isDeclaredDead, rows: [row])
   }
 
   /// Delays one node's messages, and counts how often a healthy node is then taken for dead.
   private static func slowObserver(delay: SimDuration) -> Experiment {
-    let row = Dial.Row("dead to a slow observer", .incidents(noun: nil)) { run in
+    let row = Dial.Row("false deaths if a node is slow", .incidents(noun: nil)) { run in
       guard fault(run) != nil, let count = run.end.metrics.probe?.healthyNodesDeclaredDead else {
         return .unknown
       }
@@ -266,9 +250,7 @@ struct GossipDials {
     }
     return Experiment(
       for: { _ in delay * 15 }, draws: draws,
-      faults: { cluster, draw in
-        victim(cluster, draw).map { [(.zero, .delay(host: $0.name, by: delay))] } ?? []
-      }, rows: [row])
+      faults: Experiment.on(victim) { [(.zero, .delay(host: $0, by: delay))] }, rows: [row])
   }
 
   private static var calm: Experiment {

@@ -80,7 +80,7 @@ struct OpenDial {
   var source: String {
     !dial.needsForks
       ? "computed"
-      : reopening.isEmpty ? "measured in what-ifs" : "measured in what-ifs and new clusters"
+      : reopening.isEmpty ? "measured in what-if runs" : "measured in new clusters and what-if runs"
   }
 
   /// The value that Enter would choose. Nil while the cursor is on the present value.

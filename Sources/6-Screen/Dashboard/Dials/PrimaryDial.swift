@@ -33,20 +33,10 @@ struct PrimaryDial {
           "\($0.label), \(title)", setting: $0.changes + [("replication.reads", target.rawValue)])
       }
     }
-    // The cell shows a share of stale reads in place of the promise.
-    let freshness = Dial.Row("reads", .outcome) { run in
-      let stale = Dial.Row.databaseStaleReads.figure(run)
-      var figure = Dial.Row.freshness.figure(run)
-      if stale.value ?? 0 > 0 { (figure.caption, figure.role) = (stale.caption, .stale) }
-      return figure
-    }
-    let stale = Dial.Row(Dial.Row.databaseStaleReads.name, .share) {
-      Dial.Row.databaseStaleReads.figure($0).captioned { _ in nil }
-    }
-    let write = Dial.Row.meanWrite.placed(at: .columnTitle)
+    let write = Dial.Row.latency("write", \.databaseWrites, at: .columnTitle)
     let steady = Experiment(rows: [
-      .databaseFailures, freshness, stale, .meanRead.placed(at: .rowTitle), write, .readP99,
-      .writeP99,
+      .databaseFailures, .freshness, .databaseStaleReads,
+      .latency("read", \.databaseReads, at: .rowTitle), write, .readP99, .writeP99,
     ])
     let (crash, partition, replicaCrash) = (crash, partition, replicaCrash)
     let isOneMode = modes.count == 1
@@ -56,17 +46,16 @@ struct PrimaryDial {
         ? [.init(.meanRead, "is faster")]
         : [partition, crash].map { .init($0.rows[0], "loses fewer writes") },
       costs: isOneMode
-        ? [.init(freshness, "can return stale values")]
+        ? [.init(.freshness, "can return stale values")]
         : [
           .init(replicaCrash.rows[0], "stalls them if one dies"), .init(write, "adds latency"),
           .init(.databaseFailures, "fails more often"),
         ], compared: isOneMode ? nil : (values[0].label, values[modes.count - 1].label))
-    var dial = Dial(
+    return Dial(
       title: "What a request waits for", trade: trade, values: values,
       experiments: [steady, crash, partition, replicaCrash],
-      grid: Dial.Grid(rows: titles, columns: modes.map(\.label)), scope: Dial.databaseScope)
-    if simulation.promises.n == 1 { dial.noEffect = "This primary has no replica." }
-    return dial
+      grid: Dial.Grid(rows: titles, columns: modes.map(\.label)), scope: Dial.databaseScope
+    ).pointless(if: simulation.promises.n == 1, "This primary has no replica.")
   }
 
   /// The product's levels for writes, or else the usual modes, and the cluster's own.

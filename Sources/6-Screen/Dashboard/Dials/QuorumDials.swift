@@ -24,13 +24,12 @@ enum QuorumDials {
     let values = writes.flatMap { write in
       reads.map { Dial.Value("\($0.title) \(write.title)", setting: $0.changes + write.changes) }
     }
-    // Under a fault, what clients get comes first, and otherwise what they are promised.
-    let hasFaults = !simulation.lastingFaults.isEmpty
     let failed = Dial.Row.databaseFailures
-    let promised: [Dial.Row] = [.freshness, tolerance]
-    let rows =
-      [failed] + (hasFaults ? [.databaseStaleReads] + promised : promised + [.databaseStaleReads])
-      + [.meanRead, .meanWrite, .readP99, .writeP99]
+    let rows = [
+      failed, .freshness, tolerance, .databaseStaleReads,
+      .latency("read", \.databaseReads, at: .columnTitle),
+      .latency("write", \.databaseWrites, at: .rowTitle), .readP99, .writeP99,
+    ]
     let trade = Trade(
       subject: "Larger quorums",
       gains: [
@@ -41,14 +40,13 @@ enum QuorumDials {
         .init(.meanRead, "are slower"),
         .init(tolerance, "tolerate fewer failures"),
       ])
-    var dial = Dial(
+    return Dial(
       title: "R and W", trade: trade, values: values, experiments: [Experiment(rows: rows)],
       grid: Dial.Grid(rows: writes.map(\.title), columns: reads.map(\.title)),
-      scope: Dial.databaseScope)
-    if simulation.promises.n == 1, simulation.promises.isQuorumPossible {
-      dial.noEffect = "With one replica, every quorum is that replica."
-    }
-    return dial
+      scope: Dial.databaseScope
+    ).pointless(
+      if: simulation.promises.n == 1 && simulation.promises.isQuorumPossible,
+      "With one replica, every quorum is that replica.")
   }
 
   /// The usual three sizes for R or W, and the cluster's own.
@@ -92,7 +90,7 @@ enum QuorumDials {
     let trade = Trade(
       subject: "More replicas",
       gains: [.init(tolerance, "tolerate more failures"), .init(.failed, "fail less often")],
-      costs: [.init(work, "each do the work"), .init(.freshness, "outgrow the quorums")])
+      costs: [.init(work, "multiply the work"), .init(.freshness, "outgrow the quorums")])
     return Dial(
       title: "N", trade: trade,
       values: counts.map { Dial.Value("N=\($0)", setting: [("storage.n", "\($0)")]) },
@@ -123,10 +121,7 @@ enum QuorumDials {
     let isPartitioned = !partitions(simulation).isEmpty
     let steady = Experiment(
       for: { _ in .seconds(10) }, draws: .times(3, eachOver: .seconds(10)),
-      rows: [
-        loss(isPartitioned ? "10s more of this lose" : "10s of traffic lose"),
-        siblings("reads with siblings"),
-      ])
+      rows: [loss("the next 10s lose"), siblings("reads with siblings")])
     let healing = Experiment(
       for: { _ in .seconds(30) },
       draws: isPartitioned ? .times(3) : .times(3, eachOver: .seconds(5)),
@@ -151,19 +146,17 @@ enum QuorumDials {
       subject: "Version vectors",
       gains: [steady, healing].map { .init($0.rows[0], "keep both writes") },
       costs: [steady, healing].map { .init($0.rows[1], "leave them to a client to merge") })
-    var dial = Dial(
-      title: "Versions", trade: trade, values: values, experiments: [steady, healing])
-    if simulation.promises.n == 1 {
-      dial.noEffect = "With one replica, writes are never concurrent."
-    } else if simulation.settings.workload.readShare == 1 {
-      dial.noEffect = "This workload has no writes, so none conflict."
-    }
-    return dial
+    return Dial(title: "Versions", trade: trade, values: values, experiments: [steady, healing])
+      .pointless(
+        if: simulation.settings.workload.readShare == 1,
+        "This workload has no writes, so none conflict."
+      )
+      .pointless(if: simulation.promises.n == 1, "With one replica, writes are never concurrent.")
   }
 
   /// How many of a key's replicas may be down, whichever they are, while reads and writes succeed.
   private static var tolerance: Dial.Row {
-    Dial.Row("may be down", .outcome, better: .higher) { run in
+    Dial.Row("failures tolerated", .outcome, better: .higher) { run in
       let promises = run.end.promises
       guard let count = promises.rules.tolerance else {
         return promises.isQuorumPossible
@@ -173,9 +166,8 @@ enum QuorumDials {
         return Figure("stand-ins", rank: Double(count), caption: "other nodes stand in")
       }
       return Figure(
-        count == 0 ? "none" : "\(count)", value: Double(count), role: count == 0 ? .stale : nil
-      )
-      .captioned { $0 + " may be down" }
+        count == 0 ? "none" : "\(count)", value: Double(count), role: count == 0 ? .stale : nil,
+        caption: "tolerates " + (count == 0 ? "no failure" : counted(count, "failure")))
     }
   }
 }

@@ -3,22 +3,25 @@ import Formatting
 
 /// The dial of how a Raft leader makes sure that it still leads before it answers a read.
 enum RaftDial {
+  static func describe(_ reads: Settings.RaftReads) -> (label: String, about: String) {
+    switch reads {
+    case .log: ("via the log", "each read is committed to the log, like a write")
+    case .index: ("ReadIndex", "the leader first hears from a majority")
+    case .lease: ("lease", "the leader trusts its clock until its lease ends")
+    case .local: ("unchecked", "the leader answers without any check")
+    }
+  }
+
   static func make(_ simulation: Simulation) -> Dial {
     let values = Settings.RaftReads.allCases.map { reads in
-      let about =
-        switch reads {
-        case .log: "each read is committed to the log, like a write"
-        case .index: "the leader first hears from a majority (ReadIndex)"
-        case .lease: "the leader trusts its clock until its lease ends"
-        case .local: "the leader answers without any check"
-        }
-      return Dial.Value(reads.rawValue, setting: [("raft.reads", reads.rawValue)], about: about)
+      let (label, about) = describe(reads)
+      return Dial.Value(label, setting: [("raft.reads", reads.rawValue)], about: about)
     }
     let messages = Dial.Row("messages/s", .count) {
       .rate($0.end.messageCounts.sent - $0.start.messageCounts.sent, seconds: $0.seconds)
     }
     let isSecond = simulation.failures.contains { $0.action.isPartition }
-    let name = isSecond ? "another partition" : "partitioned leader"
+    let name = isSecond ? "in a 2nd partition" : "in a partition"
     let stale = Dial.Row(name, .incidents(noun: "stale")) { run in
       let count = run.clients.staleFromQuorum
       guard count == 0 else {
@@ -30,31 +33,26 @@ enum RaftDial {
     }
     let partition = Experiment(
       for: { $0.raft.electionMax * 2 + .seconds(3) }, draws: .times(3, eachOver: .seconds(3)),
-      faults: onLeader { .partition(.peers(node: $0)) }, rows: [stale])
+      faults: Experiment.on(leader) { [(.zero, .partition(.peers(node: $0)))] }, rows: [stale])
     let withDrift = Dial.Row("with clock drift", .outcome, Dial.Row.freshness.figure)
     let drift = Experiment(
       for: { _ in .milliseconds(1) },
-      faults: onLeader { .skew(host: $0, offset: .zero, drift: -0.1) }, rows: [withDrift])
+      faults: Experiment.on(leader) { [(.zero, .skew(host: $0, offset: .zero, drift: -0.1))] },
+      rows: [withDrift])
     let trade = Trade(
       subject: "A leader that skips the check",
       gains: [.init(.meanRead, "answers sooner"), .init(messages, "sends less")],
       costs: [stale, withDrift].map { .init($0, "may have been deposed") })
-    var dial = Dial(
+    return Dial(
       title: "Reads", trade: trade, values: values,
       experiments: [
         Experiment(rows: [.meanRead, .readP99, messages, .failed]), partition, drift,
-      ], scope: Dial.databaseScope)
-    if simulation.promises.n == 1 { dial.noEffect = "A leader without followers can't be deposed." }
-    return dial
+      ], scope: Dial.databaseScope
+    ).pointless(if: simulation.promises.n == 1, "A leader without followers can't be deposed.")
   }
 
-  private static func onLeader(_ action: @escaping (String) -> Action)
-    -> (Simulation, Int) -> [Experiment.Fault]
-  {
-    { cluster, draw in
-      // Without a leader, any node may be the next one.
-      let host = cluster.victim(draw)?.host ?? cluster.storageViews.first { $0.state == .up }?.id
-      return host.map { [(.zero, action(cluster.host($0).name))] } ?? []
-    }
+  /// Without a leader, any node may be the next one.
+  private static func leader(_ cluster: Simulation, _ draw: Int) -> NodeID? {
+    cluster.victim(draw)?.host ?? cluster.storageViews.first { $0.state == .up }?.id
   }
 }

@@ -26,16 +26,15 @@ struct RingDials {
       + (settings.workload.keys <= maxPlaced ? [dials.placement] : [])
   }
 
-  private var crashes: String {
-    deadNodes == 1 ? "a crash more often takes" : "\(deadNodes) crashes more often take"
-  }
+  private var crashes: String { counted(deadNodes, "crash", "crashes") }
+  private var block: String { deadNodes == 1 ? "blocks" : "block" }
 
   private var tokens: Dial {
     let steps = [1, 3, 16, 64, 256].filter { $0 * nodes <= Self.maxPlaced }
     let counts = Dial.ladder(steps, including: [simulation.settings.ring.vnodes]) { Double($0) }
     let trade = Trade(
       subject: "More tokens", gains: [.init(largest, "even out the shares")],
-      costs: [.init(offline, "\(crashes) keys offline")])
+      costs: [.init(offline, "\(crashes) more often \(block) a key")])
     return dial(
       "Tokens per node", trade,
       counts.map { Dial.Value("\($0)", setting: [("ring.vnodes", "\($0)")]) })
@@ -64,14 +63,13 @@ struct RingDials {
     let draws = Experiment.Draws { [nodes] settings in
       settings.ring.scheme != .ring ? 1 : settings.ring.vnodes * nodes <= 4000 ? 12 : 3
     }
-    var dial = Dial(
+    return Dial(
       title: title, trade: trade, values: values,
       experiments: [largest, moved, offline].map { .computed($0, draws: draws) },
-      scope: "ranges over random tokens")
-    if simulation.settings.storage.n >= nodes {
-      dial.noEffect = "Every node holds every key, wherever the keys are placed."
-    }
-    return dial
+      scope: "several random rings"
+    ).pointless(
+      if: simulation.settings.storage.n >= nodes,
+      "Every node holds every key, wherever the keys are placed.")
   }
 
   private func price(_ run: Experiment.Run) -> PlacementPrice {
@@ -82,7 +80,7 @@ struct RingDials {
   }
 
   private var largest: Dial.Row {
-    Dial.Row("largest vs. even", .ratio) { run in
+    Dial.Row("largest share vs. even", .ratio) { run in
       let ratio = price(run).largest
       return Figure(
         NumberFormat.fixed(ratio, 1) + "x", value: ratio, role: ratio >= 1.5 ? .stale : nil)
@@ -90,14 +88,14 @@ struct RingDials {
   }
 
   private var moved: Dial.Row {
-    Dial.Row("a new node moves", .share) { run in
+    Dial.Row("keys that a new node moves", .share) { run in
       let moved = price(run).moved
       return .percent(moved, role: moved > 3 / Double(nodes + 1) ? .stale : nil)
     }
   }
 
   private var offline: Dial.Row {
-    Dial.Row("outage if \(deadNodes) \(deadNodes == 1 ? "node dies" : "nodes die")", .share) {
+    Dial.Row("chance \(crashes) \(block) a key", .share) {
       .percent(price($0).sharedKeyChance)
     }
   }

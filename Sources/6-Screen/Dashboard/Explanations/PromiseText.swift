@@ -81,7 +81,7 @@ enum PromiseText {
       return (.soft, ["a failover keeps acknowledged writes", "failover loses nothing"])
     }
     return promises.clients.freshReads.hazards.contains(where: \.isInFrontOfDatabase)
-      ? (.soft, ["the database's own reads are fresh", "the database is fresh"])
+      ? (.soft, ["the database's own reads are fresh", "database reads: fresh"])
       : (.soft, ["reads see the latest write", "reads are fresh"])
   }
 

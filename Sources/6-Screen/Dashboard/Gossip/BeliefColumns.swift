@@ -50,7 +50,7 @@ struct BeliefColumns {
       for (column, host) in watchers.enumerated() {
         canvas.text(
           x + column * step, 1, String(host.name.suffix(step - 1)),
-          Style(.location(host.location), .bold))
+          scene.colors[host].with(.bold))
       }
     case .counts: canvas.text(x, 1, title, .soft)
     case .leaders: canvas.text(x, 1, "its leader", .soft)
@@ -79,7 +79,7 @@ struct BeliefColumns {
 
   private func symbol(_ belief: Belief?, _ node: HostView) -> Phrase {
     switch belief {
-    case .alive?: Phrase("■", Style(.location(node.location)))
+    case .alive?: Phrase("■", scene.colors[node])
     case .suspect?: .bold("?", .stale)
     case .dead?: .bold("✗", .failed)
     case .left?, nil: .soft("·")
@@ -95,7 +95,7 @@ struct BeliefColumns {
     let counts = [(Belief.alive, census.alive), (.suspect, census.suspect), (.dead, census.dead)]
     let parts = counts.filter { $0.1 > 0 }.map { (symbol($0, node), NumberFormat.count($1)) }
     let wordings = [(" ", "  "), ("", " ")].map { inner, outer in
-      parts.reduce(Phrase()) { $0 + ($0.isEmpty ? "" : outer) + $1.0 + (inner + $1.1) }
+      parts.map { $0.0 + (inner + $0.1) }.joined(Phrase(outer))
     }
     return .longest(wordings, within: width)
   }
@@ -104,10 +104,7 @@ struct BeliefColumns {
     guard let server = scene.raftServer(index), let group = scene.silence(index)?.group else {
       return ""
     }
-    let name = server.leader.map { id in
-      Phrase.bold(scene.name(id), .location(scene.simulation.host(id).location))
-    }
-    let leader = name ?? .soft("none")
+    let leader = server.leader.map { scene.label($0) } ?? .soft("none")
     let term = Phrase.soft(", term \(server.term)")
     guard scene.leaders.groups > 1 else { return .longest([leader + term, leader], within: width) }
     let place = leader + .soft(" in group \(group + 1)")

@@ -42,8 +42,8 @@ struct DetectorText {
     case .none: return []
     case .heartbeats where scene.settings.storage.engine == .raft:
       return [
-        threshold("earliest", raft.electionMin, .stale),
-        threshold("latest", raft.electionMax, .failed),
+        threshold("min timeout", raft.electionMin, .stale),
+        threshold("max timeout", raft.electionMax, .failed),
       ]
     case .heartbeats:
       let last = threshold(
@@ -65,6 +65,21 @@ struct DetectorText {
           name: $0.name, value: "phi " + NumberFormat.trimmed($1, 1), at: $0.at, role: $0.role)
       }
     }
+  }
+
+  /// Names the bars and the marks of their thresholds, in wordings from long to short.
+  var legend: [Phrase] {
+    let all = thresholds
+    guard !all.isEmpty else { return [] }
+    guard scene.settings.storage.engine != .raft else {
+      let range = "\(all[0].value) to \(all[1].value)"
+      return [.soft("━ silence  ┊ election timeout, " + range), .soft("┊ timeout " + range)]
+    }
+    let marks = all.map { "\($0.name) at \($0.value)" }
+    return [
+      .soft("━ silence  ┊ " + marks.joined(separator: "  ┊ ")),
+      .soft(marks.joined(separator: ", ")),
+    ]
   }
 
   // MARK: What it sees now

@@ -46,8 +46,7 @@ enum GossipPicture {
     }
     canvas.inside(canvas.bounds.splitBottom(below).bottom) { part in
       if room - below >= 2 {
-        part.hline(0, 0, part.width)
-        part.title(nil, "Spread", NodeGridView.note(scene))
+        part.section("Spread", NodeGridView.note(scene))
       }
       NodeGridView.draw(scene, &part)
     }
@@ -61,16 +60,14 @@ enum GossipPicture {
   /// Draws the last 30s of each node's heartbeats, and the events beside them. Without a detector,
   /// the clients are the first to notice a failure, so their chart takes the place of the heartbeats.
   private static func drawPast(_ order: [Int], _ scene: Scene, _ canvas: inout Canvas) {
-    let name = order.reduce(2) { max($0, min(8, scene.nodes[$1].name.columns)) }
+    let name = scene.nameWidth
     let hasHistory = scene.detection.exists && canvas.height > order.count && canvas.width >= 76
     let hasChart = !scene.detection.exists && scene.state.isZoomed && canvas.height >= 6
     let (history, events) = canvas.bounds.splitLeft(
       hasChart ? canvas.width * 3 / 5 : hasHistory ? name + 35 : 0)
-    canvas.hline(0, 0, canvas.width)
     if hasChart {
       canvas.inside(history) { part in
-        part.title(
-          nil, "What clients get", .longest([ClientsPanel.legend], within: part.width - 22))
+        part.section("What clients get", .longest([ClientsPanel.legend], within: part.width - 22))
         part.inside(part.bounds.inset(left: 2, top: 1, right: 1)) {
           ClientsPanel.drawChart(scene, &$0)
         }
@@ -78,19 +75,17 @@ enum GossipPicture {
     }
     if hasHistory {
       canvas.inside(history) { part in
-        part.title(nil, "Last 30s", .soft("▪ heard  · silent"))
+        part.section("Last 30s", .soft("▪ heard  · silent"))
         for (row, index) in order.enumerated() {
-          let node = scene.nodes[index]
-          part.text(
-            2, row + 1, scene.short(node.name, name), Style(.location(node.location)), width: name)
+          part.phrase(2, row + 1, scene.label(scene.nodes[index], width: name), end: 2 + name)
           Heartbeats.draw(scene, &part, index, y: row + 1, x: name + 3, seconds: 30)
         }
       }
     }
     // The event log names faults, which a learner may have to find.
-    guard !scene.hidesCause else { return }
+    guard !scene.hidesCause else { return canvas.hline(events.x, 0, events.width) }
     canvas.inside(events) { part in
-      part.title(nil, "Events")
+      part.section("Events")
       let lines = RecentEvents.lines(scene.simulation, width: part.width - 3, rows: part.height - 1)
       let invites = scene.simulation.activeFaultTimelines.isEmpty && !scene.isInLesson
       let none: Phrase =

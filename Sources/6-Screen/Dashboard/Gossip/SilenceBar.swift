@@ -42,18 +42,20 @@ struct SilenceBar {
       ? 0 : min(most, max(least, halves))
   }
 
-  /// - Parameter rows: How many rows the marks of the thresholds cover.
+  /// - Parameters:
+  ///   - color: The bar's color until it crosses a threshold.
+  ///   - rows: How many rows the marks of the thresholds cover.
   func draw(
-    _ silence: Silence, _ node: HostView, _ canvas: inout Canvas, x: Int, y: Int, rows: Int = 1
+    _ silence: Silence, _ color: Style, _ canvas: inout Canvas, x: Int, y: Int, rows: Int = 1
   ) {
     for cell in cells(silence) where cell < width {
       for row in 0..<rows { canvas.put(x + cell, y + row, "┊", Style(.soft, shade: 8)) }
     }
-    let role: Role =
+    let style =
       silence.passed == silence.thresholds.count
-      ? .failed : silence.passed > 0 ? .stale : .location(node.location)
+      ? Style(.failed) : silence.passed > 0 ? Style(.stale) : color
     let length = length(silence)
-    canvas.fill(Rect(x: x, y: y, width: length / 2, height: 1), "━", Style(role))
-    if length % 2 == 1 { canvas.put(x + length / 2, y, "╸", Style(role)) }
+    canvas.fill(Rect(x: x, y: y, width: length / 2, height: 1), "━", style)
+    if length % 2 == 1 { canvas.put(x + length / 2, y, "╸", style) }
   }
 }

@@ -9,7 +9,6 @@ struct SilenceTable {
   /// The node of each row, as an index into `scene.nodes`.
   private let nodes: [Int]
   private let rowHeight: Int
-  private let nameWidth: Int
   private let beliefs: BeliefColumns
   private let bar: SilenceBar
   private let hasCounters: Bool
@@ -24,10 +23,9 @@ struct SilenceTable {
   init(_ scene: Scene, _ order: [Int], rows: Int, rowHeight: Int, width: Int) {
     (self.scene, self.rowHeight) = (scene, rowHeight)
     nodes = Self.shown(order, rows: rows, scene)
-    nameWidth = order.reduce(2) { max($0, min(8, scene.nodes[$1].name.columns)) }
     hasCounters =
       scene.settings.actsOnGossip && scene.settings.membership.detector != .swim && width >= 76
-    barX = nameWidth + (hasCounters ? 20 : 11)
+    barX = scene.nameWidth + (hasCounters ? 20 : 11)
     let room = width - barX - Self.verdictWidth - 2
     beliefs = BeliefColumns(scene, order, width: room - max(20, room * 55 / 100))
     bar = SilenceBar(scene, width: max(3, room - beliefs.width))
@@ -58,10 +56,7 @@ struct SilenceTable {
     for (row, index) in nodes.enumerated() {
       let (node, y) = (scene.nodes[index], Self.headerRows + row * rowHeight)
       canvas.clickable(y: y, rows: rowHeight, .host(node.id))
-      NodesPanel.drawPointer(scene, index, &canvas, 1, y)
-      canvas.text(
-        2, y, scene.short(node.name, nameWidth), Style(.location(node.location), .bold),
-        width: nameWidth)
+      NodesPanel.drawName(scene, index, &canvas, 1, y)
       if hasCounters, let observer = scene.observer,
         let belief = scene.simulation.belief(of: scene.nodes[observer].id, about: node.id)
       {
@@ -70,7 +65,9 @@ struct SilenceTable {
       if let silence = scene.silence(index) {
         let text = silence.duration.map(duration) ?? "-"
         canvas.textRight(barX - 1, y, text, silence.passed > 0 ? .strong : .text)
-        bar.draw(silence, node, &canvas, x: barX, y: y, rows: row + 1 < nodes.count ? rowHeight : 1)
+        bar.draw(
+          silence, scene.colors[node], &canvas, x: barX, y: y,
+          rows: row + 1 < nodes.count ? rowHeight : 1)
       } else {
         canvas.text(barX, y, whyNoBar(index), .soft, width: bar.width)
       }
@@ -117,7 +114,7 @@ struct SilenceTable {
         return Phrase("\(mark.glyph) \(mark.word)", mark.style)
       }
       return scene.leaders.mark(node.id)
-        ?? (scene.silence(index) == nil ? "" : .bold("●", .location(node.location)) + " follower")
+        ?? (scene.silence(index) == nil ? "" : Phrase("●", scene.colors[node]) + " follower")
     }
     guard scene.settings.actsOnGossip else { return NodesPanel.mark(scene, index) }
     switch scene.belief(index) {

@@ -122,7 +122,7 @@ enum ClusterPanel: Panel {
     let node = scene.nodes[index]
     NodesPanel.drawPointer(scene, index, &canvas, 0, 0)
     let name = scene.nodes.reduce(2) { max($0, min(8, $1.name.columns)) }
-    let style = index == scene.selected ? .strong : Style(.location(node.location), .bold)
+    let style = index == scene.selected ? .strong : scene.colors[node].with(.bold)
     canvas.text(1, 0, scene.short(node.name, name), style, width: name)
     let truth = Words.truth(node, canvas.glyphs)
     let role = truth.isNormal ? scene.leaders.mark(node.id) ?? fence(of: node, scene) : nil
@@ -148,7 +148,7 @@ enum ClusterPanel: Panel {
         node.utilization, isSaturated ? .failed : .location(node.location), &canvas, x, 0,
         width: room - text.columns)
     } else if canvas.width < 30, isPlain {
-      canvas.put(x, 0, truth.glyph, Style(.location(node.location)))
+      canvas.put(x, 0, truth.glyph, scene.colors[node])
     }
     canvas.textRight(canvas.width - 1, 0, String(text.drop { $0 == " " }), .soft)
   }

@@ -34,7 +34,7 @@ enum DetailLines {
         Phrase.strong($0.text) + Phrase(" " + text($0.clock, simulation))
       }
       var lines = [
-        .bold(names.joined(separator: " "), .location(simulation.host(replica.host).location))
+        Phrase.strong(names.joined(separator: " "))
           + .soft(" \(plural(names.count, "has", "have")) ") + (versions.first ?? "nothing")
       ]
       for version in versions.dropFirst() {

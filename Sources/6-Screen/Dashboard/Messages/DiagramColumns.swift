@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import MessageDiagrams
+import Plots
 
 /// The columns of a message diagram: which hosts have one, and where it stands.
 struct DiagramColumns {
@@ -16,7 +17,7 @@ struct DiagramColumns {
     /// Nil for the column that stands for all hosts without one of their own.
     let party: Party?
     let name: String
-    let role: Role
+    let style: Style
     var x = 0
   }
 
@@ -36,15 +37,17 @@ struct DiagramColumns {
 
   /// Lays out `wanted`, which is in order of importance. If they don't all fit, the rest share a
   /// column.
-  init(_ wanted: [Party], _ names: PartyNames, width: Int) {
+  init(_ wanted: [Party], _ names: PartyNames, _ colors: NodeColors, width: Int) {
     (self.names, self.width) = (names, width)
     let room = Self.room(in: width)
     let kept = wanted.count > room ? Array(wanted.prefix(room - 1)) : wanted
     let pitch = (width - Self.margin) / max(1, min(room, wanted.count))
     columns = names.ordered(kept).map {
-      Column(party: $0, name: names.name($0, width: pitch + 1), role: names.role($0))
+      Column(party: $0, name: names.name($0, width: pitch + 1), style: names.style($0, colors))
     }
-    if kept.count < wanted.count { columns.append(Column(party: nil, name: "others", role: .soft)) }
+    if kept.count < wanted.count {
+      columns.append(Column(party: nil, name: "others", style: .soft))
+    }
     guard let first = columns.first, let last = columns.last else { return }
     // The outer columns need room for their names and states, but not for arrows.
     let left = max(first.name.columns, min(pitch, names.widestState)) / 2 + 1
@@ -117,7 +120,7 @@ struct PartyNames {
     return sessions.contains { $0.party == session } ? session : Party(host: host)
   }
 
-  func role(_ party: Party) -> Role { .location(simulation.host(party.host).location) }
+  func style(_ party: Party, _ colors: NodeColors) -> Style { colors[simulation.host(party.host)] }
 
   func name(_ party: Party, width: Int = .max) -> String {
     if let name = party.name { return String(name.prefix(max(4, width - 1))) }

@@ -14,7 +14,7 @@ struct DiagramPainter {
     for column in columns.columns {
       let isMarked = side != nil && column.party == DiagramColumns.Party(host: side!)
       let x = column.x - column.name.columns / 2
-      canvas.text(x, y, column.name, Style(column.role, isMarked ? [.bold, .underline] : .bold))
+      canvas.text(x, y, column.name, column.style.with(isMarked ? [.bold, .underline] : .bold))
       if isMarked { canvas.put(x - 1, y, "▸", .strong) }
     }
   }
@@ -66,7 +66,7 @@ struct DiagramPainter {
       if column.party == nil { label = "\(simulation.host(host).name): \(label)" }
       if line.first.fate == .held { label += ", held" }
       if chips.isEmpty {
-        canvas.put(column.x, y, canvas.glyphs.alive, Style(column.role, .bold))
+        canvas.put(column.x, y, canvas.glyphs.alive, column.style.with(.bold))
         taken.append(column.x..<column.x + 1)
       }
       anchor = column.x
@@ -142,7 +142,7 @@ struct DiagramPainter {
       heads.append((wall, "╱", Style(.failed)))
     }
     for head in heads { canvas.put(head.x, y, head.glyph, head.style) }
-    canvas.put(source.x, y, canvas.glyphs.alive, Style(source.role, .bold))
+    canvas.put(source.x, y, canvas.glyphs.alive, source.style.with(.bold))
 
     // The label goes on the free stretch of an arrow that is nearest to the sender.
     let obstacles = taken + (heads.map(\.x) + [source.x]).map { $0..<$0 + 1 }

@@ -109,7 +109,7 @@ struct MessageView {
     let visible = visibleLines(content, rows: room)
     let names = PartyNames(content.diagram, simulation)
     let columns = DiagramColumns(
-      parties(content, visible, names, canvas.width), names, width: canvas.width)
+      parties(content, visible, names, canvas.width), names, scene.colors, width: canvas.width)
     let painter = DiagramPainter(
       subject: view.query.subject, columns: columns, simulation: simulation)
     painter.drawNames(marking: view.query.isFocused ? nil : view.side, 0, &canvas)

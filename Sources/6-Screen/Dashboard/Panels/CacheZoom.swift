@@ -122,7 +122,7 @@ struct CacheZoom {
       let (cache, host) = (simulation.cache(index), simulation.host(simulation.cacheServers[index]))
       lines.append(
         (
-          .strong(index == selected ? "▸" : " ") + .bold(host.name, .location(host.location)),
+          .strong(index == selected ? "▸" : " ") + scene.label(host),
           host.state == .up ? NumberFormat.percent(cache.recentRatio, decimals: 0) : "down"
         ))
     }
@@ -150,13 +150,7 @@ struct CacheZoom {
     guard let top = values.compactMap({ $0 }).max(), top > 0 else { return }
     canvas.textRight(margins.left - 1, 0, NumberFormat.duration(milliseconds: top), .soft)
     for (x, value) in values.enumerated() {
-      for row in 0..<canvas.height {
-        let eighths = Int(
-          (((value ?? 0) / top * Double(canvas.height) - Double(row)) * 8).rounded())
-        canvas.put(
-          margins.left + x, canvas.height - 1 - row, canvas.glyphs.column(eighths),
-          Style(.soft, shade: 6))
-      }
+      canvas.column(margins.left + x, share: (value ?? 0) / top, Style(.soft, shade: 6))
     }
     let (x, y) = (canvas.width - margins.right + 2, canvas.height - 1)
     guard margins.right > 1 else { return }

@@ -40,7 +40,7 @@ struct GossipSummary {
       let node = scene.nodes[index]
       canvas.clickable(frame, .host(node.id))
       NodesPanel.drawPointer(scene, index, &canvas, frame.x, frame.y)
-      let name = Phrase(scene.short(node.name, cellWidth - 3), Style(.location(node.location)))
+      let name = Phrase(scene.short(node.name, cellWidth - 3), scene.colors[node])
       let x = canvas.phrase(frame.x + 1, frame.y, name, end: frame.maxX - 2)
       let isPlain =
         scene.belief(index) == .alive && scene.leaders.leads[node.id] == nil

@@ -56,7 +56,7 @@ enum HotKeys {
     scene.simulation.replicas(ofKey: key).compactMap(scene.index).reduce("") { phrase, index in
       let node = scene.nodes[index]
       return phrase
-        + Phrase(node.name + " ", Style(node.state == .up ? .location(node.location) : .failed))
+        + Phrase(node.name + " ", node.state == .up ? scene.colors[node] : Style(.failed))
     }
   }
 

@@ -44,9 +44,7 @@ enum LeadershipView {
     let step = rows.count * 2 <= height ? 2 : 1
     for (index, row) in rows.enumerated() {
       let y = 1 + index * step
-      canvas.text(
-        2, y, isSingleGroup ? scene.name(NodeID(UInt16(row))) : "group \(row)",
-        isSingleGroup ? Style(.location(location(NodeID(UInt16(row)), scene)), .bold) : .soft)
+      canvas.phrase(2, y, isSingleGroup ? scene.label(NodeID(UInt16(row))) : .soft("group \(row)"))
       let left = isSingleGroup ? 6 : 11
       let width = canvas.width - left - (isSingleGroup ? 1 : 5)
       guard width > 4 else { continue }
@@ -57,13 +55,11 @@ enum LeadershipView {
       let own = leaderships.filter { (isSingleGroup ? Int($0.host.rawValue) : $0.group) == row }
       for leadership in own {
         let (from, to) = (column(leadership.from), column(leadership.until ?? scene.now))
-        for x in from..<max(from + 1, to) where x < width {
-          canvas.put(left + x, y, "━", Style(.location(location(leadership.host, scene))))
-        }
+        let color = scene.colors[scene.simulation.host(leadership.host)]
+        for x in from..<max(from + 1, to) where x < width { canvas.put(left + x, y, "━", color) }
       }
       if !isSingleGroup, let last = own.last, last.until == nil {
-        canvas.phrase(
-          left + width + 1, y, .bold(scene.name(last.host), .location(location(last.host, scene))))
+        canvas.phrase(left + width + 1, y, scene.label(last.host))
       }
     }
     let now = currentGap(scene)
@@ -72,10 +68,6 @@ enum LeadershipView {
     canvas.text(
       2, canvas.height - 1, now == nil ? "longest gap: \(length)" : "no leader for \(length)", .soft
     )
-  }
-
-  private static func location(_ node: NodeID, _ scene: Scene) -> Int {
-    scene.simulation.host(node).location
   }
 
   /// How long a group that lost its leader during the active faults has been without one.

@@ -134,7 +134,8 @@ struct LogPicture: ReplicationPicture {
     func column(of index: Int) -> Int { max(0, (index - first + scale - 1) / scale - 1) }
     let marker = left + pitch * column(of: point)
     let word =
-      (isRaft ? "committed" : "acknowledged") + (isWide ? " to \(NumberFormat.count(point))" : "")
+      (isRaft ? "committed" : "acknowledged")
+      + (isWide ? " up to \(NumberFormat.count(point))" : "")
     let unit = Phrase.soft(
       showsTerms ? "terms" : scale == 1 ? "log" : "log, ■ = \(NumberFormat.count(scale))")
     let isLeft = marker - word.columns - 1 > left + unit.columns
@@ -177,8 +178,9 @@ struct LogPicture: ReplicationPicture {
     if entry > log.common { return ("✗", Style(.failed)) }
     if entries.lowerBound > point { return ("□", .text) }
     if index == leading, min(entry, point) > replicated { return ("■", Style(.stale)) }
-    let location = scene.simulation.host(log.host).location
-    return ("■", Style(.location(location), shade: log.isRunning ? 0 : 8))
+    return (
+      "■", log.isRunning ? scene.colors[scene.simulation.host(log.host)] : Style(.soft, shade: 8)
+    )
   }
 
   private func status(of index: Int) -> Phrase {

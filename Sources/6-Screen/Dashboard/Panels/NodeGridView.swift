@@ -123,8 +123,12 @@ enum NodeGridView {
       for x in 0..<part.width {
         let at = instant(Double(x) + 0.5)
         guard let heard = record.heard(at: at) else { continue }
-        drawColumn(
-          heard.map { $0 / Double(max(1, scene.up)) }, x, isAhead: at > scene.now, &part)
+        // Even the first few nodes get a sliver, and a prediction is dim.
+        let layers = heard.enumerated().map { location, count -> Canvas.Layer in
+          let height = count / Double(max(1, scene.up)) * Double(rows)
+          return (count > 0 ? max(height, 0.07) : 0, .location(location), at > scene.now ? 13 : 0)
+        }
+        for row in 0..<max(0, rows) { part.stack(layers, x: x, row: row) }
       }
     }
     let y = 1 + rows
@@ -194,36 +198,5 @@ enum NodeGridView {
   private static func short(_ at: Instant) -> String {
     at.seconds < 99.95
       ? NumberFormat.fixed(at.seconds, 1) + "s" : String(NumberFormat.clock(at).dropLast(2))
-  }
-
-  /// Draws one column of the stacked chart that shows how many nodes have detected the failure. The
-  /// column has one segment per location, and is dimmed if it is a prediction.
-  private static func drawColumn(
-    _ shares: [Double], _ x: Int, isAhead: Bool, _ canvas: inout Canvas
-  ) {
-    let height = Double(canvas.height)
-    var tops: [Double] = []
-    for share in shares { tops.append((tops.last ?? 0) + share * height) }
-    let shade: UInt8 = isAhead ? 13 : 0
-    for row in 0..<canvas.height {
-      let low = height - 1 - Double(row)
-      // In the chart's bottom row, draw even a tiny value, so that the chart shows when the first
-      // few nodes detect a failure.
-      let minFill = row == canvas.height - 1 ? 0.002 : 0.06
-      guard let lowest = tops.firstIndex(where: { $0 > low + minFill }) else { continue }
-      var (location, filled) = (lowest, min(1, tops[lowest] - low))
-      let above = tops.indices.last { $0 > location && tops[$0] > low + filled + 0.06 }
-      let all = above.map { min(1, tops[$0] - low) } ?? filled
-      let isShared = filled < 0.94 && all > 0.94
-      // A character cell can show only two colors, and a partly filled cell needs one for the
-      // background. If two locations share such a cell, draw both in the color of the one with the
-      // larger share.
-      if let above, !isShared { (location, filled) = (all > 2 * filled ? above : location, all) }
-      canvas.put(
-        x, row, canvas.glyphs.column(max(1, Int((filled * 8).rounded()))),
-        Style(
-          .location(location), on: isShared ? .location(above!) : .page, shade: shade,
-          backgroundShade: isShared ? shade : 0))
-    }
   }
 }

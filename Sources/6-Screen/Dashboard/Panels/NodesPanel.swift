@@ -60,14 +60,10 @@ enum NodesPanel: Panel {
 
   private static func form(_ scene: Scene, _ size: Size) -> Form {
     if scene.state.nodeFilter.isEmpty, NodeGridView.fits(scene, size) { return .grid }
-    let (groups, name) = (groups(scene), nameWidth(scene))
+    let (groups, name) = (groups(scene), scene.nameWidth)
     let area = Rect(size).inset(left: 1, top: 1)
     return NodeColumns(groups, name: name, in: area).map(Form.rows)
       ?? .summary(GossipSummary(groups, selected: scene.selected, name: name, in: area))
-  }
-
-  private static func nameWidth(_ scene: Scene) -> Int {
-    min(8, scene.nodes.reduce(2) { max($0, $1.name.columns) })
   }
 
   static func dials(_ simulation: Simulation) -> [Dial] {
@@ -77,7 +73,7 @@ enum NodesPanel: Panel {
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if scene.isInSpotlight(id), canvas.width >= 60, canvas.height >= 12 {
-      drawTitle(scene.detection.title, note: note(scene, "as", canvas.width), scene, &canvas)
+      drawTitle(scene.detection.title, note: note(scene, canvas.width), scene, &canvas)
       return ZoomFrame.draw(scene, sentences: DetectorText(scene).sentences, &canvas) {
         GossipPicture.draw(scene, &$0)
       }
@@ -87,54 +83,53 @@ enum NodesPanel: Panel {
       drawTitle("Gossip", note: NodeGridView.note(scene), scene, &canvas)
       NodeGridView.draw(scene, &canvas)
     case .summary(let summary):
-      drawTitle(scene.detection.title, note: note(scene, "as", canvas.width), scene, &canvas)
+      drawTitle(scene.detection.title, note: note(scene, canvas.width), scene, &canvas)
       summary.draw(scene, &canvas)
     case .rows(let columns):
+      let below = canvas.bounds.inset(left: 2, top: columns.end, right: 1)
+      let legend = DetectorText(scene).legend
+      // If the only free row is needed for an event, the title names the thresholds.
+      let hasLegendRow =
+        !legend.isEmpty && below.height > (events(scene, below.size).isEmpty ? 0 : 1)
       drawTitle(
-        scene.detection.title, note: note(scene, "silence", canvas.width), scene, &canvas)
+        scene.detection.title, note: note(scene, canvas.width, legend: hasLegendRow ? [] : legend),
+        scene, &canvas)
       guard !columns.rows.isEmpty else {
         canvas.text(2, 1, "No node matches '\(scene.state.nodeFilter)'.", .soft)
         return
       }
       drawLocations(scene, columns, &canvas)
-      let below = canvas.bounds.inset(left: 2, top: columns.end, right: 1)
-      canvas.inside(below) { drawEvents(scene, &$0) }
-    }
-  }
-
-  private static func note(_ scene: Scene, _ what: String, _ width: Int) -> Phrase {
-    let stale = Phrase.strong("☆") + .soft(" stale \(scene.leaders.word)")
-    guard scene.settings.actsOnGossip else {
-      let notes = scene.detection.notes(scene.settings)
-      return .longest(
-        (scene.leaders.isSplit ? notes.map { $0 + "   " + stale } : []) + notes,
-        within: width - scene.detection.title.columns - 10)
-    }
-    guard let observer = scene.observer else { return "" }
-    let node = scene.nodes[observer]
-    let seen = Phrase.soft("seen by ") + .bold(node.name, .location(node.location))
-    let note = .soft(what + " ") + seen
-    let extra: Phrase = scene.leaders.isSplit ? stale : .key("o") + .soft(" observer")
-    return .longest([note + "   " + extra, note, seen], within: width - 16)
-  }
-
-  /// Draws the latest events. If two nodes both claim to be the leader, their election terms are
-  /// drawn first.
-  private static func drawEvents(_ scene: Scene, _ canvas: inout Canvas) {
-    var lines = scene.leaders.isSplit && scene.leaders.groups == 1 ? terms(scene) : []
-    let top = canvas.height >= 4 ? 1 : 0
-    let rows = canvas.height - top - lines.count - (canvas.height >= 5 ? 1 : 0)
-    // The event log names faults, so hide it during a lesson in which the learner must find the
-    // fault.
-    if !scene.hidesCause {
-      lines += RecentEvents.lines(scene.simulation, width: canvas.width, rows: rows)
-      if lines.isEmpty, scene.settings.actsOnGossip, canvas.height >= 2,
-        RecentEvents.latest(scene.simulation, limit: 1).isEmpty
-      {
-        lines = [.soft("No node has been suspected so far.")]
+      canvas.inside(below) { part in
+        if hasLegendRow { part.phrase(0, 0, .longest(legend, within: part.width)) }
+        let top = (hasLegendRow ? 1 : 0) + (part.height >= 5 ? 1 : 0)
+        let lines = events(scene, part.bounds.inset(top: top).size)
+        for (row, line) in lines.enumerated() { part.phrase(0, top + row, line) }
       }
     }
-    for (row, line) in lines.enumerated() { canvas.phrase(0, top + row, line) }
+  }
+
+  /// - Parameter legend: Wordings of the bars' legend, if the note has to hold it.
+  private static func note(_ scene: Scene, _ width: Int, legend: [Phrase] = []) -> Phrase {
+    var (notes, extras) = (scene.detection.notes(scene.settings), [Phrase]())
+    if scene.settings.actsOnGossip, let observer = scene.observer {
+      notes = [.soft("seen by ") + scene.label(scene.nodes[observer])]
+      extras = [.key("o") + .soft(" observer")]
+    }
+    func with(_ extras: [Phrase]) -> [Phrase] {
+      extras.flatMap { extra in notes.map { [$0, extra].joined("   ") } }
+    }
+    let stale = Phrase.strong("☆") + .soft(" stale \(scene.leaders.word)")
+    let wordings = scene.leaders.isSplit ? with([stale]) : with(legend) + legend + with(extras)
+    return .longest(wordings + notes, within: width - scene.detection.title.columns - 9)
+  }
+
+  /// The latest events. If two nodes both claim to be the leader, their election terms come first.
+  private static func events(_ scene: Scene, _ size: Size) -> [Phrase] {
+    let terms = scene.leaders.isSplit && scene.leaders.groups == 1 ? terms(scene) : []
+    // The event log names faults, which a learner may have to find.
+    guard !scene.hidesCause else { return terms }
+    return terms
+      + RecentEvents.lines(scene.simulation, width: size.width, rows: size.height - terms.count)
   }
 
   /// Returns one phrase per location, naming the leader that the location follows and that leader's
@@ -148,7 +143,7 @@ enum NodesPanel: Panel {
       guard let leadership else { return nil }
       let isStale = scene.leaders.leads[leadership.host]?.claims ?? 0 > 0
       return .bold(name, .location(location)) + .soft(isStale ? " still follows " : " follows ")
-        + .strong("\(scene.name(leadership.host)), term \(leadership.term)")
+        + scene.label(leadership.host) + .strong(", term \(leadership.term)")
     }
   }
 
@@ -156,7 +151,7 @@ enum NodesPanel: Panel {
 
   private static func drawLocations(_ scene: Scene, _ columns: NodeColumns, _ canvas: inout Canvas)
   {
-    let width = columns.rows[0].frame.width - nameWidth(scene)
+    let width = columns.rows[0].frame.width - scene.nameWidth
     // Show the load only if there is room for its label, either in the box's bottom border or in
     // the heading.
     let showsLoad = columns.isBoxed || columns.frames.allSatisfy { $0.width >= 28 } && width >= 21
@@ -203,7 +198,7 @@ enum NodesPanel: Panel {
     let percent = Phrase(" \(NumberFormat.percent(availability))", style)
     let word = kind.map { $0 == .read ? " readable" : " writable" } ?? " available"
     let full = name + percent + Phrase(word, style)
-    var options = [full, name + percent, name]
+    var options = [full, name + percent + Phrase(" ok", style), name + percent, name]
     let stale = outcomes.staleShare ?? 0
     if let style = ClientsPanel.style(stale: stale) {
       let text = Phrase(" \(NumberFormat.percent(stale)) stale", style)
@@ -251,10 +246,8 @@ enum NodesPanel: Panel {
     _ scene: Scene, _ index: Int, load: Bool, hints: Bool, _ canvas: inout Canvas
   ) {
     let node = scene.nodes[index]
-    let name = nameWidth(scene)
-    drawPointer(scene, index, &canvas, 0, 0)
-    canvas.text(
-      1, 0, scene.short(node.name, name), Style(.location(node.location), .bold), width: name)
+    let name = scene.nameWidth
+    drawName(scene, index, &canvas, 0, 0)
     var x = name + 2
     if canvas.width - name >= 34 {
       if scene.replicas.contains(node.id) { canvas.put(x, 0, "◆", .strong) }
@@ -267,7 +260,7 @@ enum NodesPanel: Panel {
     let hasWords = canvas.width - x - words >= 4
     let bar = SilenceBar(scene, width: min(30, canvas.width - x - (hasWords ? words : 3)))
     if let silence = scene.silence(index) {
-      bar.draw(silence, node, &canvas, x: x, y: 0)
+      bar.draw(silence, scene.colors[node], &canvas, x: x, y: 0)
     } else if scene.settings.actsOnGossip, index == scene.observer, bar.width >= 4 {
       canvas.text(x, 0, bar.width >= 6 ? "itself" : "self", .soft)
     }
@@ -288,6 +281,13 @@ enum NodesPanel: Panel {
     canvas.textRight(
       canvas.width - 1, 0, NumberFormat.count(node.hintsAwaited),
       node.hintsAwaited > 0 ? .strong : .soft)
+  }
+
+  /// Draws a node's name, after a column for the pointer.
+  static func drawName(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, _ x: Int, _ y: Int) {
+    drawPointer(scene, index, &canvas, x, y)
+    let width = scene.nameWidth
+    canvas.phrase(x + 1, y, scene.label(scene.nodes[index], width: width), end: x + 1 + width)
   }
 
   /// Draws a `▸` pointer if the node at `index` is the selected one.
@@ -312,7 +312,7 @@ enum NodesPanel: Panel {
       }
       let word =
         node.ringRole == .joining ? "joining" : node.ringRole == .leaving ? "leaving" : "alive"
-      return .bold("●", .location(node.location)) + " \(word)"
+      return Phrase("●", scene.colors[node]) + " \(word)"
     case .suspect?:
       guard case .heartbeats = scene.detection, let contact = scene.contacts[node.id.index] else {
         return .bold("? suspected", .stale)

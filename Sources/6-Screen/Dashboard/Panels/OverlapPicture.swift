@@ -2,16 +2,26 @@ import CellUI
 import ClusterSim
 import Formatting
 
-/// Shows a write quorum and a read quorum of the followed key that overlap as little as they can,
-/// and which of its replicas each location reaches. It follows the value that the dial previews.
+/// Shows a write quorum and a read quorum of the followed key that overlap as little as the present
+/// faults allow, and which of its replicas each location reaches. It follows the value that the dial
+/// previews.
 struct OverlapPicture: ReplicationPicture {
   private let scene: Scene
   private let storage: Settings.Storage
   private let promises: Promises
   private let replicas: [HostView]
-  /// The replicas that the write and the read wait for, as indices into `replicas`.
-  private var written: [Int] = []
-  private var read: [Int] = []
+  private var write = Quorum()
+  private var read = Quorum()
+
+  /// The replicas that a request waits for, as indices into `replicas`.
+  private struct Quorum {
+    var answering: [Int] = []
+    /// The replicas that it waits for in vain, because too few others can answer.
+    var missing: [Int] = []
+
+    var count: Int { answering.count + missing.count }
+    func shared(with other: Quorum) -> [Int] { answering.filter(other.answering.contains) }
+  }
 
   let rows = 5
 
@@ -33,21 +43,38 @@ struct OverlapPicture: ReplicationPicture {
     promises = scene.simulation.promises(with: settings)
     replicas = scene.replicas.map(scene.simulation.host).enumerated()
       .sorted { ($0.element.location, $0.offset) < ($1.element.location, $1.offset) }.map(\.element)
-    written = quorum(storage.writeLevel, storage.w, from: Array(replicas.indices))
-    read = quorum(storage.readLevel, storage.r, from: replicas.indices.reversed())
+    let reads = quorums(storage.readLevel, storage.r, from: replicas.indices.reversed())
+    let pairs = quorums(storage.writeLevel, storage.w, from: Array(replicas.indices))
+      .flatMap { write in reads.map { (write, $0) } }
+    let worst = pairs.min { $0.0.shared(with: $0.1).count < $1.0.shared(with: $1.1).count }
+    (write, read) = worst ?? (write, read)
   }
 
-  /// The first replicas in `order` that satisfy a level. A local level counts those in the location
-  /// of the first one.
-  private func quorum(_ level: Settings.Level, _ count: Int, from order: [Int]) -> [Int] {
-    if let size = level.requiredReplies(n: storage.n, count: count) {
-      return Array(order.prefix(size))
-    }
-    let locations = level == .eachQuorum ? order : Array(order.prefix(1))
-    return Set(locations.map { replicas[$0].location }).sorted().flatMap { location in
-      let local = order.filter { replicas[$0].location == location }
-      return local.prefix(level == .localOne ? 1 : local.count / 2 + 1)
-    }
+  /// For each location whose clients come closest to a quorum, the first replicas in `order` that
+  /// would give them one.
+  private func quorums(_ level: Settings.Level, _ count: Int, from order: [Int]) -> [Quorum] {
+    let locations = scene.simulation.locationNames.indices
+    let all = locations.map { origin in
+      func quorum(of size: Int, among indices: [Int]) -> Quorum {
+        let answering = indices.filter { answers($0, to: origin) }.prefix(size)
+        let missing = indices.filter { !answers($0, to: origin) }.prefix(size - answering.count)
+        return Quorum(answering: Array(answering), missing: Array(missing))
+      }
+      if let size = level.requiredReplies(n: storage.n, count: count) {
+        return quorum(of: size, among: order)
+      }
+      let parts = (level == .eachQuorum ? Array(locations) : [origin]).map { location in
+        let local = order.filter { replicas[$0].location == location }
+        return quorum(of: level == .localOne ? 1 : local.count / 2 + 1, among: local)
+      }
+      return Quorum(answering: parts.flatMap(\.answering), missing: parts.flatMap(\.missing))
+    }.filter { $0.count > 0 }
+    return all.filter { $0.missing.count == all.map(\.missing.count).min() }
+  }
+
+  /// Whether a replica answers a location's clients, as far as the learner may know.
+  private func answers(_ index: Int, to location: Int) -> Bool {
+    scene.hidesCause ? replicas[index].state == .up : scene.answers(replicas[index], to: location)
   }
 
   var sentences: [Phrase] {
@@ -103,19 +130,23 @@ struct OverlapPicture: ReplicationPicture {
       canvas.phrase(wordsStart, y, .longest(words, within: canvas.width - wordsStart))
       y += 1
     }
-    let both = scene.hidesFigures ? [] : written.filter(read.contains)
+    let both = scene.hidesFigures ? [] : write.shared(with: read)
     line(.strong("◆ " + scene.state.followedKey), scene.hidesFigures ? [] : overlap(both.count)) {
-      scene.coloredName(replicas[$0].id, width: width - 1)
+      (replicas[$0].state == .up ? "" : .bold("✗", .failed))
+        + scene.coloredName(replicas[$0].id, width: width - 1)
     }
     y += step - 1
     let top = y
-    let (acks, answers) = (counted(written.count, "acknowledgment"), counted(read.count, "answer"))
-    line("a write", [.soft("waits for \(acks)"), .soft("waits for \(written.count)")]) {
-      written.contains($0) ? .strong("■") : .soft("□")
-    }
-    let reading = read.count == 1 ? "takes the first answer" : "takes the newest of \(answers)"
-    line("a read", [.soft(reading), .soft("waits for \(read.count)")]) {
-      read.contains($0) ? .strong("■") : .soft("□")
+    let newest = "takes the newest of \(read.count) answers"
+    for (label, quorum, words) in [
+      ("a write", write, "waits for " + counted(write.count, "acknowledgment")),
+      ("a read", read, read.count == 1 ? "takes the first answer" : newest),
+    ] {
+      line(Phrase(label), [.soft(words), .soft("waits for \(quorum.count)")]) {
+        if quorum.missing.contains($0) { return .bold("✗", .failed) }
+        return quorum.answering.contains($0)
+          ? .strong("■") : .soft(replicas[$0].state == .up ? "□" : "")
+      }
     }
     for index in both {
       canvas.restyle(Rect(x: left + index * width + 1, y: top, width: width - 2, height: 2)) {
@@ -127,28 +158,31 @@ struct OverlapPicture: ReplicationPicture {
       let who = Phrase.bold(scene.short(name, left - 9), .location(location))
       let labels = name == "here" ? ["clients reach"] : [who + " reaches", who]
       line(labels.first { $0.columns < left } ?? who, verdict(location)) {
-        scene.answers(replicas[$0], to: location) || scene.hidesCause
-          ? .soft("✓") : .bold("✗", .failed)
+        answers($0, to: location) ? .soft("✓") : .bold("✗", .failed)
       }
     }
-    if step > 1 { line("its version", []) { version(of: replicas[$0]) } }
+    if step > 1 { line("stored version", []) { version(of: replicas[$0]) } }
     return y
   }
 
   private func overlap(_ count: Int) -> [Phrase] {
-    let found: Phrase = count == 0 ? .bold("none in both", .stale) : .strong("\(count) in both")
-    let isPlainCount = !storage.readLevel.isLocationAware && !storage.writeLevel.isLocationAware
-    let sum: Phrase = isPlainCount ? .soft(count == 0 ? "R+W ≤ N: " : "R+W-N = ") : ""
-    return [.soft("worst case, ") + sum + found, found]
+    guard write.missing.isEmpty, read.missing.isEmpty else { return [] }
+    let found: Phrase = count == 0 ? .bold("none", .stale) : .strong(NumberFormat.count(count))
+    let isBySizes = count > 0 && count == write.count + read.count - replicas.count
+    let sum = Phrase.soft(isBySizes ? "R+W-N = " : "")
+    return [.soft("worst case: ") + sum + found, found].map { $0 + .soft(" in common") }
   }
 
-  /// The locations to list. On a small screen, they are listed only if one lacks a replica.
+  /// The locations to list. A small screen has only those that are partitioned from a running replica
+  /// or lack a quorum.
   private func locations(all: Bool) -> [(offset: Int, element: String)] {
-    let locations = Array(scene.simulation.shortLocationNames.enumerated())
-    let isWhole = locations.allSatisfy { location, _ in
-      replicas.allSatisfy { scene.answers($0, to: location) }
+    scene.simulation.shortLocationNames.enumerated().filter { location, _ in
+      let can = scene.simulation.availability(key: scene.state.followedKey, location: location)
+      let isHarmed =
+        can.map { !$0.reads || !$0.writes } == true
+        || replicas.contains { $0.state == .up && !scene.answers($0, to: location) }
+      return all || isHarmed && !scene.hidesCause
     }
-    return all || !isWhole && !scene.hidesCause ? locations : []
   }
 
   /// What the location's clients can do with the key, in wordings from long to short. It is known

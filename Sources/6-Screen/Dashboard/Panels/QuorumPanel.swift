@@ -125,7 +125,7 @@ enum QuorumPanel: Panel {
       let reached = members.count {
         simulation.host($0).state == .up && simulation.reachable(leader, $0)
       }
-      let name = Phrase.bold(scene.name(leader), .location(simulation.host(leader).location))
+      let name = scene.label(leader)
       let verdict: Phrase =
         if reached < scene.rules.votesNeeded {
           .bold("✗ can't commit", .failed)

@@ -41,7 +41,8 @@ enum QuorumZoom {
       let target = settings.replication.reads == .primary ? "the primary" : "any replica"
       return "\(settings.replication.mode.rawValue), reads from \(target)"
     case .multiPrimary: return "N=\(scene.promises.n), \(settings.storage.versions.rawValue)"
-    case .raft: return "N=\(scene.promises.n), \(settings.raft.reads.rawValue) reads"
+    case .raft:
+      return "N=\(scene.promises.n), reads: \(RaftDial.describe(settings.raft.reads).label)"
     default: return PromiseText.sizes(scene.promises, settings)
     }
   }
@@ -72,9 +73,9 @@ protocol ReplicationPicture {
 }
 
 extension Scene {
-  /// A host's name in the color of its location, or in red if it is not running.
+  /// A host's name in its own color, or in red if it is not running.
   func coloredName(_ id: NodeID, width: Int) -> Phrase {
     let host = simulation.host(id)
-    return .bold(short(host.name, width), host.state == .up ? .location(host.location) : .failed)
+    return host.state == .up ? label(host, width: width) : .bold(short(host.name, width), .failed)
   }
 }

@@ -25,7 +25,7 @@ enum ReachabilityPanel: Panel {
     let note = Phrase.longest([legend + row, row], within: canvas.width - title.columns - 10)
     drawTitle(title, note: note, scene, &canvas)
     let nodes = scene.nodes.filter { $0.state != .left }
-    let name = min(8, nodes.map(\.name.columns).max() ?? 2)
+    let name = scene.nameWidth
     let availableWidth = canvas.width - 5 - name
     // Make each matrix cell at least twice as many columns wide as it is rows high, so that it
     // looks roughly square in a terminal.
@@ -42,11 +42,11 @@ enum ReachabilityPanel: Panel {
       let label = width > sender.name.columns ? sender.name : String(sender.name.suffix(1))
       canvas.text(
         left + column * width + (width > 3 ? 1 : 0), top - 1, label,
-        Style(.location(sender.location), .bold))
+        scene.colors[sender].with(.bold))
     }
     for (row, receiver) in nodes.enumerated() {
       let y = top + row * height
-      canvas.text(3, y, receiver.name, Style(.location(receiver.location), .bold), width: name)
+      canvas.phrase(3, y, scene.label(receiver), end: 3 + name)
       for (column, sender) in nodes.enumerated() {
         drawPair(
           scene, from: sender, to: receiver, Size(width: width, height: height), &canvas,
@@ -71,7 +71,7 @@ enum ReachabilityPanel: Panel {
     let style =
       sender.id == receiver.id ? Style(.track) : Style(.location(sender.location), shade: 6)
     guard size.height > 1 else {
-      canvas.put(x, y, "■", Style(style.role))
+      canvas.put(x, y, "■", sender.id == receiver.id ? style : scene.colors[sender])
       return
     }
     for row in 0..<size.height {

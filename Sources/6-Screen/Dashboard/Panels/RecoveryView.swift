@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Plots
 
 /// After a fault has been healed, shows how many keys still have divergent replicas and when those
 /// replicas will converge.
@@ -50,14 +51,8 @@ enum RecoveryView {
       let next = min(all.count - 1, whole + 1)
       let value = Double(all[whole]) + Double(all[next] - all[whole]) * (position - Double(whole))
       let isAhead = position > Double(counts.count - 1)
-      for row in 0..<canvas.height {
-        let low = Double(canvas.height - 1 - row)
-        let filled = Int(((value / top * Double(canvas.height) - low) * 8).rounded())
-        guard filled > 0 else { continue }
-        canvas.put(
-          x, row, canvas.glyphs.column(min(8, filled)),
-          isAhead ? Style(.rule) : Style(.staleArea, shade: 10))
-      }
+      let style = isAhead ? Style(.rule) : Style(.staleArea, shade: 10)
+      canvas.column(x, share: value / top, style)
     }
   }
 

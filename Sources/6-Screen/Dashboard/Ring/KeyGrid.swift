@@ -1,11 +1,12 @@
 import CellUI
 import ClusterSim
+import Formatting
 import Plots
 
 /// Draws the keys as a grid, for placement schemes that have no hash ring. Each tile stands for one
-/// key, and shows the last characters of the owning node's name on that node's color. The color is
-/// bright if the key is moving to another node. If there are more keys than tiles, the tiles show
-/// an evenly spaced sample.
+/// key, and shows the last characters of the owning node's name in that node's color. The tile is
+/// filled if the key is moving to another node, and has a red stroke if the key has lost a replica.
+/// If there are more keys than tiles, the tiles show an evenly spaced sample.
 struct KeyGrid {
   private let marks: RingMarks
   /// How many trailing characters of a node's name each tile shows: the fewest that tell the nodes
@@ -35,19 +36,19 @@ struct KeyGrid {
       let mark = marks.mark(arc)
       let style =
         switch mark {
-        case .plain:
-          Style(.text, on: marks.role(owner), backgroundShade: UInt8(10 + owner.index * 2 % 5))
+        case .plain: marks.style(owner).on(letters == 0 ? .page : .bar)
         case .selected: Style(.strong, [.bold, .reverse])
-        case .moved: Style(marks.role(owner), [.bold, .reverse], shade: UInt8(owner.index * 2 % 5))
+        case .moved: marks.style(owner).with([.bold, .reverse])
         case .down: Style(.failed, [.bold, .reverse])
         }
-      // Use a no-break space. On a terminal without color, an ordinary space on a colored
-      // background would be drawn as a fill pattern.
-      let prefix = mark == .down ? "✗" : "\u{A0}"
-      let name = String(marks.name(owner).suffix(letters))
-      let padding = String(repeating: "\u{A0}", count: tileWidth - 1 - name.count)
+      let name = letters == 0 ? "■" : String(marks.name(owner).suffix(letters))
       let (x, y) = (tile % columns * tileWidth, tile / columns)
-      canvas.text(x, y, prefix + padding + name, style)
+      canvas.text(x, y, name.rightAligned(tileWidth), style)
+      if mark == .down {
+        canvas.put(x, y, "✗", style)
+      } else if marks.hasLostReplica(arc) {
+        canvas.put(x, y, "▎", Style(.failed, on: style.background))
+      }
       canvas.clickable(Rect(x: x, y: y, width: tileWidth, height: 1), .host(owner))
     }
   }

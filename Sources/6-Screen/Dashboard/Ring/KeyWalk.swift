@@ -9,9 +9,8 @@ enum KeyWalk {
 
   static func draw(_ scene: Scene, _ marks: RingMarks, _ canvas: inout Canvas) {
     let (key, space) = (scene.state.followedKey, marks.model.current)
-    canvas.hline(0, 0, canvas.width)
     let positions = RingPositions(scene, marks)
-    canvas.title(nil, "◆ " + (positions?.key ?? key), .soft("clockwise"))
+    canvas.section("◆ " + (positions?.key ?? key), .soft("clockwise"))
     guard let position = scene.simulation.position(ofKey: key, in: space) else { return }
     let walk = marks.model.walk(from: position)
     let nameWidth = walk.reduce(4) { max($0, min(8, marks.label($1.node).columns)) }

@@ -24,8 +24,7 @@ struct KeysInUse {
   /// Draws a title row, and the list below it.
   func drawSection(_ canvas: inout Canvas) {
     let note = canvas.height > keys.count ? "replicas" : "\(canvas.height - 1) of \(keys.count)"
-    canvas.hline(0, 0, canvas.width)
-    canvas.title(nil, "Keys in use", .soft(note))
+    canvas.section("Keys in use", .soft(note))
     canvas.inside(canvas.bounds.inset(left: 1, top: 1)) { draw(&$0) }
   }
 

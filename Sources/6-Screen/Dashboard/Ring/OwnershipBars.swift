@@ -23,19 +23,18 @@ struct OwnershipBars {
     let isShards = marks.model.current.form == .shards
     let rows = canvas.height - 1
     guard rows > 0 else { return }
-    let name = owners.reduce(2) { max($0, min(8, $1.name.columns)) }
+    let name = scene.nameWidth
     let isSplit = owners.count > rows && owners.count <= 2 * rows && canvas.width >= 2 * name + 22
     let height = isSplit ? (owners.count + 1) / 2 : rows
     let count = isSplit ? owners.count : min(owners.count, rows)
     let even = NumberFormat.percent(1 / Double(max(1, marks.model.shares.count)))
     let note =
       count < owners.count
-      ? "\(count) of \(NumberFormat.count(owners.count))" : isShards ? "" : "even: \(even)"
-    canvas.hline(0, 0, canvas.width)
-    canvas.title(
-      nil, !isShards ? "Ownership" : marks.hasLeaders ? "Keys led" : "Keys stored", .soft(note))
-    let middle = owners.firstIndex { $0.id == marks.selected } ?? 0
-    let first = max(0, min(middle - count / 2, owners.count - count))
+      ? "\(count) of \(NumberFormat.count(owners.count))" : isShards ? "" : "\(even) would be even"
+    canvas.section(
+      !isShards ? "Ownership" : marks.hasLeaders ? "Keys led" : "Keys stored", .soft(note))
+    let selected = owners.firstIndex { $0.id == marks.selected } ?? 0
+    let first = DialView.window(count, of: owners.count, around: selected).lowerBound
     let shares = owners.map { share($0.id) }
     let largest = shares.max() ?? 0
     let width = (canvas.width - 1) / (isSplit ? 2 : 1)

@@ -21,21 +21,19 @@ struct OwnershipHistogram {
 
   func draw(_ canvas: inout Canvas) {
     let shares = marks.model.shares
-    canvas.hline(0, 0, canvas.width)
-    canvas.title(nil, "Ownership", .soft("nodes by share"))
+    canvas.section("Ownership", .soft("nodes by share"))
     let (width, axis) = (canvas.width - 2, canvas.height - 1)
     guard width > 0 else { return }
     var counts = Array(repeating: 0, count: min(width, shares.count / 8))
     for share in shares.values { counts[part(of: counts.count, at: share)] += 1 }
     let selected = marks.selected.flatMap { shares[$0] }.map { part(of: counts.count, at: $0) }
     let isDown = marks.selected.map(marks.down.contains) ?? false
-    let highest = counts.max() ?? 1
-    for x in 0..<width {
-      let bin = x * counts.count / width
-      let eighths = (counts[bin] * 8 * (axis - 1) + highest - 1) / highest
-      let style = bin == selected ? Style(isDown ? .failed : .strong) : Style(.soft, shade: 6)
-      for row in 0..<(eighths + 7) / 8 {
-        canvas.put(1 + x, axis - 1 - row, canvas.glyphs.column(min(8, eighths - 8 * row)), style)
+    let highest = Double(counts.max() ?? 1)
+    canvas.inside(canvas.bounds.inset(left: 1, top: 1, bottom: 1)) { plot in
+      for x in 0..<width {
+        let bin = x * counts.count / width
+        let style = bin == selected ? Style(isDown ? .failed : .strong) : Style(.soft, shade: 6)
+        plot.column(x, share: Double(counts[bin]) / highest, style, least: min(1, counts[bin]))
       }
     }
     func label(_ share: Double) -> String {

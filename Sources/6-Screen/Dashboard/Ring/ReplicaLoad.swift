@@ -11,10 +11,9 @@ enum ReplicaLoad {
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
-    canvas.hline(0, 0, canvas.width)
-    canvas.title(nil, "Replica load", .soft("last 30s, ops/s"))
+    canvas.section("Replica load", .soft("last 30s, ops/s"))
     let nodes = scene.nodes.indices.filter { scene.nodes[$0].state != .left }
-    let name = nodes.reduce(2) { max($0, min(8, scene.nodes[$1].name.columns)) }
+    let name = scene.nameWidth
     let rowHeight = max(1, min(5, (canvas.height - 1) / max(1, nodes.count)))
     let work = scene.simulation.work
     let rates = nodes.flatMap { index in
@@ -25,9 +24,7 @@ enum ReplicaLoad {
       let (node, top) = (scene.nodes[index], 1 + row * rowHeight)
       let y = top + rowHeight - 1
       canvas.clickable(y: top, rows: rowHeight, .host(node.id))
-      if index == scene.selected { canvas.put(1, y, "▸", .strong) }
-      canvas.text(
-        2, y, scene.short(node.name, name), Style(.location(node.location), .bold), width: name)
+      NodesPanel.drawName(scene, index, &canvas, 1, y)
       canvas.inside(Rect(x: name + 3, y: top, width: canvas.width - name - 10, height: rowHeight)) {
         drawChart(scene, node, peak, &$0)
       }
@@ -41,20 +38,18 @@ enum ReplicaLoad {
     _ scene: Scene, _ node: HostView, _ peak: Double, _ canvas: inout Canvas
   ) {
     guard canvas.width > 0 else { return }
-    let (rows, role) = (canvas.height, Role.location(node.location))
     for x in 0..<canvas.width {
       let back = OutcomeChart.span * (1 - (Double(x) + 0.5) / Double(canvas.width))
       let second = (scene.now.seconds - back).rounded(.down)
       let ago = max(0, scene.now.second - 1 - Int(second))
-      guard second >= 0, let served = scene.simulation.work.served(node.id, ago: ago) else {
-        canvas.put(x, rows - 1, "▁", Style(.track))
+      let served = second < 0 ? nil : scene.simulation.work.served(node.id, ago: ago)
+      guard let served, served > 0 else {
+        canvas.put(
+          x, canvas.height - 1, served == nil ? "▁" : "·", served == nil ? Style(.track) : .soft)
         continue
       }
-      let eighths = max(1, Int((Double(served) / peak * Double(rows * 8 - 2)).rounded()))
-      for row in 0..<(eighths + 7) / 8 {
-        let glyph = served > 0 ? canvas.glyphs.column(eighths - 8 * row) : "·"
-        canvas.put(x, rows - 1 - row, glyph, served > 0 ? Style(role, shade: 4) : .soft)
-      }
+      let full = 1 - 0.25 / Double(canvas.height)
+      canvas.column(x, share: Double(served) / peak * full, scene.colors[node], least: 1)
     }
   }
 }

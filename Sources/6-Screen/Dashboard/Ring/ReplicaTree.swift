@@ -76,7 +76,7 @@ struct ReplicaTree {
   }
 
   private var rootStyle: Style {
-    Style(leader.map { marks.role($0.host) } ?? (marks.hasLeaders ? .failed : .soft))
+    leader.map { marks.style($0.host) } ?? Style(marks.hasLeaders ? .failed : .soft)
   }
 
   private func drawRoot(_ canvas: inout Canvas) {
@@ -127,9 +127,8 @@ struct ReplicaTree {
   ) {
     let host = scene.simulation.host(member.host)
     if member.host == marks.selected { canvas.put(x, y, "▸", .strong) }
-    let name = Phrase.bold(scene.short(host.name, 8), marks.role(member.host))
     let role = Phrase(" \(member.mark.glyph) \(member.mark.word)", member.mark.style)
-    let end = canvas.phrase(x + 1, y, name + role)
+    let end = canvas.phrase(x + 1, y, scene.label(host, width: 8) + role)
     let note = note ?? .soft(scene.simulation.shortLocationNames[host.location])
     canvas.phraseRight(canvas.width, y, .longest([note], within: canvas.width - end - 1))
     canvas.clickable(y: 0, rows: canvas.height, .host(member.host))

@@ -21,7 +21,7 @@ final class RingCache {
     let names: [String]
     let walk: [RingModel.Stop]
     let start: Double?
-    let bands: [[KeyAccess]]
+    let bands: [RingCircle.Band]
     let radius: Double
     let size: Size
     let palette: Palette
@@ -58,10 +58,7 @@ final class RingCache {
     if let model, model.inputs == inputs { return model.value }
     let value =
       inputs.previewed == nil
-      ? RingModel(simulation)
-      : RingModel(
-        simulation.keySpace(
-          with: scene.previewedSettings))
+      ? RingModel(simulation) : RingModel(simulation.keySpace(with: scene.previewedSettings))
     model = (inputs, value)
     return value
   }

@@ -10,19 +10,18 @@ struct RingCaption {
   /// The ring's caption written as full sentences, most important first.
   let sentences: [Phrase]
   /// The progress of the data transfer in a rebalance, or nil if no data is being transferred.
-  private(set) var progress: Double?
-  /// How many of the first lines form the heading, which the others explain.
-  private(set) var headingLines = 1
+  let progress: Double?
 
-  private init(_ lines: [Phrase], _ sentences: [Phrase]) {
-    (self.lines, self.sentences) = (lines, sentences)
+  /// Without `sentences`, the lines are read as one: `n9 joins: 2 of 5 steps.`
+  private init(_ lines: [Phrase], _ sentences: [Phrase]? = nil, progress: Double? = nil) {
+    (self.lines, self.progress) = (lines, progress)
+    self.sentences = sentences ?? [lines[0] + ":", Array(lines.dropFirst()).joined(", ") + "."]
   }
 
   /// Whether the ring diagram is in its partition view, which shows the keys available to each side
   /// of a network partition.
   static func showsSides(_ scene: Scene) -> Bool {
-    guard scene.situation.isPartitioned else { return false }
-    return scene.ringPreview == nil
+    scene.situation.isPartitioned && scene.ringPreview == nil
   }
 
   init(_ scene: Scene, _ marks: RingMarks) {
@@ -46,21 +45,19 @@ struct RingCaption {
     } else if let rebalance, rebalance.endedAt == nil || marks.down.isEmpty {
       self = Self.rebalance(rebalance, scene, marks)
     } else if let move = marks.shardMove {
+      let keys = max(1, scene.simulation.shards[move.shard - 1].keys)
       self.init(
         [
           .strong("s\(move.shard) moves"), Phrase("group \(move.from) → \(move.to)"),
           .soft(move.state.text),
         ],
-        [
-          .strong("Shard \(move.shard) moves from group \(move.from) to group \(move.to):"),
-          Phrase(move.state.text + "."),
-        ])
-      if move.state == .copying {
-        progress = min(
-          1, Double(move.keys) / Double(max(1, scene.simulation.shards[move.shard - 1].keys)))
-      }
+        progress: move.state == .copying ? min(1, Double(move.keys) / Double(keys)) : nil)
     } else if let movement = scene.simulation.movement {
-      self = Self.reshuffle(movement, scene)
+      // A cluster with replica groups moves whole replicas of shards, rather than single keys.
+      let node = scene.nodes.first { $0.ringRole == .joining || $0.ringRole == .leaving }
+      let what = node.map { "\($0.name) \($0.ringRole == .joining ? "joins" : "leaves")" }
+      let steps = "\(movement.done) of \(counted(movement.total, "step"))"
+      self.init([.strong(what ?? "rebalancing"), .soft(steps)], progress: movement.share)
     } else if marks.marksKey {
       let (key, replicas) = (scene.state.followedKey, RingPanel.replicas(scene, marks))
       let verb = marks.model.current.form == .ring ? " walks clockwise to" : " is stored on"
@@ -86,7 +83,7 @@ struct RingCaption {
       let host = scene.simulation.host(id)
       // Leave the location out of the host's name, because the color already shows it.
       let name = host.kind == .cache ? "cache" : host.kind == .clients ? "clients" : host.name
-      return .bold(name, .location(host.location))
+      return Phrase(name, scene.colors[host].with(.bold))
     }
     let hosts = name(from) + (step.to.map { .soft(" → ") + name($0) } ?? "")
     return RingCaption(
@@ -102,22 +99,14 @@ struct RingCaption {
     let model = marks.model
     let name = Phrase.strong(scene.short(marks.name(node), 8))
     let held = percent(model.shares(replicatedOn: [node]).some)
-    guard model.current.form == .shards else {
-      let share = percent(model.shares[node] ?? 0)
-      let whole = model.current.form == .ring ? "of the ring" : "of the keys"
-      return RingCaption(
-        [name + " owns \(share)", .soft(whole)],
-        [
-          name + .strong(" owns \(share) \(whole)."),
-          Phrase("It is a replica for \(held) of the keys."),
-        ])
+    let replica = Phrase("It is a replica for \(held) of the keys.")
+    var does = " owns " + percent(model.shares[node] ?? 0)
+    var what = model.current.form == .ring ? "of the ring" : "of the keys"
+    if model.current.form == .shards {
+      does = marks.hasLeaders ? " leads" : " is in"
+      what = "\(model.arcs.count(where: marks.isSelected)) of \(counted(model.arcs.count, "shard"))"
     }
-    let count = model.arcs.count(where: marks.isSelected)
-    let verb = marks.hasLeaders ? "leads" : "is in"
-    let shards = "\(count) of \(counted(model.arcs.count, "shard"))"
-    return RingCaption(
-      [name + " \(verb)", .soft(shards)],
-      [name + .strong(" \(verb) \(shards)."), Phrase("It is a replica for \(held) of the keys.")])
+    return RingCaption([name + does, .soft(what)], [name + .strong("\(does) \(what)."), replica])
   }
 
   private static func down(_ scene: Scene, _ marks: RingMarks) -> RingCaption {
@@ -131,7 +120,8 @@ struct RingCaption {
     var sentences: [Phrase] = [.bold(who + ".", .failed)]
     if all < some || some == 0 {
       lines.append(.soft("lost a replica"))
-      sentences.append(Phrase("\(percent(some)) of the keys have a replica down."))
+      let band = marks.model.current.form == .keys ? "" : " (inner band)"
+      sentences.append(Phrase("\(percent(some)) of the keys lost a replica\(band)."))
     }
     if all > 0 {
       lines.append(.bold(all < some ? "\(percent(all)) have none" : "no live replica", .failed))
@@ -153,7 +143,6 @@ struct RingCaption {
     if isGrouped, let common {
       sides.append(Phrase((sides.isEmpty ? "everywhere " : "others ") + common))
     }
-    let list = sides.dropFirst().reduce(sides[0]) { $0 + ", " + $1 }
     // A key counts only if it has both quorums, so name the larger one if they differ.
     let isUneven = storage.usesNumericQuorum && storage.r != storage.w
     let need =
@@ -165,11 +154,9 @@ struct RingCaption {
       default: "primary"
       }
     let adjective = need.hasSuffix("quorum") ? "" : "reachable "
-    var caption = RingCaption(
+    return RingCaption(
       [.soft("keys with a"), .soft(need + ":")] + sides,
-      [.strong("Keys with a \(adjective)\(need):"), list + "."])
-    caption.headingLines = 2
-    return caption
+      [.strong("Keys with a \(adjective)\(need):"), sides.joined(", ") + "."])
   }
 
   private static func rebalance(
@@ -210,22 +197,7 @@ struct RingCaption {
       lines += [Phrase(replicas), .soft(isOver ? "moved" : "move")]
       sentences.append(Phrase("\(replicas) \(isOver ? "moved" : "to move")."))
     }
-    var caption = RingCaption(lines, sentences)
-    if !isOver { caption.progress = rebalance.progress.share }
-    return caption
-  }
-
-  /// Returns the caption for a node that is joining or leaving a cluster with replica groups. Such
-  /// a cluster moves whole shard replicas between nodes, rather than individual keys.
-  private static func reshuffle(_ movement: MovementView, _ scene: Scene) -> RingCaption {
-    let node = scene.nodes.first { $0.ringRole == .joining || $0.ringRole == .leaving }
-    let what =
-      node.map { "\($0.name) \($0.ringRole == .joining ? "joins" : "leaves")" } ?? "rebalancing"
-    let steps = "\(movement.done) of \(counted(movement.total, "step"))"
-    var caption = RingCaption(
-      [.strong(what), .soft(steps)], [.strong(what + ":"), Phrase(steps + " done.")])
-    caption.progress = movement.share
-    return caption
+    return RingCaption(lines, sentences, progress: isOver ? nil : rebalance.progress.share)
   }
 }
 

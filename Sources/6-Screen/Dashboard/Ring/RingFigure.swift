@@ -4,18 +4,17 @@ import Formatting
 import Plots
 
 /// Draws the key space as a circle. Each arc is labeled with the name of the node that owns it, and
-/// has that node's color. The inside of the circle shows the clockwise search for
-/// one key's replicas. During a partition, the inside instead has a concentric ring for each
-/// location, which shows the keys that the location's clients can use. A ring whose arcs are too
-/// short to tell apart is dim, with ticks where the marked arcs are.
+/// has that node's color. The inside of the circle shows the clockwise search for one key's
+/// replicas, and a band along the keys that have lost a replica. During a partition, it instead has
+/// a band for each location, which shows the keys that the location's clients can use. A ring whose
+/// arcs are too short to tell apart is gray, with ticks where the marked arcs are.
 struct RingFigure {
   private let scene: Scene
   private let marks: RingMarks
   private var model: RingModel { marks.model }
   private let circle: RingCircle
-  /// The indexes of the locations that are drawn as concentric rings inside the main circle during
-  /// a network partition, outermost first.
-  let bands: [Int]
+  /// Whether there is a band for each location.
+  let showsSides: Bool
   private let hasLegend: Bool
   /// On a ring with positions, each label stands at its token instead of the middle of its arc.
   private let positions: RingPositions?
@@ -31,13 +30,18 @@ struct RingFigure {
     let name = scene.nodes.reduce(2) { max($0, $1.name.columns) } + digits
     // If the panel is wide, leave a margin around the ring for labels such as `n2→n9`.
     let margin = size.width >= 60 ? 2 * name + 4 : name + 2
-    let hasBands = RingCaption.showsSides(scene) && Self.legend(scene, width: legendWidth) != nil
+    var bands: [RingCircle.Band] = []
+    let isPartitioned = RingCaption.showsSides(scene)
+    if isPartitioned, Self.legend(scene, width: legendWidth) != nil {
+      bands = scene.keyAccess.map { .access($0) }
+    } else if !isPartitioned, !marks.down.isEmpty {
+      bands = [.lostReplicas(marks.model.arcs.map(marks.hasLostReplica))]
+    }
     guard
       let circle = RingCircle(
-        marks, size, margin: min(margin, max(4, size.width / 6)),
-        bands: hasBands ? scene.keyAccess : [])
+        marks, size, margin: min(margin, max(4, size.width / 6)), bands: bands)
     else { return nil }
-    (self.circle, bands) = (circle, Array(circle.bands.indices))
+    (self.circle, showsSides) = (circle, isPartitioned && !circle.bands.isEmpty)
   }
 
   /// Returns the legend of the inner bands, or nil if it doesn't fit.
@@ -50,9 +54,8 @@ struct RingFigure {
     let locations = scene.simulation.shortLocationNames.enumerated().map {
       Phrase.bold($1, .location($0))
     }
-    let names = locations.reduce(Phrase()) { $0 + ($0.isEmpty ? "" : .soft(", ")) + $1 }
     var wordings = ["keys as seen from (outer band first) ", "bands, inward: ", "bands: "]
-      .map { Phrase.soft($0) + names }
+      .map { Phrase.soft($0) + locations.joined(.soft(", ")) }
     if locations.count == 2 {
       wordings.insert(
         .soft("outer band ") + locations[0] + .soft(", inner ") + locations[1], at: 1)
@@ -69,20 +72,14 @@ struct RingFigure {
   }
 
   /// Whether the replicas of the followed key are numbered inside the ring.
-  var numbersReplicas: Bool {
-    model.current.form == .ring && bands.isEmpty && hasWalk && !circle.isDense
-  }
+  var numbersReplicas: Bool { model.current.form == .ring && hasWalk && !circle.isDense }
 
-  /// Whether the circle is so small that the caption fills its interior.
-  private var isSmall: Bool { circle.outer < 26 }
-  /// Whether the followed key's walk is drawn inside the circle. If not, the key is marked on the
-  /// circumference.
-  private var hasWalk: Bool { hasLegend && !isSmall }
+  /// Whether the followed key's walk is drawn inside the circle. It isn't if the caption fills the
+  /// interior, and the key is then marked on the circumference.
+  private var hasWalk: Bool { hasLegend && !showsSides && circle.innermost >= 22 }
 
   /// The number of columns that are free for text in the middle of the ring.
-  var freeColumns: Int {
-    Int(hasWalk || !bands.isEmpty ? circle.innermost : circle.inner) - 1
-  }
+  var freeColumns: Int { Int(hasWalk ? circle.walkRadius : circle.innermost) - 1 }
 
   private var keyPosition: Double? {
     guard !scene.hidesFollowedKey else { return nil }
@@ -90,7 +87,7 @@ struct RingFigure {
   }
 
   func draw(_ canvas: inout Canvas) {
-    let walk = bands.isEmpty && hasWalk ? keyPosition.map(model.walk) ?? [] : []
+    let walk = hasWalk ? keyPosition.map(model.walk) ?? [] : []
     let inputs = RingCache.PictureInputs(
       arcs: model.arcs, marks: marks.all, selected: marks.marksKey ? nil : marks.selected,
       names: scene.nodes.map(\.name), walk: walk, start: keyPosition, bands: circle.bands,
@@ -101,7 +98,7 @@ struct RingFigure {
     {
       put("●", at: circle.cell(position, (circle.inner + circle.outer) / 2), &canvas)
     }
-    guard bands.isEmpty, let position = keyPosition else { return }
+    guard !showsSides, let position = keyPosition else { return }
     for key in hasWalk ? KeysInUse(scene, marks)?.keys ?? [] : [] {
       guard let position = scene.simulation.position(ofKey: key, in: model.current) else {
         continue
@@ -188,7 +185,7 @@ struct RingFigure {
       let number = "s\(shard.index + 1)"
       guard let owner else { return [Phrase((mark == .down ? "✗" : "") + number, style)] }
       let leader = Phrase(mark == .down ? owner : "★" + owner, style)
-      return isSmall ? [leader] : [.soft(number + " ") + leader, leader]
+      return circle.outer < 26 ? [leader] : [.soft(number + " ") + leader, leader]
     }
     let name = Phrase(owner ?? "", style)
     let change = arc.previousOwner.map {

@@ -9,7 +9,7 @@ extension RingMarks {
       scene.state.marksKey && !scene.hidesFollowedKey
       ? scene.simulation.position(ofKey: scene.state.followedKey, in: model.current) : nil
     self.init(
-      model, scene.simulation, nodes: scene.nodes,
+      model, scene.simulation, nodes: scene.nodes, colors: scene.colors,
       selected: scene.selected.map { scene.nodes[$0].id }, keyPosition: key)
   }
 

@@ -43,7 +43,7 @@ enum RingPanel: Panel {
       if marks.model.target.form == .keys {
         picture.inside(area.inset(left: 1, right: 1)) { KeyGrid(marks, $0.bounds.size).draw(&$0) }
       } else if let figure = RingFigure(scene, marks, area.size, legendWidth: size.width) {
-        hasBands = !figure.bands.isEmpty
+        hasBands = figure.showsSides
         picture.inside(area) { part in
           figure.draw(&part)
           // The sentence above the picture says the same, so bands needn't give way to a caption.
@@ -89,7 +89,7 @@ enum RingPanel: Panel {
     }
     if let keys { return canvas.inside(below.inset(left: 1)) { keys.draw(&$0) } }
     guard hasKeyRow else { return }
-    let legend = figure?.bands.isEmpty == false ? RingFigure.legend(scene, width: width) : nil
+    let legend = figure?.showsSides == true ? RingFigure.legend(scene, width: width) : nil
     let isNumbered = figure?.numbersReplicas ?? false
     canvas.phrase(
       1, canvas.height - 1, legend ?? keyRow(scene, marks, isNumbered: isNumbered, width: width))
@@ -147,7 +147,11 @@ enum RingPanel: Panel {
     // The caption is drawn inside the circle. Limit its height, because the circle is too narrow
     // for text near the top and bottom.
     let rows = max(4, width / 3)
-    var lines = Array(caption.lines.prefix(rows))
+    let wrapped = caption.lines.flatMap { line -> [Phrase] in
+      guard line.parts.count == 1, line.columns > width + 2 else { return [line] }
+      return TextWrap.lines(line.text, width: width).map { Phrase($0, line.parts[0].style) }
+    }
+    var lines = wrapped.count <= rows ? wrapped : Array(caption.lines.prefix(rows))
     if let progress = caption.progress {
       lines.append(progressBar(progress, width: min(20, width - 5)))
     }
@@ -155,9 +159,11 @@ enum RingPanel: Panel {
       lines += key
     }
     let top = (canvas.height - lines.count) / 2
+    // On the smallest rings, it is better to cover some dots than to cut a word.
+    let limit = max(14, width + 2)
     for (row, line) in lines.enumerated() {
-      let x = (canvas.width - min(width + 2, line.columns) + 1) / 2
-      canvas.phrase(x, top + row, line, end: x + width + 2)
+      let x = (canvas.width - min(limit, line.columns) + 1) / 2
+      canvas.phrase(x, top + row, line, end: x + limit)
     }
   }
 
@@ -166,11 +172,11 @@ enum RingPanel: Panel {
   private static func drawWrapped(_ caption: RingCaption, _ canvas: inout Canvas) {
     var (x, y) = (0, 0)
     var lines = caption.lines
-    if lines.count > 2, caption.headingLines == 1 { lines[0] += .soft(":") }
+    let heading = lines.firstIndex { $0.text.hasSuffix(":") }
+    if lines.count > 2, heading == nil { lines[0] += .soft(":") }
     lines += caption.progress.map { [progressBar($0, width: 12)] } ?? []
     for (index, line) in lines.enumerated() {
-      let endsLongHeading = index > 1 && index == caption.headingLines
-      if x > 0, endsLongHeading || x + line.columns > canvas.width { (x, y) = (0, y + 1) }
+      if x > 0, index - 1 == heading || x + line.columns > canvas.width { (x, y) = (0, y + 1) }
       x = canvas.phrase(x, y, line) + 1
     }
   }
@@ -196,10 +202,9 @@ enum RingPanel: Panel {
         space.ranges[space.index(at: $0)].replicas
       }
       ?? scene.simulation.replicas(ofKey: key)
-    return replicas.enumerated().reduce("") { phrase, replica in
-      phrase + Phrase(phrase.isEmpty ? "" : " ") + .strong(replica.element == leader ? "★" : "")
-        + .strong(isNumbered ? "\(replica.offset + 1):" : "") + marks.label(replica.element)
-    }
+    return replicas.enumerated().map { rank, node in
+      .strong((node == leader ? "★" : "") + (isNumbered ? "\(rank + 1):" : "")) + marks.label(node)
+    }.joined(" ")
   }
 
   /// Returns the line below the picture, which lists the replicas of the followed key. It explains

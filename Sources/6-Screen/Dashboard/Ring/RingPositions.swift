@@ -36,10 +36,7 @@ struct RingPositions {
   var replicas: Phrase {
     let start = scene.simulation.position(ofKey: scene.state.followedKey, in: marks.model.current)
     let stops = (start.map(marks.model.walk) ?? []).filter { $0.rank != nil }
-    return stops.reduce(Phrase()) { list, stop in
-      list + Phrase(list.isEmpty ? "" : ", ") + marks.label(stop.node)
-        + Phrase(" (\(position(stop.position)))")
-    }
+    return stops.map { marks.label($0.node) + " (\(position($0.position)))" }.joined(", ")
   }
 
   /// The positions that change their owner, if they are one range.

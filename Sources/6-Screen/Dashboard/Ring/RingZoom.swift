@@ -56,7 +56,6 @@ struct RingZoom {
     for section in Section.allCases {
       guard let height = heights[section] else { continue }
       canvas.inside(Rect(x: 0, y: y, width: canvas.width, height: height)) { part in
-        part.hline(0, 0, part.width)
         switch section {
         case .ownership:
           guard let histogram = OwnershipHistogram(marks, rows: height) else {
@@ -66,12 +65,12 @@ struct RingZoom {
           histogram.draw(&part)
         case .streaming: drawStreaming(&part)
         case .bands:
-          part.title(nil, "Keys as clients see them")
+          part.section("Keys as clients see them")
           part.phrase(2, 1, .longest(RingFigure.bandNames(scene), within: part.width - 2))
           part.phrase(1, 2, RingFigure.bandColors(scene))
         case .key where marks.model.current.form == .ring: KeyWalk.draw(scene, marks, &part)
         case .key:
-          part.title(nil, "◆ " + scene.state.followedKey)
+          part.section("◆ " + scene.state.followedKey)
           part.phrase(2, 1, .soft("is stored on ") + RingPanel.replicas(scene, marks))
         case .keysInUse: keys?.drawSection(&part)
         case .load: ReplicaLoad.draw(scene, &part)
@@ -85,7 +84,7 @@ struct RingZoom {
   private func drawStreaming(_ canvas: inout Canvas) {
     guard let rebalance = RingModel.rebalance(scene.simulation) else { return }
     let progress = rebalance.progress
-    canvas.title(nil, rebalance.endedAt == nil ? "Streaming" : "Streamed")
+    canvas.section(rebalance.endedAt == nil ? "Streaming" : "Streamed")
     let text = "  \(NumberFormat.count(progress.done)) of \(counted(progress.total, "replica"))"
     let width = canvas.width - 3 - text.columns
     canvas.phrase(2, 1, RingPanel.progressBar(progress.share, width: width) + .soft(text))

@@ -37,6 +37,6 @@ extension Theme {
   /// color.
   private static let slotRoles: [Role] = [
     .page, .bar, .chip, .rule, .soft, .text, .text, .strong,
-    .failed, .stale, .stale, .fresh, .location1, .location1, .location2, .location3,
+    .failed, .stale, .stale, .fresh, .location3, .location1, .location2, .location3,
   ]
 }

@@ -95,40 +95,16 @@ public struct CacheChart {
       // A few misses among many hits still get a sliver.
       if rates[0] > 0.02 * top { heights[0] = max(heights[0], 0.125) }
       for row in 0..<canvas.height {
-        drawCell(x, canvas.height - 1 - row, low: Double(row), heights, &canvas)
+        // The hits get brighter toward the top.
+        let level = (Double(row) + 0.5) / Double(canvas.height)
+        let layers = Self.layers.enumerated().map { index, layer -> Canvas.Layer in
+          (
+            heights[index], layer.role,
+            layer.role == .freshArea ? UInt8(3 + 11 * level * level) : layer.shade
+          )
+        }
+        canvas.stack(layers, x: x, row: row)
       }
     }
-  }
-
-  /// A cell has two colors, so it shows the two largest of the layers and the space above them.
-  private func drawCell(
-    _ x: Int, _ y: Int, low: Double, _ heights: SIMD4<Double>, _ canvas: inout Canvas
-  ) {
-    var bottom = 0.0
-    var parts: [(layer: Int?, size: Double)] = []
-    for layer in 0...Self.layers.count {
-      let isSpace = layer == Self.layers.count
-      let top = isSpace ? Double.infinity : bottom + heights[layer]
-      let size = min(top, low + 1) - max(bottom, low)
-      if size >= 1.0 / 16 { parts.append((isSpace ? nil : layer, size)) }
-      bottom = top
-    }
-    while parts.count > 2 {
-      parts.remove(at: parts.indices.min { parts[$0].size < parts[$1].size }!)
-    }
-    guard let first = parts.first, let layer = first.layer else { return }
-    let height = (low + 0.5) / Double(canvas.height)
-    func color(_ layer: Int) -> (role: Role, shade: UInt8) {
-      let (role, shade, _) = Self.layers[layer]
-      return (role, role == .freshArea ? UInt8(3 + 11 * height * height) : shade)
-    }
-    let (lower, upper) = (color(layer), parts.dropFirst().first?.layer.map(color))
-    let share = first.size / parts.reduce(0) { $0 + $1.size }
-    let eighths = parts.count == 1 ? 8 : max(1, min(7, Int((share * 8).rounded())))
-    canvas.put(
-      x, y, canvas.glyphs.column(eighths),
-      Style(
-        lower.role, on: upper?.role ?? .page, shade: lower.shade, backgroundShade: upper?.shade ?? 0
-      ))
   }
 }

@@ -104,19 +104,7 @@ struct PolarGrid {
 
   /// The direction of a point, as a fraction of a full turn clockwise from the top.
   static func turns(_ x: Double, _ y: Double) -> Double {
-    let (long, short) = (max(x.magnitude, y.magnitude), min(x.magnitude, y.magnitude))
-    guard long > 0 else { return 0 }
-    let ratio = short / long
-    let square = ratio * ratio
-    // This arctangent approximation (Abramowitz and Stegun, 4.4.49) is accurate to 1e-5. That is
-    // far finer than the resolution of the ring, which is drawn with braille dots.
-    let angle =
-      ratio
-      * (0.999866 + square
-        * (-0.3302995 + square * (0.180141 + square * (-0.085133 + square * 0.0208351))))
-      / (2 * Double.pi)
-    let fromTop = y.magnitude >= x.magnitude ? angle : 0.25 - angle
-    let half = y <= 0 ? fromTop : 0.5 - fromTop
-    return x >= 0 ? half : 1 - half
+    let turns = atan2(x, -y) / (2 * .pi)
+    return turns < 0 ? turns + 1 : turns
   }
 }

@@ -1,7 +1,7 @@
 import CellUI
 import ClusterSim
 
-/// The dots of the ring: its arcs, and inside them either a key's walk or a band for each location.
+/// The dots of the ring: its arcs, and inside them thin bands and a key's walk.
 /// Radii are in braille dots.
 public struct RingCircle {
   /// The cells that have been drawn.
@@ -9,6 +9,14 @@ public struct RingCircle {
     fileprivate let inks: [Point: PolarGrid.Ink]
     /// The cells of the arcs that have an owner.
     public let owners: [(cell: Point, node: NodeID)]
+  }
+
+  /// What a band inside the ring shows.
+  public enum Band: Equatable {
+    /// What one location's clients get from each key.
+    case access([KeyAccess])
+    /// For each arc, whether a replica of its keys is down.
+    case lostReplicas([Bool])
   }
 
   private let marks: RingMarks
@@ -19,30 +27,28 @@ public struct RingCircle {
   public let inner: Double
   /// Whether the ring's arcs are too short to tell apart.
   public let isDense: Bool
-  /// For each band, outermost first, what its location's clients get from each key.
-  public let bands: [[KeyAccess]]
+  /// The bands, outermost first.
+  public let bands: [Band]
 
   /// Returns nil if the circle doesn't fit. The bands are left out if they don't.
   ///
   /// - Parameter margin: The columns to leave free on each side.
-  public init?(_ marks: RingMarks, _ size: Size, margin: Int, bands: [[KeyAccess]]) {
+  public init?(_ marks: RingMarks, _ size: Size, margin: Int, bands: [Band]) {
     self.marks = marks
     dial = PolarGrid(size: size)
     outer = dial.radius(leaving: margin)
     guard outer >= 14 else { return nil }
-    inner = outer - max(3.6, outer * 0.14)
-    isDense = Double(marks.model.arcs.count) * 3 > outer * 2 * .pi
     self.bands = outer >= 12 + 6 * Double(bands.count) ? bands : []
+    // A small ring gets thinner, so that the caption still fits inside a band.
+    inner = outer - (outer < 24 && !self.bands.isEmpty ? 2.6 : max(3.6, outer * 0.14))
+    isDense = Double(marks.model.arcs.count) * 3 > outer * 2 * .pi
   }
 
-  /// The radial distance between the concentric rings inside the main circle. Each of these rings
-  /// represents a location. A character cell has only one color, so two rings must not share a
-  /// cell.
-  private var bandStep: Double { 4.4 }
-  public var walkRadius: Double { inner - 4 }
-  private func radius(ofBand band: Int) -> Double { inner - bandStep * Double(band + 1) + 0.7 }
-  /// The radius of the last band, or of the walk if there are no bands.
-  public var innermost: Double { bands.indices.last.map(radius(ofBand:)) ?? walkRadius }
+  /// A character cell has only one color, so bands lie more than a cell's height apart.
+  private func radius(ofBand band: Int) -> Double { inner - 4.4 * Double(band + 1) + 0.7 }
+  /// The radius of the last band, or the inner one of the arcs if there are no bands.
+  public var innermost: Double { bands.indices.last.map(radius(ofBand:)) ?? inner }
+  public var walkRadius: Double { innermost - 4 }
 
   /// The cell at an angle, in turns from the top, and a radius.
   public func cell(_ turns: Double, _ radius: Double) -> Point { dial.cell(turns, radius) }
@@ -63,21 +69,23 @@ public struct RingCircle {
     let arcMarks = marks.all
     let thickness = canvas.glyphs == .braille ? 0.9 : 1.3
     let gaps = isDense ? [] : gaps(arcMarks, canvas.palette)
-    // Without color, the selection stands out by its thickness.
-    let plainInner = canvas.palette.depth == .mono ? inner + 1.2 : inner
+    // Without color, marked arcs stand out by being thicker and brighter than the others.
+    let isMono = canvas.palette.depth == .mono
+    let plainInner = isMono ? min(inner + 1.2, outer - 2) : inner
     let ticks = isDense ? RingTicks(model.arcs, arcMarks, slots: Int(1 / (1.4 * dot))) : nil
-    return dial.draw(innermost - thickness...outer + 1, &canvas) { turns, radius in
+    let bandInks = bands.map(inks)
+    return dial.draw(walkRadius - 1...outer + 1, &canvas) { turns, radius in
       if radius >= inner {
         let index = model.index(at: turns)
-        if let ticks { return denseInk(index, ticks.mark(at: turns), radius) }
+        if let ticks { return denseInk(ticks.mark(at: turns), radius) }
         guard ((arcMarks[index] == .plain ? plainInner : inner)...outer).contains(radius),
           Self.distance(from: turns, to: model.arcs[index].end) >= gaps[index]
         else { return nil }
-        return arcInk(index, arcMarks[index])
+        return arcInk(index, arcMarks[index], plain: isMono ? .dim : [])
       }
       if let band = bands.indices.first(where: { abs(radius - self.radius(ofBand: $0)) < thickness }
       ) {
-        return bandInk(band, turns)
+        return bandInks[band](turns)
       }
       let isOnWalk =
         abs(radius - walkRadius) < 0.55 && Self.distance(from: start, to: turns) <= walked
@@ -109,21 +117,21 @@ public struct RingCircle {
     }
   }
 
-  private func arcInk(_ index: Int, _ mark: RingMarks.Mark) -> PolarGrid.Ink {
+  private func arcInk(_ index: Int, _ mark: RingMarks.Mark, plain: Attributes = []) -> PolarGrid.Ink
+  {
     let owner = model.arcs[index].owner
     let ascii: Unicode.Scalar = ["o", ":", "+", "="][(owner?.index ?? 0) % 4]
-    var ink = ink(mark) ?? PolarGrid.Ink(style: marks.style(owner), ascii: ascii)
+    var ink = ink(mark) ?? PolarGrid.Ink(style: marks.style(owner).with(plain), ascii: ascii)
     ink.arc = index
     return ink
   }
 
-  private func denseInk(_ index: Int, _ mark: RingMarks.Mark, _ radius: Double) -> PolarGrid.Ink? {
+  private func denseInk(_ mark: RingMarks.Mark, _ radius: Double) -> PolarGrid.Ink? {
     if var tick = ink(mark) {
       (tick.weight, tick.isAlone) = (4, true)
       return tick
     }
-    guard radius <= outer else { return nil }
-    return PolarGrid.Ink(style: Style(marks.role(model.arcs[index].owner), shade: 9), ascii: ".")
+    return radius <= outer ? PolarGrid.Ink(style: Style(.soft, shade: 9), ascii: ".") : nil
   }
 
   private func ink(_ mark: RingMarks.Mark) -> PolarGrid.Ink? {
@@ -134,8 +142,20 @@ public struct RingCircle {
     }
   }
 
-  private func bandInk(_ location: Int, _ turns: Double) -> PolarGrid.Ink? {
-    let access = bands[location]
+  /// Returns a function that gives a band's ink at an angle.
+  private func inks(of band: Band) -> (Double) -> PolarGrid.Ink? {
+    switch band {
+    case .access(let access): return { accessInk(access, $0) }
+    case .lostReplicas(let isLost):
+      let ink = PolarGrid.Ink(style: Style(.failed), ascii: "-")
+      guard isDense else { return { isLost[model.index(at: $0)] ? ink : nil } }
+      let ticks = RingTicks(
+        model.arcs, isLost.map { $0 ? .down : .plain }, slots: Int(1 / (6 * dot)))
+      return { ticks.mark(at: $0) == .down ? ink : nil }
+    }
+  }
+
+  private func accessInk(_ access: [KeyAccess], _ turns: Double) -> PolarGrid.Ink? {
     let ranges = model.current.ranges
     // On a dense ring, one key stands for a few dots. A vote among them would hide the minority.
     let first = model.current.index(

@@ -16,9 +16,7 @@ public struct RingMarks {
   /// The shard that is being moved to another group.
   public let shardMove: ShardMoveView?
   private let nodes: [NodeID: HostView]
-  /// Each node's position among the nodes of its location.
-  private var ranks: [NodeID: Int] = [:]
-  private let locations: Int
+  private let colors: NodeColors
   /// The key ranges from the followed key to its last replica, if those are marked instead of the
   /// selected node's.
   private let walked: Set<Int>?
@@ -30,22 +28,17 @@ public struct RingMarks {
   /// - Parameter keyPosition: Where the followed key lies, if it is to be marked instead of the
   ///   selected node.
   public init(
-    _ model: RingModel, _ simulation: Simulation, nodes: [HostView], selected: NodeID?,
+    _ model: RingModel, _ simulation: Simulation, nodes: [HostView], colors: NodeColors,
+    selected: NodeID?,
     keyPosition: Double?
   ) {
-    (self.model, self.selected) = (model, selected)
+    (self.model, self.colors, self.selected) = (model, colors, selected)
     down = NodeSet(nodes.filter { $0.state == .killed || $0.state == .frozen }.map(\.id))
     hasLeaders = simulation.settings.storage.engine != .multiPrimary
     shardMove = simulation.shardMoves.last.flatMap { $0.isOver ? nil : $0 }
     self.nodes = Dictionary(uniqueKeysWithValues: nodes.map { ($0.id, $0) })
     walked = (model.movedShare == 0 ? keyPosition : nil).map { position in
       Set(([position] + model.walk(from: position).map(\.position)).map(model.current.index))
-    }
-    locations = 1 + (nodes.map(\.location).max() ?? 0)
-    var counts = Array(repeating: 0, count: locations)
-    for node in nodes {
-      ranks[node.id] = counts[node.location]
-      counts[node.location] += 1
     }
   }
 
@@ -70,6 +63,12 @@ public struct RingMarks {
     return model.movedShare == 0 && isLit(arc) ? .selected : .plain
   }
 
+  /// Whether a replica of an arc's keys is down. That is true of more arcs than a dead node owns,
+  /// because it also stores the keys of the arcs before its own.
+  public func hasLostReplica(_ arc: RingModel.Arc) -> Bool {
+    model.current.ranges[model.current.index(at: arc.end)].replicas.contains(where: down.contains)
+  }
+
   private func isLit(_ arc: RingModel.Arc) -> Bool {
     walked?.contains(arc.range) ?? isSelected(arc)
   }
@@ -86,12 +85,6 @@ public struct RingMarks {
 
   /// A node's own color, or a neutral one if there is no node.
   public func style(_ node: NodeID?) -> Style {
-    guard let node, let host = nodes[node], let rank = ranks[node] else { return .soft }
-    return Style(node: rank, inLocation: host.location, of: locations)
-  }
-
-  /// The color of a node's location, or a neutral one if there is no node.
-  public func role(_ node: NodeID?) -> Role {
-    node.flatMap { nodes[$0] }.map { .location($0.location) } ?? .soft
+    node.flatMap { nodes[$0] }.map { colors[$0] } ?? .soft
   }
 }

@@ -9,9 +9,7 @@ import Studies
 /// The main loop of the dashboard: the only place where wall time, key presses, the session and the
 /// screen come together.
 package final class DashboardSession: Session {
-  var theme: ThemeStore.Entry { didSet { palette = nil } }
-  /// The theme as the terminal shows it, once a frame has been drawn with it.
-  private var palette: Palette?
+  var theme: ThemeStore.Entry
   /// Whether to pick a light or dark theme to match the terminal's background. This is true if the
   /// user has not chosen a theme.
   package var followsBackground = false
@@ -256,8 +254,7 @@ package final class DashboardSession: Session {
     swap(&grid, &spare)
     grid.clear(terminal.size)
     var canvas = Canvas(grid: consume grid, glyphs: terminal.glyphs)
-    if palette?.depth != terminal.depth { palette = Palette(theme.theme, terminal.depth) }
-    canvas.palette = palette!
+    canvas.palette = Palette(theme.theme, terminal.depth)
     do {
       let scene = Scene(
         timeline.simulation, state, status: status, lesson: activeLesson?.runner,
