@@ -172,7 +172,7 @@ import Testing
     live.command("lesson a-million-people")
     live.play(typed(word))
     #expect(
-      live.state.lessonStep.estimate.text == word
+      live.state.lessonStep.typed.text == word
         && live.session.activeLesson?.runner.stage == .asking)
   }
 

@@ -1,10 +1,15 @@
 import ClusterSim
 
-extension Simulation {
-  /// The other key, if there is no traffic and the requests so far have used exactly one other.
-  public func secondKey(besides key: String) -> String? {
-    let others = Set(pastActions.compactMap(\.action.requestedKey)).subtracting([key])
-    return !settings.workload.hasTraffic && others.count == 1 ? others.first : nil
+extension MessageQuery {
+  /// The query of the key that shares this one's diagram. There is one if the run has no traffic, and
+  /// its requests so far have used exactly one other key.
+  public func ofSecondKey(in run: Simulation) -> MessageQuery? {
+    guard case .key(let key) = subject, !isFocused, !run.settings.workload.hasTraffic else {
+      return nil
+    }
+    let others = Set(run.pastActions.compactMap(\.action.requestedKey)).subtracting([key])
+    guard others.count == 1, let other = others.first else { return nil }
+    return MessageQuery(.key(other), from: from, until: until)
   }
 }
 

@@ -102,7 +102,31 @@ extension Lesson.Step {
       || (changes.begun + changes.others).contains { change in
         asked.contains { $0.isEquivalent(change, in: simulation) }
       }
-      || !changes.ended.isEmpty && asked.contains(where: \.endsFaults)
+      || !changes.ended.isEmpty && asked.contains(where: \.endsFault)
+  }
+
+  /// Whether the step's instructions include an action that the learner has taken. A step that kills
+  /// a node and then restarts it undoes its own goal on the way.
+  func asks(for action: Action, in simulation: Simulation) -> Bool {
+    isGuided
+      && act.map(\.action).contains { asked in
+        if action.isOperation { return asked.verb == action.verb }
+        guard asked.endsFault, action.endsFault else {
+          return asked.isEquivalent(action, in: simulation)
+        }
+        return simulation.faults.contains {
+          $0.endedAt == simulation.now && action.ends($0) && asked.ends($0)
+        }
+      }
+  }
+
+  /// The active faults that the step asks to end next. Empty if it names none of them.
+  public func faultsToHeal(in simulation: Simulation) -> [FaultTimeline] {
+    let active = isGuided ? simulation.activeFaultTimelines : []
+    let repairs = act.filter { active.contains(where: $0.action.ends) }
+    return active.filter { fault in
+      repairs.contains { $0.at == repairs[0].at && $0.action.ends(fault) }
+    }
   }
 
   /// The servers that the step's goals mention by name. If the step asks for an action on one of
@@ -134,7 +158,7 @@ extension Lesson.Step {
       guard let index else { return .did(change) }
       asked.remove(at: index)
     }
-    return asked.contains(where: \.endsFaults) ? nil : changes.ended.first.map { .ended($0) }
+    return asked.contains(where: \.endsFault) ? nil : changes.ended.first.map { .ended($0) }
   }
 }
 
@@ -147,9 +171,12 @@ extension Action {
     }
   }
 
-  fileprivate var endsFaults: Bool {
+  /// Whether the action ends this fault.
+  func ends(_ fault: FaultTimeline) -> Bool {
     switch self {
-    case .heal, .recover, .restart, .thaw: true
+    case .heal(let number?): fault.number == number
+    case .heal: fault.action.record?.undo == "heal"
+    case .restart(let host), .thaw(let host), .recover(let host): fault.action.host == host
     default: false
     }
   }

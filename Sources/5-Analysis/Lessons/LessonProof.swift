@@ -106,6 +106,7 @@ public struct LessonProof: Equatable, Sendable {
       let delay = SimDuration.seconds(Double(1 + seedIndex * 2 % 5))
       while let step = runner.step {
         let name = "step \(runner.stepIndex + 1), seed \(seed)"
+        if step.asksAboutReplay { checkReplay(runner, name) }
         if step.endsWithAnswer {
           try Self.answerCorrectly(&runner, &simulation)
           continue
@@ -170,6 +171,18 @@ public struct LessonProof: Equatable, Sendable {
   ) throws(ActionError) {
     runner.predict(runner.step?.estimate.map { .number($0.answer) } ?? .skipped)
     if let fresh = try runner.next(in: simulation) { simulation = fresh }
+  }
+
+  /// Checks a step's question and conclusion against the replay of the solutions so far.
+  private mutating func checkReplay(_ runner: LessonRunner, _ name: String) {
+    var runner = runner
+    runner.predict(.skipped)
+    trials += 1
+    guard let replay = runner.replays.first?.simulation else { return }
+    recordMeasurements(runner, replay, name)
+    if let miss = runner.step?.expectation?.miss(in: replay, since: runner.since) {
+      problems.append("\(name): `expect` does not hold in the replay: \(miss)")
+    }
   }
 
   /// Tells the author if a solution that fails would work with pauses between its actions.

@@ -1,11 +1,14 @@
 import ClusterSim
+import Formatting
 import ScenarioFiles
 
 extension Lesson {
   /// The index of the step whose picture the last page shows.
   var pictureStep: Int? {
     if let ending { return ending == 0 ? nil : ending - 1 }
-    return steps.lastIndex { $0.diagram != nil || $0.design != nil || $0.comparesTwin }
+    return steps.lastIndex {
+      $0.diagram != nil || $0.design != nil || $0.comparesTwin || !$0.replays.isEmpty
+    }
       ?? steps.lastIndex { $0.predict != nil } ?? steps.lastIndex { !$0.isOnWhiteboard }
   }
 }
@@ -42,5 +45,20 @@ extension LessonRunner {
   /// The estimates whose answers the learner has seen.
   public var knownEstimates: [Estimate] {
     lesson.steps.prefix(results.count).compactMap(\.estimate)
+  }
+}
+
+extension PublishedResult {
+  func ownFigure(in simulation: Simulation, since start: Simulation) -> String {
+    let words = yours.text(in: simulation, since: start)
+    guard let metric = shareOfWrites, let count = metric.value(in: simulation, since: start) else {
+      return words
+    }
+    var writes = Int(simulation.metrics.total.writeLatency.count)
+    if case .measured(_, .part(_, .step)) = metric {
+      writes -= Int(start.metrics.total.writeLatency.count)
+    }
+    return "\(NumberFormat.percent(count / Double(max(1, writes)))): "
+      + "\(metric.unit.words(count)) of \(NumberFormat.count(writes)) \(words)"
   }
 }

@@ -1,8 +1,95 @@
 import ClusterSim
+import Formatting
 import ScenarioFiles
 
 // The rules of a step in which the learner grows a system.
 extension LessonRunner {
+  struct GrowthRun {
+    var earlyScore: PredictionScore?
+    /// The time up to which the step's scheduled load changes have been applied, measured from the
+    /// start of the step.
+    var loadedThrough: SimDuration?
+    var weakest: WeakestMachine?
+    /// The last time at which a machine was starting, restarting or leaving.
+    var lastChangeAt: Instant?
+    var needsAnotherChange = false
+    /// The simulation at the moment when all of the step's goals were first met.
+    var settled: Simulation?
+  }
+
+  /// The score of the prediction, which is known before the learner makes any change.
+  public var earlyScore: PredictionScore? { attempt.growth.earlyScore }
+  /// Whether the learner's last change to the machines has had time to take effect, but the step's
+  /// goals were still not met.
+  public var needsAnotherChange: Bool { attempt.growth.needsAnotherChange }
+  /// The most that the system may cost in this step, in dollars per month; nil if there is no
+  /// limit.
+  public var budget: Int? { step?.growth?.budget }
+  /// The time from which the learner may act in this step.
+  public var actingStart: Instant { start.now + (step?.growth?.watchDuration ?? .zero) }
+
+  /// Returns the load increases that the lesson step has scheduled between the previous call and
+  /// `now`. The caller must inject these actions.
+  public mutating func takeDueLoad(at now: Instant) -> [Action] {
+    guard isRunning, let growth = step?.growth, now >= start.now else { return [] }
+    defer { attempt.growth.loadedThrough = now - start.now }
+    let load = growth.load(after: attempt.growth.loadedThrough, through: now - start.now)
+    guard let delay = growth.weakestDiesAt, attempt.growth.loadedThrough ?? .zero < delay else {
+      return load
+    }
+    attempt.growth.weakest?.run(until: min(now, start.now + delay))
+    guard now >= start.now + delay, let name = attempt.growth.weakest?.name else { return load }
+    return load + [.kill(host: name)]
+  }
+
+  mutating func endWatching(_ simulation: Simulation) {
+    let score = scorePrediction(in: simulation, since: start)
+    attempt.growth.earlyScore = score
+    since = simulation
+    stage = .acting
+  }
+
+  /// Checks the goals and the budget of a step about scaling. The step can't finish while a machine
+  /// is starting or leaving, so that its report describes the finished system.
+  mutating func checkGrowth(_ step: Lesson.Step, _ simulation: Simulation) {
+    guard let budget else { return }
+    var goals = step.goals.map {
+      GoalStatus(
+        text: text($0.text, in: simulation),
+        holds: $0.condition.status(in: simulation, since: since).holdsNow)
+    }
+    let price = simulation.monthlyPrice
+    goals.append(
+      GoalStatus(
+        text: "budget \(NumberFormat.dollars(budget)) a month, now \(NumberFormat.dollars(price))",
+        holds: price <= budget))
+    if let missing = missingTier(in: simulation, where: { $0 == .serving }), !simulation.isChanging
+    {
+      goals.insert(GoalStatus(text: "a working \(missing.title)", holds: false), at: 0)
+    }
+    attempt.goals.statuses = goals
+    let allHold =
+      goals.allSatisfy(\.holds) && !simulation.isChanging && simulation.now >= actingStart
+    if simulation.isChanging {
+      attempt.growth.lastChangeAt = simulation.now
+      attempt.growth.needsAnotherChange = false
+    } else if let changed = attempt.growth.lastChangeAt, !allHold,
+      simulation.now > changed + GrowthStage.settlingTime
+    {
+      attempt.growth.needsAnotherChange = true
+    }
+    let isDone = attempt.goals.hasHeld(allHold, for: step.holdDuration, at: simulation.now)
+    if attempt.goals.heldSince == simulation.now { attempt.growth.settled = simulation }
+    guard isDone, let settled = attempt.growth.settled else { return }
+    conclude(
+      StepResult(
+        at: simulation.now, conclusion: text(step.conclude, in: simulation), score: earlyScore,
+        report: StageReport(
+          before: since, settled: settled, after: simulation,
+          goalMetrics: step.goals.flatMap(\.text.metrics), explanations: lesson.explanations,
+          par: step.growth?.par, help: help)))
+  }
+
   /// Returns why the learner may not take this action now, or nil if it is allowed. Only
   /// puzzles and the scaling steps of a lesson restrict actions.
   public func objection(to action: Action, in simulation: Simulation) -> String? {

@@ -1,10 +1,9 @@
 import ClusterSim
-import Formatting
 import MessageDiagrams
 import ScenarioFiles
 
-/// Runs a lesson. The runner is updated after every frame. It checks the step's goals against the
-/// simulation's state at that moment, and doesn't look at past states.
+/// Takes a learner through a lesson's steps. The runner is updated after every frame. Its extensions
+/// grade answers, check goals, run designs and growth stages, and replay the learner's run.
 public struct LessonRunner {
   public enum Stage: Equatable, Sendable {
     /// A question is awaiting the learner's answer, and the simulation is paused.
@@ -19,32 +18,6 @@ public struct LessonRunner {
     case done
   }
 
-  public struct GoalStatus: Equatable, Sendable {
-    public let text: String
-    public let holds: Bool
-  }
-
-  /// A change that the learner made without being asked to by the lesson step. The step can't be
-  /// finished until the change is undone.
-  public enum Detour: Equatable, Sendable {
-    case did(Action)
-    /// The learner ended a fault that should have stayed active.
-    case ended(Action)
-  }
-
-  /// Why a step is still open although its goals have held for long enough.
-  public enum Wait: Equatable, Sendable {
-    /// What the conclusion asserts has not happened yet.
-    case forResult
-    /// What it asserts depends on an order search that is still running.
-    case forOrders
-    /// It has not happened for so long that it probably won't. The text says what was measured.
-    case inVain(String)
-  }
-
-  /// How long a step waits for what its conclusion asserts before it says that the run differs.
-  static let patience = SimDuration.seconds(20)
-
   public struct StepResult: Equatable, Sendable {
     public let at: Instant
     /// The conclusion shown at the end of the step. Any metrics in the text have the values that
@@ -53,72 +26,55 @@ public struct LessonRunner {
     public let score: PredictionScore?
     /// The effect of the learner's changes, if the step is about scaling the system.
     public var report: StageReport?
-    public var replays: [ReplayResult] = []
     /// The learner's own result, if the step replays a published one.
     public var ownFigure: String?
+  }
+
+  /// What belongs to one attempt at a step, and is dropped when the step begins again.
+  struct Attempt {
+    var answer: PredictionAnswer?
+    var goals = GoalCheck()
+    var design = DesignTest()
+    var growth = GrowthRun()
+    /// Forks that run the on-call exercise without the learner's actions. They are the baseline for
+    /// the learner's result.
+    var forks: ShiftForks?
+    var twinRuns: TwinRuns?
+    var replays: [StepReplay] = []
+  }
+
+  /// What restarting a step or going back doesn't undo, because the learner may have seen the result
+  /// by then. Each dictionary is by step index.
+  struct Record {
+    var firstAnswers: [Int: PredictionAnswer] = [:]
+    var firstScores: [Int: PredictionScore] = [:]
+    var help: [Int: StageReport.Help] = [:]
   }
 
   public let lesson: Lesson
   /// The index of the current step. Once all steps are done, it equals the number of steps.
   public private(set) var stepIndex = 0
-  public private(set) var stage = Stage.acting
+  public internal(set) var stage = Stage.acting
   /// A result for each step whose goals were reached.
   public private(set) var results: [StepResult] = []
-  /// The learner's prediction for the current step.
-  public private(set) var answer: PredictionAnswer?
-  /// The learner's first answer in each step, and its score, by step index. Restarting a step keeps
-  /// both, because the learner may have seen the result by then.
-  private var firstAnswers: [Int: PredictionAnswer] = [:]
-  public private(set) var firstScores: [Int: PredictionScore] = [:]
-  public private(set) var goals: [GoalStatus] = []
   /// The cluster as it was when the step began.
-  public private(set) var start: Simulation
+  public internal(set) var start: Simulation
   /// The simulation's state when the learner first acted in this step. Metrics with the `step` time
   /// window are measured from this state, so it doesn't matter how long the learner waited before
   /// acting.
-  private(set) var since: Simulation
-  public private(set) var detour: Detour?
-  public private(set) var wait: Wait?
-  private var weakest: WeakestMachine?
+  var since: Simulation
+  var attempt = Attempt()
+  var record = Record()
   /// The metric history for the chart in the dashboard's first panel. It is shown when a lesson
   /// step is about a component other than the database, such as a queue.
   public private(set) var trace = LessonTrace()
   public private(set) var timeline: LessonTimeline
-  private var heldSince: Instant?
-  /// Whether the cluster that the learner designed missed its goals. If so, the step restarts when
-  /// the learner continues.
-  public private(set) var hasFailed = false
-  /// Describes the missed goals and when they were first missed.
-  public private(set) var failureSummary = ""
-  private var firstMissAt: Instant?
-  /// Forks that run the on-call exercise without the learner's actions. They are the baseline for
-  /// the learner's result.
-  private var forks: ShiftForks?
-  /// The score of the learner's prediction, if the lesson step is about scaling. In such a step,
-  /// the prediction is scored before the learner makes any changes, rather than when the step ends.
-  public private(set) var earlyScore: PredictionScore?
-  /// The time up to which the step's scheduled load changes have been applied, measured from the
-  /// start of the step.
-  private var loadedThrough: SimDuration?
-  /// The last time at which a machine was starting, restarting or leaving. Only lesson steps about
-  /// scaling use it.
-  private var lastChangeAt: Instant?
-  /// Whether the learner's last change to the machines has had time to take effect, but the step's
-  /// goals were still not met.
-  public private(set) var needsAnotherChange = false
-  /// A copy of the simulation from the moment when all of the step's goals were first met. Only
-  /// steps about scaling use it.
-  private var settled: Simulation?
-  /// The help that the learner has had in this step. A restart of the step doesn't undo it.
-  public var help: StageReport.Help?
   /// The indices of the questions that the learner has put to the interviewer, by step.
-  public private(set) var askedQuestions: [Int: [Int]] = [:]
+  public internal(set) var askedQuestions: [Int: [Int]] = [:]
   /// The conclusion whose picture the last page shows, once the lesson has passed it.
   public private(set) var decisiveMoment: Moment?
   /// The learner's latest estimates and design choices, by name.
-  public private(set) var figures: [String: String] = [:]
-  /// The runs that the step compares, if it has a twin.
-  public private(set) var twinRuns: TwinRuns?
+  public internal(set) var figures: [String: String] = [:]
 
   public init(_ lesson: Lesson, in simulation: Simulation) {
     self.lesson = lesson
@@ -134,6 +90,13 @@ public struct LessonRunner {
     if let twinRuns { step.predict = twinRuns.question }
     return step
   }
+  /// The runs that the step compares, if it has a twin.
+  public var twinRuns: TwinRuns? { attempt.twinRuns }
+  /// The help that the learner has had in this step.
+  public var help: StageReport.Help? {
+    get { record.help[stepIndex] }
+    set { record.help[stepIndex] = newValue }
+  }
   /// Whether the learner is now working on an unguided step. In such a step, there is no help and
   /// undo is disabled.
   public var isUnguided: Bool { stage == .acting && step?.isUnguided == true }
@@ -147,11 +110,6 @@ public struct LessonRunner {
   public var canSkip: Bool {
     stage == .asking || isRunning || stage == .concluding && step?.puzzle != nil
   }
-  /// The most that the system may cost in this step, in dollars per month; nil if there is no
-  /// limit.
-  public var budget: Int? { step?.growth?.budget }
-  /// The time from which the learner may act in this step.
-  public var actingStart: Instant { start.now + (step?.growth?.watchDuration ?? .zero) }
   /// The number of steps whose goals were reached.
   public var stepsDone: Int { results.count }
   public var isComplete: Bool { results.count == lesson.steps.count }
@@ -179,158 +137,8 @@ public struct LessonRunner {
     if since.isAhead(of: simulation) { since = start }
   }
 
-  /// Returns the load increases that the lesson step has scheduled between the previous call and
-  /// `now`. The caller must inject these actions.
-  public mutating func takeDueLoad(at now: Instant) -> [Action] {
-    guard isRunning, let growth = step?.growth, now >= start.now else { return [] }
-    defer { loadedThrough = now - start.now }
-    let load = growth.load(after: loadedThrough, through: now - start.now)
-    guard let delay = growth.weakestDiesAt, loadedThrough ?? .zero < delay else { return load }
-    weakest?.run(until: min(now, start.now + delay))
-    guard now >= start.now + delay, let name = weakest?.name else { return load }
-    return load + [.kill(host: name)]
-  }
-
-  /// Whether the step is stuck until the learner acts. This happens if the learner made a change
-  /// that must be undone, if the run contradicts the conclusion, or if the system is over budget
-  /// and no machine is still starting or leaving.
-  public func isBlocked(_ simulation: Simulation) -> Bool {
-    if case .inVain? = wait { return true }
-    return detour != nil
-      || budget.map { simulation.monthlyPrice > $0 && !simulation.isChanging } == true
-  }
-
   func value(_ metric: Metric, in simulation: Simulation) -> Double? {
     metric.value(in: simulation, since: since)
-  }
-
-  /// Returns the indices of the multiple-choice answers that are correct in the simulation's
-  /// current state.
-  func correctChoices(in simulation: Simulation) -> [Int] {
-    guard case .choices(let choices)? = step?.predict?.kind else { return [] }
-    return choices.indices.filter {
-      step?.growth == nil
-        ? choices[$0].isTrue(in: simulation, since: since)
-        : choices[$0].isTrue(in: since, since: start)
-    }
-  }
-
-  /// Returns the fraction of the step's hold duration that has elapsed, from 0 to 1. Nil if the
-  /// step's goals don't have to hold for any length of time.
-  public func holdProgress(at now: Instant) -> Double? {
-    guard let step, step.holdDuration > .zero else { return nil }
-    guard let heldSince else { return 0 }
-    return min(1, max(0, (now - heldSince).seconds / step.holdDuration.seconds))
-  }
-
-  /// Records the learner's prediction. Does nothing if no question is open or the answer is of the
-  /// wrong kind.
-  public mutating func predict(_ answer: PredictionAnswer) {
-    if stage == .asking, let step, step.isOnWhiteboard { return write(answer, for: step) }
-    guard stage == .asking, let kind = step?.predict?.kind else { return }
-    switch (kind, answer) {
-    case (.choices(let choices), .choice(let index)) where choices.indices.contains(index): break
-    case (.number, .number(let value)) where value.isFinite: break
-    case (_, .skipped): break
-    case (.choices, _), (.number, _): return
-    }
-    if let twinRuns { return conclude(with: answer, score: twinRuns.score(answer)) }
-    self.answer = answer
-    if firstAnswers[stepIndex] == nil { firstAnswers[stepIndex] = answer }
-    stage = step?.growth == nil ? .acting : .watching
-  }
-
-  /// Scores the step's prediction, and also the first one if that has no score yet.
-  private mutating func scorePrediction(in simulation: Simulation, since: Simulation)
-    -> PredictionScore?
-  {
-    guard let predict = step?.predict else { return nil }
-    if firstScores[stepIndex] == nil, let first = firstAnswers[stepIndex] {
-      firstScores[stepIndex] = predict.score(first, in: simulation, since: since)
-    }
-    return predict.score(answer ?? .skipped, in: simulation, since: since)
-  }
-
-  /// Takes an estimate or a question for the interviewer, and ends the step once it is complete.
-  private mutating func write(_ answer: PredictionAnswer, for step: Lesson.Step) {
-    var asked = askedQuestions[stepIndex] ?? []
-    switch (answer, step.estimate) {
-    case (.number(let value), let estimate?) where value > 0:
-      figures[estimate.label] = NumberFormat.trimmed(value, 0)
-    case (.choice(let index), nil) where step.scope.indices.contains(index):
-      guard !asked.contains(index) else { return }
-      asked.append(index)
-      askedQuestions[stepIndex] = asked
-      guard questionsLeft == 0 else { return }
-    case (.skipped, _): break
-    case (.number, _), (.choice, _): return
-    }
-    conclude(with: answer, score: step.estimate?.score(answer) ?? step.scope.score(asked: asked))
-  }
-
-  /// Ends a step that only asks a question.
-  private mutating func conclude(with answer: PredictionAnswer, score: PredictionScore?) {
-    guard let step else { return }
-    self.answer = answer
-    if firstAnswers[stepIndex] == nil {
-      firstAnswers[stepIndex] = answer
-      firstScores[stepIndex] = score
-    }
-    results.append(
-      StepResult(at: start.now, conclusion: text(step.conclude, in: start), score: score))
-    stage = .concluding
-  }
-
-  /// How many more questions the learner may put to the interviewer in this step.
-  public var questionsLeft: Int {
-    (step?.scope.count(where: \.isNeeded) ?? 0) - (askedQuestions[stepIndex]?.count ?? 0)
-  }
-
-  /// For each part of the step's design, the index of the value with which the learner starts.
-  public var designChoice: [Int] { step?.design?.choice(following: figures) ?? [] }
-
-  /// Builds the cluster that the learner designed, and returns a new simulation of it. Returns nil
-  /// if this step is not a design exercise.
-  ///
-  /// Throws `ActionError` if the cluster cannot be built.
-  public mutating func build(_ values: [String]) throws(ActionError) -> Simulation? {
-    guard stage == .asking, let design = step?.design else { return nil }
-    let cluster: ClusterConfiguration
-    do { cluster = try design.cluster(values, from: start.configuration) } catch {
-      throw ActionError(error.message)
-    }
-    let simulation = try Simulation(cluster)
-    for (part, value) in zip(design.parts, values) { figures[part.what] = value }
-    start = simulation
-    since = simulation
-    stage = .acting
-    return simulation
-  }
-
-  /// At the end of the run, checks whether the learner's design has met its goals. If it hasn't,
-  /// `failureSummary` includes the time at which a goal was first missed.
-  private mutating func checkDesign(_ design: Design, _ simulation: Simulation) {
-    let missed = goals.filter { !$0.holds }
-    // Ignore missed goals in the first five seconds of the run, when there is too little data to
-    // judge them.
-    let first = Instant.zero + .seconds(5)
-    if !missed.isEmpty, firstMissAt == nil, simulation.now > first { firstMissAt = simulation.now }
-    guard simulation.now >= Instant.zero + design.length, let step else { return }
-    stage = .concluding
-    if !missed.isEmpty {
-      hasFailed = true
-      let began = firstMissAt ?? simulation.now
-      failureSummary =
-        "\(plural(missed.count, "Goal")) missed: "
-        + missed.map(\.text).joined(separator: "; ")
-        + (began < first + .seconds(1)
-          ? ". The design missed a goal from the start."
-          : ". The design first missed a goal after \(Int(began.seconds))s.")
-    } else {
-      results.append(
-        StepResult(
-          at: simulation.now, conclusion: text(step.conclude, in: simulation), score: nil))
-    }
   }
 
   /// Checks the simulation against the current step's goals, and ends the step if they are met.
@@ -338,132 +146,35 @@ public struct LessonRunner {
     followRewind(to: simulation)
     trace.addSample(simulation)
     if stage != .done { timeline.addSample(simulation) }
-    if stage == .watching, simulation.now >= actingStart {
-      earlyScore = scorePrediction(in: simulation, since: start)
-      since = simulation
-      stage = .acting
-    }
+    if stage == .watching, simulation.now >= actingStart { endWatching(simulation) }
     guard stage == .acting, let step else { return }
     if step.growth != nil { return checkGrowth(step, simulation) }
-    forks?.run(until: simulation.now)
-    // Accept any action by default. The check below is skipped for lessons in the legacy format,
-    // which doesn't list the actions for each step.
-    var isOnTrack = true
-    if lesson.proof == nil {
-      let changes = LessonChanges(from: start, to: simulation)
-      detour =
-        step.detour(changes, in: simulation) ?? step.disturbance(from: start.now, in: simulation)
-      isOnTrack = detour == nil || step.isBegun(changes, in: simulation)
-    }
-    if let puzzle = step.puzzle {
-      let actions = simulation.actionLog.dropFirst(start.actionLog.count).map(\.action)
-      detour = actions.first { !puzzle.allows($0) }.map { .did($0) }
-    }
-    var allHold = detour == nil
-    goals = step.goals.map { goal in
-      func holds(_ now: Simulation) -> Bool {
-        goal.condition.status(in: now, since: now.now > start.now ? since : start).holdsNow
-      }
-      // Actions that the step didn't ask for earn no credit. Until the learner is on track, a goal
-      // counts only if it already held when the step began.
-      let holds = holds(simulation) && (isOnTrack || holds(start))
-      allHold = allHold && holds
-      return GoalStatus(text: text(goal.text, in: simulation), holds: holds)
-    }
+    attempt.forks?.run(until: simulation.now)
+    let allHold = checkGoals(step, simulation)
     if let design = step.design { return checkDesign(design, simulation) }
-    let isDue = hasHeld(allHold, for: step.holdDuration, at: simulation.now)
-    wait = isDue ? wait(for: step, in: simulation) : nil
-    guard isDue, wait == nil else { return }
+    guard isOver(step, allHold: allHold, simulation) else { return }
     let score = scorePrediction(in: simulation, since: since)
-    results.append(
+    attempt.replays = StepReplay.all(of: step, from: start, to: simulation)
+    conclude(
       StepResult(
         at: simulation.now, conclusion: conclusion(step, simulation), score: score,
-        replays: step.replays.compactMap { ReplayResult($0, of: simulation) },
         ownFigure: step.published?.ownFigure(in: simulation, since: since)))
+  }
+
+  mutating func conclude(_ result: StepResult) {
+    results.append(result)
     stage = .concluding
-  }
-
-  /// Returns nil if the step's conclusion is true of the run so far.
-  private func wait(for step: Lesson.Step, in simulation: Simulation) -> Wait? {
-    guard let status = step.expectation?.status(in: simulation, since: since), !status.holdsNow
-    else { return waitForTwin(in: simulation) }
-    if simulation.orderSearches.isSearching { return .forOrders }
-    if let mistake = step.wrongRequest(in: simulation, after: start) { return .inVain(mistake) }
-    guard let heldSince, simulation.now - heldSince > step.holdDuration + Self.patience else {
-      return .forResult
-    }
-    let missed = status.clauses.filter { !$0.holds }
-    return .inVain(
-      missed.map { "expected \($0.text), measured \($0.measured)" }.joined(separator: "; "))
-  }
-
-  /// Keeps the step open if the next one would compare two runs that prove nothing. The replays are
-  /// costly, so that verdict stands for as long as the goals hold.
-  private func waitForTwin(in simulation: Simulation) -> Wait? {
-    guard lesson.steps.dropFirst(stepIndex + 1).first?.comparesTwin == true else { return nil }
-    if case .inVain? = wait { return wait }
-    return TwinRuns(of: simulation) != nil
-      ? nil : .inVain("the partition is not the only reason for the stale read")
-  }
-
-  /// Checks the goals and the budget of a step about scaling. The step can't finish while a machine
-  /// is starting or leaving, so that its report describes the finished system.
-  private mutating func checkGrowth(_ step: Lesson.Step, _ simulation: Simulation) {
-    guard let budget else { return }
-    goals = step.goals.map {
-      GoalStatus(
-        text: text($0.text, in: simulation),
-        holds: $0.condition.status(in: simulation, since: since).holdsNow)
-    }
-    let price = simulation.monthlyPrice
-    goals.append(
-      GoalStatus(
-        text: "budget \(NumberFormat.dollars(budget)) a month, now \(NumberFormat.dollars(price))",
-        holds: price <= budget))
-    if let missing = missingTier(in: simulation, where: { $0 == .serving }), !simulation.isChanging
-    {
-      goals.insert(GoalStatus(text: "a working \(missing.title)", holds: false), at: 0)
-    }
-    let allHold =
-      goals.allSatisfy(\.holds) && !simulation.isChanging && simulation.now >= actingStart
-    if simulation.isChanging {
-      (lastChangeAt, needsAnotherChange) = (simulation.now, false)
-    } else if let lastChangeAt, !allHold, simulation.now > lastChangeAt + GrowthStage.settlingTime {
-      needsAnotherChange = true
-    }
-    let isDone = hasHeld(allHold, for: step.holdDuration, at: simulation.now)
-    if heldSince == simulation.now { settled = simulation }
-    guard isDone, let settled else { return }
-    results.append(
-      StepResult(
-        at: simulation.now, conclusion: text(step.conclude, in: simulation), score: earlyScore,
-        report: StageReport(
-          before: since, settled: settled, after: simulation,
-          goalMetrics: step.goals.flatMap(\.text.metrics), explanations: lesson.explanations,
-          par: step.growth?.par, help: help)))
-    stage = .concluding
-  }
-
-  /// Records whether the goals hold now, and returns true once they have held for `duration`.
-  private mutating func hasHeld(_ allHold: Bool, for duration: SimDuration, at now: Instant) -> Bool
-  {
-    guard allHold else {
-      heldSince = nil
-      return false
-    }
-    // Start timing now if the goals have only just begun to hold, or if a rewind has left
-    // `heldSince` in the future.
-    let began = min(heldSince ?? now, now)
-    heldSince = began
-    return now - began >= duration
   }
 
   private func conclusion(_ step: Lesson.Step, _ simulation: Simulation) -> String {
+    let text = text(step.conclude, in: simulation)
     if let puzzle = step.puzzle {
-      return text(step.conclude, in: simulation) + " "
-        + puzzle.review(of: step, from: start, to: simulation, isRevealed: help == .solution)
+      let count = simulation.actionLog.count - start.actionLog.count
+      return text + " "
+        + puzzle.review(
+          actions: count, isRevealed: help == .solution, beatsRemedy: beatsRemedy)
     }
-    guard let shift = step.shift, let forks else { return text(step.conclude, in: simulation) }
+    guard let shift = step.shift, let forks = attempt.forks else { return text }
     return shift.summary(
       you: OnCall.clientImpact(simulation), baseline: OnCall.clientImpact(forks.baseline),
       best: OnCall.clientImpact(forks.best))
@@ -483,7 +194,6 @@ public struct LessonRunner {
     }
     if isAtDecisiveMoment { decisiveMoment = Moment(self, simulation, hasDiagram: hasDiagram) }
     stepIndex += 1
-    help = nil
     var fresh: Simulation?
     if var cluster = step?.cluster {
       cluster.seed = simulation.configuration.seed
@@ -506,47 +216,30 @@ public struct LessonRunner {
     begin(start)
   }
 
+  /// Becomes the runner of an earlier step, which still has to be restarted.
+  public mutating func goBack(to earlier: LessonRunner) {
+    let record = record
+    self = earlier
+    self.record = record
+  }
+
   private mutating func begin(_ simulation: Simulation) {
     start = simulation
     since = simulation
-    detour = nil
-    wait = nil
-    if let step { trace.begin(LessonSubject.of(step), simulation) }
-    forks = step?.shift.map { ShiftForks($0, simulation) }
-    weakest = step?.growth?.weakestDiesAt.map { _ in WeakestMachine(of: simulation) }
-    answer = nil
-    heldSince = nil
-    firstMissAt = nil
-    hasFailed = false
-    failureSummary = ""
-    goals = []
-    earlyScore = nil
-    loadedThrough = nil
-    settled = nil
-    (lastChangeAt, needsAnotherChange) = (nil, false)
+    attempt = Attempt()
     askedQuestions[stepIndex] = nil
-    twinRuns = step?.comparesTwin == true ? TwinRuns(of: simulation) : nil
-    let isAsked = step?.predict != nil || step?.design != nil || step?.isOnWhiteboard == true
-    stage = step == nil ? .done : isAsked ? .asking : step?.growth == nil ? .acting : .watching
-  }
-}
-
-extension PublishedResult {
-  func ownFigure(in simulation: Simulation, since start: Simulation) -> String {
-    let words = yours.text(in: simulation, since: start)
-    guard let metric = shareOfWrites, let count = metric.value(in: simulation, since: start) else {
-      return words
+    guard let step else {
+      stage = .done
+      return
     }
-    var writes = Int(simulation.metrics.total.writeLatency.count)
-    if case .measured(_, .part(_, .step)) = metric {
-      writes -= Int(start.metrics.total.writeLatency.count)
-    }
-    return "\(NumberFormat.percent(count / Double(max(1, writes)))): "
-      + "\(metric.unit.words(count)) of \(NumberFormat.count(writes)) \(words)"
+    trace.begin(LessonSubject.of(step), simulation)
+    attempt.forks = step.shift.map { ShiftForks($0, simulation) }
+    if step.growth?.weakestDiesAt != nil { attempt.growth.weakest = WeakestMachine(of: simulation) }
+    if step.comparesTwin { attempt.twinRuns = TwinRuns(of: simulation) }
+    let isAsked = self.step?.predict != nil || step.design != nil || step.isOnWhiteboard
+    stage = isAsked ? .asking : step.growth == nil ? .acting : .watching
   }
-}
 
-extension LessonRunner {
   /// The dashboard panel to keep on screen. The current step's choice overrides the lesson's.
   public var instrument: Instrument? {
     (step ?? lesson.steps.last)?.instrument ?? lesson.instrument

@@ -153,6 +153,11 @@ public enum PlainText {
         lines.append(
           "Type '\(write) via SIDE' or 'read \(key) via SIDE', where SIDE is \(sides) or a "
             + "node. An empty line lets it finish, and 'messages key \(key)' shows what happened.")
+        if let request = lesson.heldRequest {
+          lines.append(
+            "To hold a request's messages, type one such as '\(request.text)'. 'release NUMBER' "
+              + "delivers a message, and 'drop NUMBER' loses it.")
+        }
       }
       if let control = step.control {
         let name = control.name.map { "For \($0): type" } ?? "Type"
@@ -167,11 +172,28 @@ public enum PlainText {
   /// Says why the step can't end, and how to go on. Empty if nothing is in its way.
   public static func obstacle(_ lesson: LessonRunner, in simulation: Simulation) -> [String] {
     guard lesson.stage == .acting else { return [] }
-    var reason = lesson.detour?.text(in: simulation)
     if case .inVain(let measured)? = lesson.wait {
-      reason = "This run turned out differently: \(measured)."
+      return ["This run turned out differently: \(measured). Type 'retry' to restart the step."]
     }
-    return reason.map { [$0 + " Type 'retry' to restart the step."] } ?? []
+    return lesson.mistake(in: simulation).map {
+      [$0 + " Type 'undo', or 'retry' to restart the step."]
+    }
+      ?? []
+  }
+
+  /// The replays of a finished step: what became of its items, and their messages.
+  public static func replays(_ lesson: LessonRunner, of run: Simulation) -> [String] {
+    var lines = lesson.replays.compactMap(\.items).map {
+      "Replayed with \($0.name): \($0.itemsText); \($0.outcomeText)."
+    }
+    guard let query = lesson.messageQuery(in: run) else { return lines }
+    for replay in lesson.drawnReplays.map({ lesson.replays[$0] }) {
+      guard let (diagram, original) = replay.diagrams(query, of: run) else { continue }
+      let changes = DiagramChanges(diagram, from: original, until: replay.simulation.now)
+      lines.append("Your run, replayed with \(replay.name):")
+      lines += MessageText.lines(diagram, replay.simulation, changed: changes.newRows)
+    }
+    return lines
   }
 
   /// What a finished step has put on the whiteboard, or beside a published result.
@@ -205,7 +227,6 @@ public enum PlainText {
       lines.append(LessonLines.verdict(score))
     }
     return lines + [result.conclusion]
-      + result.replays.map { "Replayed with \($0.name): \($0.itemsText); \($0.outcomeText)." }
   }
 
   /// Describes the system that the learner has built, and the failure that would hurt that system

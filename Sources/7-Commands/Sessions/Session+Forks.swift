@@ -8,6 +8,7 @@ extension Session {
   /// Injects an action of the user's. If the cluster rejects it, the status message says why.
   func inject(_ action: Action) {
     workspace.lesson?.runner.willAct(in: workspace.timeline.simulation)
+    if state.undo.count < undoBefore.count { workspace.lesson?.runner.willUndo() }
     let isFork: Bool
     do { isFork = try timeline.inject(action) } catch {
       return AppReducer.refused(&state, action, error)

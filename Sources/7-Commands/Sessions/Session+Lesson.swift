@@ -23,6 +23,8 @@ struct ActiveLesson {
   var runner: LessonRunner
   /// The cluster as it was when the step began.
   var start: Timeline
+  /// The runner at the conclusion of each earlier step, and the cluster with which that step began.
+  private var earlierSteps: [(runner: LessonRunner, start: Timeline)] = []
   /// The simulated time at which the current step's solution began to play.
   private var solutionStart = Instant.zero
   /// The actions of the step's solution that have not been played yet.
@@ -69,14 +71,17 @@ struct ActiveLesson {
 
   /// Advances to the next step, which may replace the cluster.
   mutating func next(_ timeline: inout Timeline) {
+    let query = runner.messageQuery(in: timeline.simulation)
     if runner.isAtDecisiveMoment {
       neighbors = DesignNeighbors(runner)
-      closingReplay = runner.messageQuery(in: timeline.simulation).map {
+      ending.diagram = MessageViewState(conclusionOf: runner, in: timeline.simulation)
+      closingReplay = (ending.diagram == nil ? query : nil).map {
         (MessageReplay($0, of: timeline), timeline)
       }
     }
+    if runner.stage == .concluding, !runner.hasFailed { earlierSteps.append((runner, start)) }
     do {
-      let fresh = try runner.next(in: timeline.simulation, hasDiagram: closingReplay != nil)
+      let fresh = try runner.next(in: timeline.simulation, hasDiagram: query != nil)
       if let fresh { timeline = Timeline(fresh) }
     } catch { preconditionFailure("a lesson's cluster cannot be built: \(error.message)") }
     // A fork from an earlier step doesn't pass through the start of this one.
@@ -118,6 +123,16 @@ struct ActiveLesson {
     timeline = start
     runner.restartStep()
     changes[runner.stepIndex] = nil
+  }
+
+  /// Starts the previous step again, if there is one.
+  mutating func goBack(_ timeline: inout Timeline) {
+    guard let earlier = earlierSteps.popLast() else { return }
+    changes[runner.stepIndex] = nil
+    runner.goBack(to: earlier.runner)
+    start = earlier.start
+    weakestPointStudy = nil
+    restartStep(&timeline)
   }
 
   /// Starts playing the step's solution. Returns false if the step has none.
@@ -229,6 +244,10 @@ extension Session {
     case .retry:
       activeLesson.restartStep(&timeline)
       AppReducer.stepBegan(&state)
+    case .previous:
+      activeLesson.goBack(&timeline)
+      AppReducer.stepBegan(&state)
+      state.goHome()
     case .skip where !activeLesson.runner.canSkip: break
     case .skip:
       if activeLesson.startSolution(&timeline) {

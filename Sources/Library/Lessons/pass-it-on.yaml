@@ -15,24 +15,25 @@ lesson:
   review: [Availability]
   show: gossip
   steps:
-    - say: >
-        Nodes count their heartbeats, and gossip every counter they know. n3 and n4 died during a partition.
-        n1 knows n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}. n2 knows n3={heartbeat(n2, n3)}
-        n4={heartbeat(n2, n4)}. Heal the partition.
+    - say: |
+        Nodes gossip every heartbeat counter that they know. n3 and n4 died during a partition, and nobody suspects them yet. Heal the partition.
+        n1 knows n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}
+        n2 knows n3={heartbeat(n2, n3)} n4={heartbeat(n2, n4)}
       predict:
-        ask: n2 gossips to n1. Which counters does n1 keep?
+        ask: One gossips to the other. Which counters does the receiver keep?
         choices:
-          its own: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) < 4
-          n2's, which came last: heartbeat(n1, n3) < 4 and heartbeat(n1, n4) >= 4
-          the larger of each: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4
+          its own: heartbeat(n1, n4) < 4 and heartbeat(n2, n3) < 4 and heartbeat(n1, n3) >= 4
+          the sender's, which came last: heartbeat(n1, n3) < 4 or heartbeat(n2, n4) < 4
+          the larger of each: >
+            heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4 and heartbeat(n2, n3) >= 4 and heartbeat(n2, n4) >= 4
       offer: {heal the partition: heal 1}
       goal:
         n3 and n4 stay dead: nodes.up = 2
-        n1 has heard from n2: reachable(n1, n2) and heartbeat(n1, n2) > 5
-      expect: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4
-      hint: 1 heals the partition.
+        n1 and n2 have heard from each other: heartbeat(n1, n2) > 5 and heartbeat(n2, n1) > 5
+      expect: heartbeat(n1, n3) >= 4 and heartbeat(n1, n4) >= 4 and heartbeat(n2, n3) >= 4 and heartbeat(n2, n4) >= 4
+      hint: U heals the partition.
       conclude: >
-        n1 now has n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}. Only a node itself raises its counter, so
+        Both now have n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}. Only a node itself raises its counter, so
         the larger one is the later news, whoever brings it.
       diagram: gossip
       act: [{heal: 1}]

@@ -43,28 +43,18 @@ lesson:
           - {at: 3s, read: x as bob via n2 holding replicas}
           - {at: 4s, release: 5}
     - say: >
-        The cure: a read whose replicas disagree repairs a quorum before it returns. Turn that on, and every
-        order of one write and two reads is tried.
-      setup: {}
-      # These come after the warm-up, so that the diagram shows them.
-      actions:
-        - {at: 6100ms, write: x as writer via n1}
-        - {at: 6200ms, read: x as alice via n1}
-        - {at: 6300ms, read: x as bob via n2}
-      control: {blocking read repair: storage.blocking_read_repair false true}
+        The cure is blocking read repair: a read whose replicas disagree repairs a quorum before it returns.
+        Your order will be replayed with it.
       predict:
-        ask: Is a bad order left?
+        ask: Does the value still go back?
         choices:
-          yes, with a late repair: orders.violations > 0
-          "no": orders.violations = 0
-      goal:
-        the cure is on: settings.storage.blocking_read_repair = true
-        # A fourth request would make too many orders for a complete search.
-        just these three requests have ended: succeeded = 3
-      expect: orders.violations = 0
-      hint: + turns it on. If you have sent a request of your own, R restarts the step.
+          "yes": not linearizable
+          "no": linearizable
+      replay:
+        blocking read repair: {storage: {blocking_read_repair: true}}
+      expect: linearizable
+      orders: true
+      hint: Which replicas have the new value when the first read returns?
       conclude: >
-        All {orders.tried} orders are linearizable: what one read returns, the next one finds. That assumes
-        clocks that agree, and disks that survive. "Write only if unchanged" (compare-and-set) still needs
-        consensus, such as Raft.
-      act: [{set: storage.blocking_read_repair true}]
+        A read now returns only what a quorum has, so every later read finds it. The price is a second round
+        trip when replicas disagree. Compare-and-set still needs consensus, such as Raft.

@@ -11,7 +11,7 @@ package struct HeldMessage {
   package let handle: UInt64
   let receiver: NodeID
   /// The trace numbers of the requests that hold the message. A shipment may have several or none.
-  let requests: [UInt64]
+  package let requests: [UInt64]
   /// The number of the event in which the message was sent.
   let event: Int
   var shipment: Shipment?

@@ -74,8 +74,10 @@ public struct Lesson: Equatable, Sendable {
     /// The extra load and the budget for a step that asks the learner to scale the system. Nil for
     /// other steps.
     public var growth: GrowthStage?
-    /// The variants on which the conclusion repeats the learner's appends.
+    /// The changes with which the conclusion repeats the learner's run, besides a puzzle's remedy.
     public var replays: [Replay] = []
+    /// Whether the conclusion also tries every order of the learner's requests.
+    public var triesOrders = false
     /// The figure that the learner works out in this step, which then has no goals.
     public var estimate: Estimate?
     /// The questions from which the learner chooses in this step, which then has no goals.
@@ -93,7 +95,15 @@ public struct Lesson: Equatable, Sendable {
     public var isOnWhiteboard: Bool { estimate != nil || !scope.isEmpty }
 
     /// Whether the step ends with the learner's answer, without running the cluster.
-    public var endsWithAnswer: Bool { isOnWhiteboard || comparesTwin }
+    public var endsWithAnswer: Bool { isOnWhiteboard || comparesTwin || asksAboutReplay }
+
+    /// Whether the step has no goals, and measures its question and conclusion in its first replay.
+    public var asksAboutReplay: Bool { goals.isEmpty && !replays.isEmpty }
+
+    /// Whether the text tells the learner what to do, so that the keys may help with that.
+    public var isGuided: Bool {
+      !isUnguided && puzzle == nil && shift == nil && growth == nil && design == nil
+    }
 
     /// The actions of the solution that the learner takes with the dashboard's usual keys.
     public var unofferedActions: [Action] {

@@ -4,6 +4,7 @@ import FileFormats
 extension Lesson {
   /// A variant of the lesson's cluster, on which the learner's actions are repeated.
   public struct Replay: Equatable, Sendable {
+    /// The change, worded to follow "with".
     public let name: String
     public let cluster: ClusterConfiguration
   }

@@ -7,10 +7,8 @@ public struct Puzzle: Equatable, Sendable {
   public let allowed: [String]
   /// The longest wait between two actions with which the solution must still work.
   public var longestWait = SimDuration.seconds(30)
-  /// The change that should defeat the puzzle, as it reads after "With".
-  public let remedy: String
-  /// The cluster with that change.
-  public let remedyCluster: ClusterConfiguration
+  /// The change that should defeat the puzzle.
+  public let remedy: Lesson.Replay
   /// The shortest solution known.
   let solution: [Action]
 
@@ -60,8 +58,10 @@ extension LessonReader {
     }
     var puzzle = Puzzle(
       allowed: allowed,
-      remedy: try reader.line(try reader.require(fields, "remedy"), "remedy", limit: 80),
-      remedyCluster: try cluster(try reader.require(fields, "setup")), solution: act.map(\.action))
+      remedy: Lesson.Replay(
+        name: try reader.line(try reader.require(fields, "remedy"), "remedy", limit: 80),
+        cluster: try cluster(try reader.require(fields, "setup"))),
+      solution: act.map(\.action))
     if let other = act.first(where: { !puzzle.allows($0.action) }) {
       throw reader.fail(
         allowNode.position, "`act` uses `\(other.action.verb)`; add it to `allow`")

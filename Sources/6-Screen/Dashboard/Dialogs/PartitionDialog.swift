@@ -46,9 +46,17 @@ struct PartitionDialog: Dialog {
     let locations = simulation.locationNames
     let last = locations[locations.count - 1]
     // The kinds of partition that are easiest to understand are listed first.
-    let first: [PartitionShape] = [
+    var first: [PartitionShape] = [
       .dataCenter(location: last), .majorityMinority, .halves, .isolate(node: chosen), .oneWay,
     ]
+    func senders(_ shape: PartitionShape) -> [NodeSet] {
+      (try? simulation.blockedLinks(of: shape))?.map(\.from) ?? []
+    }
+    if let asked = scene.lesson?.askedPartition, senders(asked) != senders(first[0]),
+      senders(asked) != senders(first[0]).reversed()
+    {
+      first.insert(asked, at: 0)
+    }
     let others = PartitionShape.forms(node: chosen, location: last)
       .filter { !$0.takesSeveral && !first.contains($0.shape) }.map(\.shape)
     // Skip a kind of partition if it splits the nodes in the same way as an earlier choice or an

@@ -43,7 +43,7 @@ public enum Intent: Hashable, Sendable {
   case traffic(up: Bool)
 
   // Open the lesson menu, or control the current lesson.
-  case lessons, lessonContinue, lessonHint, lessonRetry, lessonSkip, lessonLeave
+  case lessons, lessonContinue, lessonHint, lessonRetry, lessonPrevious, lessonSkip, lessonLeave
 }
 
 /// A direction in which to move the selection.

@@ -226,6 +226,9 @@ public enum Keymap {
       [character("R")], .lessonRetry, word: "retry", in: .lesson,
       "Retry the step from its initial cluster state."),
     KeyBinding(
+      [.control("r")], .lessonPrevious, word: "previous", in: .lesson,
+      "Go back to the previous step, and start it again. First answers still count."),
+    KeyBinding(
       [character("n")], .lessonSkip, word: "skip", in: .lesson,
       "Skip the step: the lesson performs it and shows the result."),
     KeyBinding(

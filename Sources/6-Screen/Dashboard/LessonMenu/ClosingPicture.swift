@@ -19,7 +19,7 @@ public struct LessonEnding: Equatable, Sendable {
 struct ClosingPicture {
   private enum Kind {
     case designs(Design)
-    case replays([ReplayResult])
+    case replays([ItemsLeft])
     case twins(TwinTable)
     case messages
     case subject(LessonTrace)
@@ -49,8 +49,8 @@ struct ClosingPicture {
     let trace = lesson.trace
     if let design = step.design {
       kind = .designs(design)
-    } else if let replays = lesson.results.last?.replays, !replays.isEmpty {
-      kind = .replays(replays)
+    } else if lesson.replays.contains(where: { $0.items != nil }) {
+      kind = .replays(lesson.replays.compactMap(\.items))
     } else if let twins = lesson.twinRuns {
       kind = .twins(TwinTable(answersOf: twins))
     } else if moment.hasDiagram {
@@ -100,8 +100,12 @@ struct ClosingPicture {
       for (y, line) in lines.enumerated() { canvas.phrase(1, top + y, line) }
     case .messages:
       guard let view = ending.diagram else { return Page.rule("Messages", "", &canvas, y: 0) }
-      Page.rule(
-        "Messages:", MessageText.name(of: view.query.subject, scene.simulation), &canvas, y: 0)
+      if let index = view.replayIndex {
+        Page.rule("Your run, replayed", "with " + lesson.replays[index].name, &canvas, y: 0)
+      } else {
+        Page.rule(
+          "Messages:", MessageText.name(of: view.query.subject, scene.simulation), &canvas, y: 0)
+      }
       canvas.inside(canvas.bounds.inset(top: 1)) {
         MessageView(view: view, scene: scene).drawDiagram(&$0)
       }

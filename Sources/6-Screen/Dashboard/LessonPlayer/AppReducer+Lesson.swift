@@ -16,6 +16,7 @@ extension AppReducer {
     case .lessonSkip where lesson.canSkip:
       commands.append(.lesson(.skip))
     case .lessonRetry: commands.append(.lesson(.retry))
+    case .lessonPrevious: commands.append(.lesson(.previous))
     case .lessonLeave: commands.append(.lesson(.leave))
     default: break
     }
@@ -33,7 +34,7 @@ extension AppReducer {
       if let questions = lesson.step?.scope, !questions.isEmpty { return ask(questions, lesson) }
       guard let predict = lesson.step?.predict else { return }
       commands.append(.lesson(.predict(PredictionInput.answer(state, predict))))
-      state.lessonStep.prediction = nil
+      state.lessonStep.choose(nil)
       selectTarget(of: lesson.step)
     case .watching, .acting: state.isPaused = false
     case .concluding, .done:
@@ -45,17 +46,21 @@ extension AppReducer {
   /// Does what a letter that was typed in place of an estimate asks for. Skipping goes straight to the
   /// next step, whose whiteboard has the answer.
   private mutating func performTyped(_ intent: Intent) {
-    state.lessonStep.estimate = LessonStepState().estimate
+    state.lessonStep.choose(nil)
     guard intent == .lessonSkip else { return performLesson(intent) }
     commands += [.lesson(.predict(.skipped)), .lesson(.next)]
   }
 
   /// Selects the host that the lesson step is about, so that pressing `K` kills that host.
   private mutating func selectTarget(of step: Lesson.Step?) {
-    let words = step?.act.map { $0.action.text.split(separator: " ") } ?? []
-    let target = simulation.everyServer.first { server in
-      words.contains { $0.dropFirst().contains(simulation.host(server).name[...]) }
+    let words = (step?.act ?? []).flatMap { planned in
+      let action = (try? simulation.resolvingLeader(in: planned.action)) ?? planned.action
+      return action.text.split(separator: " ").dropFirst()
     }
+    let servers = simulation.everyServer
+    let target = words.lazy.compactMap { [simulation] word in
+      servers.first { simulation.host($0).name == word }
+    }.first
     if let target { state.select(target, in: simulation) }
   }
 }

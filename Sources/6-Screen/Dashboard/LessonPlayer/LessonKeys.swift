@@ -7,6 +7,7 @@ import ScenarioFiles
 enum LessonKeys {
   static var hint: ScreenKey { ScreenKey(.lessonHint, "hint") }
   static var retry: ScreenKey { ScreenKey(.lessonRetry, "retry") }
+  static var previous: ScreenKey { ScreenKey(.lessonPrevious, "previous", .low) }
   static var skip: ScreenKey { ScreenKey(.lessonSkip, "skip") }
   static var leave: ScreenKey { ScreenKey(.lessonLeave, "leave", .high) }
 
@@ -17,19 +18,21 @@ enum LessonKeys {
     let messages = hasMessages ? [ScreenKey(.messages, "messages", .high)] : []
     let isInMessages = hasMessages && lesson.stage == .acting
     return dial + own(lesson, scene) + (isInMessages ? [hint] : suggested(lesson, scene)) + messages
-      + [.help, leave]
+      + [previous, .help, leave]
   }
 
   /// The rows of the keys that mean something else in this step than elsewhere.
   static func own(_ lesson: LessonRunner, _ scene: Scene) -> [ScreenKey] {
     guard let step = lesson.step else { return [] }
     switch lesson.stage {
-    case .asking where step.estimate != nil: return estimating(scene.state.lessonStep.estimate)
+    case .asking where step.estimate != nil: return estimating(scene.state.lessonStep.typed)
     case .asking where !step.scope.isEmpty: return choosing(among: step.scope)
-    case .asking: return step.design.map(designing) ?? step.predict.map(predicting) ?? []
-    case .acting where step.growth == nil && step.design == nil:
-      return offered(step) + missedShifts(lesson, step) + [adjusting(step)]
-    case .acting: return offered(step) + missedShifts(lesson, step)
+    case .asking:
+      return step.design.map(designing)
+        ?? step.predict.map { predicting($0, scene.state.lessonStep.typed) } ?? []
+    case .acting:
+      return guiding(lesson, scene)
+        + (step.growth == nil && step.design == nil ? [adjusting(step)] : [])
     case .watching, .concluding, .done: return []
     }
   }
@@ -42,7 +45,7 @@ enum LessonKeys {
     case .asking:
       var label = step?.predict != nil ? "predict" : step?.design != nil ? "run" : "ask"
       if let estimate = step?.estimate {
-        guard estimate.parse(scene.state.lessonStep.estimate.text) != nil else {
+        guard estimate.parse(scene.state.lessonStep.typed.text) != nil else {
           return [hint, skip]
         }
         label = "answer"
@@ -115,118 +118,9 @@ enum LessonKeys {
     }
   }
 
-  private static func offered(_ step: Lesson.Step) -> [ScreenKey] {
-    step.offers.enumerated().map { index, offer in
-      // The step's text lists them all, and the footer has room for one.
-      ScreenKey("\(index + 1)", offer.label, step.offers.count == 1 ? .high : .helpOnly) {
-        $1.inject(offer.action)
-      }
-    }
-  }
-
-  /// If the step asks for a capital letter, the same letter without Shift says so. It stays silent
-  /// where naming the key would give the answer away.
-  private static func missedShifts(_ lesson: LessonRunner, _ step: Lesson.Step) -> [ScreenKey] {
-    guard !lesson.isUnguided, step.puzzle == nil else { return [] }
-    let asked = step.growth != nil ? ["A", "D"] : step.unofferedActions.map { ActionRows.key($0) }
-    return asked.compactMap { capital in
-      let letter = capital.lowercased()
-      guard !asked.contains(letter), let key = Key(letter),
-        Keymap.record(for: key, in: [.lesson]) == nil
-      else { return nil }
-      return .note(letter, "That was \(letter). Press Shift+\(capital).")
-    }
-  }
-
   private static let lessKeys: [Key] = [.left, .up, .character("-")]
-  private static let signs: [Key] = [.character("-"), .character("+"), .character("=")]
-  private static func direction(_ key: Key) -> Int { lessKeys.contains(key) ? -1 : 1 }
-
-  private static func predicting(_ predict: Lesson.Prediction) -> [ScreenKey] {
-    let last: Int
-    var rows: [ScreenKey]
-    func choose(_ name: String, also: [Key], last: Int) -> ScreenKey {
-      ScreenKey(name, "choose", also: also, help: "Choose your prediction.") { key, reducer in
-        let position = PredictionInput.position(reducer.state, predict) + direction(key)
-        reducer.state.lessonStep.prediction = min(last, max(0, position))
-      }
-    }
-    switch predict.kind {
-    case .number:
-      last = PredictionInput.steps
-      rows = [choose("←→", also: signs, last: last)]
-    case .choices(let choices):
-      last = choices.count - 1
-      let digits = ScreenKey.typing(
-        "1-\(choices.count)", "choose the answer with that number", accepts: \.isDigit
-      ) { key, reducer in
-        guard let digit = key.digit, choices.indices.contains(digit - 1) else {
-          return reducer.say(.note, "Choose an answer from 1 to \(choices.count).")
-        }
-        reducer.state.lessonStep.prediction = digit - 1
-      }
-      rows = [choose("↑↓", also: [], last: last), digits]
-    }
-    rows.append(
-      ScreenKey("Home End", "choose the first or the last answer", .helpOnly) {
-        $1.state.lessonStep.prediction = $0 == .home ? 0 : last
-      })
-    return rows
-  }
-
-  /// The field takes every letter, so that "nine hundred" skips nothing. A lesson's key acts only
-  /// once Enter has shown that its letter stands alone.
-  private static func estimating(_ field: InputLine) -> [ScreenKey] {
-    func edit(_ key: Key, _ reducer: inout AppReducer) {
-      _ = reducer.state.lessonStep.estimate.handle(key)
-    }
-    let back = ScreenKey(.back, "leave", .high)
-    guard field.scalars.isEmpty else {
-      return [
-        .typing("a…z", "type the number and its unit", accepts: \.editsText, action: edit), back,
-      ]
-    }
-    func letter(_ name: String, _ label: String) -> ScreenKey {
-      .typing("\(name) Enter", label, .normal, accepts: { $0 == Key(name) }, action: edit)
-    }
-    return [
-      .typing("0-9", "type your estimate", .high, accepts: \.isDigit, action: edit),
-      letter("i", "hint"), letter("n", "skip"),
-      .typing("a…z", "type it in words", accepts: \.beginsText, action: edit), back,
-    ]
-  }
-
-  private static func choosing(among questions: [ScopeQuestion]) -> [ScreenKey] {
-    func select(_ index: Int, _ reducer: inout AppReducer) {
-      reducer.state.lessonStep.prediction = min(questions.count - 1, max(0, index))
-    }
-    return [
-      ScreenKey("↑↓", "choose", help: "Choose a question.") {
-        select(($1.state.lessonStep.prediction ?? 0) + direction($0), &$1)
-      },
-      .typing("1-\(questions.count)", "choose the question with that number", accepts: \.isDigit) {
-        select(($0.digit ?? 1) - 1, &$1)
-      },
-    ]
-  }
-
-  private static func designing(_ design: Design) -> [ScreenKey] {
-    func part(_ state: AppState, by step: Int = 0) -> Int {
-      let last = design.parts.count - 1
-      return min(last, max(0, min(last, state.lessonStep.prediction ?? 0) + step))
-    }
-    return [
-      ScreenKey("↑↓", "part", help: "Select a part of the design.") {
-        $1.state.lessonStep.prediction = part($1.state, by: direction($0))
-      },
-      ScreenKey("←→", "change", also: signs, help: "Change the selected part.") { key, reducer in
-        let row = part(reducer.state)
-        var choice = reducer.scene.designChoice
-        choice[row] = min(design.parts[row].values.count - 1, max(0, choice[row] + direction(key)))
-        reducer.state.lessonStep.design = choice
-      },
-    ]
-  }
+  static let signs: [Key] = [.character("-"), .character("+"), .character("=")]
+  static func direction(_ key: Key) -> Int { lessKeys.contains(key) ? -1 : 1 }
 
   /// The keys that adjust the setting that the learner controls in this step.
   private static func adjusting(_ step: Lesson.Step) -> ScreenKey {
@@ -249,20 +143,5 @@ enum LessonKeys {
         .note,
         "That is the \(by > 0 ? "last" : "first") value. Press \(by > 0 ? "-" : "+") to change it.")
     }
-  }
-}
-
-extension Key {
-  /// A colon opens the prompt, and a question mark the help.
-  fileprivate var beginsText: Bool { isPaste || beginsSearch && self != .character(":") }
-  fileprivate var editsText: Bool { self != .character("?") && InputLine.accepts(self) }
-}
-
-extension AppState {
-  /// The lesson's key whose letter stands alone in the field of an estimate, if one does.
-  var keyInEstimate: KeyBinding? {
-    let typed = lessonStep.estimate.scalars
-    guard typed.count == 1 else { return nil }
-    return Keymap.record(for: .character(typed[0]), in: [.lesson])
   }
 }

@@ -103,7 +103,7 @@ struct LessonLines {
       let (low, high) = (metric.unit.words(0), metric.unit.words(maxValue))
       return slider(guess, maxValue, "your prediction \(metric.unit.words(guess))")
         + [Line(text: .soft(low.leftAligned(max(0, width - high.columns)) + high))]
-        + keys(("← →", "move"), ("Enter", "predict"))
+        + keys(("← →", "move"), ("0-9", "type"), ("Enter", "predict"))
     }
   }
 
@@ -186,7 +186,10 @@ struct LessonLines {
       second += lines("\(left)s to go", .soft)
     }
     second += waitLines(step)
-    if let detour = lesson.detour { second += detourLines(for: detour) }
+    if let mistake = lesson.mistake(in: scene.simulation) {
+      second += lines(mistake, Style(.stale), mark: "○")
+      second += keys(("u", "undo"), ("R", "restart the step")).dropFirst()
+    }
     if let guess = predictionText(step) { second += [blank] + lines(guess, .soft) }
     if scene.state.isPaused { second += keys(("Enter", "paused: continue")) }
     addHint()
@@ -214,14 +217,6 @@ struct LessonLines {
       lines("This run turned out differently: \(measured).", Style(.stale))
         + keys(("R", "restart the step")).dropFirst()
     }
-  }
-
-  /// Returns the text that is shown after the learner takes an action that the lesson didn't ask
-  /// for. The text names the action and says how to undo it.
-  private func detourLines(for detour: LessonRunner.Detour) -> [Line] {
-    lines(detour.text(in: scene.simulation), Style(.stale), mark: "○")
-      + keys(("u", "undo"), ("R", "restart the step"))
-      .dropFirst()
   }
 
   /// Adds the lesson step's hint if the learner asked for it. If not, and the learner has been
@@ -353,17 +348,17 @@ struct LessonLines {
       first = lines("Done.", Self.emphasis)
     }
     second = table(lesson.twinRuns.map(TwinTable.init(answersOf:)))
-    second += lines(result.conclusion, .text) + replayLines(result.replays)
+    second += lines(result.conclusion, .text) + replayLines(lesson.replays.compactMap(\.items))
     second += keys(("Enter", "continue"))
   }
 
-  private func replayLines(_ replays: [ReplayResult]) -> [Line] {
+  private func replayLines(_ replays: [ItemsLeft]) -> [Line] {
     replays.isEmpty
       ? [] : [blank] + lines("Your actions, replayed", Self.emphasis) + replayRows(replays)
   }
 
   /// A table with one row for each variant. A row that is too wide takes two lines.
-  func replayRows(_ replays: [ReplayResult]) -> [Line] {
+  func replayRows(_ replays: [ItemsLeft]) -> [Line] {
     guard let names = replays.map(\.name.columns).max(),
       let items = replays.map(\.itemsText.columns).max()
     else { return [] }
@@ -393,11 +388,16 @@ struct LessonLines {
   }
 }
 
-extension LessonRunner.Detour {
-  func text(in simulation: Simulation) -> String {
-    switch self {
-    case .did(let action): "'\(action.label(simulation))' is not part of this step."
-    case .ended(let action): "'\(action.label(simulation))' must stay active in this step."
+extension LessonRunner {
+  /// Names the action that the learner should undo, if there is one.
+  func mistake(in simulation: Simulation) -> String? {
+    switch detour {
+    case .did(let action)?: "'\(action.label(simulation))' is not part of this step."
+    case .ended(let action)?: "'\(action.label(simulation))' must stay active in this step."
+    case nil:
+      setback.map {
+        "'\($0.cause.action.label(simulation))' has undone the goal \"\(goals[$0.goal].text)\"."
+      }
     }
   }
 }

@@ -3,7 +3,7 @@ import Lessons
 
 /// Why a lesson doesn't allow something at this point.
 public enum LessonRefusal: Equatable, Sendable {
-  case awaitsPrediction, loadIsRising, testsDesign, stepIsDone
+  case awaitsPrediction, loadIsRising, testsDesign, stepIsDone, isFirstStep
   case wouldLeave, wouldReset
   case revealsAnswer, revealsFault, revealsRemedy, bypassesDiagnosis
   /// A puzzle or a growth stage rules out this particular action, for the given reason.
@@ -15,6 +15,7 @@ public enum LessonRefusal: Equatable, Sendable {
     case .awaitsPrediction: "Make your prediction first (Enter)."
     case .testsDesign: "Your design is being tested. Press R to restart the step."
     case .stepIsDone: "This step is done. Enter continues."
+    case .isFirstStep: "This is the first step. R starts it again."
     case .wouldLeave: "Press X to leave the lesson first. You can resume it later with t."
     case .wouldReset: "You can't reset the cluster in a lesson. Press R to restart this step."
     default: plainText
@@ -28,6 +29,7 @@ public enum LessonRefusal: Equatable, Sendable {
     case .loadIsRising: "First watch what the new load does to the system."
     case .testsDesign: "Your design is being tested. Type retry to restart the step."
     case .stepIsDone: "This step is done."
+    case .isFirstStep: "This is the first step. Type retry to start it again."
     case .wouldLeave: "Leave the lesson first."
     case .wouldReset: "You can't reset the cluster in a lesson. Type retry to restart this step."
     case .revealsAnswer: "What-if runs are disabled in lessons: they would reveal the next answer."
@@ -48,6 +50,7 @@ extension LessonRunner {
     switch intent {
     case .open, .returnToCluster: return .wouldLeave
     case .reset: return .wouldReset
+    case .lessonPrevious: return stepIndex == 0 ? .isFirstStep : nil
     case .switchFork, .compareForks: return .revealsAnswer
     case .messages: return isUnguided ? .revealsFault : nil
     case .show(.improve) where isUnguided: return .revealsRemedy

@@ -7,10 +7,17 @@ struct LessonStepState: Equatable, Sendable {
   var prediction: Int?
   /// The choices in a design exercise, each an index into the possible values of one component.
   var design: [Int] = []
-  var estimate = InputLine(limit: 30)
+  /// What has been typed: an estimate, a slider's number, or the value of a design's component.
+  var typed = InputLine(limit: 30)
   var showsHint = false
   /// The part of the step for which the message view was last opened or closed.
   var place: LessonPlace?
+
+  /// Moves the selection, and forgets what was typed.
+  mutating func choose(_ position: Int?) {
+    prediction = position
+    typed = LessonStepState().typed
+  }
 }
 
 extension AppState {

@@ -2,27 +2,36 @@ import CellUI
 import Lessons
 import ScenarioFiles
 
-/// Tracks the prediction that the learner is entering, as a position on a slider or in a list of
-/// choices.
+/// Tracks the prediction that the learner is entering: a position on a slider or in a list of choices,
+/// or a typed number.
 enum PredictionInput {
   static let steps = Lesson.Prediction.sliderSteps
 
   static func position(_ state: AppState, _ predict: Lesson.Prediction) -> Int {
-    let (first, count) =
-      switch predict.kind {
-      case .choices(let choices): (0, choices.count)
-      case .number(_, _, let maxValue):
-        (
-          predict.initialValue.map { Int(($0 / maxValue * Double(steps)).rounded()) } ?? steps / 2,
-          steps + 1
-        )
-      }
-    return min(count - 1, max(0, state.lessonStep.prediction ?? first))
+    switch predict.kind {
+    case .choices(let choices): return min(choices.count - 1, state.lessonStep.prediction ?? 0)
+    case .number(_, _, let maxValue):
+      let typed = typedValue(state, predict)
+      if typed == nil, let position = state.lessonStep.prediction { return min(steps, position) }
+      guard let value = typed ?? predict.initialValue, maxValue > 0 else { return steps / 2 }
+      return Int((min(1, value / maxValue) * Double(steps)).rounded())
+    }
+  }
+
+  /// The typed number. A unit that is still incomplete, as in `2m` before `2ms`, is left out.
+  private static func typedValue(_ state: AppState, _ predict: Lesson.Prediction) -> Double? {
+    let text = state.lessonStep.typed.text
+    let number = String(text.prefix { $0.isNumber || $0 == "." })
+    guard case .number(let value)? = predict.answer(from: text) ?? predict.answer(from: number)
+    else {
+      return nil
+    }
+    return value
   }
 
   static func value(_ state: AppState, _ predict: Lesson.Prediction) -> Double {
     guard case .number(_, _, let maxValue) = predict.kind else { return 0 }
-    return maxValue * Double(position(state, predict)) / Double(steps)
+    return typedValue(state, predict) ?? maxValue * Double(position(state, predict)) / Double(steps)
   }
 
   static func answer(_ state: AppState, _ predict: Lesson.Prediction) -> PredictionAnswer {
@@ -38,7 +47,7 @@ extension LessonLines {
   static func verdict(_ score: PredictionScore) -> String {
     if let verdict = score.verdict { return verdict }
     if case .choice = score.answer, score.isCorrect == false {
-      return "No. The answer: \(score.measured)."
+      return "Wrong: the answer is \"\(score.measured)\"."
     }
     return switch score.grade {
     case .right? where score.guessed == score.measured: "Right: \(score.measured)."

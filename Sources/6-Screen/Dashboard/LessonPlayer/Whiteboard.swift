@@ -67,9 +67,9 @@ struct Whiteboard {
 extension LessonLines {
   /// The field in which the learner types an estimate.
   func input(for estimate: Estimate) -> [Line] {
-    let typed = scene.state.lessonStep.estimate.text
-    let scalars = scene.state.lessonStep.estimate.scalars.map(String.init)
-    let cursor = scene.state.lessonStep.estimate.cursor
+    let typed = scene.state.lessonStep.typed.text
+    let scalars = scene.state.lessonStep.typed.scalars.map(String.init)
+    let cursor = scene.state.lessonStep.typed.cursor
     let shown = scalars[..<cursor].joined() + "_" + scalars[cursor...].joined()
     let field = Phrase(" \(shown)".leftAligned(min(width, 22)), Style(.strong, .bold, on: .chip))
     let reading =
@@ -99,7 +99,7 @@ extension LessonLines {
 
 extension AppReducer {
   mutating func submit(_ estimate: Estimate) {
-    let text = state.lessonStep.estimate.text
+    let text = state.lessonStep.typed.text
     guard let value = estimate.parse(text) else {
       return say(text.isEmpty ? .note : .error, estimate.request(after: text))
     }

@@ -26,15 +26,14 @@ extension AppReducer {
 
   /// Shows a failing order in place of the run.
   mutating func show(_ example: OrderSearch.Example) {
-    guard let view = state.messageView, let start = try? Simulation(example.configuration) else {
+    guard let view = state.messageView, var run = try? Simulation(example.configuration) else {
       return
     }
-    var run = start
     run.run(until: example.end)
-    guard let key = run.checker.concluded().violatedKeys.first.map(run.keyName) else { return }
-    let recorder = MessageRecorder(start, MessageQuery(.key(key), from: .zero))
-    _ = recorder.run(until: example.end)
-    state.stack.append(.messages(MessageViewState(example: MessageDiagram(recorder), of: view)))
+    guard let key = run.checker.concluded().violatedKeys.first.map(run.keyName),
+      let diagram = MessageDiagram(MessageQuery(.key(key), from: .zero), ofWholeRun: run)
+    else { return }
+    state.stack.append(.messages(MessageViewState(example: diagram, of: view)))
   }
 }
 

@@ -33,13 +33,15 @@ extension AppReducer {
     if let query {
       state.open(query)
       state.messageView?.side = side
-      state.messageView?.isNetwork =
-        lesson.step?.act.contains { $0.action.script?.holdsMessages == true } == true
+      state.messageView?.isNetwork = lesson.heldRequest != nil && lesson.drawnReplays.isEmpty
       var reducer = AppReducer(
         state: state, simulation: simulation,
         context: ReducerContext(size: .init(width: 0, height: 0), lesson: lesson))
       reducer.openMessages(query)
       state = reducer.state
+      if lesson.drawnReplays.first == 0 {
+        state.messageView?.show(replay: 0, of: simulation, lesson)
+      }
     }
     state.overlays = dialogs
   }
@@ -53,9 +55,20 @@ extension LessonRunner {
       query?.countsValuesAnew = true
       return query
     }
-    guard instrument == .messages else { return nil }
-    return MessageQuery(.key(keyByHand(in: simulation)), from: .zero + Lesson.warmUp)
+    guard
+      instrument == .messages || step?.asksAboutReplay == true && start.isQuiet
+        || !drawnReplays.isEmpty
+    else { return nil }
+    // A warm-up that only writes gives the keys their values. One that also reads tells a story.
+    let begin = Instant.zero + Lesson.warmUp
+    let isStory = simulation.configuration.actions.contains {
+      $0.at < begin && $0.action.verb == "read"
+    }
+    return MessageQuery(.key(keyByHand(in: simulation)), from: isStory ? .zero : begin)
   }
+
+  /// A request of the step's solution that holds its messages. The learner is then the network.
+  var heldRequest: Action? { step?.act.map(\.action).first(where: \.holdsMessages) }
 
   /// Whether the learner's writes are appends.
   var addsItems: Bool {
@@ -64,7 +77,7 @@ extension LessonRunner {
 
   /// The key that the learner reads and writes: the first one that the lesson itself uses.
   func keyByHand(in simulation: Simulation) -> String {
-    let actions = (step?.act ?? []) + simulation.configuration.actions
+    let actions = (step?.act ?? []) + simulation.configuration.actions + start.actionLog
     return actions.lazy.compactMap(\.action.requestedKey).first ?? simulation.keyName(0)
   }
 
@@ -129,14 +142,23 @@ extension DiagramEnding {
         $0.action.host.flatMap(simulation.hostID)
       }
       let nodes = simulation.storageNodes
-      guard let node = faulty.last(where: nodes.contains) else {
+      guard let last = faulty.last(where: nodes.contains) else {
         let suspect = nodes.first { node in
           nodes.contains { simulation.belief(of: $0, about: node)?.belief == .suspect }
         }
-        return MessageQuery(
-          .gossip(suspect ?? nodes[0]), from: max(start, simulation.now - .seconds(5)))
+        // If nobody is suspected, the story is the probe that a fault has made go wrong.
+        return suspect == nil && !simulation.activeFaultTimelines.isEmpty
+          ? MessageQuery(.gossip(nodes[0]), in: simulation)
+          : MessageQuery(
+            .gossip(suspect ?? nodes[0]), from: max(start, simulation.now - .seconds(5)))
       }
-      return MessageQuery(.gossip(node), in: simulation)
+      // Of several faulty nodes, the one of which there was news first shows the tables as they were.
+      let news = faulty.filter(nodes.contains).flatMap { node in
+        nodes.compactMap { simulation.belief(of: $0, about: node) }
+          .map { (node: node, at: simulation.now - $0.age) }
+      }
+      let first = news.filter { $0.at > start }.min { $0.at < $1.at }
+      return MessageQuery(.gossip(first?.node ?? last), in: simulation)
     case .election:
       return simulation.electingGroup(near: simulation.keyName(0)).map {
         MessageQuery(.election(group: $0), in: simulation)

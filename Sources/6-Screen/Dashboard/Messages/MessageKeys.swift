@@ -26,8 +26,9 @@ struct MessageKeys {
       let offer = scene.lesson == nil && !scene.state.home.isSandbox ? [keys.network.sandbox] : []
       return held + sandbox + keys.free + offer + keys.own
     }
-    let step = LessonKeys.own(lesson, scene)
-    let end = [LessonKeys.leave, ScreenKey.help.with(.low)]
+    // The guiding rows go before the view's requests, but a control leaves the view its arrows.
+    let (step, guiding) = (LessonKeys.own(lesson, scene), LessonKeys.guiding(lesson, scene))
+    let end = [LessonKeys.previous, LessonKeys.leave, ScreenKey.help.with(.low)]
     let (hint, retry, skip) = (LessonKeys.hint, LessonKeys.retry, LessonKeys.skip)
     switch lesson.stage {
     // While a lesson asks for a prediction, the arrows choose the answer.
@@ -35,19 +36,19 @@ struct MessageKeys {
       return step + [ScreenKey(.lessonContinue, "predict", .high), hint, skip] + end
         + [keys.write, keys.read, keys.back("back")].map { $0.with(.helpOnly) }
     case .concluding:
-      return [
-        ScreenKey(.lessonContinue, "continue", .high), retry,
+      return [ScreenKey(.lessonContinue, "continue", .high)] + ComparedRuns.keys(view, scene) + [
+        retry,
         ScreenKey(.lessonSkip, "solution", .high),
         keys.move, keys.back("charts"),
       ] + end + keys.own
     case _ where lesson.instrument == .messages:
       // A puzzle's actions leave little room, and its hint matters more than scrolling.
       let move = keys.move.with(lesson.step?.puzzle == nil ? .normal : .helpOnly)
-      return held + keys.requests + step + LessonKeys.actions(lesson, scene)
-        + [move, hint, retry.with(.low), skip.with(.low), LessonKeys.leave.with(.normal), end[1]]
+      return held + guiding + keys.requests + step + LessonKeys.actions(lesson, scene)
+        + [move, hint, retry.with(.low), skip.with(.low), end[0], end[1].with(.normal), end[2]]
         + keys.own
     default:
-      return held + [keys.move, keys.next, keys.subject, keys.back("back")] + end
+      return held + guiding + [keys.move, keys.next, keys.subject, keys.back("back")] + end
         + keys.own + step
     }
   }

@@ -9,8 +9,8 @@ struct MessageScore {
   /// The score in two lengths, the longer first.
   let phrases: [Phrase]
 
-  init?(_ diagram: MessageDiagram, _ scene: Scene) {
-    guard let answer = diagram.linearizable, scene.simulation.isQuiet, !diagram.query.isFocused
+  init?(_ diagram: MessageDiagram, of run: Simulation, _ scene: Scene) {
+    guard let answer = diagram.linearizable, run.isQuiet, !diagram.query.isFocused
     else { return nil }
     let word: Phrase =
       switch answer {
@@ -18,14 +18,14 @@ struct MessageScore {
       case .no: .bold("no ", .stale)
       case .unknown: .soft("- ")
       }
-    let (verdict, settings) = (Phrase.soft(" linearizable: ") + word, scene.simulation.settings)
+    let (verdict, settings) = (Phrase.soft(" linearizable: ") + word, run.settings)
     guard settings.storage.engine == .leaderless else {
       phrases = [verdict]
       return
     }
     let marked = SandboxKeys(scene).map { $0.letter + "=" }
     var sizes = Phrase()
-    for size in PromiseText.sizes(scene.promises, settings).split(separator: " ") {
+    for size in PromiseText.sizes(run.promises, settings).split(separator: " ") {
       let isMarked = marked.map { size.hasPrefix($0) } ?? false
       sizes += isMarked ? Phrase.strong(" ▸\(size)") : Phrase(" \(size)")
     }

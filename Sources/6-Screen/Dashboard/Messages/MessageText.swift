@@ -77,7 +77,13 @@ public enum MessageText {
   private static let maxRows = 200
 
   /// The diagram with one message per line.
-  public static func lines(_ diagram: MessageDiagram, _ simulation: Simulation) -> [String] {
+  ///
+  /// - Parameter changed: The IDs of the rows that a replay has changed.
+  public static func lines(
+    _ diagram: MessageDiagram, _ simulation: Simulation, changed: Set<Int> = []
+  )
+    -> [String]
+  {
     let names = PartyNames(diagram, simulation)
     func states(_ states: [HostLabel]) -> String {
       states.map { "\(simulation.host($0.host).name): \($0.text)" }.joined(separator: ", ")
@@ -106,6 +112,7 @@ public enum MessageText {
       case .unhandled: text += " (never handled)"
       }
       if !row.states.isEmpty { text += " [\(states(Array(row.states.prefix(12))))]" }
+      if changed.contains(row.id) { text += " (changed)" }
       lines.append("\(NumberFormat.fixed(row.at.seconds, 4))s  \(text)")
     }
     let main = diagram.rows.first { $0.id == diagram.landmark } ?? diagram.rows.last

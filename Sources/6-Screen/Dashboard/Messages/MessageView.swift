@@ -7,9 +7,20 @@ struct MessageView {
   let view: MessageViewState
   let scene: Scene
 
-  private var simulation: Simulation { scene.simulation }
+  /// The run that is drawn. A replay's cluster may have other hosts than the open one.
+  private var simulation: Simulation {
+    view.replayIndex.flatMap { scene.lesson?.replays.dropFirst($0).first?.simulation }
+      ?? scene.simulation
+  }
 
-  private var showsOrders: Bool { scene.state.showsOrders }
+  /// The host through which the user sends requests, if the diagram is open to any.
+  private var side: NodeID? { view.query.isFocused || view.replayIndex != nil ? nil : view.side }
+
+  /// The search that takes the caption's place. A lesson's gives way once the learner selects a row.
+  private var orders: OrdersPanel? {
+    scene.state.showsOrders || scene.lesson?.triesOrders == true && view.selected == nil
+      ? OrdersPanel(scene.simulation) : nil
+  }
 
   func draw(_ canvas: inout Canvas) {
     let (status, below) = canvas.bounds.splitTop(1)
@@ -36,8 +47,9 @@ struct MessageView {
 
     let isRoomy = page.height >= 18 || canvas.width < 70
     var captionRows = isRoomy ? 3 : 2
-    if showsOrders {
-      captionRows = max(4, OrdersPanel(simulation).lines(width: canvas.width - 2).count)
+    if let orders {
+      captionRows = max(
+        scene.state.showsOrders ? 4 : 3, orders.lines(width: canvas.width - 2).count)
     }
     if page.height < 8 { captionRows = 0 }
     let hasRule = page.height >= 18
@@ -55,8 +67,7 @@ struct MessageView {
     }
   }
 
-  private func drawTitle(_ canvas: inout Canvas) {
-    canvas.hline(0, 0, canvas.width)
+  private var subjectTitle: Phrase {
     var title = Phrase.strong(" Messages ") + Phrase("── ", Style(.rule))
     let role = view.showsExample ? "shortest failing order" : view.isNetwork ? "you deliver" : nil
     // The names of two keys leave no room for the other subjects.
@@ -71,9 +82,19 @@ struct MessageView {
         ? Phrase(" \(name) ", Style(.text, .bold, on: .chip)) + " " : .soft(" \(name)  ")
     }
     if let role { title += .strong(view.showsExample ? "\(role) " : " \(role) ") }
-    let end = canvas.phrase(1, 0, title)
+    return title
+  }
+
+  private func drawTitle(_ canvas: inout Canvas) {
+    canvas.hline(0, 0, canvas.width)
+    let scores =
+      view.content.flatMap { MessageScore($0.diagram, of: simulation, scene)?.phrases } ?? []
+    let room = canvas.width - 3 - (scores.last?.columns ?? 0)
+    let title = ComparedRuns(view, scene).map { runs in
+      runs.titles.first { $0.columns <= room } ?? runs.titles[1]
+    }
+    let end = canvas.phrase(1, 0, title ?? subjectTitle)
     guard let content = view.content else { return }
-    let scores = MessageScore(content.diagram, scene)?.phrases ?? []
     guard let selection = view.selection else {
       guard !scores.isEmpty else { return }
       canvas.phraseRight(canvas.width - 1, 0, .longest(scores, within: canvas.width - end - 2))
@@ -103,16 +124,19 @@ struct MessageView {
       canvas.text(1, 1, "Replaying the run…", .soft)
       return
     }
-    let changes = view.showsExample ? nil : DiagramChanges(content.diagram, scene)
+    let changes = ComparedRuns(view, scene)?.changes(in: content.diagram)
     let formerStates = changes?.formerStates ?? [:]
-    let room = canvas.height - (formerStates.isEmpty ? 2 : 3)
+    // A lesson turns to its replay at once, so the learner has not yet seen how their own run ended.
+    let formerHarm = view.replayIndex == nil ? nil : changes?.formerHarm
+    let hasFormerRow = formerHarm != nil || !formerStates.isEmpty
+    let room = canvas.height - (hasFormerRow ? 3 : 2)
     let visible = visibleLines(content, rows: room)
     let names = PartyNames(content.diagram, simulation)
     let columns = DiagramColumns(
       parties(content, visible, names, canvas.width), names, width: canvas.width)
     let painter = DiagramPainter(
       subject: view.query.subject, columns: columns, simulation: simulation)
-    painter.drawNames(marking: view.query.isFocused ? nil : view.side, 0, &canvas)
+    painter.drawNames(marking: side, 0, &canvas)
     let first =
       visible.isEmpty ? content.diagram.rows.count : content.lines[visible.lowerBound].index
     canvas.text(0, 1, MessageText.statesLabel(of: view.query.subject), .soft)
@@ -162,9 +186,18 @@ struct MessageView {
     for row in y..<max(y, canvas.height) {
       painter.drawLifelines(faults ?? content.diagram.faults, row, &canvas)
     }
-    guard !formerStates.isEmpty, visible.upperBound == content.lines.count else { return }
+    if let formerHarm,
+      [formerHarm.sender, formerHarm.receiver].compactMap(\.self).allSatisfy({
+        columns.column(of: $0, in: formerHarm)?.party != nil
+      })
+    {
+      painter.draw(DiagramLine(index: 0, rows: [formerHarm]), y, &canvas)
+    } else if !formerStates.isEmpty, visible.upperBound == content.lines.count {
+      painter.drawStates(formerStates, y, &canvas)
+    } else {
+      return
+    }
     canvas.phrase(0, y, .soft("original") + .changeMark)
-    painter.drawStates(formerStates, y, &canvas)
   }
 
   /// The lines on screen. They don't scroll: the diagram turns a page when the selection leaves it.
@@ -201,7 +234,7 @@ struct MessageView {
       }
       return parties
     }
-    var leading = view.query.isFocused ? [] : view.side.map { [$0] } ?? []
+    var leading = side.map { [$0] } ?? []
     // Beside named clients, the anonymous ones get a column once they have sent something.
     if names.hasNamedClients { leading.removeAll(where: simulation.clientHosts.contains) }
     var standing = content.diagram.hosts
@@ -249,7 +282,7 @@ struct MessageView {
   // MARK: The caption
 
   private func drawCaption(_ canvas: inout Canvas) {
-    if showsOrders, scene.state.message == nil { return OrdersPanel(simulation).draw(&canvas) }
+    if let orders, scene.state.message == nil { return orders.draw(&canvas) }
     var (text, style) = (emptyCaption, Style.text)
     if let message = scene.state.message {
       (text, style) = (message.text, message.kind == .error ? Style(.failed, .bold) : .strong)

@@ -1,14 +1,23 @@
 import ClusterSim
+import Lessons
 import MessageDiagrams
 
 /// What the message view shows, and where the reader is in it.
 public struct MessageViewState: Equatable, Sendable {
+  /// Which run the view shows.
+  enum Source: Equatable, Sendable {
+    /// The open run, which the diagram follows.
+    case run
+    case failingOrder
+    /// The lesson's replay with this index, and the diagram of the run that it repeats.
+    case replay(Int, original: MessageContent)
+  }
+
   public let id = PageID()
   public private(set) var query: MessageQuery
   /// Nil until the run has been replayed for this query.
   public private(set) var content: MessageContent?
-  /// Whether the view shows a failing order, and not the run.
-  public private(set) var showsExample = false
+  private(set) var source = Source.run
   /// Whether requests by hand hold their messages, for the user to deliver or drop.
   var isNetwork = false
   /// The ID of the selected row. If nil, the selection is the diagram's landmark or its last line.
@@ -24,10 +33,25 @@ public struct MessageViewState: Equatable, Sendable {
 
   public init(_ query: MessageQuery) { self.query = query }
 
+  public var followsRun: Bool { source == .run }
+  var showsExample: Bool { source == .failingOrder }
+  var replayIndex: Int? { if case .replay(let index, _) = source { index } else { nil } }
+
   /// Turns to another query, and forgets the place in the old one.
   public mutating func show(_ query: MessageQuery) {
     (self.query, content, selected, anchor) = (query, nil, nil, nil)
     lag = nil
+    if replayIndex != nil { source = .run }
+  }
+
+  /// Turns to one of the lesson's replays of `run`.
+  mutating func show(replay index: Int, of run: Simulation, _ lesson: LessonRunner) {
+    guard let query = lesson.messageQuery(in: run),
+      let (diagram, original) = lesson.replays[index].diagrams(query, of: run)
+    else { return }
+    show(query)
+    source = .replay(index, original: MessageContent(original))
+    content = MessageContent(diagram)
   }
 
   public mutating func show(_ diagram: MessageDiagram) {
@@ -38,7 +62,7 @@ public struct MessageViewState: Equatable, Sendable {
   init(example diagram: MessageDiagram, of view: MessageViewState) {
     query = view.query
     side = view.side
-    showsExample = true
+    source = .failingOrder
     content = MessageContent(diagram)
     selected =
       diagram.rows.last { row in

@@ -1,6 +1,7 @@
 import CellUI
 import ClusterSim
 import Formatting
+import Lessons
 
 /// The results of trying every order of the run's requests, which take the caption's place. They
 /// follow the run, so a new request or setting starts another search.
@@ -51,6 +52,15 @@ public struct OrdersPanel {
     return lines
   }
 
+  /// The results for `--plain`.
+  public var sentences: [String] {
+    [heading]
+      + rows.flatMap { row in
+        ["\(row.name.capitalizedFirst): \(Self.result(of: row.search).text)."]
+          + (row.search?.caveats ?? [])
+      }
+  }
+
   func draw(_ canvas: inout Canvas) {
     for (y, line) in lines(width: canvas.width).suffix(canvas.height).enumerated() {
       canvas.phrase(0, y, line)
@@ -68,4 +78,9 @@ public struct OrdersPanel {
     guard search.violations == 0 else { return .bold(search.summary, .stale) }
     return search.isComplete ? .bold(search.summary, .fresh) : Phrase(search.summary)
   }
+}
+
+extension LessonRunner {
+  /// Whether the conclusion on the screen shows the search of every order.
+  public var triesOrders: Bool { stage == .concluding && step?.triesOrders == true }
 }

@@ -113,6 +113,12 @@ extension AppReducer {
   }
 
   private mutating func undo() {
+    if let cause = context.lesson?.setback?.cause, context.lesson?.detour == nil,
+      cause.at <= simulation.now
+    {
+      state.undo.removeAll { $0.at >= cause.at }
+      return commands.append(.revert(UndoRecord(rewinding: cause)))
+    }
     // If the learner took an action that the lesson didn't ask for, undo it by restoring the exact
     // earlier state. This also removes the action's side effects, such as a backlog or a stale
     // replica.
@@ -135,7 +141,8 @@ extension AppReducer {
   }
 
   private mutating func healAll() {
-    let active = simulation.activeFaultTimelines
+    let named = context.lesson?.step?.faultsToHeal(in: simulation) ?? []
+    let active = named.isEmpty ? simulation.activeFaultTimelines : named
     for fault in active { inject(.heal(fault: fault.number)) }
     if active.isEmpty { say(.note, "nothing to heal") }
   }

@@ -188,7 +188,7 @@ public struct AppReducer {
     case .fault, .undo, .healAll, .recover, .toggleQuorum, .increase, .decrease, .addMachine,
       .removeMachine, .resize, .traffic:
       performChange(intent)
-    case .lessonContinue, .lessonHint, .lessonRetry, .lessonSkip, .lessonLeave:
+    case .lessonContinue, .lessonHint, .lessonRetry, .lessonPrevious, .lessonSkip, .lessonLeave:
       performLesson(intent)
     }
   }

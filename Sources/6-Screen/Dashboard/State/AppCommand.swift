@@ -103,6 +103,8 @@ public enum LessonCommand: Equatable, Sendable {
   case next
   /// Restart the lesson step, and restore the cluster to its state at the start of the step.
   case retry
+  /// Start the previous step again.
+  case previous
   /// Perform the current lesson step on the learner's behalf, and show the result.
   case skip
   /// Return to the cluster that was open before the lesson, and close its dialogs. The lesson can be

@@ -69,6 +69,11 @@ public struct UndoRecord: Equatable, Sendable {
     }
   }
 
+  /// Creates the record of any action, which is undone by rewinding.
+  public init(rewinding done: TimedAction) {
+    (action, at, strategy) = (done.action, done.at, .rewind)
+  }
+
   /// How to undo the action now, or nil if there is nothing left to undo.
   public func inverse(in simulation: Simulation) -> Undo? {
     guard at <= simulation.now else { return nil }

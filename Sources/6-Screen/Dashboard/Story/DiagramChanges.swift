@@ -1,19 +1,18 @@
 import ClusterSim
 import MessageDiagrams
 
-/// How the message diagram of a figure's variant differs from that of the figure's own run.
+/// How the message diagram of a run with one change differs from that of the original.
 struct DiagramChanges {
-  /// The IDs of the rows that the figure's own run doesn't have.
+  /// The IDs of the rows that the original doesn't have.
   private(set) var newRows: Set<Int> = []
-  /// The states with which hosts ended the figure's own run, where they end the variant otherwise.
+  /// The states with which hosts ended the original, where they end the changed run otherwise.
   let formerStates: [NodeID: HostLabel]
+  /// The original's last row of harm to a client, unless the changed run has it too.
+  let formerHarm: MessageRow?
 
-  /// Returns nil unless the diagram is that of a variant which has reached its end.
-  init?(_ diagram: MessageDiagram, _ scene: Scene) {
-    guard let story = scene.state.home.story, let baseline = story.baseline?.diagram,
-      baseline.query.subject == diagram.query.subject, scene.now >= story.run.end
-    else { return nil }
-    let rows = diagram.rows.prefix { $0.at <= story.run.end }
+  /// Compares the rows up to `end`.
+  init(_ diagram: MessageDiagram, from baseline: MessageDiagram, until end: Instant) {
+    let rows = diagram.rows.prefix { $0.at <= end }
     var unmatched = baseline.rows
     for row in rows {
       if let index = unmatched.firstIndex(where: row.showsSame) {
@@ -21,6 +20,9 @@ struct DiagramChanges {
       } else {
         newRows.insert(row.id)
       }
+    }
+    formerHarm = unmatched.last {
+      $0.harm != nil || baseline.provingRows.contains($0.id) && $0.tone == .stale
     }
     let states = diagram.states(before: rows.count)
     formerStates = baseline.states(before: baseline.rows.count).filter { host, state in

@@ -15,12 +15,10 @@ public final class StagedStory: Equatable, Sendable {
     /// The nodes that hold each key in use.
     let holders: [String: [String]]
 
-    init(_ start: Simulation, until end: Instant, subject: MessageSubject?) {
-      diagram = (start.isQuiet ? subject : nil).map {
-        MessageDiagram(of: $0, from: start, until: end)
+    init(_ run: Simulation, subject: MessageSubject?) {
+      diagram = (run.isQuiet ? subject : nil).flatMap {
+        MessageDiagram(MessageQuery($0, from: .zero), ofWholeRun: run)
       }
-      var run = start
-      run.run(until: end)
       cacheSteps = run.cacheServers.indices.map { run.cacheJournal($0).steps }
       let keys = Set(run.pastActions.compactMap(\.action.requestedKey))
       holders = Dictionary(uniqueKeysWithValues: keys.map { ($0, run.holders(ofKey: $0)) })
@@ -39,12 +37,10 @@ public final class StagedStory: Equatable, Sendable {
     subject: MessageSubject?
   ) {
     (self.story, self.source, self.screen) = (story, source, screen)
-    var cluster = story.run.cluster
-    cluster.seed = simulation.configuration.seed
     let isVariant = story.variant?.run.isStart(of: simulation) == true
-    baseline = (isVariant ? try? Simulation(cluster) : nil).map {
-      Baseline($0, until: story.run.end, subject: subject)
-    }
+    var original = isVariant ? ReplayedRun(simulation, on: story.run.cluster) : nil
+    original?.run(until: story.run.end)
+    baseline = original.map { Baseline($0.simulation, subject: subject) }
   }
 
   /// The source for the top row. A number such as 9-6 is a figure's without that word.

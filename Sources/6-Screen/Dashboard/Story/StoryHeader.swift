@@ -9,8 +9,6 @@ struct StoryHeader {
   private let scene: Scene
   private var story: Story { staged.story }
 
-  private static let key = "s"
-
   /// Returns nil unless a figure is open, on the message view or in a zoom.
   init?(_ scene: Scene) {
     guard let staged = scene.state.shownStory else { return nil }
@@ -67,7 +65,7 @@ struct StoryHeader {
   /// What to try next or, in the variant, how to read its marks.
   private var offers: [Phrase] {
     guard !staged.isVariant else { return [.changeMark + .soft(" marks what changed")] }
-    let variant = story.variant.map { Phrase.key(Self.key) + " again with " + $0.name }
+    let variant = story.variant.map { Phrase.key(ComparedRuns.key) + " again with " + $0.name }
     return [story.suggestion.map { Phrase($0.text(in: scene.simulation)) }, variant].compactMap {
       $0
     }
@@ -81,7 +79,7 @@ struct StoryHeader {
     let label = staged.isVariant ? "original" : isAsking ? "with " + variant.name : "variant"
     let help = "Run the figure's requests with its variant, or as they were."
     return play + [
-      ScreenKey(Self.key, label, isAsking ? .normal : .high, help: help) {
+      ScreenKey(ComparedRuns.key, label, isAsking ? .normal : .high, help: help) {
         $1.commands.append(.switchVariant)
       }
     ]
@@ -93,6 +91,6 @@ extension AppState {
 }
 
 extension Phrase {
-  /// Marks what a figure's variant has changed.
+  /// Marks what a figure's variant or a lesson's replay has changed.
   static let changeMark = Phrase.strong("≠")
 }

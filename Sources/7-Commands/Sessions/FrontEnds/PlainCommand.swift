@@ -4,7 +4,7 @@ import ClusterSim
 /// are in `FaultCatalog` instead.
 enum PlainCommand: String, CaseIterable {
   case run, back, step, messages, status, nodes, faults, settings, dial, lessons, lesson, hint
-  case solution, answer, skip, retry, help, quit
+  case solution, answer, skip, undo, retry, previous, help, quit
 
   private var form: String {
     switch self {
@@ -34,7 +34,9 @@ enum PlainCommand: String, CaseIterable {
     case .solution: "show the shortest solution known of the current puzzle"
     case .answer: "submit your prediction, if the lesson asks for a number, or your design"
     case .skip: "continue without a prediction"
+    case .undo: "take back your last action in the current lesson step"
     case .retry: "start the current lesson step again"
+    case .previous: "go back to the previous lesson step, and start it again"
     case .help: "show this list"
     case .quit: "exit the program; Ctrl-D (end of input) also exits"
     }

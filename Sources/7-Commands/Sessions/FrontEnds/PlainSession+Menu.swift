@@ -170,9 +170,22 @@ extension PlainSession {
     try printLesson()
   }
 
-  func retry() throws(Failure) {
-    if activeLesson?.runner.step != nil {
-      try send(.lesson(.retry), meaning: .lessonRetry)
+  /// Takes back the action that has undone a goal, or else the step's last one.
+  func undo() throws(Failure) {
+    guard let runner = activeLesson?.runner, runner.stage != .done,
+      let last = timeline.simulation.actionLog.dropFirst(runner.start.actionLog.count).last
+    else { return try printLines(["There is no action of a lesson step to undo."]) }
+    let record = UndoRecord(rewinding: runner.setback?.cause ?? last)
+    guard try send(.revert(record), meaning: .undo) else { return }
+    printedEventCount = timeline.simulation.log.total
+    try printMessage()
+    try printLesson()
+  }
+
+  /// Starts this step or the previous one again.
+  func restart(_ command: LessonCommand, meaning intent: Intent) throws(Failure) {
+    if let runner = activeLesson?.runner, runner.step != nil || command == .previous {
+      guard try send(.lesson(command), meaning: intent) else { return }
       printedEventCount = timeline.simulation.log.total
       try concludeStep()
     }
@@ -189,6 +202,12 @@ extension PlainSession {
         try printLines(PlainText.result(result) + PlainText.details(ofConclusion: runner))
         if let query = runner.messageQuery(in: timeline.simulation) {
           try printLines(messages(query))
+        }
+        try printLines(PlainText.replays(runner, of: timeline.simulation).map(Sanitized.line))
+        if runner.triesOrders {
+          var job = OrderJob(self)
+          while StopSignal.pending == nil, job.advance(self) == .worked {}
+          try printLines(OrdersPanel(timeline.simulation).sentences)
         }
       }
       try printMessage()

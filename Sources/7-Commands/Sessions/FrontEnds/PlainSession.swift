@@ -114,7 +114,9 @@ package final class PlainSession: Session {
       try printLines([step?.puzzle.map { $0.solutionText + "." } ?? "No puzzle is running."])
     case .answer: try answer(rest)
     case .skip: try predict(.skipped)
-    case .retry: try retry()
+    case .undo: try undo()
+    case .retry: try restart(.retry, meaning: .lessonRetry)
+    case .previous: try restart(.previous, meaning: .lessonPrevious)
     case .help: try printLines(PlainCommand.sentences)
     case .quit: break
     }

@@ -33,11 +33,7 @@ struct MessageReplay {
   /// Replays one slice. Returns true once the recorder has reached the timeline's present, or the
   /// end of its query.
   mutating func advance(along timeline: Timeline) -> Bool {
-    let query = recorder.query
-    if companions.isEmpty, case .key(let key) = query.subject, !query.isFocused,
-      let other = timeline.simulation.secondKey(besides: key)
-    {
-      let second = MessageQuery(.key(other), from: query.from, until: query.until)
+    if companions.isEmpty, let second = recorder.query.ofSecondKey(in: timeline.simulation) {
       companions = [MessageReplay(second, of: timeline)]
     }
     return advanceOwn(along: timeline)
@@ -84,7 +80,7 @@ struct MessageJob: BackgroundJob {
   private(set) var replay: MessageReplay?
 
   static func owner(in state: AppState) -> PageID? {
-    state.messageView.flatMap { $0.showsExample ? nil : $0.id }
+    state.messageView.flatMap { $0.followsRun ? $0.id : nil }
   }
 
   init() {}

@@ -12,7 +12,7 @@ struct OrderJob: BackgroundJob {
 
   mutating func advance(_ session: Session) -> JobProgress {
     let simulation = session.timeline.simulation
-    if session.state.showsOrders,
+    if session.state.showsOrders || session.activeLesson?.runner.triesOrders == true,
       let plan = OrdersPanel(simulation).awaitedPlan
     {
       do { try simulation.orderSearches.request(plan) } catch {

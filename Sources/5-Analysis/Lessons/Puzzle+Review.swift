@@ -3,39 +3,10 @@ import Formatting
 import ScenarioFiles
 
 extension Puzzle {
-  /// How long after an action its effect on the goal is awaited.
-  private static let patience = SimDuration.seconds(5)
-
-  /// Whether the actions since `start` still reach the goals on the cluster with the remedy. They
-  /// are repeated at the same times, and one that the cluster now refuses is skipped.
-  func survivesRemedy(_ goals: [Lesson.Goal], from start: Simulation, to end: Simulation) -> Bool {
-    var cluster = remedyCluster
-    (cluster.seed, cluster.actions) = (start.configuration.seed, start.configuration.actions)
-    guard var replay = try? Simulation(cluster) else { return false }
-    replay.run(until: start.now)
-    let before = replay
-    let actions = Array(end.actionLog.dropFirst(start.actionLog.count))
-    for (index, done) in actions.enumerated() {
-      replay.run(until: done.at)
-      try? replay.inject(done.action)
-      let next = index + 1 < actions.count ? actions[index + 1].at : end.now + Self.patience
-      while replay.now < min(next, done.at + Self.patience) {
-        replay.run(until: min(next, replay.now + LessonProof.frame))
-        if goals.allSatisfy({ $0.condition.status(in: replay, since: before).holdsNow }) {
-          return true
-        }
-      }
-    }
-    return false
-  }
-
   /// Compares a solution with the shortest one known, and says what the remedy does to it.
   ///
   /// - Parameter isRevealed: Whether the learner has asked to see that shortest solution.
-  func review(of step: Lesson.Step, from start: Simulation, to end: Simulation, isRevealed: Bool)
-    -> String
-  {
-    let count = end.actionLog.count - start.actionLog.count
+  func review(actions count: Int, isRevealed: Bool, beatsRemedy: Bool) -> String {
     let comparison =
       if isRevealed {
         solutionText
@@ -44,9 +15,9 @@ extension Puzzle {
       } else {
         "You took \(counted(count, "action")), and the fewest known \(count < par ? "were" : "are") \(par)"
       }
-    let verdict =
-      survivesRemedy(step.goals, from: start, to: end) ? "still work" : "no longer work"
-    return "\(comparison). Replayed with \(remedy), these actions \(verdict)."
+    return beatsRemedy
+      ? "\(comparison). You have beaten the remedy: with \(remedy.name), these actions still work."
+      : "\(comparison). Replayed with \(remedy.name), these actions no longer work."
   }
 }
 
@@ -56,7 +27,7 @@ extension LessonProof {
   mutating func checkPuzzle(_ stepStart: StepStart) {
     guard let step = stepStart.runner.step, let puzzle = step.puzzle else { return }
     let name = "step \(stepStart.runner.stepIndex + 1)"
-    func solve(_ actions: [Action], every gap: Double = 1) -> Simulation? {
+    func solve(_ actions: [Action], every gap: Double = 1) -> LessonRunner? {
       var (runner, simulation) = (stepStart.runner, stepStart.simulation)
       let timed = actions.enumerated().map {
         TimedAction(at: .zero + .seconds(gap * Double($0)), action: $1)
@@ -64,7 +35,7 @@ extension LessonProof {
       let limit = SimDuration.seconds(gap * Double(actions.count) + 15)
       trials += 1
       return play(&runner, &simulation, timed, after: .zero, within: limit, name, strict: false)
-        .map { _ in simulation }
+        .map { _ in runner }
     }
     let solution = step.act.map(\.action)
     for gap in [0.6, puzzle.longestWait.seconds] {
@@ -72,8 +43,8 @@ extension LessonProof {
         problems.append("\(name): the solution fails with \(gap)s between its actions")
         continue
       }
-      if puzzle.survivesRemedy(step.goals, from: stepStart.simulation, to: solved) {
-        problems.append("\(name): the solution still works with \(puzzle.remedy)")
+      if solved.beatsRemedy {
+        problems.append("\(name): the solution still works with \(puzzle.remedy.name)")
       }
     }
     for index in solution.indices {

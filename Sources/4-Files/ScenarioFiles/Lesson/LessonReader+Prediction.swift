@@ -1,0 +1,96 @@
+import ClusterSim
+import FileFormats
+
+// Reads a step's `predict`.
+extension LessonReader {
+  static let predictionFields = FieldTable(
+    "`predict`",
+    [
+      Field("ask", .text, "the question", isRequired: true),
+      Field("choices", .map(.text), "answers, each with the condition under which it is correct"),
+      Field(
+        "bottleneck", .list(.choice(bottlenecks.map(\.id))),
+        "the bottlenecks offered as choices; the simulation determines which one is correct"),
+      Field("number", .record(numberFields), "a numeric answer, chosen on a slider"),
+    ])
+
+  static let numberFields = FieldTable(
+    "`number`",
+    [
+      Field(
+        "metric", .text, "the metric whose value is the correct answer", aliases: ["figure"],
+        isRequired: true),
+      Field(
+        "tolerance", .text, "the largest prediction error that still counts as correct",
+        aliases: ["near"], isRequired: true),
+      Field("max", .text, "the slider's maximum value", aliases: ["most"]),
+      Field("start", .text, "the slider's initial value", aliases: ["first"]),
+    ])
+
+  func prediction(
+    _ node: YAMLNode, _ names: ActionNames
+  ) throws(ScenarioError) -> Lesson.Prediction {
+    let fields = try reader.fields(node, Self.predictionFields)
+    let ask = try text(try reader.require(fields, "ask"), "ask", names)
+    switch (fields.node("choices"), fields.node("number"), fields.node("bottleneck")) {
+    case (let choices?, nil, nil):
+      return .init(ask: ask, kind: .choices(try self.choices(choices, names)))
+    case (nil, let number?, nil):
+      return try self.number(number, ask, names)
+    case (nil, nil, let bottlenecks?):
+      return .init(ask: ask, kind: .choices(try bottleneckChoices(bottlenecks)))
+    default:
+      throw reader.fail(
+        node.position, "a prediction needs exactly one of `choices`, `number` and `bottleneck`")
+    }
+  }
+
+  private func choices(
+    _ node: YAMLNode, _ names: ActionNames
+  ) throws(ScenarioError) -> [Lesson.Prediction.Choice] {
+    var choices: [Lesson.Prediction.Choice] = []
+    for entry in try reader.entries(node, "`choices`", example: "everybody") {
+      guard entry.key.count <= 100 else {
+        throw reader.fail(entry.keyPosition, "a choice must be at most 100 characters")
+      }
+      choices.append(
+        .init(text: Sanitized.line(entry.key), when: try reader.condition(entry.value, names)))
+    }
+    guard (2...9).contains(choices.count) else {
+      throw reader.fail(node.position, "a prediction must have 2 to 9 choices")
+    }
+    return choices
+  }
+
+  /// - Parameter derivesMaximum: whether a missing `max` field defaults to 20 times the tolerance,
+  ///   as in the legacy format.
+  public func number(
+    _ node: YAMLNode, _ ask: LessonText, _ names: ActionNames, derivesMaximum: Bool = false
+  ) throws(ScenarioError) -> Lesson.Prediction {
+    let fields = try reader.fields(node, Self.numberFields)
+    let metricNode = try reader.require(fields, "metric")
+    let metric = try self.parseMetric(
+      try reader.scalar(metricNode, "a metric"), names, { reader.inside(metricNode, $0) })
+    guard case .measured = metric, metric.unit != .yesOrNo else {
+      throw reader.fail(
+        metricNode.position, "`metric` must name a numeric metric, not a setting or flag")
+    }
+    func amount(_ name: String) throws(ScenarioError) -> Double {
+      let node = try reader.require(fields, name)
+      guard let value = metric.unit.parse(try reader.scalar(node, name)), value >= 0 else {
+        throw reader.fail(node.position, "\(name): \(metric.unit.expected) is expected")
+      }
+      return value
+    }
+    let tolerance = try amount("tolerance")
+    var maximum = 1.0
+    if fields.node("max") != nil {
+      maximum = try amount("max")
+    } else if metric.unit != .share {
+      maximum = derivesMaximum ? tolerance * 20 : try amount("max")
+    }
+    return .init(
+      ask: ask, kind: .number(metric, tolerance: tolerance, maximum: maximum),
+      initialValue: fields.node("start") == nil ? nil : min(maximum, try amount("start")))
+  }
+}

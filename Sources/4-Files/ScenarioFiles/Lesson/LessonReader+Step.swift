@@ -1,0 +1,252 @@
+import ClusterSim
+import FileFormats
+
+// Reads one step of a lesson.
+extension LessonReader {
+  static let stepFields = FieldTable(
+    "a step",
+    [
+      Field("say", .text, "the instructions; {METRIC} inserts a metric's value", isRequired: true),
+      Field(
+        "setup", .record(ScenarioReader.setupFields),
+        "starts this step on a new cluster, built from the scenario with these overrides",
+        aliases: ["fresh"]),
+      Field(
+        "actions", .list(.record(ActionListReader.plannedFields)),
+        "with `setup`: actions on the new cluster, which runs for 6s before the step begins"),
+      Field("predict", .record(predictionFields), "a question asked before the learner acts"),
+      Field("control", .anyOf([.text, .map(.text)]), "a setting that the + and - keys adjust"),
+      Field("offer", .map(.text), "up to 9 actions for the digit keys, as `LABEL: ACTION` pairs"),
+      Field("goal", .map(.text), "the goals, as `DESCRIPTION: CONDITION` pairs"),
+      Field("for", .duration, "how long the goals must hold", aliases: ["duration"]),
+      Field("expect", .text, "what the conclusion asserts; the step ends only when it is true"),
+      Field("hint", .text, "the keys to press, shown on request", isRequired: true),
+      Field("conclude", .text, "the conclusion shown after the step", isRequired: true),
+      Field(
+        "diagram", .choice(DiagramEnding.allCases.map(\.rawValue)),
+        "an example from the learner's run, drawn as messages below the conclusion"),
+      Field(
+        "puzzle", .record(puzzleFields), "limits the learner to a few actions, and tests a remedy"),
+      Field(
+        "replay", .map(.record(ScenarioReader.setupFields)),
+        "named changes, with which the conclusion repeats the learner's run"),
+      Field("orders", .flag, "the conclusion also tries every order of the learner's requests"),
+      Field("act", actions, "the actions that reach the goal; `at` delays one"),
+      Field("instead", .map(actions), "named action lists that must not reach the goal"),
+      Field("estimate", .record(estimateFields), "a figure that the learner works out and types"),
+      Field("scope", .map(.record(scopeFields)), "questions that the learner may ask first"),
+      Field("twin", .flag, "replays the last step's stale read without the writes that it missed"),
+      Field("published", .record(publishedFields), "the famous result that this step replays"),
+      Field("design", .record(DesignReader.fields), "a cluster for the learner to size"),
+      Field("stage", .record(stageFields), "a load increase to handle within a cost budget"),
+      showField,
+      Field(
+        "unguided", .flag, "if true, the learner must diagnose the fault, and undo is disabled",
+        aliases: ["alone"]),
+    ])
+
+  /// Reads a step. `names` holds the names valid at the start of the step, and is updated to those
+  /// valid at its end.
+  func step(
+    _ node: YAMLNode, _ names: inout ActionNames, isFirst: Bool
+  ) throws(ScenarioError) -> Lesson.Step {
+    let fields = try reader.fields(node, Self.stepFields)
+    if let kind = ["estimate", "scope", "twin"].first(where: { fields.node($0) != nil }) {
+      return try answeredStep(fields, kind, names)
+    }
+    if fields.node("replay") != nil, fields.node("goal") == nil {
+      return try answeredStep(fields, "replay", names)
+    }
+    var cluster: ClusterConfiguration?
+    if let node = fields.node("setup") {
+      guard !isFirst else {
+        throw reader.fail(
+          node.position,
+          "the first step can't have `setup`; it uses the cluster defined at the top level")
+      }
+      let fresh = try self.cluster(node)
+      names = ActionNames(of: fresh)
+      cluster = fresh
+    }
+    if let node = fields.node("actions") {
+      guard cluster != nil else {
+        throw reader.fail(
+          node.position, "a step's `actions` prepare its `setup`; write the solution under `act`")
+      }
+      let planned = try ActionListReader(reader: reader).actions(node, names).planned
+      cluster?.actions = planned
+      names = ActionListReader.names(names, after: planned)
+    }
+    let list = ActionListReader(reader: reader, isRelativeToStep: true)
+    var design: Design?
+    if let node = fields.node("design") { design = try DesignReader(reader: reader).design(node) }
+    var growth: GrowthStage?
+    if let node = fields.node("stage") {
+      guard design == nil else {
+        throw reader.fail(node.position, "a step can't have both a `design` and a `stage`")
+      }
+      growth = try stage(node, names)
+    }
+    let act =
+      design == nil ? try list.actions(try reader.require(fields, "act"), names).planned : []
+    let before = names
+    names = ActionListReader.names(names, after: act)
+    var known = names
+    var bypasses: [Lesson.Bypass] = []
+    if let node = fields.node("instead") {
+      for entry in try reader.entries(node, "`instead`", example: "add a server") {
+        let actions = try list.actions(entry.value, before).planned
+        known = ActionListReader.names(known, after: actions)
+        bypasses.append(.init(name: Sanitized.line(entry.key), actions: actions))
+      }
+    }
+    var predict: Lesson.Prediction?
+    if let node = fields.node("predict") { predict = try prediction(node, known) }
+    var control: Lesson.Control?
+    if let node = fields.node("control") { control = try self.control(node) }
+    var holdDuration = SimDuration.zero
+    if let node = fields.node("for") {
+      holdDuration = try reader.span(node, "for", SimDuration.milliseconds(100)...(.seconds(600)))
+    }
+    var puzzle: Puzzle?
+    if let node = fields.node("puzzle") { puzzle = try self.puzzle(node, solvedBy: act) }
+    var expectation: Condition?
+    if let node = fields.node("expect") {
+      guard design == nil, growth == nil else {
+        throw reader.fail(
+          node.position, "a step with a `design` or a `stage` can't have `expect`; use a goal")
+      }
+      expectation = try condition(node, "`expect`", known)
+    }
+    var published: PublishedResult?
+    if let node = fields.node("published") { published = try self.published(node, known) }
+    return Lesson.Step(
+      say: try text(try reader.require(fields, "say"), "say", known), cluster: cluster,
+      predict: predict,
+      control: control, goals: try goals(try reader.require(fields, "goal"), known),
+      holdDuration: holdDuration,
+      hint: try reader.text(try reader.require(fields, "hint"), "hint", limit: 200),
+      conclude: try text(try reader.require(fields, "conclude"), "conclude", known), act: act,
+      bypasses: bypasses, design: design, isUnguided: try isSet("unguided", in: fields),
+      instrument: try instrument(fields), expectation: expectation,
+      diagram: try reader.choice(fields, "diagram").flatMap(DiagramEnding.init), puzzle: puzzle,
+      growth: growth, replays: try replays(fields.node("replay")),
+      triesOrders: try isSet("orders", in: fields), published: published,
+      offers: try offers(fields.node("offer"), before))
+  }
+
+  private func isSet(_ flag: String, in fields: FieldReader.Fields) throws(ScenarioError) -> Bool {
+    guard let node = fields.node(flag) else { return false }
+    return try reader.flag(node, flag)
+  }
+
+  private func offers(
+    _ node: YAMLNode?, _ names: ActionNames
+  ) throws(ScenarioError) -> [Lesson.Offer] {
+    guard let node else { return [] }
+    let entries = try reader.entries(node, "`offer`", example: "write key 65")
+    guard entries.count <= 9 else {
+      throw reader.fail(node.position, "`offer` has room for at most 9 actions")
+    }
+    return try entries.map { entry throws(ScenarioError) in
+      let text = try reader.line(entry.value, "an action", limit: 200)
+      do throws(LineError) {
+        return Lesson.Offer(
+          label: Sanitized.line(entry.key), action: try ActionGrammar.parse(text, names: names))
+      } catch { throw reader.fail(reader.inside(entry.value, error.column), error.message) }
+    }
+  }
+
+  /// Reads a step that ends with the learner's answer. `kind` is the field that makes it one.
+  private func answeredStep(
+    _ fields: FieldReader.Fields, _ kind: String, _ names: ActionNames
+  ) throws(ScenarioError) -> Lesson.Step {
+    if let node = fields.node("twin"), try !reader.flag(node, "twin") {
+      throw reader.fail(node.position, "write `twin: true`, or leave it out")
+    }
+    let isReplay = kind == "replay"
+    let allowed = ["say", "hint", "conclude"] + (isReplay ? ["predict", "expect", "orders"] : [])
+    if let other = fields.entries.first(where: { $0.key != kind && !allowed.contains($0.key) }) {
+      let list = allowed.dropLast().map { "`\($0)`" }.joined(separator: ", ")
+      throw reader.fail(
+        other.keyPosition,
+        "a step with `\(kind)`\(isReplay ? " and no `goal`" : "") has only \(list) and "
+          + "`\(allowed[allowed.count - 1])`; move `\(other.key)` to another")
+    }
+    var step = Lesson.Step(
+      say: try text(try reader.require(fields, "say"), "say", names), cluster: nil, predict: nil,
+      control: nil, goals: [], holdDuration: .zero,
+      hint: try reader.text(try reader.require(fields, "hint"), "hint", limit: 200),
+      conclude: try text(try reader.require(fields, "conclude"), "conclude", names), act: [],
+      bypasses: [], replays: try replays(fields.node("replay")),
+      triesOrders: try isSet("orders", in: fields),
+      estimate: try fields.node("estimate").map(estimate),
+      scope: try fields.node("scope").map(scope) ?? [], comparesTwin: kind == "twin")
+    guard isReplay else { return step }
+    if step.replays.isEmpty, let node = fields.node("replay") {
+      throw reader.fail(node.position, "`replay` needs a change, as in `R=2: {storage: {r: 2}}`")
+    }
+    step.predict = try prediction(try reader.require(fields, "predict"), names)
+    if let node = fields.node("expect") {
+      step.expectation = try condition(node, "`expect`", names)
+    }
+    return step
+  }
+
+  /// Reads a condition that is judged at one moment.
+  private func condition(
+    _ node: YAMLNode, _ what: String, _ names: ActionNames
+  ) throws(ScenarioError) -> Condition {
+    let condition = try reader.condition(node, names)
+    guard condition.holdDuration == .zero else {
+      throw reader.fail(node.position, "\(what) can't contain `for`; use the step's `for` field")
+    }
+    return condition
+  }
+
+  /// Reads a lesson step's goals. Each key is a sentence for the learner, and its value is the
+  /// condition that checks it.
+  private func goals(
+    _ node: YAMLNode, _ names: ActionNames
+  ) throws(ScenarioError) -> [Lesson.Goal] {
+    let entries = try reader.entries(node, "`goal`", example: "two servers are dead")
+    guard (1...6).contains(entries.count) else {
+      throw reader.fail(
+        node.position, "`goal` needs 1 to 6 entries of the form `DESCRIPTION: CONDITION`")
+    }
+    var goals: [Lesson.Goal] = []
+    for entry in entries {
+      let sentence = YAMLNode(position: entry.keyPosition, content: .scalar(entry.key, .plain))
+      let condition = try condition(entry.value, "a goal", names)
+      goals.append(.init(text: try text(sentence, "a goal", names), condition: condition))
+    }
+    return goals
+  }
+
+  /// Reads a setting and the values that the learner can choose from, as in `cache.ttl 100ms 10s
+  /// 60s`. To give the setting a label, write a mapping, as in `{price TTL: cache.ttl …}`.
+  private func control(_ node: YAMLNode) throws(ScenarioError) -> Lesson.Control {
+    if case .mapping(let entries) = node.content, entries.count == 1 {
+      var control = try control(entries[0].value)
+      control.name = entries[0].key
+      return control
+    }
+    let words = try reader.line(node, "control", limit: 200).split(separator: " ").map(String.init)
+    guard let path = words.first, let setting = SettingCatalog.find(path) else {
+      throw reader.fail(
+        node.position,
+        SettingCatalog.message(forUnknown: words.first ?? ""))
+    }
+    guard words.count > 2 else {
+      throw reader.fail(
+        node.position,
+        "`control` needs two or more values after the setting: `\(path) VALUE VALUE`")
+    }
+    for value in words.dropFirst() {
+      do { _ = try setting.kind.parse(value) } catch {
+        throw reader.fail(node.position, "\(path): \(error.message)")
+      }
+    }
+    return .init(path: path, values: Array(words.dropFirst()))
+  }
+}

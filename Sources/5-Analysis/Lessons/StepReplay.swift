@@ -1,0 +1,59 @@
+import ClusterSim
+import MessageDiagrams
+import ScenarioFiles
+
+/// The learner's run, repeated with a puzzle's remedy or with one of a step's changes.
+public struct StepReplay {
+  /// The change, worded to follow "with".
+  public let name: String
+  /// The replay at its end.
+  public let simulation: Simulation
+  /// Whether nothing was changed, so that this is the learner's own run once more.
+  public let isOriginal: Bool
+  /// Whether a puzzle's goals held at some moment of its step.
+  private(set) var reachesGoals = false
+  /// What became of the learner's appends. A remedy has its verdict instead.
+  public private(set) var items: ItemsLeft?
+
+  /// How long after the step's end the effects of its actions are awaited.
+  private static let patience = SimDuration.seconds(5)
+
+  /// The step's replays, the remedy first. The step began at `start`, and ended at `end`.
+  static func all(of step: Lesson.Step, from start: Simulation, to end: Simulation) -> [StepReplay]
+  {
+    let remedy = step.puzzle.map { StepReplay($0.remedy, watching: step.goals, start, end) }
+    return ([remedy ?? nil] + step.replays.map { StepReplay($0, watching: [], start, end) })
+      .compactMap(\.self)
+  }
+
+  private init?(
+    _ change: Lesson.Replay, watching goals: [Lesson.Goal], _ start: Simulation, _ end: Simulation
+  ) {
+    var cluster = change.cluster
+    (cluster.seed, cluster.actions) = (end.configuration.seed, end.configuration.actions)
+    guard var replay = ReplayedRun(end, on: cluster) else { return nil }
+    replay.run(until: start.now)
+    let (before, last) = (replay.simulation, end.now + Self.patience)
+    var time = start.now
+    while !goals.isEmpty, !reachesGoals, time < last {
+      time = time + LessonProof.frame
+      replay.run(until: time)
+      reachesGoals = goals.allSatisfy {
+        $0.condition.status(in: replay.simulation, since: before).holdsNow
+      }
+    }
+    replay.run(until: last)
+    name = change.name
+    simulation = replay.simulation
+    isOriginal = cluster == end.configuration && end.settings == cluster.settings
+    if goals.isEmpty { items = ItemsLeft(name, after: end.actionLog, in: simulation) }
+  }
+}
+
+extension LessonRunner {
+  /// The replays of the step that has just ended.
+  public var replays: [StepReplay] { attempt.replays }
+
+  /// Whether the learner's solution of a puzzle still works with its remedy.
+  var beatsRemedy: Bool { replays.first?.reachesGoals == true }
+}
