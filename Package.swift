@@ -257,8 +257,8 @@ let package = Package(
     .testTarget(
       name: "DevToolsTests",
       dependencies: [
-        "CellUI", "ClusterSim", "Consistency", "DevTools", "Platform", "RandomChecks", "Reports",
-        "ScenarioFiles", "Sessions", "TestSupport",
+        "CellUI", "ClusterSim", "Consistency", "DevTools", "Lessons", "Platform", "RandomChecks",
+        "Reports", "ScenarioFiles", "Sessions", "TestSupport",
       ],
       exclude: ["Cases", "failing-seeds.txt"], swiftSettings: tests),
     .testTarget(

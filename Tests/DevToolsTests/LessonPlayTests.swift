@@ -7,10 +7,11 @@ import Testing
 
 @testable import DevTools
 
-/// Plays each lesson once, by its solutions. Every check branches off from that one play.
+/// Plays each lesson once: with a newcomer's keys where a step has verbs for them, and otherwise by its
+/// solution. Every check branches off from that one play.
 @Suite struct LessonPlayTests {
   @Test(arguments: Catalog.lessonNames)
-  func lesson_survivesRandomKeysInEachStep_andSuggestsAKeyThatWorks(id: String) throws {
+  func lesson_takesANewcomersKeys_survivesRandomOnes_andSuggestsOneThatWorks(id: String) throws {
     Child.useEmptyHome()
     var dashboard = try HeadlessDashboard(id, [], size: Size(width: 80, height: 24))
     dashboard.startLesson(id)
@@ -19,12 +20,16 @@ import Testing
     for step in steps {
       try #require(dashboard.lesson?.stepIndex == step.index)
       pressRandomKeys(in: step, dashboard)
-      guard suggestion != nil || step.index < steps.count - 1 else { return }
-      for key in [Key.character(":"), .paste("skip"), .enter] { dashboard.press(key) }
+      if let finished = Newcomer.play(step, dashboard) {
+        dashboard = finished
+      } else {
+        guard suggestion != nil || step.index < steps.count - 1 else { return }
+        dashboard.type("skip")
+      }
       try #require(dashboard.lesson?.stage == .concluding)
       dashboard.press(.enter)
     }
-    try follow(try #require(suggestion), &dashboard)
+    if let suggestion { try follow(suggestion, &dashboard) }
   }
 
   private func pressRandomKeys(in step: LessonStep, _ dashboard: HeadlessDashboard) {

@@ -84,7 +84,9 @@ extension KeyTopic {
           (row.label, row.shortLabel) = (row.label + ", ignored", "\(value), ignored")
         }
         row.explanation +=
-          " \(receiver) keeps \(self.text(after.value, simulation)), which has a later timestamp."
+          simulation.settings.storage.versions == .vector
+          ? " \(receiver) keeps \(self.text(after, simulation)): its version vector covers this write."
+          : " \(receiver) keeps \(self.text(after.value, simulation)), which has a later timestamp."
       } else {
         row.purpose = .idle
       }

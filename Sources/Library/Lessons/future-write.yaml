@@ -21,7 +21,7 @@ lesson:
       conclude: Last write wins trusts the clocks, so it discarded a newer write and acknowledged it anyway.
       puzzle:
         allow: [read, write, freeze, slow, skew, delay, heal]
-        remedy: vector clocks
+        remedy: version vectors
         setup: {storage: {versions: vector}}
       act:
         - {skew: n1 -60s}

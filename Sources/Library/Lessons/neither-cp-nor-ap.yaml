@@ -80,7 +80,7 @@ lesson:
       goal:
         carol reads both, in that order: succeeded(step) >= 2 and not causal
       expect: monotonic_reads and read_your_writes and not causal
-      hint: Press 1, then 2.
+      hint: Press r twice.
       conclude: >
         Read your writes and monotonic reads both held. Causal consistency asks for more: whoever sees a write
         also sees those that it depended on. A replica can just withhold the answer, so this too survives a

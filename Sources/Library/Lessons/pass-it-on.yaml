@@ -16,7 +16,7 @@ lesson:
   show: gossip
   steps:
     - say: |
-        Nodes gossip every heartbeat counter that they know. n3 and n4 died during a partition, and nobody suspects them yet. Heal the partition.
+        Nodes gossip every heartbeat counter they know. n3 and n4 died during a partition, and nobody suspects them yet. Heal the partition.
         n1 knows n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}
         n2 knows n3={heartbeat(n2, n3)} n4={heartbeat(n2, n4)}
       predict:
@@ -53,8 +53,8 @@ lesson:
       expect: time(step) >= 3s and time(step) < 7s
       hint: n3 is selected. K kills it.
       conclude: >
-        After {time(step)}. The 5s count from the last heartbeat that arrived, not from the crash. Nobody
-        announces a death: each node times the silence by itself.
+        After {time(step)}. The 5s count from the last heartbeat that arrived, not from the crash, and are
+        checked once a second. Nobody announces a death: each node times the silence by itself.
       diagram: gossip
       act: [{kill: n3}]
     - say: >

@@ -25,8 +25,8 @@ lesson:
       conclude: A write that timed out stayed on one replica, so only some quorums see it.
       puzzle:
         allow: [read, write, kill, slow, partition, heal]
-        remedy: reads that write back
-        setup: {storage: {read_write_back: true}}
+        remedy: blocking read repair
+        setup: {storage: {blocking_read_repair: true}}
       act:
         - {partition: data-center west}
         - {at: 1s, write: seat via n3}

@@ -19,7 +19,7 @@ extension LessonKeys {
     return step.offers.enumerated().map { index, offer in
       // The step's text lists them all, and the footer has room for one.
       ScreenKey("\(index + 1)", offer.label, step.offers.count == 1 ? .high : .helpOnly) {
-        $1.inject(offer.action)
+        $1.sendAndWatch(offer.action)
       }
     } + [.note(others, "Press \(digits(of: Array(step.offers.indices))).")]
   }
@@ -48,7 +48,7 @@ extension LessonKeys {
         let offer = step.offers.first(where: { $0.action == next })
       else { return nil }
       return ScreenKey(key, offer.label, step.offers.count == 1 ? .helpOnly : .high) {
-        $1.inject(next)
+        $1.sendAndWatch(next)
       }
     }
   }

@@ -242,12 +242,8 @@ extension AppReducer {
       openMessages(about: .key(key))
     }
     guard let side = state.messageView?.side else { return }
-    let before = commands.count
     let action = request(key, Self.name(ofSide: side, simulation))
-    inject(view.isNetwork ? simulation.holdingMessages(of: action, from: side) : action)
-    guard commands.count > before else { return }
-    state.message = nil
-    if state.isPaused { commands.append(.runToResponse) }
+    sendAndWatch(view.isNetwork ? simulation.holdingMessages(of: action, from: side) : action)
   }
 
   /// The key of a request by hand. It is the key on screen, unless the traffic also uses that one and

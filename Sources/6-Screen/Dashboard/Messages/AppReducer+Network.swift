@@ -17,11 +17,14 @@ extension AppReducer {
         : "You are the network. After w or r, \(held) wait until you deliver or drop them." + offer)
   }
 
-  /// Delivers or drops a held message. A paused run goes on until that has had its effect.
-  mutating func resolve(_ action: Action) {
+  /// Sends a request, or delivers or drops a message. A paused run goes on until the message view has
+  /// shown the effect.
+  mutating func sendAndWatch(_ action: Action) {
     let before = commands.count
     inject(action)
-    if commands.count > before, state.isPaused { commands.append(.runToResponse) }
+    guard commands.count > before, action.isOperation, state.messageView != nil else { return }
+    state.message = nil
+    if state.isPaused { commands.append(.runToResponse) }
   }
 
   /// Shows a failing order in place of the run.

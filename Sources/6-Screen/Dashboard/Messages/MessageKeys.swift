@@ -40,7 +40,7 @@ struct MessageKeys {
         retry,
         ScreenKey(.lessonSkip, "solution", .high),
         keys.move, keys.back("charts"),
-      ] + end + keys.own
+      ] + end.map { $0.with(.low) } + keys.own
     case _ where lesson.instrument == .messages:
       // A puzzle's actions leave little room, and its hint matters more than scrolling.
       let move = keys.move.with(lesson.step?.puzzle == nil ? .normal : .helpOnly)

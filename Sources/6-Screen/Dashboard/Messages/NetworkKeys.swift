@@ -75,12 +75,12 @@ struct NetworkKeys {
     let isLog = simulation.isLogShipment(heldMessage: number)
     return [
       ScreenKey("Enter", "deliver", .essential, help: "Deliver the selected message.") {
-        $1.resolve(.releaseMessage(number))
+        $1.sendAndWatch(.releaseMessage(number))
       },
       ScreenKey(
         "Del", "drop", .essential, also: [.backspace], help: "Lose the selected message.",
         refusal: isLog ? "A log can be late, but is never dropped." : nil
-      ) { $1.resolve(.dropMessage(number)) },
+      ) { $1.sendAndWatch(.dropMessage(number)) },
     ]
   }
 }

@@ -44,7 +44,7 @@ struct ComparedRuns {
   var titles: [Phrase] {
     let tabs = names.indices.map { index -> Phrase in
       index == shown
-        ? Phrase(" \(names[index]) ", Style(.text, .bold, on: .chip)) + " "
+        ? Phrase("▸\(names[index]) ", Style(.text, .bold, on: .chip)) + " "
         : .soft(" \(names[index])  ")
     }
     return [tabs.reduce(Phrase(" ")) { $0 + $1 }, Phrase(" ") + tabs[shown]]

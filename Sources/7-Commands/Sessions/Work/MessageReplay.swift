@@ -20,7 +20,14 @@ struct MessageReplay {
 
   init(_ query: MessageQuery, of timeline: Timeline) {
     let checkpoint = timeline.checkpoint(before: query.from)
-    recorder = MessageRecorder(checkpoint.simulation, query)
+    var start = checkpoint.simulation
+    // A lesson's timeline begins after the warm-up, whose requests may belong to a key's story.
+    if case .key = query.subject, query.from == .zero, start.now > .zero, start.isQuiet,
+      start.actionLog.isEmpty
+    {
+      start = (try? Simulation(start.configuration)) ?? start
+    }
+    recorder = MessageRecorder(start, query)
     position = checkpoint.position
   }
 
