@@ -97,7 +97,7 @@ import Testing
       return output
     }
     try plain.openLesson("pass-it-on")
-    #expect(try answer(to: "3", "restart n3").contains("Type 'undo'"))
+    #expect(try answer(to: "3", "restart n3").contains("or 'undo'"))
     #expect(try answer(to: "undo", "heal", "run 3s").contains("Step 2 of 4"))
     #expect(try answer(to: "previous").contains("Step 1 of 4"))
     try plain.openLesson("quorum-is-not-enough")

@@ -176,7 +176,7 @@ public enum PlainText {
       return ["This run turned out differently: \(measured). Type 'retry' to restart the step."]
     }
     return lesson.mistake(in: simulation).map {
-      [$0 + " Type 'undo', or 'retry' to restart the step."]
+      [$0 + " Type 'retry' to restart the step, or 'undo'."]
     }
       ?? []
   }

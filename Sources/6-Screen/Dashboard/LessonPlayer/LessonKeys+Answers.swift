@@ -18,9 +18,10 @@ extension LessonKeys {
       last = PredictionInput.steps
       // After a digit, a point or a unit belongs to the number, as in `99.9%` or `1.5s`.
       let others = typed.scalars.isEmpty ? [] : Key.keys(named: ". % m s")
+      func isPartOfNumber(_ key: Key) -> Bool { key.editsNumber || others.contains(key) }
       let digits = ScreenKey.typing(
         "0-9", "type", .normal, help: "Type your prediction. Backspace corrects it.",
-        accepts: { $0.isDigit || $0 == .backspace || others.contains($0) }
+        accepts: isPartOfNumber
       ) { key, reducer in
         guard key == .backspace || typed.scalars.count < 9 else { return }
         _ = reducer.state.lessonStep.typed.handle(key)
@@ -91,7 +92,7 @@ extension LessonKeys {
         $1.state.lessonStep.choose(part($1.state, by: direction($0)))
       },
       .typing(
-        "0-9", "type the selected part's value", accepts: { $0.isDigit || $0 == .backspace }
+        "0-9", "type the selected part's value", accepts: \.editsNumber
       ) { key, reducer in reducer.type(key, intoPart: part(reducer.state), of: design) },
       ScreenKey("←→", "change", also: signs, help: "Change the selected part.") { key, reducer in
         let row = part(reducer.state)
@@ -107,6 +108,7 @@ extension LessonKeys {
 extension Key {
   /// A colon opens the prompt, and a question mark the help.
   fileprivate var beginsText: Bool { isPaste || beginsSearch && self != .character(":") }
+  fileprivate var editsNumber: Bool { isDigit || self == .backspace }
   fileprivate var editsText: Bool { self != .character("?") && InputLine.accepts(self) }
 }
 
