@@ -17,24 +17,26 @@ extension AppReducer {
         : "You are the network. After w or r, \(held) wait until you deliver or drop them." + offer)
   }
 
-  /// Delivers or drops a held message. A paused run goes on until that has had its effect.
-  mutating func resolve(_ action: Action) {
+  /// Sends a request, or delivers or drops a message. A paused run goes on until the message view has
+  /// shown the effect.
+  mutating func sendAndWatch(_ action: Action) {
     let before = commands.count
     inject(action)
-    if commands.count > before, state.isPaused { commands.append(.runToResponse) }
+    guard commands.count > before, action.isOperation, state.messageView != nil else { return }
+    state.message = nil
+    if state.isPaused { commands.append(.runToResponse) }
   }
 
   /// Shows a failing order in place of the run.
   mutating func show(_ example: OrderSearch.Example) {
-    guard let view = state.messageView, let start = try? Simulation(example.configuration) else {
+    guard let view = state.messageView, var run = try? Simulation(example.configuration) else {
       return
     }
-    var run = start
     run.run(until: example.end)
-    guard let key = run.checker.concluded().violatedKeys.first.map(run.keyName) else { return }
-    let recorder = MessageRecorder(start, MessageQuery(.key(key), from: .zero))
-    _ = recorder.run(until: example.end)
-    state.stack.append(.messages(MessageViewState(example: MessageDiagram(recorder), of: view)))
+    guard let key = run.checker.concluded().violatedKeys.first.map(run.keyName),
+      let diagram = MessageDiagram(MessageQuery(.key(key), from: .zero), ofWholeRun: run)
+    else { return }
+    state.stack.append(.messages(MessageViewState(example: diagram, of: view)))
   }
 }
 

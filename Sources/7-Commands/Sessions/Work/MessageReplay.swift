@@ -20,7 +20,14 @@ struct MessageReplay {
 
   init(_ query: MessageQuery, of timeline: Timeline) {
     let checkpoint = timeline.checkpoint(before: query.from)
-    recorder = MessageRecorder(checkpoint.simulation, query)
+    var start = checkpoint.simulation
+    // A lesson's timeline begins after the warm-up, whose requests may belong to a key's story.
+    if case .key = query.subject, query.from == .zero, start.now > .zero, start.isQuiet,
+      start.actionLog.isEmpty
+    {
+      start = (try? Simulation(start.configuration)) ?? start
+    }
+    recorder = MessageRecorder(start, query)
     position = checkpoint.position
   }
 
@@ -33,11 +40,7 @@ struct MessageReplay {
   /// Replays one slice. Returns true once the recorder has reached the timeline's present, or the
   /// end of its query.
   mutating func advance(along timeline: Timeline) -> Bool {
-    let query = recorder.query
-    if companions.isEmpty, case .key(let key) = query.subject, !query.isFocused,
-      let other = timeline.simulation.secondKey(besides: key)
-    {
-      let second = MessageQuery(.key(other), from: query.from, until: query.until)
+    if companions.isEmpty, let second = recorder.query.ofSecondKey(in: timeline.simulation) {
       companions = [MessageReplay(second, of: timeline)]
     }
     return advanceOwn(along: timeline)
@@ -84,7 +87,7 @@ struct MessageJob: BackgroundJob {
   private(set) var replay: MessageReplay?
 
   static func owner(in state: AppState) -> PageID? {
-    state.messageView.flatMap { $0.showsExample ? nil : $0.id }
+    state.messageView.flatMap { $0.followsRun ? $0.id : nil }
   }
 
   init() {}
