@@ -236,6 +236,7 @@ public struct LessonRunner {
       stage = .done
       return
     }
+    if step.cluster != nil { trace = LessonTrace() }
     trace.begin(LessonSubject.of(step), simulation)
     attempt.forks = step.shift.map { ShiftForks($0, simulation) }
     if step.growth?.weakestDiesAt != nil { attempt.growth.weakest = WeakestMachine(of: simulation) }

@@ -15,8 +15,12 @@ extension OutcomeChart {
 }
 
 extension CacheChart {
-  var legend: Phrase {
-    shownLayers.map { Phrase("■", Style($0.role, shade: $0.shade)) + .soft(" " + $0.name) }
-      .joined("  ")
+  /// Names as many layers as fit.
+  func legend(width: Int) -> Phrase {
+    let names = shownLayers.map {
+      Phrase("■", Style($0.role, shade: $0.shade)) + .soft(" " + $0.name)
+    }
+    return .longest(
+      names.indices.reversed().map { Array(names[...$0]).joined("  ") }, within: width)
   }
 }

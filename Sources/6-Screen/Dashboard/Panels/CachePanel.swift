@@ -70,7 +70,7 @@ enum CachePanel: Panel {
     }
     var rows = canvas.inside(body.inset(left: -1)) { drawHitRatios(scene, &$0) }
     if body.height >= 7 {
-      canvas.phrase(body.x, body.y + rows, .longest([chart.legend], within: body.width))
+      canvas.phrase(body.x, body.y + rows, chart.legend(width: body.width))
       rows += 1
     }
     canvas.inside(body.inset(top: rows)) { chart.draw(&$0) }

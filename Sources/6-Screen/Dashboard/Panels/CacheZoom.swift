@@ -57,7 +57,8 @@ struct CacheZoom {
     let (upper, axis) = area.inset(top: 1).splitBottom(1)
     let (reads, latency) = upper.splitBottom(upper.height >= 15 ? 5 : 0)
     let plot = reads.inset(left: margins.left, right: margins.right)
-    let legend = scene.settings.cache.enabled ? chart.legend : .soft("reads at the database")
+    let legend =
+      scene.settings.cache.enabled ? chart.legend(width: plot.maxX) : .soft("reads at the database")
     canvas.phraseRight(plot.maxX, 0, .longest([legend], within: plot.maxX))
     canvas.inside(plot) { chart.draw(&$0) }
     canvas.textRight(plot.x - 1, plot.y, NumberFormat.compact(chart.top) + "/s", .soft)
