@@ -2,19 +2,17 @@ import CellUI
 import ClusterSim
 import Formatting
 import ScenarioFiles
-import TestSupport
 import Testing
 
 @testable import Dashboard
 
 /// The rows of panel 6 must never claim more than happened.
 @Suite struct CostRowTests {
-  private static func bench(
-    _ name: String = "default", _ overrides: [String] = [], seed: UInt64 = 1
-  ) throws -> ReducerBench {
-    var configuration = try Catalog.find(name, folder: nil)
+  private static func bench(_ name: String = "default", _ overrides: [String] = []) throws
+    -> ReducerBench
+  {
+    let configuration = try Catalog.find(name, folder: nil)
       .applying(overrides: ["workload.rate=80"] + overrides).configuration
-    configuration.seed = seed
     return ReducerBench(try Simulation(configuration))
   }
 
@@ -29,49 +27,16 @@ import Testing
     row.costs.map(\.text).joined(separator: "  ")
   }
 
-  @Test(arguments: UInt64(1)...Depth.seeds(quick: 5, thorough: 24))
-  func randomKeys_giveRowsThatTheRunBearsOut(_ seed: UInt64) throws {
-    var random = RandomStream(seed: seed, purpose: 1)
-    let engine = Settings.Engine.allCases[Int(seed) % Settings.Engine.allCases.count]
-    var bench = try Self.bench(
-      seed.isMultiple(of: 3) ? "kill-one" : "default", ["storage.engine=\(engine.rawValue)"],
-      seed: seed)
-    let presses: [[Key]] = [
-      ["K"], [.down, "K"], ["P", .enter], ["a"], ["B"], ["Y"], ["L"], ["U"],
-    ]
-    var time = 1.0
-    for _ in 1...4 {
-      bench.run(until: time)
-      for key in presses[random.below(presses.count)] { bench.press(key) }
-      time += Double(random.below(50)) / 10
-    }
-    bench.run(until: time + 3)
-
-    // An average is that of the run's own requests between two actions.
-    let past = bench.simulation.pastActions
-    for row in Self.rows(bench) {
-      guard let shown = Self.text(row).firstMatch(of: /average: failed [\d.]+% → ([\d.]+%)/),
-        let end = bench.counterfactuals.costs.last(where: { $0.at == row.at })?.frozenAt,
-        past.count(where: { $0.at == row.at }) == 1
-      else { continue }
-      let (before, after) = (
-        past.first { $0.at == row.at }!.before, past.first { $0.at == end }!.before
-      )
-      let failed = Double(after.failed - before.failed)
-      #expect(shown.1 == NumberFormat.percent(failed / Double(after.total - before.finished)))
-    }
-  }
-
   @Test func row_freezesAtTheNextAction() throws {
     var bench = try Self.bench()
     bench.run(until: 2)
     bench.press("P", .enter)
     bench.run(until: 6.5)
-    let served = bench.simulation.metrics.outcomes.total - bench.simulation.pastActions[0].before
     bench.press("K")
     bench.run(until: 12)
+    let served = bench.simulation.metrics.outcomes.outcomes(in: 16..<52)
     let failed = NumberFormat.percent(served.share(\.failed))
-    #expect(Self.rows(bench)[1].costs.first?.text == "4.5s average: failed 0% → \(failed)")
+    #expect(Self.rows(bench)[1].costs.first?.text == "first 4.5s: failed 0% → \(failed)")
   }
 
   /// `a` trades failed requests for stale reads. Its row must report both effects or neither.

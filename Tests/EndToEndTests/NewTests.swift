@@ -60,7 +60,7 @@ struct NewTests {
       "\(outcome)")
     #expect(outcome.output.split(separator: "3 etcd members are assumed").count == 3)
     #expect(!outcome.output.contains("ttl is") && outcome.errors.contains("db2 is already down"))
-    #expect(outcome.output.contains("no pause"))
+    #expect(outcome.output.contains("no errors"))
   }
 
   @Test(arguments: [

@@ -42,15 +42,16 @@ import Testing
   }
 
   @Test(arguments: [
-    ("postgresql", "kill n1", "can lose"), ("postgresql", "kill n3", "0"), ("etcd", "kill n1", "0"),
+    ("postgresql", "kill n1", 1), ("postgresql", "kill n3", 0), ("etcd", "kill n1", 0),
   ])
-  func runThatLosesNothing_saysZeroOnlyIfALossIsRuledOut(
-    _ product: String, _ failure: String, _ text: String
+  func runThatLosesNothing_hasACaveatUnlessALossIsRuledOut(
+    _ product: String, _ failure: String, _ caveats: Int
   ) throws {
     let scenario = try ProductFailure.scenario(
       "--kind \(product) --nodes 3", overrides: ["workload.read_share=100%"])
-    let cost = try ProductFailure.study(scenario, of: failure).results.rows[0].worst.cost
-    #expect(cost?.lostWritesText == text)
+    let results = try ProductFailure.study(scenario, of: failure).results
+    #expect(
+      results.rows[0].worst.cost?.lostWritesText == "0" && results.lossCaveat.count == caveats)
   }
 
   @Test func genericOutcome_neverReassures() throws {
@@ -62,10 +63,8 @@ import Testing
 
   @Test func worstHarm_namesWritesIfReadsAreFine() throws {
     let scenario = try ProductFailure.scenario("--kind cassandra --nodes 3 --write all")
-    let harm = try #require(
-      ProductFailure.study(scenario, of: "kill n1").results.rows[0].worst.cost?.worstHarm?.harm)
-    // The latest writes are still waiting for their timeout when the observation ends.
-    #expect(harm.kind == .failedOrWaited && harm.requests == .write && harm.share > 0.95)
+    let cost = try ProductFailure.study(scenario, of: "kill n1").results.rows[0].worst.cost
+    #expect(cost?.effect == "100% of writes fail from then on")
   }
 
   @Test(arguments: [

@@ -25,6 +25,8 @@ import Testing
     return study
   }
 
+  private static let down = "100% fail from then on"
+  private static let writesDown = "100% of writes fail from then on"
   private static let hourOld = "stateStr: 'SECONDARY', optimeDate: ISODate('2026-02-28T23:00:05Z')"
   private static let quorum = Paste.standbys(
     "s1 | streaming | quorum |", "s2 | streaming | quorum |", "s3 | streaming | quorum |")
@@ -34,21 +36,21 @@ import Testing
   }
 
   @Test(arguments: [
-    (Paste.patroni("Replica | running | 3 | 20480 |"), "kill db1", "stays down"),
+    (Paste.patroni("Replica | running | 3 | 20480 |"), "kill db1", down),
     (
-      Paste.patroni("Sync Standby | streaming | 3 | 0 | nofailover: true"), "kill db1", "stays down"
+      Paste.patroni("Sync Standby | streaming | 3 | 0 | nofailover: true"), "kill db1", down
     ),
-    (Paste.replicaSet(hourOld), "kill db2", "writes are down"),
-    (Paste.replicaSet(hourOld), "kill db3", "no pause"),
-    (Paste.replicaSet("stateStr: 'ARBITER'", votes: 2), "kill db1", "stays down"),
-    (Paste.replicaSet("stateStr: 'RECOVERING'"), "kill db3", "no pause"),
-    ("ANY 2 (s1, s2, s3)\n" + quorum, "kill s1,kill s2", "writes are down"),
-    ("ANY 2 (s1, s2, s3)\n" + quorum, "kill s1", "no pause"),
+    (Paste.replicaSet(hourOld), "kill db2", writesDown),
+    (Paste.replicaSet(hourOld), "kill db3", "no errors"),
+    (Paste.replicaSet("stateStr: 'ARBITER'", votes: 2), "kill db1", down),
+    (Paste.replicaSet("stateStr: 'RECOVERING'"), "kill db3", "no errors"),
+    ("ANY 2 (s1, s2, s3)\n" + quorum, "kill s1,kill s2", writesDown),
+    ("ANY 2 (s1, s2, s3)\n" + quorum, "kill s1", "no errors"),
     (
       Paste.standbys("s1 | streaming | sync |", "s2 | streaming | async |"), "kill s1",
-      "writes are down"
+      writesDown
     ),
-    (topic("unclean.leader.election.enable=false"), "kill n1", "stays down"),
+    (topic("unclean.leader.election.enable=false"), "kill n1", down),
     (
       topic("unclean.leader.election.enable=true"), "kill n1",
       "writes lost, and what n2 missed in 30s"
@@ -57,10 +59,10 @@ import Testing
       "--kind kafka --nodes 3 --shards 1 --write 1 --min-insync 2", "kill n1,kill n2",
       "consumers get nothing new"
     ),
-    ("--kind etcd --nodes 3 --no-vote n3", "kill n2", "stays down"),
-    ("--kind etcd --nodes 3 --no-vote n3", "kill n3", "no pause"),
-    ("--kind riak --nodes 3", "kill n1,kill n2", "back after"),
-    ("--kind postgresql-plain --nodes 3 --write sync", "kill n1,promote n2", "back after"),
+    ("--kind etcd --nodes 3 --no-vote n3", "kill n2", down),
+    ("--kind etcd --nodes 3 --no-vote n3", "kill n3", "no errors"),
+    ("--kind riak --nodes 3", "kill n1,kill n2", " for "),
+    ("--kind postgresql-plain --nodes 3 --write sync", "kill n1,promote n2", " for "),
   ])
   func failure_hasTheProductsOutcome(_ text: String, _ failure: String, _ expected: String) throws {
     let study = try Self.study(Self.scenario(text), failure)
@@ -137,22 +139,22 @@ import Testing
     }
     let consul = try Self.study(Self.scenario(members.joined()), "slow s2 x2")
     #expect(
-      consul.outage?.cures == [["s0"], ["s1"]] && consul.risks[0].cost?.recovery == "stays down")
+      consul.outage?.cures == [["s0"], ["s1"]] && consul.risks[0].cost?.effect == Self.down)
     let kafka = try Self.study(Self.scenario(Self.topic("min.insync.replicas=2")), "kill n3")
     #expect(
       kafka.outage?.extent == "writes are down" && kafka.outage?.laggingHosts == ["n2", "n3"])
-    #expect(kafka.risks[0].cost?.recovery == "writes are down")
+    #expect(kafka.risks[0].cost?.effect == Self.writesDown)
   }
 
   @Test(arguments: [
     (
       Paste.replicaSet(hourOld), "kill db2",
-      ["assuming db3 stays behind (once caught up: no pause)"]
+      ["assuming db3 stays behind (once caught up: no errors)"]
     ),
     (
       quorum, "kill s1,kill s2",
       [
-        "assuming ANY 1 (with ANY 2: writes are down)",
+        "assuming ANY 1 (with ANY 2: 100% of writes fail from then on)",
         "assuming no member is missing (the paste can't show dead ones)",
       ]
     ),

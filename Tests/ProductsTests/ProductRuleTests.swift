@@ -58,28 +58,29 @@ import Testing
     }
   }
 
-  @Test func outcome_namesALocationOnlyIfAllOfItIsDown() throws {
+  @Test func outcome_isTheShareThatNeverRecovers() throws {
     var study = RiskStudy(
       try ProductFailure.simulation("--nodes a=3,b=3"), actions: [.gray(host: "n1")],
       for: .seconds(5))
     while study.advance(events: .max) {}
-    #expect(study.risks[0].cost?.recovery.hasSuffix("% of requests stay down") == true)
+    #expect(study.risks[0].cost?.effect.contains(/^\d\d?% fail from then on$/) == true)
     study = RiskStudy(
       try ProductFailure.simulation("--kind mysql --nodes a=1,b=1"),
       actions: [.partition(.dataCenter(location: "a"))], for: .seconds(5))
     while study.advance(events: .max) {}
-    #expect(study.risks[0].cost?.recovery == "down in b; others fine")
+    #expect(study.risks[0].cost?.effect.contains(/^[45]\d% fail from then on$/) == true)
+    #expect(study.risks[0].cost?.settlement.recoveryTimes == [.zero, nil])
   }
 
   @Test(arguments: [
-    ("--kind kafka --nodes 3 --min-insync 2", "kill n1,kill n2", "writes are down"),
-    ("--kind cassandra --nodes 3 --read all --write one", "kill n1", "reads are down"),
-    ("--kind cassandra --nodes a=3,b=3 --read local_quorum", "outage a", "down in a; others fine"),
-    ("--kind mysql --nodes 2", "kill n1", "stays down"),
+    ("--kind kafka --nodes 3 --min-insync 2", "kill n1,kill n2", "100% of writes"),
+    ("--kind cassandra --nodes 3 --read all --write one", "kill n1", "100% of reads"),
+    ("--kind cassandra --nodes a=3,b=3 --read local_quorum", "outage a", "50%"),
+    ("--kind mysql --nodes 2", "kill n1", "100%"),
   ])
   func outcome_saysWhatIsDown(_ options: String, _ actions: String, _ outcome: String) throws {
     let cost = try ProductFailure.cost(ProductFailure.simulation(options), of: actions)
-    #expect(cost.recovery == outcome)
+    #expect(cost.effect == "\(outcome) fail from then on")
   }
 
   @Test func dataCenterWithoutReplicas_failsLocalReadsWhileHealthy() throws {

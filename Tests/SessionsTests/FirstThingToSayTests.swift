@@ -73,7 +73,7 @@ import Testing
 
   @Test(arguments: [
     ("mongodb", "a=2,b=1", ":kill_n1 P Enter", "no replica can get a majority"),
-    ("redis", "a=3", ":kill_n1", "no replica has taken over yet"),
+    ("redis", "a=3", ":kill_n1", "No primary: n1 is down."),
     ("postgresql", "a=3", ":kill_v1 :kill_v2 :kill_n1", "no replica can get a majority"),
   ])
   func failover_isAwaited_onlyIfItCanHappen(

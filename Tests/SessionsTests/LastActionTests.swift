@@ -79,7 +79,7 @@ import Testing
     var screen = try ScriptedScreen(builtIn: "default", "cache.enabled=false", "workload.rate=200")
     let text = screen.text(after: "+1 P Enter +6 :kill_n2 :kill_n7 +6")
     let shares = try #require(
-      text.firstMatch(of: /kill n7 +failed (\d+)% → (\d+)%/), "\(text)")
+      text.firstMatch(of: /kill n7 +first 5.0s: failed (\d+)% → (\d+)%/), "\(text)")
     #expect(Int(shares.2)! > Int(shares.1)! && (40...65).contains(Int(shares.1)!), "\(text)")
   }
 

@@ -69,12 +69,6 @@ import Testing
         if let name = match.1 { noun = name } else { found.append((match.2!, match.3!, noun)) }
       }
     }
-    for line in lines where !line.contains("average") {
-      for match in line.matches(of: /(reads |writes )?(failed|waited|stale) [\d.]+% → ([\d.]+%)/) {
-        let noun = match.2 == "stale" ? "reads" : match.1?.dropLast() ?? "requests"
-        found.append((match.3, match.2, noun))
-      }
-    }
     return found
   }
 

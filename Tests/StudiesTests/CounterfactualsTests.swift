@@ -3,6 +3,10 @@ import Testing
 
 @testable import ScenarioFiles
 
+extension ActionCost {
+  fileprivate var changesFailures: Bool { actual.differs(from: baseline, in: \.failed) }
+}
+
 /// Tests the cost attributed to each action on the default cluster.
 @Suite struct CounterfactualsTests {
   /// A cluster with its forks, driven as the dashboard drives them.
@@ -31,7 +35,7 @@ import Testing
 
   private static let westPartition = Action.partition(.dataCenter(location: "west"))
 
-  /// The partition is charged with what failed until the kill, and the kill with what it adds.
+  /// The partition is charged with what began until the kill, and the kill with what it adds.
   @Test func killDuringAPartition_costsOnlyWhatItAdds() throws {
     var harness = try Harness()
     try harness.act(4, Self.westPartition)
@@ -40,21 +44,20 @@ import Testing
     try harness.act(10.3, .kill(host: "n3"))
     harness.run(until: 20)
     let withoutKill = try beforeKill.fork(for: .second(20) - beforeKill.now)
-    let added = harness.simulation.loss.failed - withoutKill.loss.failed
     let costs = harness.counterfactuals.costs
-    #expect(costs.map(\.failed) == [.cost(beforeKill.loss.failed), .cost(added)])
-    #expect(costs.map(\.frozenAt) == [beforeKill.now, nil])
+    #expect(costs.map(\.period) == [32..<82, 83..<152])
+    #expect(costs[1].baseline == withoutKill.metrics.outcomes.outcomes(in: 83..<152))
+    #expect(costs.map(\.changesFailures) == [true, true] && costs[0].baseline.failed == 0)
   }
 
-  /// A short burst fails many requests at once and then no more, which must not be taken for noise.
-  @Test func shortSharpCost_isSignificant() throws {
+  /// A short burst fails many requests at once, and the calm after it must not dilute that.
+  @Test func shortSharpCost_coversOnlyItsOwnTime() throws {
     var harness = try Harness()
     try harness.act(2, .lossy(host: "n7", share: 0.2))
     try harness.act(6, .burst(factor: 5, length: .seconds(1)))
     harness.run(until: 16)
     let cost = harness.counterfactuals.costs[1]
-    #expect(cost.baselineLoss.failed > ActionCost.noiseThreshold)
-    #expect(cost.failed == .cost(cost.loss.failed))
+    #expect(cost.period == 48..<56 && cost.baseline.failed > 0 && cost.changesFailures)
   }
 
   /// Duplicated messages cost nothing, however much an earlier partition costs at the same time.
@@ -64,23 +67,8 @@ import Testing
     try harness.act(18, .fault(verb: "duplicate", host: "n3", amounts: [.share(0.2)]))
     harness.run(until: 23)
     let cost = try #require(harness.counterfactuals.costs.last)
-    #expect(cost.failed == .none && cost.stale == .none && cost.loss.writes == 0)
-    #expect(cost.baselineLoss.failed > 1000)
-  }
-
-  /// During an overload, any small change shifts hundreds of failures. That is noise, not a cost.
-  @Test func harmlessChangeDuringAnOverload_costsNothing() throws {
-    var charged = 0
-    for seed in 1...20 as ClosedRange<UInt64> {
-      var harness = try Harness(seed: seed)
-      try harness.act(5, .burst(factor: 3, length: .seconds(30)))
-      // A microsecond of delay is harmless, but it changes which requests find the queues full.
-      try harness.act(8, .fault(verb: "delay", host: "n3", amounts: [.time(.microseconds(1))]))
-      harness.run(until: 20)
-      #expect(harness.counterfactuals.costs.count == 2)
-      if case .cost = harness.counterfactuals.costs[1].failed { charged += 1 }
-    }
-    #expect(charged <= 1)
+    #expect(abs(cost.actual.failed - cost.baseline.failed) <= 5 && cost.baseline.failed > 1000)
+    #expect(!cost.changesFailures && abs(cost.actual.stale - cost.baseline.stale) <= 5)
   }
 
   /// What the opposite CAP settings saved is still reported after the partition has healed.
@@ -91,37 +79,30 @@ import Testing
     try harness.act(15, .heal(fault: 1))
     harness.run(until: 25)
     let cost = try #require(harness.counterfactuals.costs.last)
-    guard case .cost(let more) = cost.failed else {
-      Issue.record("\(cost.failed)")
-      return
-    }
-    #expect(more < -1000)
+    #expect(cost.baseline.failed - cost.actual.failed > 1000 && cost.period == 80..<120)
   }
 
-  /// A single write does not change the cluster, so it has no cost and adds none to other actions.
+  /// A single write does not change the cluster, so it has no cost and ends no other action's.
   @Test func singleWrite_changesNoCost() throws {
     var harness = try Harness()
     try harness.act(5, Self.westPartition)
     try harness.act(8, .write(key: "user:1", via: nil))
     harness.run(until: 12)
-    #expect(harness.counterfactuals.costs.count == 1)
-    #expect(harness.counterfactuals.costs[0].loss.failed == harness.simulation.loss.failed)
+    #expect(harness.counterfactuals.costs.map(\.period) == [40..<88])
   }
 
-  /// A healed partition is not charged for later losses.
+  /// A healed partition is not charged for later losses, and its baseline stops running.
   @Test func healedPartition_accruesNoMoreCost() throws {
     var harness = try Harness()
     try harness.act(5, Self.westPartition)
     try harness.act(10, .heal(fault: 1))
-    harness.run(until: 30)
-    let before = harness.counterfactuals.costs[0].loss
-    #expect(before.failed > 1000)
-    try harness.act(30, .outage(location: "west"))
-    harness.run(until: 35)
-    #expect(
-      abs(harness.counterfactuals.costs[0].loss.failed - before.failed) <= ActionCost.noiseThreshold
-    )
-    #expect(harness.counterfactuals.costs[1].loss.failed > 200)
+    harness.run(until: 45)
+    let before = harness.counterfactuals.costs[0].actual
+    #expect(before.failed > 1000 && harness.counterfactuals.latestFaultBaseline == nil)
+    try harness.act(45, .outage(location: "west"))
+    harness.run(until: 50)
+    #expect(harness.counterfactuals.costs[0].actual == before)
+    #expect(harness.counterfactuals.costs[1].actual.failed > 200)
   }
 
   /// After a rewind, running the same actions again gives the same costs.
@@ -132,12 +113,12 @@ import Testing
     let (simulation, counterfactuals) = (harness.simulation, harness.counterfactuals.rewound)
     try harness.act(10, .kill(host: "n3"))
     harness.run(until: 14)
-    let costs = harness.counterfactuals.costs.map(\.loss)
+    let costs = harness.counterfactuals.costs.map { [$0.actual, $0.baseline] }
     harness.simulation = simulation
     harness.counterfactuals.rewind(to: counterfactuals)
     try harness.act(10, .kill(host: "n3"))
     harness.run(until: 14)
-    #expect(harness.counterfactuals.costs.map(\.loss) == costs)
+    #expect(harness.counterfactuals.costs.map { [$0.actual, $0.baseline] } == costs)
   }
 
   /// Neither forking nor running without traces changes a run.

@@ -93,11 +93,6 @@ public struct Architecture {
   }
 }
 
-extension Risk.Cost {
-  /// The share of requests in the observation period that fail because of the injected fault.
-  public var failedShare: Double { Double(max(0, loss.failed)) / Double(max(1, clients.total)) }
-}
-
 extension Risk {
   /// Returns the failures whose cost has been measured, the most harmful first.
   public static func ranked(_ risks: [Risk]) -> [(risk: Risk, cost: Cost)] {

@@ -79,7 +79,7 @@ public enum PlainText {
       + shares(scene.diagnosis.outcomes)
       + (stalled > 0 ? "\(counted(stalled, "request")) waiting, " : "")
       + (lost > 0 ? "\(counted(lost, "write")) lost, " : "")
-      + "99th percentile \(NumberFormat.millisecondDigits(recent.p99.latest)) ms."
+      + "99th percentile \(scene.diagnosis.latency(0.99))."
   }
 
   /// The shares of requests that succeeded and of reads that were stale, each followed by a comma.
@@ -217,8 +217,7 @@ public enum PlainText {
         sentence("\($0.tier.title): \($0.sizes), \(NumberFormat.dollars($0.price))")
       }
       + Risk.ranked(risks).prefix(1).map { risk, cost in
-        "Weakest point: \(architecture.title(of: risk)). "
-          + "\(NumberFormat.percent(cost.failedShare)) of requests fail; \(cost.summary())."
+        "Weakest point: \(architecture.title(of: risk)). \(cost.summary().capitalizedFirst)."
       }
   }
 }

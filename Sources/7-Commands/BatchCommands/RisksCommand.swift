@@ -95,8 +95,8 @@ private struct RisksCommand {
       let lines =
         text.lead + [""] + conditions(isSampled: study.results.isSampled) + [""] + text.table + [
           "",
+          "clients get: a share of the requests that begin in that time, with the fault still in place; to wait is to take over 1s",
           "lost writes: acknowledged by \(at + span), and gone once the cluster has settled, or overwritten at a heal",
-          "outcome: time until requests stop failing or stalling, with the fault still in place",
         ] + missed + text.furtherFix + Assumption.lines(scenario.currentAssumptions)
         + SequenceFinding.lines(findings, scenario)
       try Descriptor.print(lines.map { $0 + "\n" }.joined())

@@ -28,7 +28,7 @@ struct RisksText {
       return verdict + (row.map { [""] + fixLines($0) } ?? [])
     }
     let trouble = results.verdictOnPresentTrouble.map { ["\($0.conclusion) \($0.support)"] } ?? []
-    return trouble + (row.map(fixLines) ?? results.rows.map(summary))
+    return trouble + (row.map(fixLines) ?? results.rows.map(summary)) + results.lossCaveat
   }
 
   var furtherFix: [String] { Self.rowsToFix(results).dropFirst().flatMap { [""] + fixLines($0) } }
@@ -59,7 +59,7 @@ struct RisksText {
     let counts = isOneFailure ? ["failed", "stale reads"] : []
     let names = isOneFailure ? ["failure"] : ["failure", "tried as"]
     var cells = [
-      names + ["clients get", "outcome"] + counts + ["lost writes", "detected"]
+      names + ["clients get"] + counts + ["lost writes", "detected"]
         + (hasBasis ? ["basis"] : [])
     ]
     for row in rows {
@@ -67,14 +67,12 @@ struct RisksText {
       // Random variation can make the difference from the baseline negative.
       let numbers = [cost.loss.failed, cost.loss.stale].map { NumberFormat.count(max(0, $0)) }
       cells.append(
-        (isOneFailure ? [] : [row.title]) + [
-          row.worst.text, cost.effect, cost.recovery,
-        ]
+        (isOneFailure ? [] : [row.title]) + [row.worst.text, cost.effect]
           + (isOneFailure ? numbers : []) + [cost.lostWritesText, detection(cost)]
           + (hasBasis ? [row.evidence?.label ?? ""] : []))
     }
     let widths = cells[0].indices.map { column in cells.map(\.[column].columns).max() ?? 0 }
-    let numeric = (names.count + 2)..<(cells[0].count - (hasBasis ? 1 : 0))
+    let numeric = (names.count + 1)..<(cells[0].count - (hasBasis ? 1 : 0))
     let lines = cells.map { row in
       row.indices.map {
         numeric.contains($0) ? row[$0].rightAligned(widths[$0]) : row[$0].leftAligned(widths[$0])

@@ -81,13 +81,10 @@ extension Session {
   /// after the background forks have caught up with the real run.
   func compareCAPSettings() {
     let (simulation, counterfactuals) = (timeline.simulation, timeline.counterfactuals)
-    guard let fault = counterfactuals.latestFaultBaseline?.cost,
-      let start = counterfactuals.beforeLatestFault,
-      var other = counterfactuals.oppositeCAPRun(simulation, minAge: .zero)
-        ?? counterfactuals.baseline(without: fault)
-    else { return }
+    guard let (fault, baseline) = counterfactuals.latestFaultBaseline else { return }
+    var other = counterfactuals.oppositeCAPRun(simulation, minAge: .zero) ?? baseline.simulation
     other.run(until: simulation.now)
-    let branchPoint = BranchPoint(start, at: fault.at)
+    let branchPoint = BranchPoint(baseline.start, at: fault.at)
     state.overlays = [.forks([simulation, other].map { ForkSummary($0, since: branchPoint) })]
   }
 }

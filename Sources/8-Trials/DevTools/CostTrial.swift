@@ -2,8 +2,8 @@ import ClusterSim
 import ScenarioFiles
 
 /// A randomized test of the action costs on the dashboard. It plays a session of faults, heals and
-/// switches between consistency and availability. Each action's reported cost must equal the
-/// difference between two separate runs, one with the action and one without it.
+/// switches between consistency and availability. Each action's reported cost must be the
+/// outcomes of two separate runs, one with the action and one without it.
 struct CostTrial {
   private(set) var simulation: Simulation
   private(set) var counterfactuals = Counterfactuals()
@@ -35,35 +35,25 @@ struct CostTrial {
   /// run. Nil if there is no such action.
   var difference: String? {
     let log = simulation.actionLog
-    guard var with = try? Simulation(simulation.configuration) else { return "no cluster" }
-    var remaining = log[...]
     for cost in counterfactuals.costs {
-      Self.replay(&remaining, in: &with, until: cost.at - .nanoseconds(1))
-      with.run(until: cost.at)
-      var (without, repairs) = (with, remaining.dropFirst(cost.actions.count))
-      let before = with.loss
-      Self.replay(&remaining, in: &with, until: cost.comparedUntil, before: cost.frozenAt)
-      Self.replay(&repairs, in: &without, until: cost.comparedUntil, before: cost.frozenAt)
-      let (actual, baseline) = (with.loss.since(before), without.loss.since(before))
-      guard cost.actualLoss == actual, cost.baselineLoss == baseline else {
-        return "\(cost.actions[0].text): \(cost.loss) instead of \(actual - baseline)"
+      let others = log.filter { $0.at != cost.at }
+      let outcomes = [log, others].map { replay($0)?.metrics.outcomes.outcomes(in: cost.period) }
+      guard outcomes == [cost.actual, cost.baseline] else {
+        return "\(cost.actions[0].text): \([cost.actual, cost.baseline]) instead of \(outcomes)"
       }
     }
     return nil
   }
 
-  /// Runs the simulation until `end`, injecting each action at its scheduled time. If an action is
-  /// scheduled at exactly `limit`, that action and all later ones are skipped.
-  private static func replay(
-    _ actions: inout ArraySlice<TimedAction>, in simulation: inout Simulation, until end: Instant,
-    before limit: Instant? = nil
-  ) {
-    while let next = actions.first, next.at <= end, next.at != limit {
-      simulation.run(until: next.at)
-      try? simulation.inject(next.action)
-      actions.removeFirst()
+  /// A new run with these actions, as far as the session has gone.
+  private func replay(_ actions: [TimedAction]) -> Simulation? {
+    guard var run = try? Simulation(simulation.configuration) else { return nil }
+    for timed in actions {
+      run.run(until: timed.at)
+      try? run.inject(timed.action)
     }
-    simulation.run(until: end)
+    run.run(until: simulation.now)
+    return run
   }
 
   private mutating func run(until seconds: Double) {
@@ -89,7 +79,7 @@ struct CostTrial {
 extension Trial {
   static let costs = Trial(
     name: "costs",
-    about: "each action's cost equals the difference between a run with it and one without",
+    about: "each action's cost is what clients get in a run with it and in one without",
     seeds: 200
   ) { seed in
     guard var trial = try? CostTrial(seed: seed) else {

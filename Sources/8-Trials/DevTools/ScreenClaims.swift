@@ -13,7 +13,6 @@ struct ScreenClaims {
   private let numbers: [String]
   private let simulation: Simulation
   private let diagnosis: Diagnosis
-  private let costs: [ActionCost]
   private let window: Range<Int>
   private let outcomes: Outcomes
 
@@ -21,10 +20,9 @@ struct ScreenClaims {
   /// reads.
   private static let threshold = 0.05
 
-  init(_ lines: [String], _ simulation: Simulation, _ diagnosis: Diagnosis, _ costs: [ActionCost]) {
+  init(_ lines: [String], _ simulation: Simulation, _ diagnosis: Diagnosis) {
     self.simulation = simulation
     self.diagnosis = diagnosis
-    self.costs = costs
     window = Diagnosis.window(simulation)
     outcomes = simulation.metrics.outcomes.outcomes(in: window)
     let clients = lines.firstIndex { $0.contains(" 1 ") && $0.contains("─") } ?? 1
@@ -39,7 +37,7 @@ struct ScreenClaims {
   var violations: [String] {
     let invariants = [
       namesTheLargestCause, claimsNoFalseSuccess, blamesTheRightFault, labelsOnlyATradeoff,
-      costsNoMoreThanWasLost, countsAsTheReportDoes, describesThisCluster,
+      countsAsTheReportDoes, describesThisCluster,
       suggestsOnlyWhatHappened, reportsLostThroughput, showsTheTable,
     ]
     return invariants.enumerated().compactMap { index, problem in
@@ -234,15 +232,6 @@ struct ScreenClaims {
     }
     return settings.count == 2 && !settings[0].isEmpty && settings[0] == settings[1]
       ? "two bars with the same settings" : nil
-  }
-
-  private var costsNoMoreThanWasLost: String? {
-    let lost = simulation.loss
-    return costs.first {
-      $0.loss.failed > lost.failed || $0.loss.late > lost.late || $0.loss.stale > lost.stale
-        || $0.loss.writes > lost.writes
-    }
-    .map { "\($0.actions[0].text) cost \($0.loss), but the run lost \(lost)" }
   }
 
   private var countsAsTheReportDoes: String? {

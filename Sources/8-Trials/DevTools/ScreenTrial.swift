@@ -150,7 +150,7 @@ struct ScreenTrial {
         String.UnicodeScalarView(
           (0..<grid.width).map { grid[$0, y] }.filter { !$0.isFiller }.map(\.scalar)))
     }
-    let claims = ScreenClaims(lines, dashboard.simulation, dashboard.diagnosis, dashboard.costs)
+    let claims = ScreenClaims(lines, dashboard.simulation, dashboard.diagnosis)
     screens += 1
     if !claims.namedFaults.isEmpty { blames += 1 }
     violations = claims.violations

@@ -27,7 +27,8 @@ struct SteadyWorkTests {
         _ = counterfactuals.run(&sim, until: .second(second))
         while counterfactuals.isBehind { _ = counterfactuals.advance(sim) }
       }
-      #expect(counterfactuals.costs[0].loss.failed == sim.loss.failed && sim.loss.failed > 100)
+      #expect((1...20).contains(sim.loss.failed - counterfactuals.costs[0].actual.failed + 1))
+      #expect(sim.loss.failed > 100 && counterfactuals.costs[0].period == 0..<199 * 8)
       return "\(counterfactuals.costs)"
     }
     #expect(costs[0] == costs[1])

@@ -35,17 +35,17 @@ import Testing
   @Test func latencies_areCountedInBandsThatDouble() {
     var record = OutcomeRecord(locations: 1)
     let times: [(Double, Int)] = [
-      (0.1, 0), (0.5, 0), (0.6, 1), (1, 1), (1.1, 2), (4, 3), (100, 8), (101, 8), (256, 9),
-      (257, 10), (5000, 10),
+      (0.1, 0), (0.49, 0), (0.51, 1), (0.99, 1), (1.01, 2), (3.9, 3), (100, 8), (101, 8), (253, 9),
+      (259, 10), (5000, 10),
     ]
     for (milliseconds, band) in times {
-      let before = record.latencies(in: 0..<1)
+      let before = record.latencyBands(in: 0..<64)
       let latency = Int64(milliseconds * 1e6)
-      record.succeeded(0, isRead: true, latency: latency, at: 1000)
-      let after = record.latencies(in: 0..<1)
+      record.succeeded(0, isRead: true, latency: latency, at: 6_000_000_000)
+      let after = record.latencyBands(in: 0..<64)
       #expect(after[band] == before[band] + 1, "\(milliseconds) ms")
     }
-    #expect(record.total.slow == 4 && record.latencies(in: 0..<1).reduce(0, +) == times.count)
+    #expect(record.total.slow == 4 && record.latencyBands(in: 0..<64).reduce(0, +) == times.count)
   }
 
   /// After more than 64s the oldest slices are gone, and the others are unchanged.

@@ -98,7 +98,7 @@ public struct LatencyHistogram: Equatable, Sendable {
   }
 
   @inline(__always)
-  private static func bucket(_ nanoseconds: Int64) -> Int {
+  static func bucket(_ nanoseconds: Int64) -> Int {
     let value = UInt64(bitPattern: nanoseconds)
     if value < 1 << UInt64(linearBits) { return Int(truncatingIfNeeded: value >> 4) }
     let top = 63 &- value.leadingZeroBitCount
@@ -108,7 +108,7 @@ public struct LatencyHistogram: Equatable, Sendable {
   }
 
   /// The middle of a bucket in nanoseconds.
-  private static func middle(_ bucket: Int) -> Int64 {
+  static func middle(_ bucket: Int) -> Int64 {
     let (group, step) = bucket.quotientAndRemainder(dividingBy: 64)
     if group == 0 { return Int64(step * 16 + 8) }
     let width = Int64(1) << Int64(linearBits + group - 1 - 6)

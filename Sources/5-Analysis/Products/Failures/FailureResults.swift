@@ -10,6 +10,8 @@ public struct FailureResults: Equatable, Sendable {
   public let product: Product?
   /// Whether failures are tried on a sample of the nodes, because there are too many.
   public let isSampled: Bool
+  /// Whether a node is down before any failure.
+  var hasDeadNode = false
   /// Every failure that is tried.
   public internal(set) var risks: [Risk] = []
   var failures: [KnownFailure] = []
@@ -72,7 +74,7 @@ public struct FailureResults: Equatable, Sendable {
   }
 
   /// The clauses on which the outcome of a failure depends, such as `assuming dedicated voters (on
-  /// the data nodes: stays down)`.
+  /// the data nodes: 100% fail from then on)`.
   public func conditions(of risk: Risk) -> [String] {
     reversals.texts(for: risk.text) + [tokenCaveats[risk.text]].compactMap { $0 }
   }

@@ -53,8 +53,7 @@ public struct FailureRow: Equatable, Sendable {
         rows.append(row)
       }
     }
-    let byBasis = groups(rows.filter(\.isUnnoticed), by: \.evidence?.basis)
-    let unnoticed = byBasis.flatMap { groups($0, by: \.worst.cost?.canLoseWrites) }.map { alike in
+    let unnoticed = groups(rows.filter(\.isUnnoticed), by: \.evidence?.basis).map { alike in
       alike.count == 1
         ? alike[0]
         : FailureRow("", "\(alike.count) other failures", alike.flatMap(\.failures))
@@ -142,8 +141,7 @@ extension Risk.Cost {
     }
     let (own, others) = (settlement, other.settlement)
     return (recoveryTime == nil) == (other.recoveryTime == nil) && own.staysDown == others.staysDown
-      && own.downLocations == others.downLocations && hidesNewWrites == other.hidesNewWrites
-      && losesAllData == other.losesAllData && canLoseWrites == other.canLoseWrites
+      && hidesNewWrites == other.hidesNewWrites && losesAllData == other.losesAllData
       && areClose(own.lastingShare, others.lastingShare, slack: 0.02)
       && areClose(recoveryTime?.seconds ?? 0, other.recoveryTime?.seconds ?? 0, slack: 0.5)
       && areClose(Double(max(0, loss.writes)), Double(max(0, other.loss.writes)), slack: 3)

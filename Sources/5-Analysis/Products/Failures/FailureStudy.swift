@@ -41,6 +41,7 @@ public struct FailureStudy {
     indices = all.indices.filter { all.count == 1 || all[$0].record.group != .cluster }
     results = FailureResults(
       scenario, isSampled: all.count > 1 && RiskStudy.sampleSize(for: origin) < .max)
+    results.hasDeadNode = origin.storageViews.contains { $0.state == .killed }
     let product = results.product
     results.failures = indices.map {
       KnownFailure(

@@ -14,6 +14,12 @@ public struct FailureVerdict: Equatable, Sendable {
 }
 
 extension FailureResults {
+  /// A sentence that warns against trusting a count of 0 lost writes, or none if it can be trusted.
+  public var lossCaveat: [String] {
+    failures.contains { $0.risk.cost?.mayMissLoss == true }
+      ? ["These settings allow lost writes that one run may miss."] : []
+  }
+
   /// Says what is wrong with the cluster before any failure, if anything is.
   public var verdictOnPresentTrouble: FailureVerdict? {
     if let outage {
@@ -56,7 +62,7 @@ extension FailureVerdict {
     support =
       "\(isGeneric ? "In the generic model, if" : "If") \(subject) dies, \(cost.consequence)."
       + (doubts.first.map { " This assumes \($0.assuming)." } ?? "")
-      + Self.worstLoss(results, besides: worst)
+      + Self.worstLoss(results, besides: worst) + results.lossCaveat.map { " " + $0 }.joined()
     let isBad = !fatal.isEmpty || cost.loss.writes > 0
     culprit = (isBad ? worst : losses.first { $0.risk.cost!.isLasting })?.risk.text
     let others = Self.indispensable(losses.filter { !$0.kind.subject.isDatabaseNode })
@@ -67,7 +73,8 @@ extension FailureVerdict {
       conclusion = "Losing a node was not checked for this database."
       tone = .unknown
     } else {
-      conclusion = "You can lose any one node" + (others.map { ", but not \($0)." } ?? ".")
+      let which = results.hasDeadNode ? "one more node" : "any one node"
+      conclusion = "You can lose \(which)" + (others.map { ", but not \($0)." } ?? ".")
       tone = isBad ? .bad : .reassuring
     }
   }

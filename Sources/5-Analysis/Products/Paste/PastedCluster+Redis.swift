@@ -131,7 +131,9 @@ extension PastedCluster {
       cluster.assume(
         "the masters cover \(NumberFormat.count(slots.reduce(0, +))) of 16,384 hash slots, and by "
           + "default a cluster with a gap serves nothing",
-        Doubt(assuming: "every slot has one master", otherwise: "with a gap: stays down"))
+        Doubt(
+          assuming: "every slot has one master", otherwise: "with a gap: requests fail from then on"
+        ))
     }
     if 4 * slots.max()! > 5 * slots.min()! {
       cluster.notes.append(

@@ -134,7 +134,7 @@ extension Diagnosis.Finding {
     case .cdn: return "CDN"
     case .proxy: return "Proxy cache"
     case .queue: return "Queue lag"
-    case .replica: return isPartition ? "Divergent replicas" : "Replica lag"
+    case .replica: return "Replica lag"
     case .clockSkew: return "Clock skew"
     case .lostWrite: return "Lost writes"
     }

@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 
 // What clients got during the diagnosed period.
 extension Diagnosis {
@@ -9,6 +10,17 @@ extension Diagnosis {
   }
 
   public var staleShare: Double { outcomes.staleShare ?? 0 }
+
+  /// A percentile of the latency of the diagnosed requests, such as `43ms`. A failed request has no
+  /// latency, and of a waiting one only a lower bound is known.
+  public func latency(_ quantile: Double) -> String {
+    var latencies = record.latencies(in: window)
+    let (waiting, bound) = (record.outcomes(in: window).stalled, Outcomes.stallAfter)
+    for _ in 0..<waiting { latencies.record(2 * bound.nanoseconds) }
+    let value = latencies.quantile(quantile)
+    return waiting > 0 && value! >= bound.nanoseconds
+      ? ">\(bound)" : NumberFormat.duration(nanoseconds: value)
+  }
 
   /// Whether enough requests fail or stall to be worth explaining. Writes may be so rare that all
   /// of them are less than the threshold's share of the requests.
@@ -48,14 +60,13 @@ extension Diagnosis {
     return max(window.lowerBound - lag, min(since, window.lowerBound))..<(window.upperBound - lag)
   }
 
-  /// The share of a location's requests that the replicas of a key served; nil if there were none.
+  /// The share of a location's requests that the replicas of a key served. Nil if there were none, or
+  /// if their traces are gone, as they soon are at a high rate.
   public func servedShare(ofKey key: String, in location: Int, _ simulation: Simulation) -> Double?
   {
     let all = byLocation[location]
-    // At a high rate the traces are gone too soon, and only the location as a whole can be judged.
-    let shard =
-      all.unserved == 0 ? nil : simulation.service(ofKey: key, location: location, in: start..<end)
-    let outcomes = shard ?? all
-    return outcomes.total == 0 ? nil : outcomes.share(\.succeeded)
+    let outcomes =
+      all.unserved == 0 ? all : simulation.service(ofKey: key, location: location, in: start..<end)
+    return outcomes.flatMap { $0.total == 0 ? nil : $0.share(\.succeeded) }
   }
 }

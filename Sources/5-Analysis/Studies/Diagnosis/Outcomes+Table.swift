@@ -48,7 +48,7 @@ public struct Harm: Equatable, Sendable {
 
   public init(_ kind: Kind, of requests: RequestKind?, in outcomes: Outcomes) {
     (self.kind, self.requests) = (kind, requests)
-    share = (requests.map { outcomes[$0] } ?? outcomes).share(kind.count)
+    share = outcomes.of(requests).share(kind.count)
   }
 
   /// Such as `93% of writes`.
@@ -58,6 +58,9 @@ public struct Harm: Equatable, Sendable {
 }
 
 extension Outcomes {
+  /// The outcomes of one kind of request, or of all if `requests` is nil.
+  public func of(_ requests: RequestKind?) -> Outcomes { requests.map { self[$0] } ?? self }
+
   public func count(_ column: OutcomeColumn) -> Int {
     switch column {
     case .fresh: fresh - count(.late)

@@ -12,7 +12,7 @@ public struct AssumptionStudy {
     /// The failure, as in `Risk.text`.
     public let failure: String
     /// Words to follow the failure's outcome, such as `assuming dedicated voters (on the data nodes:
-    /// stays down)`.
+    /// 100% fail from then on)`.
     public let text: String
     /// What is assumed, such as `dedicated voters`.
     public let assuming: String
@@ -96,7 +96,7 @@ public struct AssumptionStudy {
       else { continue }
       let outcome: String
       if (cost.recoveryTime == nil) != (usual.recoveryTime == nil) {
-        outcome = cost.recovery
+        outcome = cost.effect
       } else if alternative.reverses(lostWrites: usual.loss.writes, to: cost.loss.writes) {
         outcome = "\(counted(max(0, cost.loss.writes), "write")) lost"
       } else {

@@ -3,30 +3,22 @@ import Formatting
 
 // The words for what a failure costs, which the dashboard and `clustertop risks` share.
 extension Risk.Cost {
-  /// A description of whether and when service recovers from the failure, such as `back after
-  /// 25s`, `stays down` or `writes are down`.
-  public var recovery: String {
-    settlement.text(locations: locations)
-      + (hidesNewWrites ? ", but consumers get nothing new" : "")
+  /// What clients get and when, such as `100% fail from 15s to 26s` or `54% fail from then on`.
+  public var effect: String { service(worstHarm?.text, unharmed: "no errors") }
+
+  private func service(_ harm: String?, unharmed: String) -> String {
+    if hidesNewWrites, recoveryTime != nil { return "consumers get nothing new" }
+    if let harm { return harm }
+    if settlement.isCutShort { return "the cluster is overloaded" }
+    guard recoveryTime != .zero else { return unharmed }
+    // Requests were disrupted, but their retries succeeded in time.
+    let time = recoveryTime.map { "for " + NumberFormat.duration(seconds: $0.seconds) }
+    return "clients retry \(time ?? "from then on")"
   }
 
-  /// What clients get and when, such as `100% fail from 15s to 26s` or `54% stay down`.
-  public var effect: String {
-    guard let recoveryTime else { return settlement.lastingText(isShort: true) }
-    if hidesNewWrites { return "consumers stall" }
-    return worstHarm?.text ?? (recoveryTime == .zero ? "no errors" : retries(for: recoveryTime))
-  }
-
-  /// Requests were disrupted, but their retries succeeded in time.
-  private func retries(for time: SimDuration) -> String {
-    "clients retry for \(NumberFormat.duration(seconds: time.seconds))"
-  }
-
-  /// The lost writes for a column: a count, or `all` if older data is gone too. One run that loses
-  /// none proves nothing, so the count is 0 only if a loss is ruled out.
+  /// The lost writes for a column: a count, or `all` if older data is gone too.
   public var lostWritesText: String {
     if losesAllData { return "all" }
-    if losesNoWrite, canLoseWrites { return "can lose" }
     let isLowerBound = laggingSuccessor != nil || !areLostWritesExact
     return NumberFormat.count(max(0, loss.writes)) + (isLowerBound ? "+" : "")
   }
@@ -44,41 +36,30 @@ extension Risk.Cost {
     }
   }
 
-  /// Describes the recovery and any lost writes, such as `back after 25s, 5 acknowledged writes
-  /// lost`.
+  /// What clients get and any lost writes, such as `100% fail for 25s, 5 acknowledged writes lost`.
   public func summary(isShort: Bool = false) -> String {
-    guard loss.writes > 0 else { return recovery + (losesNoWrite ? "" : ", lost writes unknown") }
+    guard loss.writes > 0 else { return effect + (losesNoWrite ? "" : ", lost writes unknown") }
+    guard !isShort else { return "\(effect), \(bound)\(counted(loss.writes, "write")) lost" }
     let areOverwritten = lostWrites.keys.allSatisfy(\.isOverwrite)
-    let lost =
-      isShort
-      ? "\(bound)\(counted(loss.writes, "write")) lost"
-      : "\(bound)\(counted(loss.writes, "acknowledged write")) lost\(recoveryTime == .zero || areOverwritten ? " in \(span)" : "")"
-        + (areOverwritten ? " (overwritten)" : "") + (earlierLoss.map { ", \($0)" } ?? "")
-    // In the short form, put the lost writes first if the recovery text is long. Otherwise the
-    // lost writes could be pushed off the screen.
-    return isShort && recovery.count > 22 ? "\(lost), \(recovery)" : "\(recovery), \(lost)"
+    return "\(effect), \(bound)\(counted(loss.writes, "acknowledged write")) lost"
+      + (recoveryTime == .zero || areOverwritten ? " in \(span)" : "")
+      + (areOverwritten ? " (overwritten)" : "") + (earlierLoss.map { ", \($0)" } ?? "")
   }
 
   /// What happens, as the end of a sentence such as `If the leader dies, …`.
   public var consequence: String {
-    let service =
-      if let recoveryTime {
-        hidesNewWrites
-          ? "consumers get nothing new"
-          : worstHarm?.clause
-            ?? (recoveryTime == .zero ? "no request fails" : retries(for: recoveryTime))
-      } else {
-        settlement.lastingText(isShort: false)
-      }
-    return "\(service), and \(lossText)"
+    let service = service(worstHarm?.clause, unharmed: "no request fails")
+    return mayMissLoss ? service : "\(service), and \(lossText)"
   }
+
+  /// Whether this run lost no write, although nothing rules that out.
+  public var mayMissLoss: Bool { losesNoWrite && canLoseWrites }
 
   /// A clause on the lost writes, such as `5 writes are lost`.
   public var lossText: String {
     if losesAllData { return "all data is lost" }
     if loss.writes > 0 { return bound + counted(loss.writes, "write is", "writes are") + " lost" }
-    if !areLostWritesExact { return "lost writes could not all be counted" }
-    return canLoseWrites ? "writes can be lost" : "no write is lost"
+    return areLostWritesExact ? "no write is lost" : "lost writes could not all be counted"
   }
 
   /// Why writes were lost, the most frequent cause first.

@@ -18,9 +18,7 @@ public struct Fix: Equatable, Sendable {
     let cost = risk.cost!
     var outcome = cost.summary(isShort: true)
     if before.loss.writes > 0, cost.losesNoWrite { outcome += ", no writes lost" }
-    if before.worstHarm?.kind == .stale {
-      outcome += ", " + (cost.worstHarm.map(\.text) ?? "reads stay fresh")
-    }
+    if before.worstHarm?.kind == .stale, cost.worstHarm == nil { outcome += ", reads stay fresh" }
     let price = ([remedy.price] + drawbacks).filter { !$0.isEmpty }.joined(separator: "; ")
     return "\(cost.isLasting ? "This helps only in part. " : "")Then: \(outcome)."
       + (price.isEmpty ? "" : " Price: \(price).")

@@ -53,6 +53,15 @@ public struct OutageStudy {
     }
   }
 
+  private static func extent(_ outcomes: Outcomes) -> String {
+    let harms = outcomes.harms(.failedOrWaited).filter { $0.share >= $0.kind.threshold }
+    guard let worst = harms.first else { return "a few requests fail" }
+    guard harms.allSatisfy({ $0.share >= 0.95 }) else {
+      return harms.map(\.subject).listed + " fail"
+    }
+    return worst.requests.map { "\($0.plural) are down" } ?? "reads and writes fail"
+  }
+
   /// Returns false once `outage` is known, apart from its cures.
   public mutating func advance(events: Int) -> Bool {
     guard untouched != nil else { return false }
@@ -67,8 +76,7 @@ public struct OutageStudy {
       finding.kind == .tooFewInSync && $0.properties.lag > .zero && !dead.contains($0.name)
     }
     outage = Outage(
-      extent: fork.settlement.isWhollyDown
-        ? "reads and writes fail" : fork.settlement.text(locations: simulation.locationNames),
+      extent: Self.extent(simulation.metrics.outcomes.recent(.seconds(10))),
       reason: finding.summary(simulation), deadHosts: dead, laggingHosts: lagging.map(\.name))
     // If no host is enough by itself, ever more of them are tried together.
     let singles = dead.prefix(Self.maxTries).map { [$0] }

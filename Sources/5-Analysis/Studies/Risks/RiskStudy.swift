@@ -58,7 +58,7 @@ public struct Risk: Equatable, Sendable {
     /// Nil if clients don't notice the failure.
     public fileprivate(set) var worstHarm: WorstHarm?
     /// Whether `Promises` allows this failure to lose writes, whether or not this run lost any.
-    public fileprivate(set) var canLoseWrites = false
+    fileprivate(set) var canLoseWrites = false
     /// When the failure began.
     public let start: Instant
     /// The objectives that don't hold at the end of the observation period after the failure.
@@ -112,6 +112,14 @@ public struct RiskStudy {
     var healed: Fork?
     /// The ledger's count of conflicts when `healed` began, and once they were all settled.
     var conflicts: (beforeHeal: Int, afterHeal: Int)?
+    /// The outcomes of each time slice since the failure. A trial can outlast the fork's own table.
+    var slices: [Outcomes] = []
+
+    mutating func copySlices(until end: Int) {
+      let record = fork.simulation.metrics.outcomes
+      let next = Diagnosis.slice(at: fork.start.now) + slices.count
+      slices += (next..<max(next, end)).map { record.outcomes(in: $0..<$0 + 1) }
+    }
   }
 
   /// The failures, in the order of the fault catalog. Kills and outages are measured first, then one
@@ -249,8 +257,10 @@ public struct RiskStudy {
     }
     if outageStudy!.advance(events: events) { return true }
     guard var trial = trial.take() else { return beginNextTrial() }
+    trial.copySlices(until: trial.fork.simulation.metrics.outcomes.expiring)
     if trial.cost == nil {
-      if trial.fork.run(until: end, events: events) {
+      let stop = min(end, trial.fork.simulation.now.nextSecond)
+      if trial.fork.run(until: stop, events: events), stop == end {
         trial.cost = cost(of: trial, against: baselineClients)
         trial.healed = Self.healing(trial.fork)
         trial.fork.ignoreLaterWrites()
@@ -290,6 +300,7 @@ public struct RiskStudy {
         trial.cost!.obstacle = Diagnosis(settled).failures.first?.obstacle(settled)
       }
       trial.cost!.laggingSuccessor = Self.laggingSuccessor(in: trial.fork)
+      trial.copySlices(until: Diagnosis.slice(at: trial.fork.simulation.now - Outcomes.stallAfter))
       trial.cost!.worstHarm = worstHarm(in: trial)
       trial.cost!.canLoseWrites = Self.canLoseWrites(in: trial.fork)
       risks[trial.index].cost = trial.cost
@@ -344,19 +355,12 @@ public struct RiskStudy {
     return extra.filter { $0.value > 0 }
   }
 
-  /// Examines the observation period and, if the cluster recovers later, the time until then.
   private func worstHarm(in trial: Trial) -> WorstHarm? {
-    let (cost, latest) = (trial.cost!, trial.fork.simulation.metrics.outcomes)
-    let first = Diagnosis.slice(at: cost.start)
-    let length = max(cost.span, (cost.recoveryTime ?? .zero) + .seconds(2))
-    let slices = (first..<Diagnosis.slice(at: cost.start + length)).map { slice in
-      // A long trial has forgotten its beginning.
-      let isKept = slice > latest.current - OutcomeRecord.capacity
-      return (isKept ? latest : cost.record).outcomes(in: slice..<slice + 1)
-    }
-    let usual = baselineRecord!.outcomes(in: first..<Diagnosis.slice(at: end))
+    let cost = trial.cost!
+    let usual = baselineRecord!.outcomes(in: OutcomeRecord.slices(from: cost.start, to: end))
     return WorstHarm(
-      slices, usual: outage == nil ? usual : Outcomes(), isDisrupted: cost.recoveryTime != .zero)
+      trial.slices, span: cost.span, usual: outage == nil ? usual : Outcomes(),
+      isDisrupted: cost.recoveryTime != .zero)
   }
 
   /// The hazards of a failover count only if there was one, or if the cluster still needs one.

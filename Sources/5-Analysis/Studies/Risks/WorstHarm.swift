@@ -3,22 +3,23 @@ import Formatting
 
 /// The worst that clients get after a failure, and when.
 public struct WorstHarm: Equatable, Sendable {
-  /// The share among the requests that began between `from` and `until`.
-  public let harm: Harm
+  public let kind: Harm.Kind
+  /// The shares among the requests that began between `from` and `until`. If reads and writes fare
+  /// differently, the larger share is first, and the other follows only if it is more requests.
+  public let harms: [Harm]
   /// The time since the failure. `until` is nil if the harm lasts as long as it was observed.
   public let from: SimDuration
   public let until: SimDuration?
+  /// The smaller share that remains after `until`, if it does.
+  public let remainder: Harm?
 
-  public var kind: Harm.Kind { harm.kind }
-
-  /// Such as `100% fail from 15s to 26s` or `89% of writes wait for 4.0s`.
+  /// Such as `100% fail from 15s to 26s`, `89% of writes wait for 4.0s` or `55% fail from then on`.
   public var text: String {
-    let subject = harm.requests == nil ? NumberFormat.percent(harm.share) : harm.subject
-    return "\(subject) \(predicate)"
+    harms[0].requests == nil ? "\(NumberFormat.percent(harms[0].share)) \(predicate)" : clause
   }
 
   /// Like `text`, as a clause of a sentence.
-  var clause: String { "\(harm.subject) \(predicate)" }
+  var clause: String { "\(harms.map(\.subject).listed) \(predicate)" }
 
   private var predicate: String {
     let verb =
@@ -29,65 +30,118 @@ public struct WorstHarm: Equatable, Sendable {
       case .stale: "are stale"
       case .slow: "take over \(Outcomes.slowAfter)"
       }
-    let (start, end) = (
-      NumberFormat.duration(seconds: from.seconds),
-      until.map { NumberFormat.duration(seconds: $0.seconds) }
-    )
-    guard from >= .seconds(1) else { return verb + (end.map { " for \($0)" } ?? "") }
-    return "\(verb) from \(start) " + (end.map { "to \($0)" } ?? "on")
+    let start = from < .seconds(1) ? nil : NumberFormat.duration(seconds: from.seconds)
+    guard let until else { return "\(verb) from \(start ?? "then") on" }
+    let rest = remainder.map {
+      ", then " + ($0.requests == harms[0].requests ? NumberFormat.percent($0.share) : $0.subject)
+    }
+    return "\(verb) \(start.map { "from \($0) to" } ?? "for") "
+      + NumberFormat.duration(seconds: until.seconds) + (rest ?? "")
   }
 }
 
 extension WorstHarm {
-  private static let second = Diagnosis.slice(at: .second(1))
-
   /// Returns nil if clients don't notice the failure.
   ///
   /// - Parameters:
   ///   - slices: The outcomes of each time slice since the failure.
+  ///   - span: The period after the failure over which a harm must be frequent enough to count.
   ///   - usual: The outcomes without the failure.
   ///   - isDisrupted: Whether the failure is known to have disrupted requests, however few.
-  init?(_ slices: [Outcomes], usual: Outcomes, isDisrupted: Bool) {
-    func sum(_ range: Range<Int>) -> Outcomes {
-      slices[range.clamped(to: slices.indices)].reduce(Outcomes(), +)
-    }
-    func extra(_ kind: Harm.Kind, in outcomes: Outcomes) -> Double {
-      let requests: RequestKind? = kind == .stale ? .read : nil
-      return Harm(kind, of: requests, in: outcomes).share
-        - Harm(kind, of: requests, in: usual).share
+  init?(_ slices: [Outcomes], span: SimDuration, usual: Outcomes, isDisrupted: Bool) {
+    func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
+    func extra(_ kind: Harm.Kind, of requests: RequestKind?, in outcomes: Outcomes) -> Double {
+      outcomes.of(requests).share(kind.count) - usual.of(requests).share(kind.count)
     }
     let all = sum(slices.indices)
-    func isNoticed(_ kind: Harm.Kind) -> Bool {
-      let isCertain = isDisrupted && kind == .failedOrWaited
-      return isCertain ? extra(kind, in: all) > 0 : extra(kind, in: all) >= kind.threshold
+    let early = sum(0..<min(slices.count, Diagnosis.slice(at: .zero + span)))
+    func isFrequent(_ kind: Harm.Kind) -> Bool {
+      [early, all].contains {
+        extra(kind, of: kind == .stale ? .read : nil, in: $0) >= kind.threshold
+      }
     }
-    let worst = [Harm.Kind.failedOrWaited, .stale].filter(isNoticed).max {
-      extra($0, in: all) < extra($1, in: all)
+    let isBrief = isDisrupted && extra(.failedOrWaited, of: nil, in: all) > 0
+    guard
+      let kind = [Harm.Kind.failedOrWaited, .stale].first(where: isFrequent)
+        ?? (isBrief ? .failedOrWaited : isFrequent(.slow) ? .slow : nil)
+    else { return nil }
+    func interval(of requests: RequestKind?) -> Range<Int> {
+      HarmSeries(slices: slices.map { $0.of(requests) }, count: kind.count)
+        .worstInterval(above: usual.of(requests).share(kind.count))
     }
-    guard let kind = worst ?? (isNoticed(.slow) ? .slow : nil) else { return nil }
-    // The interval covers the seconds that are at least half as bad as the worst one, without the
-    // harmless slices at its ends.
-    let seconds = stride(from: 0, to: slices.count, by: Self.second).map { $0..<$0 + Self.second }
-    let peak = seconds.map { extra(kind, in: sum($0)) }.max()!
-    let bad = seconds.filter { extra(kind, in: sum($0)) >= peak / 2 }
-    func isHit(_ slice: Int) -> Bool {
-      slices.indices.contains(slice) && extra(kind, in: slices[slice]) >= peak / 2
+    // Writes are so few that their outage would vanish among all requests.
+    let worse = RequestKind.allCases.max {
+      extra(kind, of: $0, in: all) < extra(kind, of: $1, in: all)
     }
-    guard var first = bad.first?.first(where: isHit), var last = bad.last?.last(where: isHit) else {
-      return nil
-    }
-    while isHit(first - 1) { first -= 1 }
-    while isHit(last + 1) { last += 1 }
+    var range = interval(of: kind == .slow ? nil : worse)
+    if sum(range).harms(kind)[0].requests == nil { range = interval(of: nil) }
+    guard !range.isEmpty else { return nil }
     // The harm begins and ends somewhere inside the outermost slices, which would dilute its share.
-    let inner = last - first >= 2 ? first + 1..<last : first..<last + 1
-    let outcomes = sum(inner)
-    // One verb is enough if it describes nearly all of the harmed requests.
-    let verb = [Harm.Kind.failed, .waited].first {
-      kind == .failedOrWaited
-        && 20 * outcomes[keyPath: $0.count] >= 19 * outcomes[keyPath: kind.count]
+    let (whole, inner) = (sum(range), sum(range.dropFirst().dropLast()))
+    let outcomes = inner.share(kind.count) > whole.share(kind.count) ? inner : whole
+    let shares = outcomes.harms(kind)
+    let counts = shares.map { outcomes.of($0.requests)[keyPath: kind.count] }
+    harms = counts.last! > counts[0] ? shares : [shares[0]]
+    let isLasting = range.upperBound == slices.count
+    // One verb is enough if it describes nearly all of the harmed requests. The latest requests of a
+    // lasting harm are still waiting for the timeout that the earlier ones have met.
+    let judged = isLasting ? sum(range.prefix((range.count + 1) / 2)) : outcomes
+    self.kind =
+      [Harm.Kind.failed, .waited].first {
+        kind == .failedOrWaited
+          && 20 * judged[keyPath: $0.count] >= 19 * judged[keyPath: kind.count]
+      } ?? kind
+    from = OutcomeRecord.slice * range.lowerBound
+    until = isLasting ? nil : OutcomeRecord.slice * range.upperBound
+    let after = range.upperBound..<slices.count
+    let (rest, end) = (sum(after).harms(kind)[0], sum(after.suffix(after.count / 2)))
+    let remains = extra(kind, of: rest.requests, in: end) >= kind.threshold
+    remainder = remains && end.differs(from: usual, in: kind.count) ? rest : nil
+  }
+}
+
+/// One harm of one kind of request, slice by slice.
+private struct HarmSeries {
+  let slices: [Outcomes]
+  let count: KeyPath<Outcomes, Int>
+
+  private func sum(_ range: Range<Int>) -> Outcomes { slices[range].reduce(Outcomes(), +) }
+
+  /// The interval in which the share is above its `usual` value, and about even.
+  ///
+  /// If 100% fail for 26s and 33% from then on, the average of 55% describes no moment. The interval
+  /// is then that of the higher share.
+  func worstInterval(above usual: Double) -> Range<Int> {
+    let range = interval(above: usual)
+    guard range.upperBound == slices.count else { return range }
+    let (whole, end) = (sum(range), sum(range.suffix(range.count / 4)))
+    let (low, high) = (
+      min(whole.share(count), end.share(count)), max(whole.share(count), end.share(count))
+    )
+    return high > 1.15 * low && whole.differs(from: end, in: count) ? interval(above: low) : range
+  }
+
+  /// The interval whose slices are nearer to its own share than to `floor`. Its share isn't known
+  /// beforehand, so each round of the search takes that of the round before.
+  private func interval(above floor: Double) -> Range<Int> {
+    var range = slices.indices
+    for _ in 1...3 { range = heaviestRun(above: (sum(range).share(count) + floor) / 2) }
+    guard !range.isEmpty else { return range }
+    // A rare harm leaves gaps by chance, which are neither its beginning nor its end.
+    func isAlike(_ other: Range<Int>) -> Bool { !sum(range).differs(from: sum(other), in: count) }
+    let first = isAlike(0..<range.lowerBound) ? 0 : range.lowerBound
+    return first..<(isAlike(range.upperBound..<slices.count) ? slices.count : range.upperBound)
+  }
+
+  /// The consecutive slices with the most harmed requests beyond this share, by Kadane's algorithm.
+  private func heaviestRun(above share: Double) -> Range<Int> {
+    var (best, bestExcess) = (0..<0, 0.0)
+    var (start, excess) = (0, 0.0)
+    for (index, slice) in slices.enumerated() {
+      if excess <= 0 { (start, excess) = (index, 0) }
+      excess += Double(slice[keyPath: count]) - share * Double(slice.total)
+      if excess > bestExcess { (best, bestExcess) = (start..<index + 1, excess) }
     }
-    harm = outcomes.harms(verb ?? kind)[0]
-    from = OutcomeRecord.slice * first
-    until = last >= slices.count - Self.second ? nil : OutcomeRecord.slice * (last + 1)
+    return best
   }
 }

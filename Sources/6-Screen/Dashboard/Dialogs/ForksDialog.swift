@@ -129,7 +129,10 @@ struct ForksDialog: Dialog {
     for (end, title) in zip(ends, ["this", "other", "difference"]) {
       canvas.textRight(end, first, title, .soft)
     }
-    canvas.text(0, first, "Since then", .strong)
+    let kept = OutcomeRecord.slice * OutcomeRecord.capacity
+    let isLong = this.map { $0.now - $0.branchPoint.at > kept } ?? false
+    let note = isLong ? " (requests: last \(NumberFormat.duration(seconds: kept.seconds)))" : ""
+    canvas.phrase(0, first, .strong("Since then") + .soft(note))
     for (index, row) in rows.enumerated() {
       let y = first + 1 + index
       canvas.text(0, y, row.name, .text)

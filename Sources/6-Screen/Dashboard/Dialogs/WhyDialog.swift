@@ -145,9 +145,7 @@ struct WhyDialog: Dialog {
       let note =
         late > 0
         ? Phrase(waited)
-        : lostWrite == nil
-          ? Phrase("Break something to see the causes here.")
-          : Phrase.key("Enter") + " shows how a write was lost."
+        : lostWrite == nil ? Phrase() : Phrase.key("Enter") + " shows how a write was lost."
       drawLosses(from: 3, &canvas)
       canvas.phrase(
         1, 2,

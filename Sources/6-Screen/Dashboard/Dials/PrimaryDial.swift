@@ -174,6 +174,16 @@ struct PrimaryDial {
       }, until: { $0.victim == nil }, rows: [row])
   }
 
+  /// Whether a group's writes stall even if nothing more fails.
+  private static func stalls(_ group: Int, in cluster: Simulation) -> Bool {
+    var control = Fork(cluster)
+    control.beginPhase()
+    let end = cluster.now + .seconds(1)
+    _ = control.run(until: end, events: .max)
+    return control.simulation.metrics.probe?.writeStall(ofGroup: group, at: end)?.current ?? .zero
+      > .milliseconds(750)
+  }
+
   /// Kills each of a primary's replicas in turn, since writes may wait for only one of them.
   private var replicaCrash: Experiment {
     func victim(_ cluster: Simulation, _ draw: Int) -> (group: Int, name: String)? {
@@ -188,6 +198,7 @@ struct PrimaryDial {
         let stall = run.end.metrics.probe?.writeStall(ofGroup: group, at: run.end.now)
       else { return .unknown }
       guard stall.longest > Self.stall else { return Figure("0s", value: 0) }
+      guard !Self.stalls(group, in: run.start) else { return .unknown }
       guard stall.current < .seconds(2) else {
         let time = NumberFormat.duration(seconds: stall.current.seconds.rounded(.down))
         return Figure("over " + time, rank: Figure.worstRank, role: .failed)

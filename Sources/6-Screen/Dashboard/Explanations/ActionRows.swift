@@ -118,9 +118,7 @@ struct ActionRows {
       $0.at == first.at && $0.actions.contains(first.action)
     }
     if let cost {
-      row.costs = CostWording.parts(cost, scene)
-      let sideEffects = cost.sideEffects.map { Phrase("sets " + $0) }
-      row.costs.insert(contentsOf: sideEffects, at: min(1, row.costs.count))
+      row.costs = CostWording.parts(cost) + cost.sideEffects.map { Phrase("sets " + $0) }
     }
     if first.action.changesMachines, pastActions.upperBound == simulation.pastActions.count {
       row.effect = progress(simulation)

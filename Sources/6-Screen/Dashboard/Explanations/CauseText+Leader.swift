@@ -94,7 +94,10 @@ extension CauseText {
         "\(host.name) is \(role) but unresponsive",
       ]
     }
-    let failover =
+    let promoted = simulation.replicaGroups.joined().first {
+      $0.role == .primary && $0.isRunning && !$0.isReady
+    }
+    let failover: String? =
       if unreplaced.isEmpty {
         isWaiting
           ? "these requests began before the new \(role) took over"
@@ -103,12 +106,13 @@ extension CauseText {
         "there is no replica to take over"
       } else if isRaft {
         "no new leader has been elected yet"
+      } else if let promoted {
+        "the promoted \(scene.name(promoted.host)) is not ready to serve"
       } else if !settings.replication.failsOverByItself {
         "failover is manual"
       } else {
         unreplaced.compactMap(simulation.failoverObstacle).first?.text
-          ?? "no replica has taken over yet"
       }
-    return ["\(state), and \(failover)", failover, state]
+    return (failover.map { ["\(state), and \($0)", $0] } ?? []) + [state]
   }
 }

@@ -56,11 +56,7 @@ extension CauseText {
       let isEarlier = simulation.promisesOfRun.database.freshReads.hazards.contains(.changedSetting)
       return isEarlier ? ["reads miss writes made under earlier settings"] : nil
     }
-    if isPartition {
-      let blocked = "writes can't cross the partition"
-      return ["\(blocked), and \(rule)", "\(blocked), and \(short)", blocked]
-    }
-    guard isActive else { return [rule, short] }
+    guard isActive, !isPartition else { return [rule, short] }
     // If the fault is extra load, never describe the cause with `state` alone, which would blame
     // the load. Load makes stale reads more frequent, but their real cause is the behavior that
     // `rule` describes.

@@ -57,7 +57,7 @@ struct ChoiceBars {
       alternativeName =
         isActive && (baseline != nil || !isMeasured)
         ? .strong("Without " + Self.name(of: ActionRows.combined(actions), simulation)) : nil
-      fork = baseline.map { ($0.got, []) }
+      fork = baseline.map { ($0.fork.simulation.metrics.outcomes, []) }
     } else {
       (key, currentLabel, alternativeLabel) = ("a", Self.label(settings), Self.label(changed))
       alternativeName = .strong("With ") + .key("a")

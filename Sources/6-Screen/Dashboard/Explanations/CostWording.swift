@@ -3,52 +3,50 @@ import ClusterSim
 import Formatting
 import Studies
 
-/// Words the cost of an action as pairs of shares, without and with it: `failed 50% → 51%`.
-///
-/// While clients suffer, the latest action's shares are those of the table of outcomes, so that they
-/// equal the headline's. Otherwise they are averages until the next action, and say so.
+/// Words the cost of an action as pairs of shares, without and with it, after the period that they
+/// cover: `first 7.0s: failed 0% → 49%`.
 enum CostWording {
-  /// The parts of the cost, the most important first. Empty if it is too early to tell.
-  static func parts(_ cost: ActionCost, _ scene: Scene) -> [Phrase] {
+  /// The parts of the cost, with those that the action changed first. Empty if it is too early to tell.
+  static func parts(_ cost: ActionCost) -> [Phrase] {
     guard cost.isCompared else { return [.soft(ActionRows.tooLarge)] }
-    let diagnosis = scene.diagnosis
-    let latest = scene.simulation.pastActions.last { !$0.action.isOperation }
-    if latest?.at == cost.at, !diagnosis.harms.isEmpty,
-      let baseline = scene.counterfactuals.baseline(without: cost)?.metrics.outcomes
-    {
-      guard let window = diagnosis.window(in: baseline, after: cost.at) else { return [] }
-      return pairs(baseline.outcomes(in: window), diagnosis.outcomes, proven: [])
+    // A request that fails or still waits has no latency, so the others would look faster.
+    let areServed = [cost.baseline, cost.actual].allSatisfy {
+      $0.share(\.unserved) < Diagnosis.failingThreshold
     }
-    let findings: [(Harm.Kind, ActionCost.Finding)] = [
-      (.failed, cost.failed), (.waited, cost.stalled), (.waited, cost.late), (.stale, cost.stale),
-    ]
-    let proven = findings.compactMap { if case .cost = $1 { $0 } else { nil } }
-    var parts = pairs(cost.baselineOutcomes, cost.actualOutcomes, proven: proven)
-    let age = cost.comparedUntil - cost.at
-    if !parts.isEmpty {
-      parts[0] = .soft("\(NumberFormat.duration(seconds: age.seconds)) average: ") + parts[0]
+    var kinds: [(Harm.Kind, String)] = [(.failed, "failed"), (.waited, "waited"), (.stale, "stale")]
+    if areServed { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
+    let pairs = kinds.flatMap { Self.pairs($0, $1, cost) }
+    var parts = pairs.filter(\.isChanged).map(\.phrase)
+    if areServed, let change = cost.latency { parts.append(phrase(change)) }
+    parts += pairs.filter { !$0.isChanged }.map(\.phrase)
+    let length = OutcomeRecord.slice * cost.period.count
+    if parts.isEmpty {
+      // In the first seconds, the requests that a fault affects may not have timed out yet.
+      guard length >= .seconds(2) else { return [] }
+      parts = [.soft("no measurable cost")]
     }
-    // Requests that fail have no latency, so they would make the others look faster.
-    if let change = cost.latency, cost.actualOutcomes.unserved == 0 || parts.isEmpty {
-      parts.append(phrase(change))
-    }
-    // In the first seconds, the requests that a fault affects may not have timed out yet.
-    return parts.isEmpty && age >= .seconds(3) ? [.soft("no measurable cost")] : parts
+    parts[0] = .soft("first \(NumberFormat.duration(seconds: length.seconds)): ") + parts[0]
+    return parts
   }
 
-  /// A pair for each harm that is frequent in either run, or that the action is `proven` to change.
-  private static func pairs(_ without: Outcomes, _ with: Outcomes, proven: [Harm.Kind]) -> [Phrase]
-  {
-    [(Harm.Kind.failed, "failed"), (.waited, "waited"), (.stale, "stale")].flatMap { kind, word in
-      with.harms(kind).compactMap { after -> Phrase? in
-        let before = Harm(kind, of: after.requests, in: without)
-        let larger = max(before.share, after.share)
-        guard larger >= kind.threshold || larger > 0 && proven.contains(kind) else { return nil }
-        let whose = kind == .stale ? "" : after.requests.map { $0.plural + " " } ?? ""
-        return Phrase("\(whose)\(word) \(NumberFormat.percent(before.share)) → ")
-          + Phrase(
-            NumberFormat.percent(after.share), after.share >= kind.threshold ? kind.style : .strong)
-      }
+  /// The pairs for a harm that is frequent in either run, or that the action clearly changes.
+  private static func pairs(_ kind: Harm.Kind, _ word: String, _ cost: ActionCost) -> [(
+    phrase: Phrase, isChanged: Bool
+  )] {
+    cost.actual.harms(kind).compactMap { after in
+      let (without, with) = (cost.baseline.of(after.requests), cost.actual.of(after.requests))
+      let (before, isChanged) = (
+        without.share(kind.count), with.differs(from: without, in: kind.count)
+      )
+      guard min(without.total, with.total) > 0,
+        isChanged || max(before, after.share) >= kind.threshold
+      else { return nil }
+      let whose = kind == .stale ? "" : after.requests.map { $0.plural + " " } ?? ""
+      let style = after.share >= kind.threshold ? kind.style : .strong
+      let phrase =
+        Phrase("\(whose)\(word) \(NumberFormat.percent(before)) → ")
+        + Phrase(NumberFormat.percent(after.share), style)
+      return (phrase, isChanged)
     }
   }
 

@@ -4,18 +4,19 @@ import Plots
 /// The point at which a run split into two forks.
 public struct BranchPoint: Equatable, Sendable {
   public let at: Instant
-  /// The clients' metrics and the lost writes from the start of the run until the forks diverged.
-  private let clients: ClientMetrics
+  /// The lost writes from the start of the run until the forks diverged.
   private let lostWrites: Int
 
   /// - Parameter at: When the forks diverged, if that was just after the present of `start`.
   public init(_ start: Simulation, at: Instant? = nil) {
-    (self.at, clients, lostWrites) = (at ?? start.now, start.metrics.total, start.lostWrites.count)
+    (self.at, lostWrites) = (at ?? start.now, start.lostWrites.count)
   }
 
   fileprivate func results(in fork: Simulation) -> ClientResults {
-    ClientResults(
-      fork.metrics.total.since(clients), lostWrites: max(0, fork.lostWrites.count - lostWrites))
+    let (record, slices) = (fork.metrics.outcomes, OutcomeRecord.slices(from: at, to: fork.now))
+    return ClientResults(
+      requests: record.outcomes(in: slices), latency: record.latencies(in: slices),
+      lostWrites: max(0, fork.lostWrites.count - lostWrites))
   }
 }
 

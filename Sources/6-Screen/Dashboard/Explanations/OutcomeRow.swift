@@ -9,7 +9,9 @@ public struct ClientResults: Equatable, Sendable {
   /// The latencies of the requests that succeeded.
   var latency: LatencyHistogram
   var lostWrites: Int
+}
 
+extension ClientResults {
   init(_ clients: ClientMetrics, lostWrites: Int) {
     (requests, latency, self.lostWrites) = (clients.outcomes, clients.latency, lostWrites)
   }

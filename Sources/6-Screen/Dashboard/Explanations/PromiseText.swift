@@ -80,9 +80,11 @@ enum PromiseText {
     guard reads.unmodeled == nil else {
       return (.soft, ["a failover keeps acknowledged writes", "failover loses nothing"])
     }
-    return promises.clients.freshReads.hazards.contains(where: \.isInFrontOfDatabase)
-      ? (.soft, ["the database's own reads are fresh", "the database is fresh"])
-      : (.soft, ["reads see the latest write", "reads are fresh"])
+    guard let front = promises.clients.freshReads.hazards.first(where: \.isInFrontOfDatabase) else {
+      return (.soft, ["reads see the latest write", "reads are fresh"])
+    }
+    let tier = front == .writeQueue ? "queue" : "cache"
+    return (.soft, ["the database is fresh; a \(tier) may lag", "\(tier): may be stale"])
   }
 
   /// What a hazard can do, in at most 40 and at most 22 columns.

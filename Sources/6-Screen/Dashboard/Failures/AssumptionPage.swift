@@ -16,7 +16,7 @@ enum AssumptionPage {
       "Outcomes that could be different",
       results.rows.flatMap { row in
         results.conditions(of: row).map {
-          "\(row.title): \(row.worst.cost?.recovery ?? ""), \($0)."
+          "\(row.title): \(row.worst.cost?.effect ?? ""), \($0)."
         }
       })
     section("What was assumed", results.scenario.currentAssumptions.map(\.text))

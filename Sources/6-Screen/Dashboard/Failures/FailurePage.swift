@@ -25,7 +25,8 @@ struct FailurePage: Dialog {
     let product = scenario.product == nil ? nil : results?.product?.fullName
     let name = product == scene.location[0] ? nil : product
     let fixes = page.fixes.count == 1 ? "the fix" : "\(page.fixes.count) fixes"
-    return (name.map { "\($0), " } ?? "") + counted(scenario.configuration.nodes.count, "node")
+    let size = (name.map { "\($0), " } ?? "") + counted(scenario.configuration.nodes.count, "node")
+    return (page.baseline.isEmpty ? size : page.baseline)
       + (page.fixes.isEmpty ? "" : ", with \(fixes)")
   }
   var note: Phrase {

@@ -1,4 +1,5 @@
 import ClusterSim
+import Formatting
 import Products
 import ScenarioFiles
 import Studies
@@ -12,6 +13,9 @@ public struct FailurePageState: PageState {
   public var plan: [TimedAction] = []
   /// Nil until the study has started.
   public private(set) var results: FailureResults?
+  /// How the tested cluster differs from a healthy one with its first settings, such as `n1 is down,
+  /// W=1`. Empty if it doesn't.
+  fileprivate(set) var baseline = ""
   /// The titles of the fixes that the page's cluster has, in the order in which they were tried.
   public var fixes: [String] = []
   /// The text of the selected failure, or nil while the selection follows the leading row.
@@ -37,6 +41,23 @@ public struct FailurePageState: PageState {
   }
 }
 
+extension Simulation {
+  /// The active faults and the changed settings, each named or, if that takes too long, counted.
+  fileprivate var departures: String {
+    let changes = pastActions.reversed().compactMap { past -> (path: String, label: String)? in
+      guard case .set(let path, _) = past.action, let setting = SettingCatalog.find(path),
+        setting.text(in: settings) != setting.text(in: configuration.settings)
+      else { return nil }
+      return (path, past.action.label(self))
+    }.uniqued(by: \.path).reversed()
+    let faults = activeFaultTimelines
+    return [
+      (FaultText.state(of: faults, self), counted(faults.count, "active fault")),
+      (changes.map(\.label).joined(separator: " "), counted(changes.count, "changed setting")),
+    ].map { $0.columns <= 28 ? $0 : $1 }.filter { !$0.isEmpty }.joined(separator: ", ")
+  }
+}
+
 extension AppState {
   /// Does a slice of what the page of failures in the dialog `kind` needs next: the single failures,
   /// the selected row's fix, the assumptions, and then the sequences. Returns false if it needs nothing.
@@ -53,6 +74,7 @@ extension AppState {
       isNew || study.measure() || chosen.map { study.findFix(for: $0) } == true
       || study.tryAssumptions() || wantsSequences && study.searchSequences()
     guard isNew || study.revision != revision else { return didWork }
+    if isNew { page[FailurePageState.self].baseline = study.origin.departures }
     page.row = page[FailurePageState.self].update(study.results, row: row)
     self[page: kind] = page
     return true

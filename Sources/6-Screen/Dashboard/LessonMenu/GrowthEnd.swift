@@ -81,10 +81,9 @@ struct GrowthEnd {
     for (index, (risk, cost)) in Risk.ranked(risks).prefix(part.height - 1).enumerated() {
       let (y, isWorst) = (index + 1, index == 0 && !isMeasuring)
       part.text(x, y, architecture.title(of: risk), isWorst ? .strong : .text, width: 33)
-      let share = NumberFormat.percent(cost.failedShare) + " fail"
-      part.phraseRight(x + 45, y, isWorst ? .bold(share, .failed) : Phrase(share))
       part.text(
-        x + 47, y, cost.summary(isShort: true), .soft, width: max(0, part.width - x - 48))
+        x + 35, y, cost.summary(isShort: true), isWorst ? Style(.failed, .bold) : .text,
+        width: max(0, part.width - x - 36))
     }
   }
 }

@@ -140,12 +140,12 @@ struct CacheZoom {
 
   /// Draws the clients' p99 below the reads, so that a spike of misses stands above its effect.
   private func drawLatency(_ canvas: inout Canvas) {
-    let metrics = scene.simulation.metrics
-    let series = metrics.recentTotal.p99
-    let perSample = Int(Metrics.samplePeriod.nanoseconds / OutcomeRecord.slice.nanoseconds)
+    let record = scene.simulation.metrics.outcomes
     let values = (0..<chart.axis.width).map { column in
-      chart.axis.slices(of: column).filter { $0 >= 0 }.map { metrics.samples - 1 - $0 / perSample }
-        .filter { $0 >= 0 && $0 < series.count }.map { series[$0] }.filter(\.isFinite).max()
+      // The p99 of less than half a second would be little more than its slowest request.
+      let slices = chart.axis.slices(of: column)
+      return record.latencies(in: min(slices.lowerBound, slices.upperBound - 4)..<slices.upperBound)
+        .milliseconds(0.99)
     }
     guard let top = values.compactMap({ $0 }).max(), top > 0 else { return }
     canvas.textRight(margins.left - 1, 0, NumberFormat.duration(milliseconds: top), .soft)
@@ -160,7 +160,7 @@ struct CacheZoom {
     }
     let (x, y) = (canvas.width - margins.right + 2, canvas.height - 1)
     guard margins.right > 1 else { return }
-    let value = ClientsPanel.latency(series, tail: 0.01, scene.diagnosis)
+    let value = scene.diagnosis.latency(0.99)
     let labels = [Phrase.strong("clients") + .soft(" p99"), .soft("p99")]
     canvas.phrase(x, y, .longest(labels, within: canvas.width - x - value.columns - 2))
     canvas.textRight(canvas.width - 1, y, value, .strong)

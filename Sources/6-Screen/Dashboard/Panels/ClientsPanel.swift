@@ -101,23 +101,12 @@ enum ClientsPanel: Panel {
     let count = lost < 10_000 ? NumberFormat.count(lost) : NumberFormat.compact(lost)
     let bound = simulation.lostWrites.isExact ? "" : "+"
     put(count + bound, "lost", lost > 0 ? Style(.failed, .bold) : nil, end: 24, y: 1)
-    let recent = simulation.metrics.recentTotal
-    for (row, (name, series, tail)) in [("p99", recent.p99, 0.01), ("p50", recent.p50, 0.5)]
-      .enumerated()
-    {
+    for (row, (name, quantile)) in [("p99", 0.99), ("p50", 0.5)].enumerated() {
       canvas.text(0, 2 + row, name, .soft)
-      put(latency(series, tail: tail, diagnosis), "", nil, end: 12, y: 2 + row)
+      put(diagnosis.latency(quantile), "", nil, end: 12, y: 2 + row)
     }
     guard diagnosis.stalledCount > 0 else { return }
     put(NumberFormat.count(diagnosis.stalledCount), "waiting", .strong, end: 22, y: 2)
-  }
-
-  /// A percentile of the latency, beyond which lies the share `tail` of the requests. If that many
-  /// are stalled, the finished ones understate it.
-  static func latency(_ series: TimeSeries, tail: Double, _ diagnosis: Diagnosis) -> String {
-    diagnosis.outcomes.share(\.stalled) >= tail
-      && !(series.latest >= Outcomes.stallAfter.seconds * 1000)
-      ? ">\(Outcomes.stallAfter)" : NumberFormat.duration(milliseconds: series.latest)
   }
 
   // MARK: The chart

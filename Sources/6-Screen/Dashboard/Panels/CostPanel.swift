@@ -43,8 +43,10 @@ enum CostPanel: Panel {
         : choice != nil && scene.situation.isPartitioned ? "CAP trade-off" : "What it cost"
       let lead = planned.next.isEmpty ? choice?.meaning(width: canvas.width) ?? "" : planned.next
       let undo: Phrase = scene.isUndoable ? .key("u") + .soft(" undo") : ""
-      let legend: Phrase = rows.contains { !$0.costs.isEmpty } ? .soft("without → with") : ""
-      drawTitle(title, notes: [lead, legend, undo], scene, &canvas)
+      let hasPair = rows.contains { $0.costs.first?.text.contains("→") == true }
+      let isTight = !lead.isEmpty && canvas.width < 100
+      let legend = Phrase.soft(isTight ? "without it → with it" : "without the action → with it")
+      drawTitle(title, notes: [lead, hasPair ? legend : "", undo], scene, &canvas)
       if scene.situation.isRepaired, !scene.counterfactuals.recovery.counts.isEmpty,
         canvas.height >= 6
       {

@@ -42,7 +42,7 @@ enum LatencyPanel: Panel {
     canvas.textRight(
       labelWidth - 1, 0, "failed",
       Style(
-        record.finished(in: chart.slices(of: 0).lowerBound..<record.current).failed > 0
+        record.outcomes(in: chart.slices(of: 0).lowerBound..<record.current).failed > 0
           ? .failed : .soft))
     for group in 0..<groups {
       let last = min(bands - 1, group * bandsPerRow + bandsPerRow - 1)
@@ -55,8 +55,8 @@ enum LatencyPanel: Panel {
         let shift = OutcomeChart.spanSlices
         (record, slices) = (past, slices.lowerBound + shift..<slices.upperBound + shift)
       }
-      let counts = record.latencies(in: slices)
-      let failed = record.finished(in: slices).failed
+      let counts = record.latencyBands(in: slices)
+      let failed = record.outcomes(in: slices).failed
       let all = Double(max(1, counts.reduce(failed, +)))
       if failed > 0 {
         let shade = UInt8(5 + 10 * min(1, 2 * Double(failed) / all))

@@ -204,15 +204,16 @@ enum QuorumPanel: Panel {
     }
   }
 
-  /// What clients lack who can neither read nor write the key, given the nodes on their `side`.
-  private static func missing(reached: Int, _ side: NodeSet, _ scene: Scene) -> String {
+  /// What clients lack who can neither read nor write the key from this location.
+  private static func missing(reached: Int, from location: Int, _ scene: Scene) -> String {
     let engine = scene.settings.storage.engine
     guard engine != .leaderless else { return "quorum" }
     guard reached >= (engine == .raft ? scene.rules.votesNeeded : 1) else {
       return engine == .raft ? "quorum" : "replica"
     }
     let leader = scene.leaders.leader(ofKey: scene.state.followedKey, scene.simulation)
-    let isThere = leader.map { side.contains($0) || scene.simulation.host($0).gray } ?? false
+    let client = scene.simulation.clientHosts[location]
+    let isThere = leader.map { scene.simulation.reachable(client, $0) } ?? false
     return isThere ? "response" : scene.leaders.word
   }
 
@@ -241,7 +242,8 @@ enum QuorumPanel: Panel {
             ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)
         case (false, true): .bold("✗ no reads", .failed)
-        case (false, false): .bold("✗ no " + missing(reached: reached, side, scene), .failed)
+        case (false, false):
+          .bold("✗ no " + missing(reached: reached, from: location, scene), .failed)
         }
       let who = Phrase.bold(name.leftAligned(widest), .location(location))
       let count = Phrase("\(reached)/\(scene.replicas.count) ") + verdict

@@ -145,9 +145,6 @@ package struct HeadlessDashboard {
   package var truncatedTexts: [String] { shared.regions.truncatedTexts }
 
   package var simulation: Simulation { shared.timeline.simulation }
-  /// The failed requests, stale reads and lost writes that each action caused, in the order of the
-  /// actions.
-  package var costs: [ActionCost] { shared.timeline.counterfactuals.costs }
   /// The diagnosis that the screen shows.
   package var diagnosis: Diagnosis {
     Diagnosis(simulation, blame: shared.timeline.blameStudy.blame)

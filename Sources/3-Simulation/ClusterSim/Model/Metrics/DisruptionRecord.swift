@@ -9,9 +9,6 @@ struct DisruptionRecord: Sendable {
     var sent = 0
     var succeeded = 0
     var disrupted = 0
-    /// The writes among `sent` and `succeeded`.
-    var writesSent = 0
-    var writesSucceeded = 0
   }
 
   /// A request counts as stalled if it takes longer than this.
@@ -32,7 +29,6 @@ struct DisruptionRecord: Sendable {
   @inline(never)
   mutating func began(_ operation: Operation) {
     count(\.sent, of: operation, at: operation.invoked)
-    if operation.kind == .write { count(\.writesSent, of: operation, at: operation.invoked) }
   }
 
   /// Records a successful request. If it succeeded on the first attempt but took longer than
@@ -41,7 +37,6 @@ struct DisruptionRecord: Sendable {
   @inline(never)
   mutating func succeeded(_ operation: Operation, at now: Int64) {
     count(\.succeeded, of: operation, at: now)
-    if operation.kind == .write { count(\.writesSucceeded, of: operation, at: now) }
     if operation.attempt == 0, now - operation.invoked > Self.stallTime.nanoseconds {
       count(\.disrupted, of: operation, at: now)
     }
@@ -74,8 +69,6 @@ extension Sequence<DisruptionRecord.Slice> {
       sum.sent += slice.sent
       sum.succeeded += slice.succeeded
       sum.disrupted += slice.disrupted
-      sum.writesSent += slice.writesSent
-      sum.writesSucceeded += slice.writesSucceeded
     }
   }
 }

@@ -54,15 +54,16 @@ public struct OutcomeRecord: Equatable, Sendable {
     }
   }
 
-  /// The number of latency buckets. Their upper bounds are 0.5ms, 1ms, 2ms and so on up to 256ms,
-  /// and the last bucket holds everything slower.
+  /// The number of latency bands. Their upper bounds are 0.5ms, 1ms, 2ms and so on up to 256ms,
+  /// and the last band holds everything slower.
   public static let bands = 11
 
   private var locations: Int
   /// The recorded request outcomes, indexed by time slice and then by location.
   private var slots: ContiguousArray<Slot>
-  /// The number of successful operations, indexed by time slice and then by latency bucket.
-  private var latencies = ContiguousArray(repeating: UInt16(0), count: bands * capacity)
+  /// For each time slice, the `LatencyHistogram` bucket of each successful request that began in it.
+  /// A histogram for each slice would take 50 times the memory at the usual rates.
+  private var latencies = ContiguousArray(repeating: ContiguousArray<UInt16>(), count: capacity)
   /// The number of the current time slice, counted from the start of the run.
   public private(set) var current = 0
   /// `firstIncomplete` as it was at the last whole second. It lags that second by at most
@@ -141,16 +142,39 @@ public struct OutcomeRecord: Equatable, Sendable {
   /// The causes since the start of the run, most frequent first.
   public var totalCauses: [CauseCount] { causes.total }
 
-  /// Returns the number of successful operations in the given time slices, by latency bucket.
-  public func latencies(in slices: Range<Int>) -> [Int] {
-    var sums = Array(repeating: 0, count: Self.bands)
-    for slice in slices.clamped(to: kept) {
-      for band in sums.indices {
-        sums[band] += Int(latencies[slice % Self.capacity * Self.bands + band])
-      }
-    }
-    return sums
+  /// Returns the latencies of the successful requests that began in the given time slices.
+  public func latencies(in slices: Range<Int>) -> LatencyHistogram {
+    var histogram = LatencyHistogram()
+    visitLatencies(slices) { histogram.record($0) }
+    return histogram
   }
+
+  /// Counts the same requests by latency band.
+  public func latencyBands(in slices: Range<Int>) -> [Int] {
+    var counts = Array(repeating: 0, count: Self.bands)
+    visitLatencies(slices) { latency in
+      // Each band is twice as wide as the previous one.
+      let halves = latency / 500_000
+      counts[min(Self.bands - 1, halves.bitWidth - halves.leadingZeroBitCount)] += 1
+    }
+    return counts
+  }
+
+  private func visitLatencies(_ slices: Range<Int>, _ body: (Int64) -> Void) {
+    for slice in slices.clamped(to: kept) {
+      for bucket in latencies[slice % Self.capacity] { body(LatencyHistogram.middle(Int(bucket))) }
+    }
+  }
+
+  /// The time slices that lie wholly between two moments.
+  public static func slices(from start: Instant, to end: Instant) -> Range<Int> {
+    let first = slice(of: start.nanoseconds + slice.nanoseconds - 1)
+    return first..<max(first, slice(of: end.nanoseconds))
+  }
+
+  /// The end of the time slices that will be forgotten within two seconds. Whoever needs them for
+  /// longer must copy them now.
+  public var expiring: Int { current - Self.capacity + 16 }
 
   /// The outcomes of the operations that began in the last `span` before `settled`.
   public func recent(_ span: SimDuration, of location: Int? = nil) -> Outcomes {
@@ -198,10 +222,9 @@ public struct OutcomeRecord: Equatable, Sendable {
       if isLate { Self.count(&counts.late) }
       if isLate, !isRead { Self.count(&counts.lateWrites) }
     }
-    // Each latency bucket is twice as wide as the previous one.
-    let halves = UInt64(max(0, latency - 1)) / 500_000
-    let band = min(Self.bands - 1, UInt64.bitWidth - halves.leadingZeroBitCount)
-    Self.count(&latencies[current % Self.capacity * Self.bands + band])
+    let slice = Self.slice(of: now - latency)
+    guard slice >= kept.lowerBound else { return }
+    latencies[slice % Self.capacity].append(UInt16(LatencyHistogram.bucket(latency)))
   }
 
   /// Reclassifies a read that has just succeeded as stale.
@@ -282,8 +305,7 @@ public struct OutcomeRecord: Equatable, Sendable {
     for slice in max(current + 1, next + 1 - Self.capacity)...next {
       let first = slice % Self.capacity * locations
       for index in first..<(first + locations) { slots[index] = Slot() }
-      let band = slice % Self.capacity * Self.bands
-      for index in band..<(band + Self.bands) { latencies[index] = 0 }
+      latencies[slice % Self.capacity].removeAll(keepingCapacity: true)
     }
     current = next
     sliceEnd = Int64(next + 1) * Self.slice.nanoseconds

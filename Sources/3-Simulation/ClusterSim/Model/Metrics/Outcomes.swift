@@ -106,11 +106,18 @@ extension Outcomes {
   public func worseKind(in harm: KeyPath<Outcomes, Int>) -> RequestKind? {
     let kind: RequestKind = self[.write].share(harm) > self[.read].share(harm) ? .write : .read
     let (worse, better) = (self[kind], self[kind.other])
-    guard worse[keyPath: harm] >= 3, worse.total > 0, better.total > 0 else { return nil }
-    let (high, low, pooled) = (worse.share(harm), better.share(harm), share(harm))
-    let variance = pooled * (1 - pooled) * (1 / Double(worse.total) + 1 / Double(better.total))
-    let isLarge = high >= 0.01 && (high - low >= 0.2 || high >= 3 * low)
-    return isLarge && (high - low) * (high - low) > 9 * variance ? kind : nil
+    let (high, low) = (worse.share(harm), better.share(harm))
+    let isLarge =
+      worse[keyPath: harm] >= 3 && high >= 0.01 && (high - low >= 0.2 || high >= 3 * low)
+    return isLarge && worse.differs(from: better, in: harm) ? kind : nil
+  }
+
+  /// Whether a share differs from that of other requests by more than three standard errors.
+  public func differs(from other: Outcomes, in count: KeyPath<Outcomes, Int>) -> Bool {
+    guard total > 0, other.total > 0 else { return false }
+    let (difference, pooled) = (share(count) - other.share(count), (self + other).share(count))
+    let variance = pooled * (1 - pooled) * (1 / Double(total) + 1 / Double(other.total))
+    return difference * difference > 9 * variance
   }
 
   /// The same outcomes, in which at most `count` reads are stale and the others are fresh.

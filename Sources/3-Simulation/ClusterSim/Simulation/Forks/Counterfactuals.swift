@@ -1,36 +1,30 @@
 /// Measures the cost of each action by comparing the main run with a baseline, which is a fork that
 /// omits the action.
 ///
-/// A repair of a fault is applied to the baseline too. Any other action finalizes the previous
-/// action's cost and starts a new baseline, so the two runs always differ by just one action. A
-/// cost never exceeds the harm that clients suffered in the main run.
+/// Every later action is applied to the baseline too, so the two runs differ by just one action. A
+/// baseline runs until the requests of its action's period have their final outcome.
 public struct Counterfactuals {
   private struct Entry {
     var cost: ActionCost
     /// The fork of the run that omits the action, or nil once it is no longer needed.
     var baseline: Fork?
-    /// The cumulative harm to clients in the main run, recorded just before the action was applied.
-    let lossBefore: Loss
-    let outcomesBefore: Outcomes
-    let latenciesBefore: LatencyHistogram
     /// True for a setting change, and for any action that is taken during a fault but is not itself
-    /// a fault. Adjustments are also applied to the latest fault's baseline (the fork without that
-    /// fault).
+    /// a fault.
     let isAdjustment: Bool
-    /// The baseline may lag behind the main run, so the main run's samples wait here.
-    var pending: [Samples] = []
-  }
+    var actualTally: Tally
+    var baselineTally: Tally
+    /// The end of the action's period, or nil while it lasts.
+    var end: Instant?
+    /// The main run's sums that the baseline has yet to reach: the one that it is running to, and
+    /// the latest. A baseline can lag by hours, so those in between are dropped.
+    var pending: [(at: Instant, sum: Tally.Sum, isFinal: Bool)] = []
+    /// Whether the cost can't change any more.
+    var isFinal = false
 
-  /// Samples of the main run's total harm to clients, which are compared once the baseline has reached
-  /// them all. A baseline can lag by hours, so the large values are kept only for the last sample.
-  private struct Samples {
-    static let maxCount = 60
-
-    var losses: [(at: Instant, actual: Loss)] = []
-    var outcomes: Outcomes
-    var latencies: LatencyHistogram
-    /// The baseline's harm at the times that it has reached.
-    var baselineLosses: [Loss] = []
+    /// Whether the period is over, and none of its requests is still waiting in this tally's run.
+    func isClosed(_ tally: Tally) -> Bool {
+      end.map { tally.closed.slices == OutcomeRecord.slices(from: cost.at, to: $0) } ?? false
+    }
   }
 
   private var entries: [Entry] = []
@@ -56,21 +50,11 @@ public struct Counterfactuals {
   /// The applied actions, oldest first, with their costs.
   public var costs: [ActionCost] { entries.map(\.cost) }
 
-  /// Returns the baseline for an action: a fork of the simulation in which the action never
-  /// happened. Returns nil if no such fork is running.
-  public func baseline(without cost: ActionCost) -> Simulation? {
-    entries.last { $0.cost.at == cost.at && $0.cost.actions == cost.actions }?.baseline?.simulation
-  }
-
-  /// The cost of the latest fault, and the request outcomes in its baseline (a fork without the
-  /// fault). Nil once the baseline has stopped running.
-  public var latestFaultBaseline: (cost: ActionCost, got: OutcomeRecord)? {
+  /// The cost of the latest fault, and its baseline. Nil once the baseline has stopped running.
+  public var latestFaultBaseline: (cost: ActionCost, fork: Fork)? {
     guard let latestFault, let baseline = entries[latestFault].baseline else { return nil }
-    return (entries[latestFault].cost, baseline.simulation.metrics.outcomes)
+    return (entries[latestFault].cost, baseline)
   }
-
-  /// The run just before the latest fault. Nil once that fault's baseline has stopped running.
-  public var beforeLatestFault: Simulation? { latestFault.flatMap { entries[$0].baseline?.start } }
 
   private var latestFault: Int? { entries.lastIndex { !$0.isAdjustment } }
 
@@ -113,41 +97,40 @@ public struct Counterfactuals {
       return fork
     }
     recovery.end()
+    // Combine simultaneous actions into one cost entry if they are all setting changes, or if they
+    // are the same fault scheduled on several hosts.
+    let joinsLast =
+      entries.last.map {
+        $0.cost.at == now
+          && (action.isSetting && $0.cost.actions[0].isSetting
+            || !action.endsFault && earlier.last?.isSameFault(as: action) == true)
+      } ?? false
     let step = Self.step(action, at: now, before)
+    for index in entries.indices.dropLast(joinsLast ? 1 : 0) {
+      entries[index].baseline?.schedule(step)
+      if !action.isOperation, entries[index].end == nil { entries[index].end = now }
+    }
     if action.endsFault || action.isOperation {
-      for index in entries.indices { entries[index].baseline?.schedule(step) }
       oppositeCAPFork?.schedule(step)
       if action.endsFault { recovery.begin() }
       return
     }
-    // Count the forks that are still running, because they use memory. Each action starts a
-    // baseline fork, so forks pile up when actions come quickly, for example during a seek.
-    let unfinished = entries.count { !$0.pending.isEmpty }
-    let fits = before.hasRoom(forForks: max(Self.forksNeeded, unfinished + 2))
+    // Each action starts a baseline, so they pile up when actions come quickly, as during a seek.
+    let running = entries.count { $0.baseline != nil }
+    let fits = before.hasRoom(forForks: max(Self.forksNeeded, running + 2))
     let opposite = after.settings.oppositeCAPSettings
     let isNeeded = !opposite.isEmpty && !after.injected.activeFaults.isEmpty
     oppositeCAPFork = fits && isNeeded ? fork(applying: earlier + [action] + opposite) : nil
+    guard !joinsLast else { return entries[entries.count - 1].cost.actions.append(action) }
     let isFault = after.injected.nextFault > before.injected.nextFault
-    let isAdjustment = action.isSetting || !isFault && !after.injected.activeFaults.isEmpty
-    if isAdjustment, let latestFault { entries[latestFault].baseline?.schedule(step) }
-    // Combine simultaneous actions into one cost entry if they are all setting changes, or if they
-    // are the same fault scheduled on several hosts.
-    if let last = entries.last?.cost, last.at == now,
-      action.isSetting && last.actions[0].isSetting || earlier.last?.isSameFault(as: action) == true
-    {
-      entries[entries.count - 1].cost.actions.append(action)
-      return
-    }
-    freezeLatestCost(at: now, before)
-    var cost = ActionCost(action, at: now, isCompared: fits)
+    var cost = ActionCost(actions: [action], at: now, isCompared: fits)
     if !action.isSetting { cost.sideEffects = after.settings.modes(unlike: before.settings) }
     entries.append(
       Entry(
-        cost: cost, baseline: fits ? fork(applying: earlier) : nil, lossBefore: before.loss,
-        outcomesBefore: before.metrics.outcomes.total, latenciesBefore: before.latencies,
-        isAdjustment: isAdjustment))
+        cost: cost, baseline: fits ? fork(applying: earlier) : nil,
+        isAdjustment: action.isSetting || !isFault && !after.injected.activeFaults.isEmpty,
+        actualTally: Tally(from: now), baselineTally: Tally(from: now)))
     if entries.count > Self.maxEntries { entries.removeFirst() }
-    dropFinishedBaselines()
   }
 
   private static func step(_ action: Action, at now: Instant, _ before: Simulation) -> Fork.Step {
@@ -158,33 +141,26 @@ public struct Counterfactuals {
     return Fork.Step(planned: TimedAction(at: now, action: action), healedFault: healedFault)
   }
 
-  private mutating func freezeLatestCost(at now: Instant, _ before: Simulation) {
-    guard let latest = entries.indices.last else { return }
-    requestComparison(at: before.now, before)
-    entries[latest].cost.frozenAt = now
-  }
-
-  /// Records the harm that clients have suffered so far in the main run. When the baseline (the
-  /// fork without the latest action) reaches the same time, the two are compared.
-  private mutating func requestComparison(at now: Instant, _ simulation: Simulation) {
-    guard let last = entries.indices.last, entries[last].baseline != nil,
-      now >= entries[last].pending.last?.losses.last?.at ?? entries[last].cost.comparedUntil
-    else { return }
-    var samples = Samples(
-      outcomes: simulation.metrics.outcomes.total, latencies: simulation.latencies)
-    if entries[last].pending.count > 1, entries[last].pending.last!.losses.count < Samples.maxCount
-    {
-      samples.losses = entries[last].pending.removeLast().losses
+  /// Records what clients have got so far in the main run. When the action's baseline reaches the
+  /// same time, the two are compared.
+  private static func requestComparison(_ entry: inout Entry, _ simulation: Simulation) {
+    let cost = entry.cost
+    let faults = simulation.faults.filter { $0.at == cost.at && cost.actions.contains($0.action) }
+    if !faults.contains(where: \.isActive), let ended = faults.compactMap(\.endedAt).max() {
+      entry.end = min(entry.end ?? ended, ended)
     }
-    samples.losses.append((now, simulation.loss))
-    entries[last].pending.append(samples)
+    let sum = entry.actualTally.sum(until: entry.end, in: simulation)
+    if entry.pending.count > 1 { entry.pending.removeLast() }
+    entry.pending.append((simulation.now, sum, entry.isClosed(entry.actualTally)))
   }
 
   /// Performs the once-a-second updates if the main run has entered a new second.
   private mutating func secondPassed(_ simulation: Simulation) {
     guard simulation.now.second > second else { return }
     second = simulation.now.second
-    requestComparison(at: simulation.now, simulation)
+    for index in entries.indices where entries[index].baseline != nil && !entries[index].isFinal {
+      Self.requestComparison(&entries[index], simulation)
+    }
     recovery.secondPassed(simulation)
     if simulation.injected.activeFaults.isEmpty { oppositeCAPFork = nil }
   }
@@ -225,7 +201,8 @@ public struct Counterfactuals {
   /// there was nothing to do.
   public mutating func advance(_ simulation: Simulation) -> Bool {
     if let index = laggingEntry {
-      advanceBaseline(index, simulation)
+      Self.advanceBaseline(&entries[index], until: .second(second))
+      if isFinished(index, simulation) { entries[index].baseline = nil }
       return true
     }
     if lags(oppositeCAPFork) {
@@ -235,49 +212,28 @@ public struct Counterfactuals {
     return recovery.advance(simulation) || past.advance(simulation)
   }
 
-  private mutating func advanceBaseline(_ index: Int, _ simulation: Simulation) {
-    let time = entries[index].pending.first.map { $0.losses[$0.baselineLosses.count].at }
-    guard entries[index].baseline!.run(until: time ?? .second(second)), time != nil else { return }
-    let (baseline, before) = (entries[index].baseline!.simulation, entries[index].lossBefore)
-    entries[index].pending[0].baselineLosses.append(baseline.loss)
-    let next = entries[index].pending[0]
-    guard next.baselineLosses.count == next.losses.count else { return }
-    entries[index].pending.removeFirst()
-    for (sample, baselineLoss) in zip(next.losses, next.baselineLosses) {
-      entries[index].cost.extend(
-        to: sample.at, actual: sample.actual.since(before), baseline: baselineLoss.since(before))
-    }
-    let served = entries[index].outcomesBefore
-    entries[index].cost.actualOutcomes = next.outcomes.since(served)
-    entries[index].cost.baselineOutcomes = baseline.metrics.outcomes.total.since(served)
-    let earlier = entries[index].latenciesBefore
-    entries[index].cost.latency = LatencyChange(
-      baseline: baseline.latencies.since(earlier), actual: next.latencies.since(earlier))
-    if entries[index].pending.isEmpty, entries[index].cost.isOver, baseline.isEquivalent(simulation)
-    {
-      entries[index].baseline = nil
-    }
-    dropFinishedBaselines()
+  private static func advanceBaseline(_ entry: inout Entry, until second: Instant) {
+    let time = min(entry.pending.first?.at ?? second, entry.baseline!.simulation.now.nextSecond)
+    guard entry.baseline!.run(until: time), let actual = entry.pending.first else { return }
+    let baseline = entry.baselineTally.sum(until: entry.end, in: entry.baseline!.simulation)
+    guard time == actual.at else { return }
+    entry.pending.removeFirst()
+    entry.cost.period = actual.sum.slices
+    entry.cost.actual = actual.sum.outcomes
+    entry.cost.baseline = baseline.outcomes
+    entry.cost.latency = LatencyChange(baseline: baseline.latencies, actual: actual.sum.latencies)
+    entry.isFinal = actual.isFinal && entry.isClosed(entry.baselineTally)
+    if entry.isFinal { entry.pending = [] }
   }
 
-  /// Drops the baseline fork of each action whose cost has been fully measured. The latest fault's
-  /// baseline is always kept, because the dashboard shows it next to the main run.
-  private mutating func dropFinishedBaselines() {
-    let latestFault = latestFault
-    for index in entries.indices.dropLast()
-    where entries[index].pending.isEmpty && index != latestFault {
-      entries[index].baseline = nil
-    }
-  }
-}
-
-extension Outcomes {
-  /// The outcomes since an earlier moment of the run. A request that was stalled then and still is
-  /// counts too.
-  fileprivate func since(_ earlier: Outcomes) -> Outcomes {
-    var outcomes = self - earlier
-    (outcomes.stalled, outcomes.stalledWrites) = (stalled, stalledWrites)
-    return outcomes
+  /// Whether a baseline is no longer needed. The dashboard shows that of the latest fault next to the
+  /// main run, until the fault and the last failed request have left the chart.
+  private func isFinished(_ index: Int, _ simulation: Simulation) -> Bool {
+    let entry = entries[index]
+    guard entry.isFinal, index == latestFault else { return entry.isFinal }
+    return index == entries.count - 1 && simulation.now - entry.end! >= ChartBackfill.span
+      && simulation.metrics.outcomes.recent(ChartBackfill.span).unserved == 0
+      && entry.baseline!.simulation.isEquivalent(simulation)
   }
 }
 

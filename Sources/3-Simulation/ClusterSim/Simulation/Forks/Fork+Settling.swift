@@ -8,13 +8,6 @@ public struct Settlement: Equatable, Sendable {
   /// Whether some clients still get no service at all at the end of the simulated period. If false,
   /// any remaining disruption is only a slowdown or a partial failure.
   public var staysDown = false
-  /// The shares of the reads and of the writes that are no longer served at the end of the simulated
-  /// period. Nil if there are no such requests.
-  public var unservedReads: Double?
-  public var unservedWrites: Double?
-  /// The indices of the locations in which almost no request succeeds at the end of the simulated
-  /// period.
-  public var downLocations: [Int] = []
   /// Whether the run stopped at the limit on waiting requests, so that its end is unknown.
   public var isCutShort = false
 
@@ -52,13 +45,12 @@ extension Fork {
     return clients
   }
 
-  /// Runs until the cluster has settled or is known to stay down, and then sets `settlement`.
-  /// Returns false if there is more to run.
+  /// Runs for at most a second. Once the cluster has settled or is known to stay down, sets
+  /// `settlement` and returns true.
   ///
   /// - Parameter normalShares: The `disruptedShares` of a fork without this one's actions.
   public mutating func settle(normalShares: [Double] = [], events: Int = Fork.slice) -> Bool {
     let settings = start.settings
-    let first = simulation.eventsProcessed
     // A fault may not affect clients until a failure detector notices it. So if this fork added a
     // detectable fault, keep simulating until all timeouts have had time to expire.
     let startsTimers = simulation.injected.activeFaults.contains {
@@ -66,25 +58,23 @@ extension Fork {
         && ($0.isDetectable
           || !settings.actsOnGossip && $0.timeline.action.record?.group == .network)
     }
-    while true {
-      let elapsed = SimDuration.seconds((simulation.now - start.now).seconds.rounded(.down))
-      // Check for recovery only at whole seconds, because the check is expensive.
-      if start.now + elapsed == simulation.now || simulation.state.isOverloaded {
-        let slices = disruptions
-        let ends = slices.indices.map {
-          Self.endOfDisruption(slices[$0], beyond: normalShares.dropFirst($0).first ?? 0)
-        }
-        let isQuiet = elapsed >= ends.max()! + Self.quietTime
-        if ends.max()! > settings.settleLimit || simulation.state.isOverloaded
-          || isQuiet && (!startsTimers || elapsed >= settings.reactionTime)
-        {
-          conclude(slices, ends, after: elapsed)
-          return true
-        }
+    let elapsed = SimDuration.seconds((simulation.now - start.now).seconds.rounded(.down))
+    // Check for recovery only at whole seconds, because the check is expensive.
+    if start.now + elapsed == simulation.now || simulation.state.isOverloaded {
+      let slices = disruptions
+      let ends = slices.indices.map {
+        Self.endOfDisruption(slices[$0], beyond: normalShares.dropFirst($0).first ?? 0)
       }
-      let remaining = events - (simulation.eventsProcessed - first)
-      guard run(until: start.now + elapsed + .seconds(1), events: remaining) else { return false }
+      let isQuiet = elapsed >= ends.max()! + Self.quietTime
+      if ends.max()! > settings.settleLimit || simulation.state.isOverloaded
+        || isQuiet && (!startsTimers || elapsed >= settings.reactionTime)
+      {
+        conclude(slices, ends, after: elapsed)
+        return true
+      }
     }
+    _ = run(until: start.now + elapsed + .seconds(1), events: events)
+    return false
   }
 
   private mutating func conclude(
@@ -102,14 +92,6 @@ extension Fork {
     settlement.staysDown =
       simulation.state.isOverloaded
       || 2 * (late.total.sent - late.total.succeeded) > late.total.disrupted
-    let total = late.total
-    func unserved(_ succeeded: Int, of sent: Int) -> Double? {
-      sent == 0 ? nil : max(0, 1 - Double(succeeded) / Double(sent))
-    }
-    settlement.unservedWrites = unserved(total.writesSucceeded, of: total.writesSent)
-    settlement.unservedReads = unserved(
-      total.succeeded - total.writesSucceeded, of: total.sent - total.writesSent)
-    settlement.downLocations = late.indices.filter { 20 * late[$0].succeeded < late[$0].sent }
   }
 
   private static func stalledOperations(in simulation: Simulation) -> [Operation] {

@@ -47,8 +47,3 @@ public struct LatencyChange: Equatable, Sendable {
     }
   }
 }
-
-extension Simulation {
-  /// The latencies of all successful requests since the start of the run.
-  var latencies: LatencyHistogram { metrics.total.latency }
-}

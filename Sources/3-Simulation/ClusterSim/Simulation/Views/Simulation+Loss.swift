@@ -1,6 +1,6 @@
 extension Simulation {
-  /// The total harm to clients since the start of the run: failed, stalled and slow requests,
-  /// stale reads and lost writes.
+  /// The total harm to clients since the start of the run: failed requests, stale reads and lost
+  /// writes.
   public var loss: Loss { state.loss }
 
   /// Acknowledged work that is lost, grouped by the component that lost it.
@@ -11,8 +11,7 @@ extension Simulation.State {
   var loss: Loss {
     let outcomes = world.metrics.outcomes.total
     return Loss(
-      failed: outcomes.failed, stalled: outcomes.stalled, late: outcomes.late,
-      stale: outcomes.stale, writes: lostWork.reduce(0) { $0 + $1.count }, slow: outcomes.slow,
+      failed: outcomes.failed, stale: outcomes.stale, writes: lostWork.reduce(0) { $0 + $1.count },
       conflicts: world.ledger.lost.count(.conflict), items: world.items.lost)
   }
 

@@ -1,0 +1,78 @@
+import ClusterSim
+
+/// The requests of a new run, classed from the lines that `run --history` exports and from nothing else.
+struct ExportedHistory {
+  struct Request {
+    let isRead: Bool
+    /// In seconds, as is `latency`, which is nil while the request is pending.
+    let began: Double
+    var latency: Double?
+    var hasFailed = false
+    var isStale = false
+
+    /// Whether a word on the screen describes this request. It must have begun over a second ago.
+    func suffers(_ word: some StringProtocol) -> Bool {
+      switch word {
+      case "failed", "fail": hasFailed
+      case "waited", "wait": !hasFailed && !isStale && latency ?? 1 >= 1
+      case "fail or wait": suffers("fail") || suffers("wait")
+      case "stale", "are stale": isStale
+      default: !hasFailed && latency ?? 0 > 0.1
+      }
+    }
+  }
+
+  private var requests: [Request] = []
+
+  init(_ configuration: ClusterConfiguration, _ actions: [TimedAction], until end: Instant) throws {
+    var run = try Simulation(configuration)
+    run.recordHistory(limit: .max, includeTraces: false)
+    for timed in actions {
+      run.run(until: timed.at)
+      try? run.inject(timed.action)
+    }
+    run.run(until: end)
+    var newest: [String: Int64] = [:]
+    // For each process, its request, and the newest acknowledged version of the key when that began.
+    var open: [Int64: (index: Int, due: Int64)] = [:]
+    for line in run.drainHistory() {
+      let time = Double(line.time!) / 1e9
+      guard line.kind != .invoke else {
+        open[line.process] = (requests.count, newest[line.key] ?? 0)
+        requests.append(Request(isRead: line.function == .read, began: time))
+        continue
+      }
+      let (index, due) = open.removeValue(forKey: line.process)!
+      requests[index].latency = time - requests[index].began
+      requests[index].hasFailed = line.kind != .ok
+      guard let version = line.version else { continue }
+      if line.function == .read {
+        requests[index].isStale = version < due
+      } else {
+        newest[line.key] = max(version, newest[line.key] ?? 0)
+      }
+    }
+  }
+
+  /// The `reads`, the `writes` or else all requests that began in these seconds.
+  func requests(_ noun: some StringProtocol, in period: Range<Double>) -> [Request] {
+    requests.filter {
+      period.contains($0.began) && noun != ($0.isRead ? "writes" : "reads")
+    }
+  }
+
+  func percent(_ word: some StringProtocol, of noun: some StringProtocol, in period: Range<Double>)
+    -> Double
+  {
+    let all = requests(noun, in: period)
+    return 100 * Double(all.count { $0.suffers(word) }) / Double(max(1, all.count))
+  }
+
+  /// A percentile in seconds, by the nearest rank. It is infinite if that request is still waiting.
+  func latency(_ quantile: Double, in period: Range<Double>, pendingSince limit: Double) -> Double?
+  {
+    let sorted = requests("requests", in: period).filter { !$0.hasFailed }
+      .compactMap { $0.latency ?? ($0.began <= limit ? .infinity : nil) }.sorted()
+    return sorted.isEmpty ? nil : sorted[Int((quantile * Double(sorted.count)).rounded(.up)) - 1]
+  }
+}
