@@ -25,7 +25,7 @@ import Testing
     func history(_ actions: [TimedAction]) throws -> ExportedHistory {
       try ExportedHistory(run.configuration, actions, until: run.now)
     }
-    let (with, limit) = (try history(run.actionLog), (run.now - .zero).seconds - 1)
+    let (with, limit) = (try history(run.actionLog), (run.now - Instant.zero).seconds - 1)
     let window = Diagnosis.window(run)
     for (name, quantile) in [("p99", 0.99), ("p50", 0.5)] {
       let line = try #require(text.split(separator: "\n").first { $0.hasPrefix(" \(name) ") })
@@ -39,7 +39,7 @@ import Testing
       let period = Double(start)..<Double(start) + seconds(row.3)
       let next = run.actionLog.first { $0.at > .second(start) }?.at
       let ended = run.faults.first { $0.at == .second(start) }?.endedAt
-      let ends = [next, ended].compactMap { $0.map { ($0 - .zero).seconds } }
+      let ends = [next, ended].compactMap { $0.map { ($0 - Instant.zero).seconds } }
       #expect(period.upperBound == (ends + [limit]).min(), "\(row.0)\n\(text)")
       let without = try history(run.actionLog.filter { $0.at != .second(start) })
       for pair in row.4.matches(
@@ -121,7 +121,7 @@ import Testing
     let end = 5 + max(45, configuration.settings.settleLimit.seconds)
     let history = try ExportedHistory(
       configuration, [TimedAction(at: origin.now, action: action)],
-      until: .zero + .seconds(end) + configuration.settings.client.timeout)
+      until: Instant.zero + .seconds(end) + configuration.settings.client.timeout)
     let note = Comment(rawValue: "\(fault): \(effect)")
     func harm(_ noun: String, _ period: Range<Double>) -> Double {
       history.percent("fail or wait", of: noun, in: period)

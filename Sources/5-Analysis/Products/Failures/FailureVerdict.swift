@@ -17,7 +17,7 @@ extension FailureResults {
   /// A sentence that warns against trusting a count of 0 lost writes, or none if it can be trusted.
   public var lossCaveat: [String] {
     failures.contains { $0.risk.cost?.mayMissLoss == true }
-      ? ["These settings allow lost writes that one run may miss."] : []
+      ? ["Some failures can lose writes that one run misses."] : []
   }
 
   /// Says what is wrong with the cluster before any failure, if anything is.

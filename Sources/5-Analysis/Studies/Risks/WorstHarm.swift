@@ -127,10 +127,16 @@ private struct HarmSeries {
     var range = slices.indices
     for _ in 1...3 { range = heaviestRun(above: (sum(range).share(count) + floor) / 2) }
     guard !range.isEmpty else { return range }
-    // A rare harm leaves gaps by chance, which are neither its beginning nor its end.
-    func isAlike(_ other: Range<Int>) -> Bool { !sum(range).differs(from: sum(other), in: count) }
-    let first = isAlike(0..<range.lowerBound) ? 0 : range.lowerBound
-    return first..<(isAlike(range.upperBound..<slices.count) ? slices.count : range.upperBound)
+    // A rare harm leaves gaps and clusters by chance, which are neither its beginning nor its end.
+    let inside = sum(range)
+    func continues(through other: Range<Int>, to farHalf: Range<Int>) -> Bool {
+      !inside.differs(from: sum(other), in: count)
+        || 4 * (sum(farHalf).share(count) - floor) >= inside.share(count) - floor
+    }
+    let (before, after) = (0..<range.lowerBound, range.upperBound..<slices.count)
+    let isFromStart = continues(through: before, to: before.prefix(before.count / 2))
+    let isToEnd = continues(through: after, to: after.suffix(after.count / 2))
+    return (isFromStart ? 0 : range.lowerBound)..<(isToEnd ? slices.count : range.upperBound)
   }
 
   /// The consecutive slices with the most harmed requests beyond this share, by Kadane's algorithm.
