@@ -20,7 +20,8 @@ import TextSearch
     ("hot key", "the-star"), ("consistent hashing", "one-server-more"),
     ("circuit", "three-tries-each"), ("p99", "one-in-a-hundred"), ("fsync", "pull-the-plug"),
     ("lost update", "last-ticket"), ("hinted", "any-three"), ("head-of-line", "the-lost-letter"),
-    ("thundering", "one-page-expires"),
+    ("thundering", "one-page-expires"), ("R + W > N", "why-quorums-overlap"),
+    ("eventual consistency", "my-comment-is-gone"),
     // These are partial terms, abbreviations and synonyms.
     ("lru", "a-tenth-of-the-goods"), ("ttl", "old-prices"), ("durability", "pull-the-plug"),
     ("cp", "two-coasts"), ("vnodes", "the-wrong-neighbour"), ("edge server", "the-paper-in-sydney"),

@@ -23,7 +23,7 @@ import Testing
 
   /// A lesson in each of its stages.
   private func stages() throws -> [LessonRunner] {
-    var (runner, simulation) = try runner("two-tills")
+    var (runner, simulation) = try runner("the-right-shape")
     var stages = [runner]
     while runner.stage != .done {
       runner.predict(.skipped)
@@ -173,13 +173,13 @@ import Testing
   }
 
   @Test func control_isAdjustableFromEveryPanel() throws {
-    var (lesson, _) = try runner("two-tills")
+    var (lesson, _) = try runner("the-right-shape")
     lesson.predict(.skipped)
     for panel in PanelCatalog.ids {
       var state = AppState()
       state.focus = panel
       let turned = commands(&state, .character("+"), lesson)
-      #expect(turned == [.inject(.set(path: "network.between", value: "10ms"))], "\(panel)")
+      #expect(turned == [.inject(.set(path: "path.posts.question", value: "average"))], "\(panel)")
     }
   }
 

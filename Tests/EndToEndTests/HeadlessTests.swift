@@ -192,10 +192,13 @@ struct HeadlessTests {
 
   @Test func progress_inAMergedLesson_countsForItsSuccessor() {
     let output = Program.shell(
-      "mkdir -p .local/state/clustertop; printf 'one-door 2\\neverybody-signs 1\\n' "
+      "mkdir -p .local/state/clustertop; "
+        + "printf 'one-door 2\\neverybody-signs 1\\nbank-cart-feed 2\\n' "
         + "> .local/state/clustertop/progress; \"$CT\" lessons"
     ).output.split(separator: "\n")
-    #expect(output.contains { $0.contains("one-big-server") && $0.hasSuffix(", done") })
+    for id in ["one-big-server", "pacelc"] {
+      #expect(output.contains { $0.contains(id) && $0.hasSuffix(", done") }, "\(id)")
+    }
     #expect(output.contains { $0.contains("nobody-noticed") && $0.hasSuffix("1 of 4 steps done") })
   }
 

@@ -76,11 +76,11 @@ import Testing
       advice: "replication.nearby_reads=true",
       outcome: "monotonic_reads and not read_your_writes"),
     Experiment(
-      lesson: "my-comment-is-gone", setup: "replication.reads=any", script: "+5",
+      lesson: "my-comment-is-gone", script: "write comment via west, +1, read comment via west, +1",
       advice: "replication.reads=primary", outcome: "read_your_writes"),
     Experiment(
-      lesson: "half-a-second", script: "skew n2 500ms, +5", advice: "storage.versions=vector",
-      outcome: "lost_writes = 0"),
+      lesson: "half-a-second", script: "write x via n1, +1, write x via n2, +1",
+      advice: "storage.versions=vector", outcome: "lost_writes = 0"),
     Experiment(
       lesson: "the-knee", setup: "workload.rate=930", script: "+20", advice: "workload.rate=700",
       outcome: "p50(step) < 3ms"),
@@ -94,7 +94,7 @@ import Testing
       advice: "replication.failover=manual",
       outcome: "lost_writes = 0 and writes.p50(east, step) < 10ms"),
     Experiment(
-      lesson: "two-tills", setup: "network.between=40ms", script: "+5",
+      lesson: "two-tills", setup: "workload.rate=200 workload.keys=40", script: "+5",
       advice: "storage.engine=primary-replica storage.shards=2", outcome: "lost_writes = 0"),
     Experiment(
       lesson: "last-ticket", setup: "path.tickets.think=200ms", script: "+10",

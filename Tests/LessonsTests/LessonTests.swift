@@ -329,6 +329,7 @@ import Testing
       ("everybody-signs", "nobody-noticed"), ("the-late-copy", "my-comment-is-gone"),
       ("the-fair-porter", "one-slow-counter"), ("slower-every-day", "by-author"),
       ("the-dark-shelf", "empty-shelf"), ("one-door", "one-big-server"),
+      ("bank-cart-feed", "pacelc"),
     ] {
       #expect(try Catalog.builtIn(id)?.name == successor)
     }

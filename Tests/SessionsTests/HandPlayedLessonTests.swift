@@ -16,9 +16,29 @@ import Testing
     ("pass-it-on", "Enter 1 +3 Enter Enter K +7 Enter Enter 1 +5 Enter Enter 1 +7", 4),
     ("three-slots", "Enter 1 +1 2 +1 Enter r +1 w +1 G Enter +1 G Enter +1 r +1", 2),
     ("quorum-is-not-enough", "w +1 r +1 Enter +1 Right r +1 Enter +1", 1),
+    ("my-comment-is-gone", "w +1 r +1 Enter Enter + +9", 2),
+    ("half-a-second", "Enter Right w +1 Right w +1 r +1 Enter Enter 1 +11", 2),
+    ("two-tills", "Enter w +1 Left w +1 G Enter +1 G Enter +1 Enter Enter + +11", 2),
   ])
   func lesson_needsNoCommand(id: String, keys: String, steps: Int) throws {
     #expect(try stepsDone(id, keys) == steps)
+  }
+
+  /// The write goes through n1 and reaches one more node. The read goes through the third, and asks
+  /// one of those two.
+  @Test(arguments: [
+    ("Enter +1 Right", "Enter", "n3"), ("Enter +1 Right", "Up Enter", "n1"),
+    ("Up Enter +1 Left", "Enter", "n2"), ("Up Enter +1 Left", "Up Enter", "n1"),
+  ])
+  func quorums_nameTheReplicaThatTheyShare(write: String, read: String, shared: String) throws {
+    var live = try LiveDashboard(width: 80, height: 24)
+    live.command("lesson why-quorums-overlap")
+    live.play("w +1 \(write) r +1")
+    #expect(live.text.contains("none, stale"), "\(live.text)")
+    live.play("Enter 2 Enter + r +1 \(read) +1")
+    let words = live.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(words.contains("✓ Right"), "\(live.text)")
+    #expect(words.contains("\(shared) is also in the quorum that acknowledged 1."), "\(live.text)")
   }
 
   @Test func fillBeforeItsInvalidation_leavesNothingStale() throws {

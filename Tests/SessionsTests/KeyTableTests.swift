@@ -24,7 +24,7 @@ import Testing
     ("raft-dc-outage", ["", "2", "3", "3 z", "4", "4 z", ".", ". Tab"]),
     ("web-shop", ["", "Right", "Left", "Right Right Right", "5", "Enter"]),
     ("lesson prove-cap", ["", "P Enter +1", "Esc"]),
-    ("lesson two-tills", ["", "Enter", "Enter 4 z", "n", "n Enter n Enter n Enter n Enter"]),
+    ("lesson pacelc", ["", "Enter", "Enter 4 z", "n", "n Enter n Enter n Enter n Enter"]),
     ("lesson the-slow-captain", ["", "3 Enter", "x"]),
     ("lesson village-bank", ["", "Enter"]), ("lesson lying-cache", [""]),
     ("lesson url-shortener", ["", "n", "n Enter", "n Enter 1", "n Enter 1 Enter"]),

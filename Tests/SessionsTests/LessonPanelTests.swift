@@ -6,7 +6,7 @@ import Testing
 @Suite struct LessonPanelTests {
   @Test(arguments: [
     ("old-prices", "5 Cache"), ("rumours", "3 Gossip"), ("one-server-more", "2 Hash"),
-    ("bank-cart-feed", "4 Quorum"),
+    ("nobody-noticed", "4 Quorum"),
   ])
   func aStep_showsOnlyItsInstrument_atAnySize(_ lesson: String, _ title: String) throws {
     for (width, height) in [(80, 24), (120, 40), (200, 50)] {

@@ -200,8 +200,19 @@ extension KeyTopic {
         "\(simulation.speaker($0.host)) had \($0.value)"
       }
       return "\(name) returns the newest of its quorum: \(replies.joined(separator: ", "))."
-        + ownCopy
+        + overlap(of: request, simulation) + ownCopy
     }
+  }
+
+  /// Names the replicas that a read by hand shares with the quorum of the last acknowledged write.
+  private func overlap(of read: Request, _ simulation: Simulation) -> String {
+    guard read.isByHand, let write = acknowledgedWrites.last.flatMap({ requests[$0] }) else {
+      return ""
+    }
+    let shared = read.replies.map(\.host).filter(write.replies.map(\.host).contains)
+    guard !shared.isEmpty else { return "" }
+    return " \(simulation.speakers(shared)) \(shared.count == 1 ? "is" : "are") also in the quorum "
+      + "that acknowledged \(text(write.value, simulation))."
   }
 
   private func failureReason(

@@ -129,7 +129,7 @@ static const unsigned char lessons[] = {
 #embed "../../Library/Lessons/github-2018.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/two-tills.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/what-nobody-reads.yaml" suffix(, 0,)
-#embed "../../Library/Lessons/bank-cart-feed.yaml" suffix(, 0,)
+#embed "../../Library/Lessons/why-quorums-overlap.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/half-a-second.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/nobody-noticed.yaml" suffix(, 0,)
 #embed "../../Library/Lessons/pass-it-on.yaml" suffix(, 0,)

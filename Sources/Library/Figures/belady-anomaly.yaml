@@ -23,6 +23,7 @@ actions:
   - {at: 11s, read: k4}
   - {at: 12s, read: k5}
 story:
+  lesson: a-tenth-of-the-goods
   title: More room, more misses
   settings: "{settings.cache.policy}, {settings.cache.capacity} slots"
   ask: A FIFO cache evicts the key that came first, however often it is read. Next come k3, k4 and k5. Which of them will hit?

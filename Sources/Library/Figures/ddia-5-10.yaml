@@ -16,6 +16,7 @@ actions:
   - {at: 4s, restart: n3}
   - {at: 6s, read: picture as reader via n2}
 story:
+  lesson: what-nobody-reads
   title: Read repair
   alias: DDIA, second edition, figure 6-12
   settings: N={settings.storage.n} R={settings.storage.r} W={settings.storage.w}

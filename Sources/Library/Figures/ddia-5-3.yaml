@@ -16,6 +16,7 @@ actions:
   - {at: 1s, write: comment as author via n1 holding n3}
   - {at: 2s, read: comment as author from n3}
 story:
+  lesson: my-comment-is-gone
   title: Reading your own write
   alias: DDIA, second edition, figure 6-3
   settings: "{settings.replication.mode} replication"

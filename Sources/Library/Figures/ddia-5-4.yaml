@@ -17,6 +17,7 @@ actions:
   - {at: 2s, read: comment as reader from n2}
   - {at: 3s, read: comment as reader from n3}
 story:
+  lesson: neither-cp-nor-ap
   title: Monotonic reads
   alias: DDIA, second edition, figure 6-4
   settings: "{settings.replication.mode} replication"

@@ -15,6 +15,7 @@ actions:
   - {at: 2s, write: title as bob via n2 holding n1}
   - {at: 3s, release: true}
 story:
+  lesson: two-tills
   title: A write conflict
   alias: DDIA, second edition, figure 6-9
   settings: "versions: {settings.storage.versions}"

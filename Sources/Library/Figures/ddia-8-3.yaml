@@ -17,6 +17,7 @@ actions:
   - {at: 4s, release: true}
   - {at: 5s, read: x as bob from n2}
 story:
+  lesson: half-a-second
   title: A clock loses a write
   alias: DDIA, second edition, figure 9-3
   settings: "versions: {settings.storage.versions}"

@@ -17,6 +17,7 @@ actions:
   - {at: 2s, read: score as alice from n2}
   - {at: 3s, read: score as bob from n3}
 story:
+  lesson: answer-anyway
   title: The final score
   alias: DDIA, second edition, figure 10-1
   settings: "{settings.replication.mode} replication"

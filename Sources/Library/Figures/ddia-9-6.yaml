@@ -15,6 +15,7 @@ actions:
   - {at: 2s, read: x as alice from n1 n2}
   - {at: 3s, read: x as bob from n2 n3}
 story:
+  lesson: quorum-is-not-enough
   title: A quorum is not linearizable
   alias: DDIA, second edition, figure 10-6
   settings: N={settings.storage.n} R={settings.storage.r} W={settings.storage.w}

@@ -16,6 +16,7 @@ actions:
   - {at: 3s, write: x as bob via west}
   - {at: 5s, read: x as bob via west}
 story:
+  lesson: prove-cap
   title: Linearizable or available
   alias: DDIA, second edition, figure 10-7
   settings: "{settings.storage.engine}"

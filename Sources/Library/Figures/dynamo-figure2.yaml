@@ -20,6 +20,7 @@ workload: {rate: 0, keys: 200}
 actions:
   - {at: 1s, write: K}
 story:
+  lesson: any-three
   title: The preference list
   settings: N={settings.storage.n} R={settings.storage.r} W={settings.storage.w} {settings.storage.quorum}
   ask: A client is about to write the key K, which hashes to position 45, between A and B. Which nodes will store it?

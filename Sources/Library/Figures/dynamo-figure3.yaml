@@ -18,6 +18,7 @@ actions:
   - {at: 5s, release: true}
   - {at: 7s, append: D D5 as alice via Sx}
 story:
+  lesson: where-is-my-milk
   title: Siblings and their merge
   settings: "versions: {settings.storage.versions}"
   ask: alice added D3 through Sy, and bob added D4 through Sz. Neither node has heard of the other's write. Which one will survive?

@@ -19,6 +19,7 @@ actions:
   - {at: 4s, partition: peers Y}
   - {at: 6s, read: B via Z}
 story:
+  lesson: why-quorums-overlap
   title: Any two majorities overlap
   settings: N={settings.storage.n} R={settings.storage.r} W={settings.storage.w}
   ask: X and Y took a write that Z never got. Now Y is partitioned instead of Z, and a client is about to read through Z. Will it see the write?

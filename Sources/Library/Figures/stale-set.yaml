@@ -17,6 +17,7 @@ actions:
   - {at: 4s, release: true}
   - {at: 5s, read: k as reader}
 story:
+  lesson: three-slots
   title: The stale set
   settings: "{settings.cache.mode}"
   ask: The reader missed and read 1, but its fill of the cache is late. Meanwhile, the writer stored 2. What will the next read get?

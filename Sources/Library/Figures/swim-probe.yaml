@@ -12,6 +12,7 @@ workload: {rate: 0}
 actions:
   - {at: 1s, partition: bridge n2}
 story:
+  lesson: pass-it-on
   title: The indirect probe
   settings: "helpers: {settings.membership.indirect}"
   ask: n1 and n3 can't reach each other, but n2 reaches both. n3's ping to n1 has just been lost. Will n3 suspect n1?

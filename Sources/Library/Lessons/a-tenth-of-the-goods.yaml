@@ -12,32 +12,39 @@ lesson:
   show: cache
   steps:
     - say: >
-        A cache holds all 1,000 products of a shop, but memory is expensive. Shrink it to 100.
+        A cache holds all 1,000 products of a shop. A few are bestsellers: the top 100 get two thirds of the
+        reads. Memory is expensive, so shrink the cache to 100.
       control: {cache capacity: cache.capacity 100 200 1000}
       predict:
         ask: What is the hit ratio then?
-        number: {metric: hit_ratio(recent), tolerance: 10%, start: 0%}
+        choices:
+          about 10%: hit_ratio(recent) < 30%
+          a little over half: hit_ratio(recent) >= 30% and hit_ratio(recent) < 75%
+          about 90%: hit_ratio(recent) >= 75%
       goal:
         the cache holds 100 keys: settings.cache.capacity <= 100
       for: 10s
-      expect: hit_ratio(recent) > 45% and hit_ratio(recent) < 62%
+      expect: hit_ratio(recent) > 50% and hit_ratio(recent) < 62%
       hint: "- makes the cache smaller."
       conclude: >
-        The hit ratio is {hit_ratio(recent)}, not 10%, because most clients want the same few keys.
-        A full cache evicts the least recently used key (LRU), so the popular ones stay.
+        A tenth of the keys serves over half of the reads. A full cache evicts the least recently used key
+        (LRU), so most bestsellers stay, although rare keys take some of their slots.
       act: [{set: cache.capacity 100}]
     - say: >
         That went well. Double the cache.
       control: {cache capacity: cache.capacity 100 200 1000}
       predict:
-        ask: What is the hit ratio now?
-        number: {metric: hit_ratio(recent), tolerance: 5%}
+        ask: What happens to the hit ratio?
+        choices:
+          it stays the same: hit_ratio(recent) <= 62%
+          it rises to about 70%: hit_ratio(recent) > 62% and hit_ratio(recent) < 80%
+          it nearly doubles: hit_ratio(recent) >= 80%
       goal:
         the cache holds 200 keys: settings.cache.capacity = 200
       for: 10s
       expect: hit_ratio(recent) > 62% and hit_ratio(recent) < 80%
       hint: + makes the cache larger.
       conclude: >
-        Only {hit_ratio(recent)}. The second hundred entries cost as much as the first and help far
-        less. Size a cache for the working set, not for the data set.
+        The second hundred entries cost as much as the first and help far less, because their keys are read
+        less often. Size a cache for the working set, not for the data set.
       act: [{set: cache.capacity 200}]

@@ -1,46 +1,58 @@
 # Whose clock Cassandra uses: https://github.com/apache/cassandra-java-driver (manual/core/query_timestamps)
 name: half-a-second
-about: One clock is half a second off. What does it cost?
-cluster:
-  nodes: {dc1: 5}
+about: One node's clock is fast. Which write wins?
+nodes: 3
 storage: {n: 3, r: 2, w: 2}
 cache: {enabled: false}
-workload: {rate: 200, read_share: 50%, keys: 100}
+workload: {rate: 0}
+actions: [{at: 1s, skew: n1 1h}]
 lesson:
   title: What does clock skew cost?
   source: ["DDIA 8: Relying on Synchronized Clocks"]
   topic: Consistency
   review: [Consistency, NoSQL]
+  show: messages
   steps:
     - say: >
-        Of two writes to a key, the later timestamp wins, and each node stamps with its own clock.
-        Skew one node's clock by half a second.
+        A node stamps a write with its own clock, and the latest stamp wins. n1's clock is an hour fast. Write
+        through n1, then through n2, and then read.
       predict:
-        ask: About 1,000 writes are acknowledged in ten seconds. How many are lost?
-        number: {metric: lost_writes(step), tolerance: 100, max: 500, start: 0}
-      goal:
-        one clock is skewed: nodes.up = 5 and faults.active >= 1
-      for: 10s
-      expect: lost_writes(step) > 0
-      hint: Press x, type skew, and press Enter.
-      conclude: >
-        Clients were told "saved" for {lost_writes(step)} writes that are gone. With skewed clocks,
-        an earlier write can beat a later one. This rule is called last write wins (LWW).
-        Cassandra uses it, usually with each client's clock.
-      act: [{skew: n2 500ms}]
-    - say: >
-        Fix the clock.
-      predict:
-        ask: What happens to the lost writes?
+        ask: What does the read return?
         choices:
-          they come back: lost_writes = 0
-          they are lost for good: lost_writes > 0
+          the second write: stale_reads(step) = 0
+          the first write: stale_reads(step) > 0
       goal:
-        all clocks are right: nodes.up = 5 and faults.active = 0
-      for: 5s
-      expect: lost_writes > 0
-      hint: U heals everything.
+        a write: writes.p50(step) > 0ms
+        one through n2, after one through n1: writes_lost_to_clocks(step) > 0
+        a later read: stale_reads(step) > 0
+      expect: stale_reads(step) > 0
+      hint: → chooses n1, and w writes. Then → and w again, and r reads.
       conclude: >
-        They are gone for good. Keep clocks close with NTP, and alert on skew. Where no write may be
-        lost, don't let clocks decide: use version vectors or consensus.
-      act: [{recover: n2}]
+        The second write got the earlier stamp, so it was acknowledged and discarded: last write wins
+        (LWW). Version vectors order writes without clocks.
+      act: [{write: x via n1}, {at: 1s, write: x via n2}, {at: 2s, read: x via n2}]
+      instead:
+        the fast clock last: [{write: x via n2}, {at: 1s, write: x via n1}, {at: 2s, read: x via n2}]
+    - say: >
+        Now the clocks agree, and each key is written about once a second, through any of the three nodes. Make
+        n1's clock just half a second fast.
+      setup: {workload: {rate: 200, read_share: 50%, keys: 100, distribution: uniform}}
+      actions: []
+      show: cluster
+      predict:
+        ask: How many acknowledged writes are lost?
+        choices:
+          none: lost_writes(step) = 0
+          about 1 in 10: lost_writes(step) > 0 and lost_writes(step) < 300
+          about half: lost_writes(step) >= 300
+      offer: {skew n1 by 500ms: skew n1 500ms}
+      goal:
+        n1's clock is fast: nodes.up = 3 and faults.active >= 1
+      for: 10s
+      expect: lost_writes(step) > 40 and lost_writes(step) < 200
+      hint: 1 skews the clock.
+      conclude: >
+        Of about 1,000 writes, {lost_writes(step)} are gone for good: each followed one through n1 by less than
+        500ms. Cassandra uses LWW, usually with each client's clock, so run NTP and alert on skew.
+      diagram: lost-write
+      act: [{skew: n1 500ms}]

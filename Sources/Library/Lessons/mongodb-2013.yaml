@@ -15,8 +15,8 @@ lesson:
   source: ["Jepsen: MongoDB (Kingsbury, 2013), aphyr.com/posts/284"]
   steps:
     - say: >
-        2013: Jepsen tests MongoDB 2.4. A write waits only for the primary (w=1), which steps down when it
-        loses its majority. Partition the regions, and heal them after the election.
+        2013: Jepsen tests MongoDB 2.4. A write waits only for the primary (w=1), which steps down seconds after
+        losing its majority. Partition the regions, and heal them after the election.
       predict:
         ask: Here it steps down before another is elected. Is any write lost?
         choices: {none: lost_writes(step) = 0, seconds' worth: lost_writes(step) > 0}

@@ -1,48 +1,57 @@
+# The lag of the first step is long enough for a person to reload in time.
 name: my-comment-is-gone
 about: You post a comment and reload. Is it there?
 cluster:
-  nodes: {forum: 3}
-storage: {engine: primary-replica, n: 3, shards: 1}
-replication: {mode: async, reads: primary, ship_delay: 200ms}
+  nodes: [{name: replica, location: west}, {name: primary, location: east}]
+  shards: [[primary, replica]]
+storage: {engine: primary-replica, n: 2}
+replication: {mode: async, reads: any, ship_delay: 60s}
+network: {between: 30ms}
 cache: {enabled: false}
-workload: {rate: 300, read_share: 80%, keys: 100}
+workload: {rate: 0}
 lesson:
   title: "Replication lag: who notices?"
   source: ["DDIA 5: Reading Your Own Writes"]
   topic: Replication
   review: [Master Slave Replication, Consistency]
-  show: cluster
+  show: messages
   steps:
     - say: >
-        A primary takes all writes and ships them to two replicas 200ms later. It also serves every
-        read. Spread the reads over all three nodes.
+        Writes go to the primary, and reads to the nearest node. The replica in the west lags a minute behind.
+        From the west, write a comment, and then read it.
+      goal:
+        the comment is acknowledged: writes.p50(west, step) > 0ms
+        its author can't find it: not read_your_writes
+      hint: w writes, and r reads. ← and → choose the side.
+      conclude: >
+        The author was told "ok", and found nothing. Reading your own data from the primary guarantees
+        read your writes, however long the lag.
+      act: [{write: comment via west}, {at: 1s, read: comment via west}]
+      instead:
+        a read at the primary: [{write: comment via west}, {at: 1s, read: comment via east}]
+    - say: >
+        Now under load: two replicas lag by 200ms, and each key changes about every 2s. The primary serves
+        every read. Spread the reads over all three nodes.
+      setup:
+        cluster: {nodes: 3, shards: [[n1, n2, n3]]}
+        storage: {n: 3}
+        replication: {reads: primary, ship_delay: 200ms}
+        workload: {rate: 250, read_share: 80%, keys: 100, distribution: uniform}
+      show: cluster
       control: {reads go to: replication.reads primary any}
       predict:
-        ask: What share of reads is stale?
-        number: {metric: stale_share(recent), tolerance: 10%}
+        ask: How many reads are stale?
+        choices:
+          under 1 in 100: stale_share(step) < 1%
+          about 1 in 15: stale_share(step) >= 1% and stale_share(step) < 25%
+          about half: stale_share(step) >= 25%
       goal:
         any node serves reads: settings.replication.reads = any
       for: 8s
-      expect: stale_share(recent) > 3%
+      expect: stale_share(step) > 3% and stale_share(step) < 12%
       hint: + allows reads from replicas.
       conclude: >
-        A lag of 200ms makes {stale_share(recent)} of reads stale, because popular keys change
-        often. Users post, reload, and their comment is gone. This is replication lag.
+        Now {stale_share(step)} are stale, but each write arrives 200ms later: eventual consistency. That
+        suits other people's comments, so only an author's own reads need the primary.
+      diagram: stale-read
       act: [{set: replication.reads any}]
-    - say: >
-        Keep reading from all three nodes, but make stale reads rare.
-      show: ring
-      control: {replication delay: replication.ship_delay 1ms 20ms 200ms}
-      goal:
-        any node serves reads: settings.replication.reads = any
-        all three nodes run: nodes.up = 3
-        "under 3% stale, now {stale_share(recent)}": stale_share(recent) < 3%
-      for: 4s
-      hint: How soon does the primary ship its log?
-      conclude: >
-        Stale reads fall to {stale_share(recent)}, but an asynchronous replica can lag at any time.
-        So many sites read a user's own data from the primary, and the rest from replicas. That
-        guarantee is called read your writes.
-      act: [{set: replication.ship_delay 1ms}]
-      instead:
-        both replicas die: [{kill: n2}, {kill: n3}]

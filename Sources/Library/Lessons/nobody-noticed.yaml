@@ -12,7 +12,7 @@ lesson:
     - "DDIA 5: Leaderless Replication"
   topic: Availability
   review: [Availability, Consistency]
-  show: cluster
+  show: quorum
   ending: 1
   steps:
     - say: >
@@ -31,7 +31,8 @@ lesson:
         quorum. With W=3, this one crash would have blocked writes to about three keys in five.
       act: [{kill: n1}]
     - say: >
-        That was free. Kill a second node.
+        That was free. Each key lives on three of the five nodes, and needs two of them. Kill a second node.
+      show: ring
       predict:
         ask: What share of requests succeeds now?
         number: {metric: availability(recent), tolerance: 10%}
@@ -43,38 +44,40 @@ lesson:
       conclude: >
         Availability drops to {availability(recent)}. No data is lost, because every key still has a
         live replica. But some have only one, and one is not a quorum.
+      diagram: failure
       act: [{kill: n2}]
     - say: >
         Leave both dead. Let one replica be enough (R=1 W=1), so that every request succeeds.
       predict:
-        ask: What share of reads will be stale?
-        number: {metric: stale_share(recent), tolerance: 2%, start: 100%}
+        ask: How many reads will be stale?
+        choices:
+          none: stale_share(recent) < 1%
+          many: stale_share(recent) >= 1%
       goal:
         both nodes are still dead: nodes.up = 3
         R=1 W=1: settings.storage.r = 1 and settings.storage.w = 1
       for: 5s
-      expect: availability(recent) > 99% and stale_share(recent) < 2%
+      expect: availability(recent) > 99% and stale_share(recent) < 1%
       hint: a switches between a quorum and one replica.
       conclude: >
         Stale reads are at {stale_share(recent)}, and every request succeeds. It looks like a free
         lunch, but it works only because the live replicas have missed nothing yet.
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
-        The dead nodes are repaired. Restart both, and change nothing else.
+        The dead nodes have missed every write since they died. Restart both, and keep R=1.
       predict:
-        ask: Five healthy nodes. How many reads are stale at first?
+        ask: Five healthy nodes. Is any read stale?
         choices:
-          none: stale_share(recent) = 0%
-          some: stale_share(recent) > 0% and stale_share(recent) < 50%
-          most: stale_share(recent) >= 50%
+          "no": stale_reads(step) = 0
+          yes, for a while: stale_reads(step) > 0
       goal:
         all five nodes run: nodes.up = 5
         R=1: settings.storage.r = 1
       for: 3s
-      expect: stale_share(recent) > 0%
+      expect: stale_reads(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        Just now, {stale_share(recent)} were stale. The two nodes served what they had when they died,
-        until hinted handoff caught them up. With R+W > N, every read would also have asked a fresh
-        replica.
+        The two nodes serve what they had when they died, until hinted handoff catches them up. With
+        R+W > N, every read would also have asked a fresh replica.
+      diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

@@ -51,8 +51,8 @@ lesson:
         share: lost_writes
       act: [{heal: }]
     - say: >
-        Redis 2.8 added min-replicas-to-write: a master refuses writes while too few replicas answer. Here
-        it needs two. Partition the regions, and heal them after 15 seconds.
+        Redis 2.8 added min-replicas-to-write: a master refuses writes unless two replicas have answered
+        in the last 3s. Partition the regions, and heal them after 15 seconds.
       setup: {replication: {min_replicas: 2, in_sync_timeout: 3s}}
       predict:
         ask: Does it still lose acknowledged writes?

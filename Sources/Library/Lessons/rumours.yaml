@@ -3,10 +3,9 @@ about: Suspect a silent node sooner. What does it cost?
 cluster:
   nodes: {dc1: 20}
 cache: {enabled: false}
-observe: {verdict: false}
 membership: {suspect_after: 1500ms}
 network: {loss: 10%}
-workload: {rate: 50}
+workload: {rate: 0}
 lesson:
   title: Dead, or only slow?
   source: ["DDIA 8: Detecting Faults"]
@@ -15,16 +14,19 @@ lesson:
   show: gossip
   steps:
     - say: >
-        Twenty nodes gossip heartbeats over a network that loses 10% of its messages. A node is
-        suspected after 1.5s of silence. Cut that to 500ms.
+        Each of 20 nodes watches the other 19, and suspects one after 1.5s without news. Gossip takes a few
+        hundred milliseconds, and 10% of it is lost. Lower the timeout to 500ms.
       control: {suspect after: membership.suspect_after 500ms 1000ms 1500ms}
       predict:
-        ask: Nobody is dead. How many false suspicions arise in ten seconds?
-        number: {metric: false_suspicions(step), tolerance: 250, max: 2000, start: 0}
+        ask: Nobody is dead. How many false suspicions in ten seconds?
+        choices:
+          none: false_suspicions(step) = 0
+          a handful: false_suspicions(step) > 0 and false_suspicions(step) < 100
+          hundreds: false_suspicions(step) >= 100
       goal:
         nodes are suspected after 500ms: settings.membership.suspect_after <= 500ms
       for: 10s
-      expect: false_suspicions(step) > 50
+      expect: false_suspicions(step) >= 100
       hint: "- shortens the timeout."
       conclude: >
         There were {false_suspicions(step)} false suspicions. A missing heartbeat may mean a dead node

@@ -13,16 +13,18 @@ lesson:
   review: [NoSQL, SQL, Databases]
   steps:
     - say: >
-        A document store keeps each user with all their posts, so a profile takes
-        {posts.answer_time}. Now run a report: the average likes per post.
+        A document store keeps each of 5,000 users with all their posts, so a profile takes
+        {posts.answer_time}. Now run a report: the average likes over all posts.
       control: {query: path.posts.question page average}
       predict:
         ask: How long does the report take?
-        number: {metric: posts.answer_time, tolerance: 5ms, max: 100ms}
+        choices:
+          about as long: posts.answer_time < 6ms
+          over ten times as long: posts.answer_time >= 6ms
       goal:
         the query is the average: settings.path.posts.question = average
       for: 5s
-      expect: posts.answer_time > 3ms
+      expect: posts.answer_time > 8ms
       hint: + changes the query.
       conclude: >
         It takes {posts.answer_time}. The likes are spread over 5,000 documents, so the store reads
@@ -41,11 +43,14 @@ lesson:
         else: {posts.kilobytes} kB. That is why analytics databases use one.
       act: [{set: path.posts.shape columns}]
     - say: >
-        So columns are better? Load profile pages again.
+        So columns are better? A profile needs every field of one user. Load profiles again.
       control: {query: path.posts.question page average}
       predict:
-        ask: How long does a profile take with columns?
-        number: {metric: posts.answer_time, tolerance: 1ms, max: 20ms}
+        ask: How fast is a profile, compared with documents?
+        choices:
+          faster: posts.answer_time < 0.4ms
+          as fast: posts.answer_time >= 0.4ms and posts.answer_time <= 1ms
+          slower: posts.answer_time > 1ms
       goal:
         the query is a page: settings.path.posts.question = page
       for: 5s

@@ -1,50 +1,68 @@
 name: two-tills
-about: Two leaders share one table, and one moves 40ms away.
+about: Two leaders accept writes to the same key. Which one stays?
 cluster:
-  nodes: {here: 1, there: 1}
+  nodes: [{name: west-1, location: west}, {name: east-1, location: east}]
 storage: {engine: multi-primary, n: 2, shards: 1}
-network: {between: 0ms, between_jitter: constant 100us}
+network: {between: 40ms}
 replication: {ship_delay: 1ms}
 cache: {enabled: false}
-workload: {rate: 200, read_share: 50%, keys: 40}
+workload: {rate: 0}
 lesson:
   title: What do two leaders cost?
   source: ["DDIA 5: Handling Write Conflicts"]
   topic: Replication
   review: [Master-Master Replication, Consistency]
+  show: messages
   steps:
     - say: >
-        Two leaders in one data center both accept writes, and replicate to each other. Move one to
-        another region, 40ms away.
-      control: {one-way delay: network.between 0ms 10ms 40ms}
+        Each region has a leader, which acknowledges a write alone and then sends its log to the other. You are
+        the network. Write in the west and in the east, then select and deliver both logs.
       predict:
-        ask: Of about 1,000 writes in ten seconds, how many are lost?
-        number: {metric: lost_writes.conflict(step), tolerance: 30, max: 400}
+        ask: What is left?
+        choices:
+          both writes: lost_writes.conflict(step) = 0
+          only one of them: lost_writes.conflict(step) > 0
       goal:
-        the leaders are 40ms apart: settings.network.between >= 40ms
-      for: 10s
+        one in the west: writes.p50(west, step) > 0ms
+        one in the east: writes.p50(east, step) > 0ms
+        the logs have crossed: messages.held = 0 and lost_writes.conflict(step) > 0
+      for: 200ms
       expect: lost_writes.conflict(step) > 0
-      hint: + moves the second leader away.
+      hint: w writes in the west. ← goes to the east, and w writes there. ↓ selects a log, and Enter delivers it.
       conclude: >
-        Nothing is broken, yet {lost_writes.conflict(step)} acknowledged writes are lost. Both
-        leaders changed the same key before hearing from each other, and only one version survives:
-        a write conflict.
-      act: [{set: network.between 40ms}]
+        Neither leader knew of the other's write: a write conflict, which the later timestamp won. With one leader
+        for each key, one write would have followed the other.
+      act:
+        - {write: title as writer via west holding replicas}
+        - {at: 1s, write: title as writer via east holding replicas}
+        - {at: 2s, release: true}
+      instead:
+        one after the other:
+          - {write: title as writer via west holding replicas}
+          - {at: 1s, release: true}
+          - {at: 2s, write: title as writer via east holding replicas}
+          - {at: 3s, release: true}
     - say: >
-        New rule: keep concurrent writes side by side, until a client reads and merges them. Move
-        the second leader away again.
-      setup: {storage: {versions: vector}}
-      control: {one-way delay: network.between 0ms 10ms 40ms}
+        Now under load: each leader writes each key about once a second. They stand side by side. Move them 40ms
+        apart.
+      setup:
+        network: {between: 0ms, between_jitter: constant 100us}
+        workload: {rate: 200, read_share: 50%, keys: 50, distribution: uniform}
+      show: cluster
+      control: {one-way delay: network.between 0ms 40ms}
       predict:
-        ask: How many writes are lost now?
-        number: {metric: lost_writes.conflict(step), tolerance: 10, max: 400}
+        ask: Nothing is broken. How many acknowledged writes are lost?
+        choices:
+          none: lost_writes.conflict(step) = 0
+          about 1 in 25: lost_writes.conflict(step) > 0 and lost_writes.conflict(step) < 200
+          about half: lost_writes.conflict(step) >= 200
       goal:
         the leaders are 40ms apart: settings.network.between >= 40ms
       for: 10s
-      expect: lost_writes.conflict(step) = 0
-      hint: + moves the second leader away.
+      expect: lost_writes.conflict(step) > 15 and lost_writes.conflict(step) < 80
+      hint: + moves the leaders apart.
       conclude: >
-        Now {lost_writes.conflict(step)} are lost. Each write carries a version vector of what its
-        writer had seen, so the leaders can tell that neither is newer. Both stay as siblings, and
-        your application must merge them.
+        Of about 1,000 writes, {lost_writes.conflict(step)} were overwritten while their log was under way. So
+        conflicts grow with the distance, and with the writes per key.
+      diagram: lost-write
       act: [{set: network.between 40ms}]

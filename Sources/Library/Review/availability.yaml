@@ -16,7 +16,7 @@ review:
   lessons:
     nobody-noticed:
       term: Quorum
-      keywords: [replica, R + W > N, redundancy, write quorum, Cassandra]
+      keywords: [replica, redundancy, write quorum, Cassandra]
       takeaway: With N=3 and a quorum of two, one node may die.
       advice: Keep three replicas, and wait for two.
       try: K kill one again. How many may die before requests fail?

@@ -15,12 +15,12 @@ review:
   topic: Consistency
   keywords: [Consistency, Consistency models, quorum consistency]
   lessons:
-    bank-cart-feed:
-      term: Eventual consistency
-      keywords: [weak consistency, stale read]
-      takeaway: Ask what a stale read would cost. Then choose.
-      advice: Choose for each kind of data, not for the whole product.
-      try: a switch back to a quorum. What does it cost?
+    why-quorums-overlap:
+      term: Quorum overlap
+      keywords: [R + W > N, stale read]
+      takeaway: With R+W > N, a read asks at least one replica that acknowledged the write.
+      advice: Where a read must not miss an acknowledged write, use a majority for both.
+      try: r read again. Does it matter which message you deliver?
     half-a-second:
       term: Last write wins
       keywords: [LWW, clock skew, timestamp, NTP, conflict]
@@ -125,14 +125,19 @@ review:
         What a read of replicated data may return, from linearizable (the C in CAP) to eventual; the C in
         ACID is about constraints instead.
       synonyms: [consistency model]
-      see: bank-cart-feed
+      see: why-quorums-overlap
     Quorum:
       means: >
         How many of a key's N replicas a read (R) or a write (W) waits for; if R+W > N and no other node
         stands in, every read overlaps every acknowledged write.
-      synonyms: [R + W > N, read quorum, write quorum, quorum read, quorum write]
+      synonyms: [read quorum, write quorum, quorum read, quorum write]
       related: ["N, R, W", strict quorum]
       see: nobody-noticed
+    Quorum overlap:
+      means: >
+        If R+W > N, any R of a key's N replicas include one of the W that acknowledged a write.
+      synonyms: [R + W > N]
+      see: why-quorums-overlap
     Consistency level:
       means: A request's choice of how many replicas must respond, such as ONE, QUORUM or LOCAL_QUORUM.
       related: [LOCAL_QUORUM, EACH_QUORUM, tunable consistency]
@@ -143,7 +148,7 @@ review:
         began; any other read is fresh.
       synonyms: [stale]
       related: [fresh, staleness]
-      see: bank-cart-feed
+      see: why-quorums-overlap
     Acknowledged write:
       means: A write that the client was told succeeded, and that counts as lost if it disappears later.
       synonyms: [acknowledged]
@@ -152,7 +157,7 @@ review:
     Eventual consistency:
       means: If writes stop, all replicas end up with the same value, with no promise of when.
       related: [BASE, convergence]
-      see: bank-cart-feed
+      see: my-comment-is-gone
     Causal consistency:
       means: >
         Everybody sees a write only after the writes that it depended on, so nobody sees a reply before
@@ -215,7 +220,7 @@ review:
       see: pacelc
     Staleness:
       means: How long ago the value that a read returned was overwritten.
-      see: bank-cart-feed
+      see: my-comment-is-gone
     Lost write:
       means: A write that was acknowledged, and then disappeared.
       see: sold-paid-gone
@@ -223,10 +228,10 @@ review:
       means: >
         Basically available, soft state, eventually consistent: a loose label for systems that give up
         ACID's guarantees to stay available.
-      see: bank-cart-feed
+      see: answer-anyway
     Convergence:
       means: Replicas reaching the same value once writes stop.
-      see: bank-cart-feed
+      see: what-nobody-reads
     Happens before:
       means: >
         One event happens before another if a chain of local steps and messages leads from it to the
@@ -310,7 +315,7 @@ review:
       see: quorum-is-not-enough
     Weak consistency:
       means: A loose term for any model in which a read may miss an acknowledged write.
-      see: bank-cart-feed
+      see: my-comment-is-gone
     Acknowledgment:
       means: A response which confirms that a message arrived, or that a write was done.
       synonyms: [acknowledgement]
@@ -357,4 +362,4 @@ review:
         and quorums with R+W ≤ N. That is fine for feeds, counters and product pages. Balances,
         inventory at checkout and uniqueness checks read from the primary or through consensus. I decide
         per operation, by what a stale value would cost.
-      lesson: bank-cart-feed
+      lesson: pacelc

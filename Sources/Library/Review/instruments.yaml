@@ -9,8 +9,10 @@ review:
     one-server-more: Those ranges were even. What if the positions are random?
     the-wrong-neighbour: A node has died. How do the others find out?
     pass-it-on: A shorter timeout would find it sooner. What does that cost?
-    rumours: So nodes die, or seem to. How many can a quorum do without?
-    nobody-noticed: A cache spares the quorum most reads. Which keys does it keep?
+    rumours: So a request can't wait for every replica. How many are enough?
+    why-quorums-overlap: Two of three are enough. How many nodes may die, then?
+    nobody-noticed: Hints brought those nodes up to date. What if there are none?
+    what-nobody-reads: A cache spares the quorum most reads. Which keys does it keep?
     three-slots: That was three keys. How large must a real cache be?
     a-tenth-of-the-goods: That was the last of the four instruments.
   summary:

@@ -6,8 +6,8 @@ review:
   path: interview
   tour:
     [a-million-people, grow, one-big-server, old-prices, one-page-expires, by-author,
-     my-comment-is-gone, nobody-noticed, two-coasts, answer-anyway, one-server-more, the-star,
-     paid-twice, greedy-client, one-in-a-hundred, ticket-sale, url-shortener]
+     my-comment-is-gone, nobody-noticed, three-of-five, two-coasts, answer-anyway, one-server-more,
+     the-star, paid-twice, greedy-client, one-in-a-hundred, ticket-sale, url-shortener]
   summary:
     - >
       Ask for the requirements, estimate the load, and draw the simplest design that meets it. For each box

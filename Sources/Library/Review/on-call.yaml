@@ -6,7 +6,7 @@ review:
   path: on-call
   tour:
     [all-lights-green, reload, empty-shelf, yesterdays-price, the-full-drawer, the-slow-captain,
-     sold-paid-gone, github-2018, cloudflare-2020, night]
+     sold-paid-gone, same-price, github-2018, cloudflare-2020, night]
   summary:
     - >
       Start from what clients see, not from what servers report. Slow and half-working parts can do more

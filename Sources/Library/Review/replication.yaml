@@ -24,7 +24,7 @@ review:
   lessons:
     my-comment-is-gone:
       term: Replication lag
-      keywords: [replica lag, asynchronous replication, read replica, master slave]
+      keywords: [replica lag, asynchronous replication, read replica, master slave, eventual consistency]
       takeaway: An asynchronous replica is always a little behind.
       advice: Read a user's own data from the primary, and alert on each replica's lag.
       try: K kill the primary, n1. Which replica takes over?

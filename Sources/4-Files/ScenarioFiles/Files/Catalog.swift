@@ -24,6 +24,7 @@ public enum Catalog {
     "everybody-signs": ("nobody-noticed", 2), "the-late-copy": ("my-comment-is-gone", 1),
     "the-fair-porter": ("one-slow-counter", 1), "slower-every-day": ("by-author", 1),
     "the-dark-shelf": ("empty-shelf", 1), "one-door": ("one-big-server", 2),
+    "bank-cart-feed": ("pacelc", 2),
   ]
 
   /// Returns the current name of a built-in scenario or lesson. `name` may be an old name, from

@@ -38,6 +38,8 @@ public struct Story: Equatable, Sendable {
   public let title: String
   /// Another name of the source, by which the search finds the figure too.
   public let alias: String?
+  /// The ID of the lesson that goes with the figure. Each of the two offers the other.
+  public let lesson: String?
   public let settings: LessonText?
   public let question: LessonText
   public let suggestion: LessonText?
@@ -63,6 +65,7 @@ public struct Story: Equatable, Sendable {
     [
       Field("title", .text, "what the figure shows", isRequired: true),
       Field("alias", .text, "another name of the source, such as its number in a later edition"),
+      Field("lesson", .text, "the lesson that the figure offers once it has played"),
       Field("settings", .text, "the settings that matter, such as `R={settings.storage.r}`"),
       Field("ask", .text, "the question before the decisive moment", isRequired: true),
     ] + runFields + [
@@ -93,6 +96,9 @@ struct StoryReader {
       title: try reader.line(try reader.require(fields, "title"), "title", limit: 40),
       alias: try fields.node("alias").map { node throws(ScenarioError) in
         try reader.line(node, "alias", limit: 64)
+      },
+      lesson: try fields.node("lesson").map { node throws(ScenarioError) in
+        try reader.line(node, "lesson", limit: 120)
       },
       settings: try text("settings"),
       question: try self.text(try reader.require(fields, "ask"), "ask", own),

@@ -53,7 +53,7 @@ extension Risk {
       case .primaryReplica: "my-comment-is-gone"
       case .multiPrimary: "two-tills"
       case .raft: "etcd-2014"
-      default: action.isPartition ? "answer-anyway" : "bank-cart-feed"
+      default: action.isPartition ? "answer-anyway" : "why-quorums-overlap"
       }
     case .lostWrite: cost?.lossCauses.first.flatMap { lesson(on: $0, engine) }
     case .shardMove: nil

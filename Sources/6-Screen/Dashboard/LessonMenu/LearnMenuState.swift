@@ -151,4 +151,9 @@ extension Course.Row {
 
 extension Scenario {
   static func figure(_ name: String) -> Scenario? { staged.first { $0.name == name } }
+
+  /// The built-in figure that names this lesson as its own.
+  public static func figure(ofLesson id: String) -> Scenario? {
+    staged.first { $0.story?.lesson == id }
+  }
 }

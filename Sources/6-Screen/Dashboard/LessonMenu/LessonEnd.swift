@@ -38,6 +38,8 @@ struct LessonEnd: PageDialog {
     return (String(text[..<blank]), String(text[text.index(after: blank)...]), host)
   }
 
+  private var figure: Scenario? { entry.flatMap { Scenario.figure(ofLesson: $0.id) } }
+
   private var dialedSetting: String? {
     scene.lesson.flatMap { $0.lesson.isGrowth ? nil : $0.dialedSetting(in: scene.simulation) }
   }
@@ -47,10 +49,15 @@ struct LessonEnd: PageDialog {
     let others: [Intent] = [.toggleQuorum, .recover, .undo, .show(.faults), .show(.queries())]
     let intents = FaultCatalog.all.map { Intent.fault($0.verb) } + others
     let actions: [Key] = intents.compactMap(Keymap.record(doing:)).flatMap(\.keys)
-    return [.enter(next == nil ? "all lessons" : "continue") { $0.commands.append(.lesson(.next)) }]
-      + (tryNow.map { [ScreenKey($0.key, "try it", action: tryOnDashboard)] } ?? [])
-      + (dialedSetting == nil
-        ? [] : [ScreenKey("z", "turn the dial", .helpOnly, action: tryOnDashboard)])
+    let offers: [ScreenKey?] = [
+      .enter(next == nil ? "all lessons" : "continue") { $0.commands.append(.lesson(.next)) },
+      tryNow.map { ScreenKey($0.key, "try it", action: tryOnDashboard) },
+      dialedSetting.map { _ in ScreenKey("z", "turn the dial", .helpOnly, action: tryOnDashboard) },
+      figure.map { figure in
+        ScreenKey("f", "see the figure", .helpOnly) { $1.commands.append(.open(figure.name)) }
+      },
+    ]
+    return offers.compactMap(\.self)
       + [
         ScreenKey(.copyScreen, "screenshot"),
         ScreenKey("R", "replay", refusal: entry == nil ? "" : nil) { _, reducer in
@@ -184,6 +191,9 @@ struct LessonEnd: PageDialog {
       let dial = try? DialSelection(changing: dialedSetting, in: scene.simulation).title
     {
       rows.append(("z", .soft("turn the dial: ") + Phrase(dial)))
+    }
+    if let title = figure?.story?.title {
+      rows.append(("f", .soft("see the figure: ") + Phrase(title)))
     }
     switch next {
     case .lesson(let entry, let why)?:

@@ -30,6 +30,8 @@ public final class StagedStory: Equatable, Sendable {
   public let story: Story
   public let screen: Instrument
   let source: String?
+  /// Nil unless the figure's lesson is a built-in one.
+  let lessonTitle: String?
   /// Nil unless the cluster is the variant.
   let baseline: Baseline?
 
@@ -39,6 +41,7 @@ public final class StagedStory: Equatable, Sendable {
     subject: MessageSubject?
   ) {
     (self.story, self.source, self.screen) = (story, source, screen)
+    lessonTitle = story.lesson.flatMap { try? Catalog.builtIn($0)?.lesson?.title }
     var cluster = story.run.cluster
     cluster.seed = simulation.configuration.seed
     let isVariant = story.variant?.run.isStart(of: simulation) == true

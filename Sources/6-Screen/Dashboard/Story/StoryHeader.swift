@@ -30,12 +30,18 @@ struct StoryHeader {
     guard canvas.height > 0 else { return }
     let settings = story.settings.map { "  " + $0.text(in: scene.simulation) } ?? ""
     let title = Phrase.strong(story.title) + .soft(settings)
-    let source = Phrase.longest(
-      [.soft(staged.source ?? "")], within: canvas.width - title.columns - 4)
+    let source = Phrase.longest(corners, within: canvas.width - title.columns - 4)
     let gap = String(
       repeating: " ", count: max(0, canvas.width - 2 - title.columns - source.columns))
     let lines = lines(width: max(1, canvas.width - 2), rows: canvas.height - 1)
     LessonBanner(title: title + gap + source, lines: lines).draw(&canvas)
+  }
+
+  /// The wordings of the upper right corner: the source and, once the figure has played, its lesson.
+  private var corners: [Phrase] {
+    guard !isAsking, let id = story.lesson else { return [.soft(staged.source ?? "")] }
+    let title = Phrase(staged.lessonTitle ?? id)
+    return [.soft("lesson: ") + title, title, .soft("lesson")].map { .key("i") + " " + $0 }
   }
 
   private func lines(width: Int, rows: Int) -> [Phrase] {
@@ -75,12 +81,18 @@ struct StoryHeader {
 
   /// The keys that come before the screen's own.
   var keys: [ScreenKey] {
-    let play = isAsking && scene.state.isPaused ? [ScreenKey.pause("play", .essential)] : []
-    guard let variant = story.variant else { return play }
+    var keys = isAsking && scene.state.isPaused ? [ScreenKey.pause("play", .essential)] : []
+    if let id = story.lesson {
+      keys.append(
+        ScreenKey("i", "play the figure's lesson", .helpOnly) {
+          $1.commands.append(.lesson(.start(id: id)))
+        })
+    }
+    guard let variant = story.variant else { return keys }
     // Once the header names the variant, the footer needn't.
     let label = staged.isVariant ? "original" : isAsking ? "with " + variant.name : "variant"
     let help = "Run the figure's requests with its variant, or as they were."
-    return play + [
+    return keys + [
       ScreenKey(Self.key, label, isAsking ? .normal : .high, help: help) {
         $1.commands.append(.switchVariant)
       }

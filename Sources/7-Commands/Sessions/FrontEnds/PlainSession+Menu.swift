@@ -128,6 +128,10 @@ extension PlainSession {
     try printLines(
       (lesson.stepIndex == 0 ? [PlainText.sentence(lesson.lesson.title)] : [])
         + PlainText.lesson(lesson) + PlainText.obstacle(lesson, in: timeline.simulation))
+    if lesson.stage == .done, let id = activeLesson?.id, let figure = Scenario.figure(ofLesson: id)
+    {
+      try printLines(["Its figure: clustertop \(figure.name)"])
+    }
   }
 
   /// Handles the answer that the user typed to the lesson's "predict what happens" question.

@@ -66,7 +66,7 @@ package struct LessonProgress {
         progress.finished.insert(id)
       }
     }
-    progress.finished.formUnion(lines(.finished).map(String.init))
+    progress.finished.formUnion(lines(.finished).map { Catalog.canonicalName(String($0)) })
     for line in lines(.predictions) {
       let fields = line.split(separator: "\t").map { Sanitized.line(String($0)) }
       guard fields.count == 6, let step = Int(fields[1]),

@@ -1,0 +1,58 @@
+# Without repairs, the replica that the write missed stays behind for the second step.
+name: why-quorums-overlap
+about: Make a read miss an acknowledged write. Then try again.
+nodes: 3
+storage: {n: 3, r: 1, w: 2, read_repair: false, hints: false}
+cache: {enabled: false}
+workload: {rate: 0}
+lesson:
+  title: Why R+W > N?
+  source: ["DDIA 5: Quorums for Reading and Writing"]
+  topic: Consistency
+  review: [Consistency, Replication]
+  show: messages
+  steps:
+    - say: >
+        Of three replicas (N=3), a write waits for two (W=2), and a read for one (R=1). You are the network.
+        Write, and deliver just one message. Then read through the replica that was left out.
+      goal:
+        the write is acknowledged: writes.p50(step) > 0ms
+        a later read misses it: stale_reads(step) > 0
+      hint: w, then Enter delivers the write to n3. → chooses n2, and r reads there.
+      conclude: >
+        Two replicas acknowledged the write, and the third answered the read. Nothing failed: with
+        R+W = N, the two can have no replica in common.
+      act:
+        - {write: x as writer via n1 holding replicas}
+        - {at: 1s, release: 2}
+        - {at: 2s, read: x as alice via n2 holding replicas}
+      instead:
+        a replica that has it:
+          - {write: x as writer via n1 holding replicas}
+          - {at: 1s, release: 2}
+          - {at: 2s, read: x as alice via n3 holding replicas}
+        a read before the acknowledgment:
+          - {write: x as writer via n1 holding replicas}
+          - {at: 1s, read: x as alice via n2 holding replicas}
+          - {at: 2s, release: 2}
+    - say: >
+        That replica still lacks the write. Raise R to 2, and read through it again. The read now needs a
+        second reply, so deliver one of its two messages.
+      control: {read quorum R: storage.r 1 2}
+      predict:
+        ask: Can you still make the read miss the write?
+        choices:
+          yes, by choosing the message: stale_reads(step) > 0
+          no, whichever you choose: stale_reads(step) = 0
+      goal:
+        R=2: settings.storage.r = 2
+        the read has two replies: read_availability(step) > 0%
+      expect: stale_reads(step) = 0
+      hint: + raises R. Then r, and Enter delivers the selected message.
+      conclude: >
+        The write left out only one replica, so any two include one that has it. That is R+W > N: a read's
+        quorum shares a replica with that of every acknowledged write.
+      act:
+        - {set: storage.r 2}
+        - {at: 1s, read: x as bob via n2 holding replicas}
+        - {at: 2s, release: 6}
