@@ -12,6 +12,7 @@ lesson:
   topic: Consistency
   review: [Consistency, NoSQL]
   show: messages
+  ending: 1
   steps:
     - say: >
         A node stamps a write with its own clock, and the latest stamp wins. n1's clock is an hour fast. Write
@@ -29,7 +30,9 @@ lesson:
       hint: → chooses n1, and w writes. Then → and w again, and r reads.
       conclude: >
         The second write got the earlier stamp, so it was acknowledged and discarded: last write wins
-        (LWW). Version vectors order writes without clocks.
+        (LWW). In the replay below, version vectors keep it, because they ignore clocks.
+      replay:
+        version vectors: {storage: {versions: vector}}
       act: [{write: x via n1}, {at: 1s, write: x via n2}, {at: 2s, read: x via n2}]
       instead:
         the fast clock last: [{write: x via n2}, {at: 1s, write: x via n1}, {at: 2s, read: x via n2}]

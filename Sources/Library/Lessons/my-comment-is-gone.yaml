@@ -15,6 +15,7 @@ lesson:
   topic: Replication
   review: [Master Slave Replication, Consistency]
   show: messages
+  ending: 1
   steps:
     - say: >
         Writes go to the primary, and reads to the nearest node. The replica in the west lags a minute behind.
@@ -24,8 +25,10 @@ lesson:
         its author can't find it: not read_your_writes
       hint: w writes, and r reads. ← and → choose the side.
       conclude: >
-        The author was told "ok", and found nothing. Reading your own data from the primary guarantees
-        read your writes, however long the lag.
+        The author was told "ok", and found nothing. In the replay below, the read takes a round trip to the
+        primary. That guarantees read your writes, however long the lag.
+      replay:
+        reads from the primary: {replication: {reads: primary}}
       act: [{write: comment via west}, {at: 1s, read: comment via west}]
       instead:
         a read at the primary: [{write: comment via west}, {at: 1s, read: comment via east}]

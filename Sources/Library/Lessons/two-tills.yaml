@@ -13,6 +13,7 @@ lesson:
   topic: Replication
   review: [Master-Master Replication, Consistency]
   show: messages
+  ending: 1
   steps:
     - say: >
         Each region has a leader, which acknowledges a write alone and then sends its log to the other. You are
@@ -30,8 +31,10 @@ lesson:
       expect: lost_writes.conflict(step) > 0
       hint: w writes in the west. ← goes to the east, and w writes there. ↓ selects a log, and Enter delivers it.
       conclude: >
-        Neither leader knew of the other's write: a write conflict, which the later timestamp won. With one leader
-        for each key, one write would have followed the other.
+        Neither leader knew of the other's write: a write conflict, which the later timestamp won. In the replay below,
+        the key has one leader, which puts the writes in order. The other region pays a round trip.
+      replay:
+        one leader for the key: {storage: {engine: primary-replica}}
       act:
         - {write: title as writer via west holding replicas}
         - {at: 1s, write: title as writer via east holding replicas}

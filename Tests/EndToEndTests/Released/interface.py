@@ -134,6 +134,8 @@ def outputs():
 
 
 def is_alias(group, name):
+    if group == "lessons":
+        return run(f"lesson {name} --plain").stdout.count("Step 1 of") > 0
     return group in ("settings", "metrics", "actions", "pages") and run(f"explain {name}").returncode == 0
 
 
