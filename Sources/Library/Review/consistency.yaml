@@ -20,7 +20,7 @@ review:
       keywords: [R + W > N, stale read]
       takeaway: With R+W > N, a read asks at least one replica that acknowledged the write.
       advice: Where a read must not miss an acknowledged write, use a majority for both.
-      try: r read again. Does it matter which message you deliver?
+      try: r read again. Which replica is in both quorums?
     half-a-second:
       term: Last write wins
       keywords: [LWW, clock skew, timestamp, NTP, conflict]
