@@ -28,6 +28,8 @@ public final class StagedStory: Equatable, Sendable {
   public let story: Story
   public let screen: Instrument
   let source: String?
+  /// Nil unless the figure's lesson is a built-in one.
+  let lessonTitle: String?
   /// Nil unless the cluster is the variant.
   let baseline: Baseline?
 
@@ -37,6 +39,7 @@ public final class StagedStory: Equatable, Sendable {
     subject: MessageSubject?
   ) {
     (self.story, self.source, self.screen) = (story, source, screen)
+    lessonTitle = story.lesson.flatMap { try? Catalog.builtIn($0)?.lesson?.title }
     let isVariant = story.variant?.run.isStart(of: simulation) == true
     var original = isVariant ? ReplayedRun(simulation, on: story.run.cluster) : nil
     original?.run(until: story.run.end)
