@@ -14,7 +14,9 @@ struct ExportedHistory {
     func suffers(_ word: some StringProtocol) -> Bool {
       switch word {
       case "failed", "fail": hasFailed
-      case "waited", "wait": !hasFailed && !isStale && latency ?? 1 >= 1
+      case "waited": !hasFailed && !isStale && suffers("wait")
+      // A what-if run can end before a waiting request times out.
+      case "wait": latency ?? 1 >= 1
       case "fail or wait": suffers("fail") || suffers("wait")
       case "stale", "are stale": isStale
       default: !hasFailed && latency ?? 0 > 0.1

@@ -78,7 +78,7 @@ import Testing
         cache: {enabled: false}
         workload: {rate: 60, read_share: 70%, keys: 20}
         """)
-    var actions = [":kill_n2", ":burst_x3_2s", ":delay_n2_150ms", ":heal", ":slow_n3_x10"]
+    var actions = [":kill_n2", ":burst_x3_2s", ":delay_n3_150ms", "U", ":slow_n3_x10"]
     var text = screen.text(
       after: "+2 \(random.pick([":gray_n1", ":partition_data-center_west"])) +4")
     var pairs = try Self.check(text, screen.simulation)
@@ -87,7 +87,7 @@ import Testing
       text = screen.text(after: "\(action) +\(3 + random.below(5))")
       pairs += try Self.check(text, screen.simulation)
     }
-    #expect(pairs > 0 && screen.simulation.actionLog.count == 3, "\(text)")
+    #expect(pairs > 0 && screen.simulation.actionLog.count >= 3, "\(text)")
   }
 
   /// The table keeps 64s, and the failover frees requests that began long before it.

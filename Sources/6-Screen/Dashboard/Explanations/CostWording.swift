@@ -13,7 +13,9 @@ enum CostWording {
     let areServed = [cost.baseline, cost.actual].allSatisfy {
       $0.share(\.unserved) < Diagnosis.failingThreshold
     }
-    var kinds: [(Harm.Kind, String)] = [(.failed, "failed"), (.waited, "waited"), (.stale, "stale")]
+    var kinds: [(Harm.Kind, String)] = [
+      (.failed, "failed"), (.waited, "waited"), (.stale, "stale"),
+    ]
     if areServed { kinds.append((.slow, "over \(Outcomes.slowAfter)")) }
     let pairs = kinds.flatMap { Self.pairs($0, $1, cost) }
     var parts = pairs.filter(\.isChanged).map(\.phrase)
