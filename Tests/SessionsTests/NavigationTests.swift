@@ -268,11 +268,12 @@ import Testing
 
   @Test func everyRowOfTheMenu_isFoundByWhatItShows() throws {
     let course = Course(LessonStore.entries(LessonProgress()))
-    let menu = LearnMenuState(course, userTopics: [])
+    var menu = Overlay(.lessons)
     for row in course.sections.flatMap(\.rows).enumerated().filter({ $0.offset % 7 == 0 }).map(
       \.element)
     {
-      let found = menu.updated(lessons: course.lessons, userTopics: [], query: row.title).search
+      menu.filter = InputLine(row.title)
+      let found = menu.contents(course.lessons, []).found
       #expect(found?.rows.contains(row) == true, "\(row.title)")
     }
   }

@@ -56,12 +56,5 @@ public struct CellGrid: Equatable, Sendable {
   }
 
   /// All rows as text, each ended by a newline.
-  public var text: String {
-    var result = ""
-    for y in 0..<height {
-      result += line(y)
-      result += "\n"
-    }
-    return result
-  }
+  public var text: String { (0..<height).map { line($0) + "\n" }.joined() }
 }

@@ -51,32 +51,21 @@ public struct SVGPicture {
   private var foregrounds = Shapes()
   private var dots = Shapes()
   private var texts: [Text] = []
-  /// The colors of each style so far. Those of a node take long to derive.
-  private var colors: [Style: (ink: RGB, ground: RGB)] = [:]
 
-  public init(_ grid: CellGrid, _ theme: Theme) {
+  /// - Parameter earlier: A picture of the same size, over which this one will be drawn. Only the
+  ///   cells that differ from it are included.
+  public init(_ grid: CellGrid, _ theme: Theme, over earlier: CellGrid? = nil) {
     self.grid = grid
     self.theme = theme
     for y in 0..<grid.height {
-      for x in 0..<grid.width { add(grid[x, y], x, y, isCovering: false) }
-    }
-  }
-
-  /// Creates a picture of only the cells that differ from an earlier picture of the same size. The
-  /// result is meant to be drawn over the earlier picture.
-  init(_ grid: CellGrid, _ theme: Theme, over earlier: CellGrid) {
-    self.grid = grid
-    self.theme = theme
-    for y in 0..<grid.height {
-      for x in 0..<grid.width where grid[x, y] != earlier[x, y] {
-        add(grid[x, y], x, y, isCovering: true)
+      for x in 0..<grid.width where grid[x, y] != earlier?[x, y] {
+        add(grid[x, y], x, y, isCovering: earlier != nil)
       }
     }
   }
 
   private mutating func add(_ cell: Cell, _ x: Int, _ y: Int, isCovering: Bool) {
-    var (foreground, background) = colors[cell.style] ?? theme.colors(cell.style)
-    colors[cell.style] = (foreground, background)
+    var (foreground, background) = theme.colors(cell.style)
     if cell.style.attributes.contains(.reverse) { swap(&foreground, &background) }
     let (left, top) = (x * Self.width, y * Self.height)
     if isCovering || background != theme[.page] {

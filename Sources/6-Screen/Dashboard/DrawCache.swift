@@ -100,7 +100,7 @@ public final class DrawCache {
 /// Caches the parts of the screen that seldom change. A part is redrawn only when its size or its
 /// data changes.
 final class PictureCache {
-  let ring = RingCache()
+  let ringModel = Memo()
   enum Part: Hashable {
     case panel(PanelID)
     /// The dividing lines between the panels.
@@ -108,8 +108,8 @@ final class PictureCache {
     case footer
   }
 
-  /// The pictures that outlast a metrics sample, each with the numbers that it depends on.
-  private var pictures: [Part: (key: [Int], grid: CellGrid)] = [:]
+  /// The pictures that outlast a metrics sample.
+  private var pictures: [Part: Memo] = [:]
 
   private struct Drawn {
     let frame: Rect
@@ -170,15 +170,20 @@ final class PictureCache {
       regions: Array(canvas.regions[earlierRegions...]))
   }
 
-  /// Fills the canvas with a cached picture. `draw` runs again only when `key` or the size changes.
+  /// Fills the canvas with a cached picture. `draw` runs again only when an input, the size or the
+  /// palette changes.
   func draw(
-    _ id: Part, _ key: [Int], _ canvas: inout Canvas, _ draw: (inout Canvas) -> Void
+    _ id: Part, _ inputs: [any Equatable], _ canvas: inout Canvas, _ draw: (inout Canvas) -> Void
   ) {
-    let key = key + [canvas.width, canvas.height]
-    if let picture = pictures[id], picture.key == key { return canvas.paste(picture.grid) }
-    var own = Canvas(width: canvas.width, height: canvas.height, glyphs: canvas.glyphs)
-    draw(&own)
-    pictures[id] = (key, own.grid)
-    canvas.paste(own.grid)
+    let memo = pictures[id] ?? Memo()
+    pictures[id] = memo
+    let picture = memo.value(for: inputs + [canvas.bounds, canvas.palette]) {
+      var own = Canvas(width: canvas.width, height: canvas.height, glyphs: canvas.glyphs)
+      own.palette = canvas.palette
+      draw(&own)
+      return own
+    }
+    canvas.paste(picture.grid)
+    for region in picture.regions { canvas.mark(region.frame, as: region.meaning) }
   }
 }

@@ -5,7 +5,7 @@ import ClusterSim
 /// clock itself. The main loop passes in the time from a monotonic clock, in nanoseconds.
 public struct Pacer: Equatable, Sendable {
   /// The wall time that the simulation may take per frame.
-  public var budgetNanoseconds: Int64
+  public var budgetNanoseconds: Int64 = 60_000_000
   /// The number of simulation events to run between two readings of the wall clock.
   public static let chunk = 2_000
   /// Longer gaps between frames are clamped to this length, so that the simulation doesn't try to
@@ -20,9 +20,7 @@ public struct Pacer: Equatable, Sendable {
   private var wallSum: Double = 0
   private var virtualSum: Double = 0
 
-  public init(budgetNanoseconds: Int64 = 60_000_000) {
-    self.budgetNanoseconds = budgetNanoseconds
-  }
+  public init() {}
 
   /// Call at the start of a frame. Returns the virtual time to run to.
   ///

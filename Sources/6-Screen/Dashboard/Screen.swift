@@ -68,10 +68,7 @@ public enum Screen {
   }
 
   private static func drawPanels(_ scene: Scene, _ layout: Layout, _ canvas: inout Canvas) {
-    let frames = layout.visibleTiles.map(\.frame)
-    scene.pictures.draw(.borders, frames.flatMap { [$0.x, $0.y, $0.width, $0.height] }, &canvas) {
-      FrameLines(layout).draw(&$0)
-    }
+    scene.pictures.draw(.borders, [layout], &canvas) { FrameLines(layout).draw(&$0) }
     for tile in layout.visibleTiles {
       // If the lesson is about another system, such as a queue or a bank, show that system's panels
       // in place of the idle database's.

@@ -77,7 +77,7 @@ extension Session {
     leave(left)
     show(previous)
     if let lesson { state.learn.lastLeft = lesson }
-    if let id = left.lesson?.id { state.selectInMenu(lesson: id) }
+    if let id = left.lesson?.id { state.selectInMenu(lesson: id, among: menu.entries(progress)) }
     guard state.top == nil else { return }
     let isKept = leftWorkspaces.workspaces.contains { $0 === left }
     state.message = Message(

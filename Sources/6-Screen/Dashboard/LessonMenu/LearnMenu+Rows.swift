@@ -36,7 +36,7 @@ extension LearnMenu {
       + TextWrap.lines(terms, width: max(8, width - 6)).map { Line(text: .soft("   " + $0)) }
   }
 
-  func lines(_ found: LearnMenuState.Search, width: Int) -> [Line] {
+  func lines(_ found: MenuSearch, width: Int) -> [Line] {
     var lines: [Line] = []
     var index = 0
     for (title, rows) in found.groups {

@@ -10,23 +10,19 @@ struct LearnMenu: PageDialog {
   let state: LearnState
   let course: Course
   /// The search results, or nil if the search field is empty.
-  let found: LearnMenuState.Search?
+  let found: MenuSearch?
   /// The index of the selected row, in the course or in the search results.
   let row: Int
   let chosen: Course.Row?
   private let rowCount: Int
-  private let kept: LearnMenuState
 
   init(_ overlay: Overlay, _ state: LearnState, _ lessons: [LessonEntry]) {
     self.overlay = overlay
     self.state = state
-    kept = overlay[LearnMenuState.self]
-      .updated(lessons: lessons, userTopics: state.userTopics, query: overlay.filter.text)
-    course = kept.course!
-    found = kept.search
+    (course, found) = overlay.contents(lessons, state.userTopics)
     let results = found?.rows
     rowCount =
-      results?.count ?? (kept.isInTopic(row: overlay.row) ? course.count : course.firstTopicRow)
+      results?.count ?? (overlay.row >= course.firstTopicRow ? course.count : course.firstTopicRow)
     row = min(overlay.row, max(0, rowCount - 1))
     chosen = if let results { results.dropFirst(row).first } else { course.row(row) }
   }
@@ -71,8 +67,6 @@ struct LearnMenu: PageDialog {
   private func search(_ key: Key, _ reducer: inout AppReducer) {
     if found == nil { reducer.state.overlays.append(Overlay(.lessons).named("Search")) }
     reducer.filter(key)
-    reducer.overlay[LearnMenuState.self] = kept.updated(
-      lessons: course.lessons, userTopics: state.userTopics, query: reducer.overlay.filter.text)
     if reducer.overlay.filter.text.isEmpty { reducer.state.pop() }
   }
 
@@ -93,7 +87,7 @@ struct LearnMenu: PageDialog {
 
   private var section: Course.Section { course.sections[course.sectionIndex(of: row)] }
 
-  private var isInTopic: Bool { kept.isInTopic(row: row) }
+  private var isInTopic: Bool { row >= course.firstTopicRow }
 
   /// The sections that the left column lists.
   private var listedSections: Range<Int> {
@@ -121,7 +115,7 @@ struct LearnMenu: PageDialog {
     case .topic(let topic)?:
       guard let index = course.sections.lastIndex(where: { $0.topic.name == topic.name })
       else { return }
-      reducer.state.overlays.append(.topics(kept, row: first(of: index)))
+      reducer.state.overlays.append(.topics(row: first(of: index)))
     case .noEntry?, nil: break
     }
   }
@@ -163,22 +157,11 @@ struct LearnMenu: PageDialog {
     )
   }
 
-  /// What the list's lines depend on.
-  private struct LineInputs: Equatable {
-    let width: Int
-    let query: String
-    let section: Int
-    let lessons: [LessonEntry]
-    let seen: [String: StatementValues]
-    let results: [String: [Int: StatementRun.Result]]
-  }
-
   private func lines(width: Int) -> [Line] {
-    let inputs = LineInputs(
-      width: width, query: overlay.filter.text, section: found == nil ? section.first : 0,
-      lessons: course.lessons,
-      seen: state.seen, results: state.results)
-    return overlay.cached(for: inputs) {
+    overlay.cached(
+      for: width, overlay.filter.text, found == nil ? section.first : 0, course.lessons, state.seen,
+      state.results
+    ) {
       found.map { lines($0, width: width) } ?? lines(section, width: width)
     }
   }
@@ -282,10 +265,8 @@ struct LearnMenu: PageDialog {
 }
 
 extension Overlay {
-  fileprivate static func topics(_ state: LearnMenuState, row: Int) -> Overlay {
-    var topics = Overlay(.lessons, state: state).named("Topics")
-    topics.row = row
-    return topics
+  fileprivate static func topics(row: Int) -> Overlay {
+    Overlay(.lessons, row: row).named("Topics")
   }
 }
 
@@ -293,23 +274,18 @@ extension AppState {
   /// Closes other dialogs and opens the lesson menu, with the next lesson to play selected.
   public mutating func openLessons(_ lessons: [LessonEntry]) {
     let course = Course(lessons, userTopics: learn.userTopics)
-    let kept = LearnMenuState(course, userTopics: learn.userTopics)
     let row = course.nextRow(on: learn.path, resuming: learn.lastLeft)
-    overlays = [Overlay(.lessons, state: kept)]
-    guard kept.isInTopic(row: row) else {
-      overlays[0].row = row
-      return
-    }
+    overlays = [Overlay(.lessons, row: row)]
+    guard row >= course.firstTopicRow else { return }
     let topic = course.sectionIndex(of: row) - course.frontCount
     overlays[0].row = course.sections[course.frontCount - 1].first + topic
-    overlays.append(.topics(kept, row: row))
+    overlays.append(.topics(row: row))
   }
 
   /// If the menu shows the path or the topic of lesson `id`, selects that lesson.
-  public mutating func selectInMenu(lesson id: String) {
-    guard let menu = top, menu.kind == .lessons, menu.filter.text.isEmpty,
-      let course = menu[LearnMenuState.self].course
-    else { return }
+  public mutating func selectInMenu(lesson id: String, among lessons: [LessonEntry]) {
+    guard let menu = top, menu.kind == .lessons, menu.filter.text.isEmpty else { return }
+    let course = menu.contents(lessons, learn.userTopics).course
     let section = course.sections[course.sectionIndex(of: menu.row)]
     guard let index = section.lessons.firstIndex(where: { $0.id == id }) else { return }
     self[page: .lessons]?.row = section.first + index

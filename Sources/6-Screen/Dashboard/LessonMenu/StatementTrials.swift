@@ -85,9 +85,8 @@ public struct StatementTrials {
     guard let top = state.top else { return nil }
     if let statement = top.kind.statement { return missing(statement, state) }
     guard top.kind == .lessons, top.filter.text.isEmpty else { return nil }
-    let course = top[LearnMenuState.self]
-      .updated(lessons: lessons(), userTopics: state.learn.userTopics, query: "").course
-    guard case .lesson(let entry)? = course?.row(top.row),
+    let course = top.contents(lessons(), state.learn.userTopics).course
+    guard case .lesson(let entry)? = course.row(top.row),
       state.learn.lessonPreviews[entry.id] == nil
     else {
       return nil

@@ -147,8 +147,10 @@ enum ClientsPanel: Panel {
     let area = hasAxis ? canvas.bounds.inset(bottom: 1) : canvas.bounds
     canvas.inside(area) { part in
       let pastActions = scene.simulation.pastActions.suffix(50).filter { !$0.action.isOperation }
-      let key = [pastActions.count, past(scene) == nil ? 0 : 1, Int(seconds)]
-      scene.pictures.draw(.panel(id), chart.cacheKey(record) + key, &part) {
+      let inputs: [any Equatable] = [
+        chart.cacheKey(record), pastActions.count, past(scene) == nil, seconds,
+      ]
+      scene.pictures.draw(.panel(id), inputs, &part) {
         let columns = chart.columns(
           record, past: past(scene), actionTimes: pastActions.map(\.at),
           top: OutcomeChart.top(scene.simulation))

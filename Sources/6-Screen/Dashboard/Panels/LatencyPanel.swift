@@ -17,7 +17,7 @@ enum LatencyPanel: Panel {
     let chart = OutcomeChart(record, width: canvas.width - labelWidth - 2)
     canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 1, bottom: 1)) { part in
       let past = ClientsPanel.past(scene)
-      scene.pictures.draw(.panel(id), chart.cacheKey(record) + [past == nil ? 0 : 1], &part) {
+      scene.pictures.draw(.panel(id), [chart.cacheKey(record), past == nil], &part) {
         drawMap(chart, record, past: past, &$0)
       }
     }

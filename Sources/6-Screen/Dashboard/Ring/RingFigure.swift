@@ -88,11 +88,12 @@ struct RingFigure {
 
   func draw(_ canvas: inout Canvas) {
     let walk = hasWalk ? keyPosition.map(model.walk) ?? [] : []
-    let inputs = RingCache.PictureInputs(
-      arcs: model.arcs, marks: marks.all, selected: marks.marksKey ? nil : marks.selected,
-      names: scene.nodes.map(\.name), walk: walk, start: keyPosition, bands: circle.bands,
-      radius: circle.outer, size: canvas.bounds.size, palette: canvas.palette)
-    scene.pictures.ring.draw(inputs, &canvas) { drawCircle(walk, &$0) }
+    let selected = marks.marksKey ? nil : marks.selected
+    let inputs: [any Equatable] = [
+      model.arcs, marks.all, selected, scene.nodes.map(\.name), walk,
+      keyPosition, circle.bands, circle.outer,
+    ]
+    scene.pictures.draw(.panel(.ring), inputs, &canvas) { drawCircle(walk, &$0) }
     if let key = scene.state.message?.step?.key.map(scene.simulation.keyName),
       let position = scene.simulation.position(ofKey: key, in: model.current)
     {

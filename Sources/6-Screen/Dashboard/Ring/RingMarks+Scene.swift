@@ -4,7 +4,7 @@ import Plots
 
 extension RingMarks {
   init(_ scene: Scene) {
-    let model = scene.pictures.ring.model(scene)
+    let model = scene.ringModel
     let key =
       scene.state.marksKey && !scene.hidesFollowedKey
       ? scene.simulation.position(ofKey: scene.state.followedKey, in: model.current) : nil

@@ -2,56 +2,31 @@ import Formatting
 import ScenarioFiles
 import TextSearch
 
-/// The course and the latest search, which the menu would otherwise compute for each key and again
-/// for each frame.
-struct LearnMenuState: PageState {
+/// What a search in the learning menu has found.
+struct MenuSearch: Sendable {
   typealias Group = (title: String, rows: [Course.Row])
 
-  /// What a search has found.
-  struct Search: Sendable {
-    let query: String
-    let results: Course.SearchResults
-    /// The rows under their headings, in display order.
-    let groups: [Group]
+  let query: String
+  let results: Course.SearchResults
+  /// The rows under their headings, in display order.
+  let groups: [Group]
 
-    var rows: [Course.Row] { groups.flatMap(\.rows) }
+  var rows: [Course.Row] { groups.flatMap(\.rows) }
+}
+
+extension Overlay {
+  /// The course that this page of the menu lists, and what its search has found, if it has text.
+  func contents(_ lessons: [LessonEntry], _ userTopics: [ReviewTopic]) -> (
+    course: Course, found: MenuSearch?
+  ) {
+    let course = cached(for: lessons, userTopics) { Course(lessons, userTopics: userTopics) }
+    let query = filter.text
+    guard !query.isEmpty else { return (course, nil) }
+    let index = cached(for: lessons, userTopics) { ShownText.all(in: course) }
+    return (
+      course, cached(for: lessons, userTopics, query) { MenuSearch(query, in: course, index) }
+    )
   }
-
-  private(set) var course: Course?
-  private var userTopics: [ReviewTopic] = []
-  /// Made when the first search begins.
-  private var index: [ShownText] = []
-  /// Nil while the search field is empty.
-  private(set) var search: Search?
-
-  init() {}
-
-  init(_ course: Course, userTopics: [ReviewTopic]) {
-    self.course = course
-    self.userTopics = userTopics
-  }
-
-  /// Computes again only what the arguments have made stale.
-  func updated(lessons: [LessonEntry], userTopics: [ReviewTopic], query: String) -> Self {
-    var state = self
-    if course?.lessons != lessons || self.userTopics != userTopics {
-      state = Self(Course(lessons, userTopics: userTopics), userTopics: userTopics)
-    }
-    if state.search?.query != query {
-      guard !query.isEmpty, let course = state.course else {
-        state.search = nil
-        return state
-      }
-      if state.index.isEmpty { state.index = ShownText.all(in: course) }
-      state.search = Search(query, in: course, state.index)
-    }
-    return state
-  }
-
-  func isInTopic(row: Int) -> Bool { course.map { row >= $0.firstTopicRow } ?? false }
-
-  /// All of this follows from the lessons and the search field, so it makes no two menus differ.
-  static func == (one: Self, other: Self) -> Bool { true }
 }
 
 /// The words that a row of the menu shows, prepared for searching.
@@ -88,7 +63,7 @@ private struct ShownText: Sendable {
   }
 }
 
-extension LearnMenuState.Search {
+extension MenuSearch {
   /// Lists first what the query names exactly, then its definitions, then the rows whose titles have
   /// its words, and then whatever else the course has about it.
   fileprivate init(_ query: String, in course: Course, _ index: [ShownText]) {
@@ -105,7 +80,7 @@ extension LearnMenuState.Search {
     let titled = search.best(index) { $0.titles }.map(\.row)
     let leading = results.groups.filter { ["Cheat sheets", "Definition"].contains($0.title) }
     let mentioned = index.filter { search.hasWords(in: $0.all) }.map(\.row)
-    var groups: [LearnMenuState.Group] = [("By name", isTerm ? [] : named)]
+    var groups: [Group] = [("By name", isTerm ? [] : named)]
     groups += leading
     groups.append(("By title", titled))
     groups += results.groups
