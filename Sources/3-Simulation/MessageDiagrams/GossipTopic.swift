@@ -238,7 +238,8 @@ final class GossipTopic: MessageTopic {
         case .heartbeat: "\(stalled), and its limit is \(settings.suspectAfter.rounded)."
         case .phi: "\(stalled). Against the usual gaps, that is a phi of \(phi)."
         case .swim:
-          "\(observer)'s probe of \(name) got no ack, neither directly nor through others."
+          "\(observer)'s probe of \(name) got no ack"
+            + (settings.indirect > 0 ? ", neither directly nor through others." : ".")
         }
       guard settings.detector != .swim else { return [row] }
       let quiet = MessageRow(

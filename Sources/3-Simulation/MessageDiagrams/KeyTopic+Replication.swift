@@ -60,7 +60,9 @@ extension KeyTopic {
       row = MessageRow(
         "repair: \(value)",
         because:
-          "\(receiver)'s reply was stale, so \(sender) sends it the newest value: read repair.")
+          sender == receiver
+          ? "\(sender)'s own replica was stale, so it stores the newest value: read repair."
+          : "\(receiver)'s reply was stale, so \(sender) sends it the newest value: read repair.")
       row.isReadRepair = true
     case .repairWrite:
       row = MessageRow(

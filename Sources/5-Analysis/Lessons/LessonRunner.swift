@@ -141,7 +141,7 @@ public struct LessonRunner {
     if since.isAhead(of: simulation) { since = start }
   }
 
-  func value(_ metric: Metric, in simulation: Simulation) -> Double? {
+  public func value(_ metric: Metric, in simulation: Simulation) -> Double? {
     metric.value(in: simulation, since: since)
   }
 

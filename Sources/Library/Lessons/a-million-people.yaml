@@ -67,10 +67,10 @@ lesson:
         fails:
           no spare and no headroom: $few
       goal:
-        "99.9% available, now {availability(recent)}": availability(recent) >= 99.9%
+        "99.9% available afterward, now {availability(recent)}": availability(recent) >= 99.9%
         "p99 within 50ms, now {p99(recent)}": p99(recent) <= 50ms
         "at most $$budget a month, now ${price}": price <= $limit
       hint: Too few servers queue up once one is dead. Too many cost too much.
       conclude: >
-        With one server dead, 99% of requests finish within {p99(recent)}: the p99. Nobody runs at full
-        utilization, because queues grow long before that. The spare is called N+1 redundancy.
+        Some requests failed until the crash was detected. Now 99% finish within {p99(recent)}: the p99. Nobody
+        runs at full utilization, because queues grow long before that. The spare is called N+1 redundancy.

@@ -19,7 +19,7 @@ lesson:
         Five nodes, three replicas per key (N=3). Reads and writes wait for two (R=2 W=2). Kill one
         node.
       predict:
-        ask: What share of requests still succeeds?
+        ask: Once it is detected, what share succeeds?
         number: {metric: availability(recent), tolerance: 5%}
       goal:
         one node is dead: nodes.up = 4
@@ -27,11 +27,11 @@ lesson:
       expect: availability(recent) > 99%
       hint: K kills the selected node.
       conclude: >
-        Availability is {availability(recent)}. Every key still has two replicas, and two make a
-        quorum. With W=3, this one crash would have blocked writes to about three keys in five.
+        {availability(recent)}. Only requests sent to the dead node failed, until it was detected. Every key
+        still has two replicas: a quorum. With W=3, this crash would block writes to about three keys in five.
       act: [{kill: n1}]
     - say: >
-        That was free. Each key lives on three of the five nodes, and needs two of them. Kill a second node.
+        Each key lives on three of the five nodes, and needs two of them. Kill a second node.
       show: ring
       predict:
         ask: What share of requests succeeds now?

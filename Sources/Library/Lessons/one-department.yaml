@@ -6,6 +6,8 @@ storage: {engine: raft, n: 3, shards: 3, sharding: function}
 cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 300, families: true, query_share: 10%, fan_out: 6}
+actions:
+  - {at: 0s, kill: n5}
 lesson:
   title: "One database down: how bad?"
   topic: Federation
@@ -14,17 +16,17 @@ lesson:
   steps:
     - say: >
         Users (n1 to n3), orders (n4 to n6) and products (n7 to n9) each have a database, which needs a
-        majority. A page queries all three. Take orders down: kill n4 and n5.
+        majority. A page queries all three. n5 is dead already. Take orders down: kill n4.
       predict:
         ask: A third of the data is unavailable. What share of pages loads?
         number: {metric: queries.availability(step), tolerance: 15%}
       goal:
-        only n4 and n5 are dead: nodes.up(n4) = 0 and nodes.up(n5) = 0 and nodes.up = 7
+        only n4 and n5 are dead: nodes.up(n4) = 0 and nodes.up = 7
       for: 15s
       expect: queries.availability(step) < 25% and availability(recent) > 40%
-      hint: n4 is selected, and K kills it. The arrow keys select n5.
+      hint: n4 is selected, and K kills it.
       conclude: >
         Most single requests succeed, as the panel shows. But {queries.availability(step)} of pages load,
         because each needs orders, too. A page that needs three databases fails when any of them does.
         Render what you have instead: graceful degradation.
-      act: [{kill: n4}, {kill: n5}]
+      act: [{kill: n4}]

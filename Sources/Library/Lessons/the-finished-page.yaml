@@ -13,7 +13,7 @@ lesson:
   review: [Denormalizing]
   steps:
     - say: >
-        To show a feed, the database joins the posts of the ten people you follow. Precompute each user's
+        To show a feed, the database joins the posts of the ten people you follow, in {feed.page_time}. Precompute each user's
         feed instead, and update it with every post. The first build stalls the database.
       control: {precomputed feeds: path.feed.copy none with_post later}
       predict:

@@ -108,8 +108,8 @@ lesson:
       expect: shards.hottest > 90% and availability(recent) < 90%
       hint: + starts the writes.
       conclude: >
-        A counter never collides, but its keys are neighbors: the last range gets {shards.hottest} of the writes, and
-        only {availability(recent)} succeed. Anybody can also guess the next link.
+        A counter never collides, but its keys are neighbors: one range gets {shards.hottest} of the writes. They
+        queue until they time out, so only {availability(recent)} succeed. Anybody can also guess the next link.
       act: [{set: workload.rate 200}]
     - say: >
         Choose another way to make the keys, so that all four shards take writes.
@@ -123,7 +123,7 @@ lesson:
       for: 2s
       hint: Which keys don't rise with time?
       conclude: >
-        Hashed and random keys scatter. They can collide, so insert only if the key is free, and retry. Seven
+        Hashed and random keys scatter. They can collide, so insert only if the key is free, or draw another. Seven
         base-62 characters make 3.5 trillion keys, so that is rare.
       act: [{set: workload.distribution uniform}]
       instead:

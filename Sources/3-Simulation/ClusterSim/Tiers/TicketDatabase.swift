@@ -19,7 +19,7 @@ struct TicketDatabase: Tier {
   ]
   static let metrics: [MetricDefinition<Self>] = [
     .count("sold", "buyers who got a ticket", \.sold),
-    .gauge("counted", "tickets sold, according to the counter in the database", \.row.value),
+    .gauge("counted", "tickets counted in the database", \.row.value),
     .count(
       "sold_twice", "ticket sales missing from the database's counter (lost updates)", \.soldTwice),
     .count(

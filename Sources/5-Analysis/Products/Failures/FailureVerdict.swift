@@ -16,7 +16,10 @@ public struct FailureVerdict: Equatable, Sendable {
 extension FailureResults {
   /// A sentence that warns against trusting a count of 0 lost writes, or none if it can be trusted.
   public var lossCaveat: [String] {
-    failures.contains { $0.risk.cost?.mayMissLoss == true }
+    if failures.contains(where: { $0.risk.cost?.overwritesAnyway == true }) {
+      return ["Writes are overwritten even without a failure: 0 lost means no clear rise."]
+    }
+    return failures.contains { $0.risk.cost?.mayMissLoss == true }
       ? ["Some failures can lose writes that one run misses."] : []
   }
 

@@ -30,7 +30,7 @@ extension Cause.Kind {
     case .shardMove: "the key's shard was being moved"
     case .unresponsive: "the request went to a server that was not responding"
     case .unreachable: "the request went to a server on the other side of a partition"
-    case .noServer: "every server in a tier had failed its health checks"
+    case .noServer: "every server that could take the request had failed its health checks"
     case .packetLoss: "messages were lost, and requests waited too long for them"
     case .slow: "requests waited too long for a slow server or link"
     case .overloaded: "more requests arrived than the server could handle"

@@ -59,6 +59,8 @@ public struct Risk: Equatable, Sendable {
     public fileprivate(set) var worstHarm: WorstHarm?
     /// Whether `Promises` allows this failure to lose writes, whether or not this run lost any.
     fileprivate(set) var canLoseWrites = false
+    /// Whether the baseline overwrites writes too, so that a few more are not counted.
+    public fileprivate(set) var overwritesAnyway = false
     /// When the failure began.
     public let start: Instant
     /// The objectives that don't hold at the end of the observation period after the failure.
@@ -292,6 +294,8 @@ public struct RiskStudy {
       let written = trial.fork.start.metrics.total.writeLatency.count
       trial.cost!.losesAllData = written >= 20 && 10 * lost[.wiped, default: 0] >= 9 * written
       trial.cost!.loss.conflicts = lost[.conflict] ?? 0
+      trial.cost!.overwritesAnyway =
+        lostAnyway.lost.count(.conflict) > trial.fork.start.lostWrites.count(.conflict)
       trial.cost!.detectionTime = trial.fork.outcome.detectionTime
       trial.cost!.settlement = trial.fork.settlement
       trial.cost!.hidesNewWrites = trial.fork.simulation.hidesNewWrites

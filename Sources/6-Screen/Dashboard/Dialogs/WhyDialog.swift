@@ -72,7 +72,7 @@ struct WhyDialog: Dialog {
     ]
   }
   func height(width: Int) -> Int {
-    let losses = lossLines(width: width).count
+    let losses = closingLines(width: width).count
     return findings.isEmpty
       ? 4 + losses
       : Self.firstRow + findings.count + meanings(width: width).joined().count + 1 + losses
@@ -101,8 +101,16 @@ struct WhyDialog: Dialog {
     return lines + items
   }
 
-  private func drawLosses(from y: Int, _ canvas: inout Canvas) {
-    for (row, line) in lossLines(width: canvas.width).enumerated() {
+  /// What stands below the findings: the count of those without a row, and the losses.
+  private func closingLines(width: Int) -> [Phrase] {
+    let all = (diagnosis.failures + diagnosis.staleReads).reduce(0) { $0 + $1.count }
+    let rest = findings.reduce(all) { $0 - $1.count }
+    let others = Phrase.soft(NumberFormat.count(rest).rightAligned(8) + "  Other causes")
+    return (rest > 0 ? [others] : []) + lossLines(width: width)
+  }
+
+  private func drawClosing(from y: Int, _ canvas: inout Canvas) {
+    for (row, line) in closingLines(width: canvas.width).enumerated() {
       canvas.phrase(1, y + row, line)
     }
   }
@@ -146,7 +154,7 @@ struct WhyDialog: Dialog {
         late > 0
         ? Phrase(waited)
         : lostWrite == nil ? Phrase() : Phrase.key("Enter") + " shows how a write was lost."
-      drawLosses(from: 3, &canvas)
+      drawClosing(from: 3, &canvas)
       canvas.phrase(
         1, 2,
         violation == nil
@@ -183,7 +191,7 @@ struct WhyDialog: Dialog {
     }
     // Keep every finding on the screen, even if that leaves one row for each explanation.
     let hasRoom =
-      height(width: canvas.width) - lossLines(width: canvas.width).count - 1 <= canvas.height
+      height(width: canvas.width) - closingLines(width: canvas.width).count - 1 <= canvas.height
     let meanings = hasRoom ? meanings(width: canvas.width) : findings.map { [words($0).1] }
     var y = Self.firstRow
     for (index, finding) in findings.enumerated() {
@@ -191,7 +199,7 @@ struct WhyDialog: Dialog {
       canvas.clickable(y: y, rows: 1 + meanings[index].count, .row(index))
       y += 1 + meanings[index].count
     }
-    if height(width: canvas.width) - 1 <= canvas.height { drawLosses(from: y, &canvas) }
+    if height(width: canvas.width) - 1 <= canvas.height { drawClosing(from: y, &canvas) }
   }
 
   private func draw(
@@ -235,13 +243,22 @@ struct WhyDialog: Dialog {
     case .clockSkew where hidesCause:
       return ("Stale reads", "The database returned a stale value.")
     default:
-      let faults = hidesCause ? [] : finding.blamedActions(simulation).map { $0.label(simulation) }
+      let faults =
+        namesFaults(finding) ? finding.blamedActions(simulation).map { $0.label(simulation) } : []
       return (
         finding.title(simulation),
         finding.summary(simulation).capitalizedFirst
           + (faults.isEmpty ? "." : " (\(faults.joined(separator: ", "))).")
       )
     }
+  }
+
+  /// A request records one fault, but a quorum is lost to all that take a replica away. So among
+  /// several faults, the recorded one need not be the one that mattered.
+  private func namesFaults(_ finding: Diagnosis.Finding) -> Bool {
+    let isJoint =
+      [.noQuorum, .noReplica].contains(finding.kind) && simulation.activeFaultTimelines.count > 1
+    return !hidesCause && !isJoint
   }
 
   private func showExample(_ reducer: inout AppReducer) {

@@ -325,6 +325,10 @@ struct ActionRows {
       let ends = simulation.storageNodes.map { simulation.host($0).name }.filter { $0 != bridge }
       if ends.count == 2 { words = ends }
     }
+    // The halves are those of the nodes that there were at the time.
+    if shape == .halves, simulation.pastActions.contains(where: \.action.changesMembers) {
+      return .strong("half") + .bold(" ╱ ", .failed) + .strong("half")
+    }
     let sides = (isBetweenLocations(shape, simulation) ? locations : words).map { side in
       locations.firstIndex(of: side).map { .bold(simulation.shortLocationNames[$0], .location($0)) }
         ?? Phrase.strong(side)
@@ -354,6 +358,8 @@ extension Action {
     }
   }
 
+  fileprivate var changesMembers: Bool { changesMachines || movesKeys }
+
   /// Whether the action changes ring membership, so that keys move to new replicas.
   fileprivate var movesKeys: Bool {
     switch self {
@@ -370,8 +376,11 @@ extension Simulation {
   /// Returns an earlier, identical fault that was still active when `fault` began, or nil if there
   /// is none.
   func fault(repeatedBy fault: FaultTimeline) -> FaultTimeline? {
-    faults.last {
-      $0.number < fault.number && $0.endedAt ?? now >= fault.at
+    // After a change of members, the same shape of partition cuts other links.
+    let change = pastActions.last { $0.at <= fault.at && $0.action.changesMembers }
+    let earliest = fault.action.isPartition ? change?.at ?? .zero : .zero
+    return faults.last {
+      $0.number < fault.number && $0.at >= earliest && $0.endedAt ?? now >= fault.at
         && ($0.action == fault.action
           || $0.action.isPartition && $0.action.label(self) == fault.action.label(self))
     }

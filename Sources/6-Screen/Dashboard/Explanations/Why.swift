@@ -65,7 +65,11 @@ struct Why {
     guard simulation.lostWrites.stranded.isEmpty else { return simulation.strandedWritesText }
     guard simulation.lostItemText.isEmpty else { return simulation.lostItemText }
     let latest = simulation.lostWrites.latest
-    return (latest.last { $0.cause != .conflict } ?? latest.last).map { [$0.cause.summary] } ?? []
+    guard let cause = (latest.last { $0.cause != .conflict } ?? latest.last)?.cause else {
+      return []
+    }
+    let count = counted(simulation.lostWrites.count(cause), "write")
+    return ["\(count) lost. \(cause.summary)", cause.summary]
   }
 
   /// Explains the transfers that the bank lost in a crash, if nothing else was lost.

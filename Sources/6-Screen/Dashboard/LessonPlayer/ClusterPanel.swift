@@ -170,8 +170,7 @@ enum ClusterPanel: Panel {
   private static func findings(_ scene: Scene) -> [Phrase] {
     guard let lesson = scene.lesson, lesson.stage != .asking else { return [] }
     func value(_ name: String, _ window: MetricWindow) -> Double? {
-      Metric.measured(name: name, of: .part(nil, window)).value(
-        in: scene.simulation, since: lesson.start)
+      lesson.value(.measured(name: name, of: .part(nil, window)), in: scene.simulation)
     }
     var lines: [Phrase] = []
     let asked = (lesson.step ?? lesson.lesson.steps.last)?.metricNames ?? []
