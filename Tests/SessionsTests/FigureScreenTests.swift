@@ -33,13 +33,13 @@ import Testing
       #expect(dashboard.truncatedTexts == [])
     }
     check(story.question, try #require(scenario.source).text, "Spc play")
+    #expect(words(&dashboard).contains("gossip about") == (scenario.opening?.screen == .gossip))
     dashboard.press(.character(" "))
     dashboard.advance(.seconds(10))
     check(story.run.conclusion, "s again with \(variant.name)")
     dashboard.press(.character("s"))
     check(variant.run.conclusion, "≠ marks what changed")
     #expect(words(&dashboard).count { $0 == "≠" } > 1)
-    #expect(words(&dashboard).contains("gossip about") == (scenario.opening?.screen == .gossip))
     dashboard.press(.character("s"))
     check(story.run.conclusion)
   }
