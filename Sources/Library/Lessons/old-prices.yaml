@@ -16,7 +16,7 @@ lesson:
         price for 100ms. Raise that time to live (TTL) to a minute.
       control: {TTL: cache.ttl 100ms 10s 60s}
       predict:
-        ask: What share of reads is stale then?
+        ask: Once it settles, what share of reads is stale?
         number: {metric: stale_share(recent), tolerance: 10%}
       goal:
         the TTL is a minute: settings.cache.ttl >= 60s

@@ -58,7 +58,7 @@ lesson:
       diagram: gossip
       act: [{kill: n3}]
     - say: >
-        SWIM needs no counters. Each second, a node pings one other, and suspects it if no ack comes.
+        SWIM needs no heartbeats. Each second, a node pings one other, and suspects it if no ack comes.
         Cut only the link between n1 and n3.
       setup: {nodes: 3, membership: {detector: swim, indirect: 0}}
       predict:

@@ -57,6 +57,6 @@ lesson:
       expect: posts.answer_time > 2ms
       hint: "- changes the query back."
       conclude: >
-        It takes {posts.answer_time}, several times as long as with documents, because the page is
-        assembled from many columns. No model wins every query, so start from your access patterns.
+        It takes {posts.answer_time}, several times as long as with documents: the store reads {posts.kilobytes} kB
+        of columns for one page. No model wins every query, so start from your access patterns.
       act: [{set: path.posts.question page}]

@@ -44,7 +44,7 @@ lesson:
       expect: lost_items > 0
       hint: U heals everything.
       conclude: >
-        The cart with the later timestamp replaced the other. A stale read passes, but this loss stays:
+        The cart with the later timestamp replaced the other. A stale read is soon over, but this loss stays:
         choosing AP means planning the merge.
       replay:
         last write wins (your run): {}

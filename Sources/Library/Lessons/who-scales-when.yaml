@@ -32,7 +32,7 @@ lesson:
       hint: + raises the load.
       conclude: >
         Every request is admitted, so every request waits too long, and the pods work for callers that have
-        left. The new pods aren't ready yet. An autoscaler follows trends, not bursts.
+        left. New pods come too late: an autoscaler follows trends, not bursts.
       act: [{set: workload.rate 500}]
     - say: >
         The same burst, but now the queue is short, and the excess is rejected at once.

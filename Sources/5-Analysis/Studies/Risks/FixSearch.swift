@@ -192,7 +192,9 @@ extension Risk {
     let (cost, diagnosis) = (cost!, cost!.diagnosis)
     let reason: String? =
       if cost.recoveryTime != .zero, cost.recoveryTime == nil || cost.loss.writes <= 0 {
-        diagnosis.failures.first.map { why(requestsFailed: $0, cost, cluster) }
+        diagnosis.failures.first { $0.kind != .timeout }.map {
+          why(requestsFailed: $0, cost, cluster)
+        }
       } else if let cause = cost.lossCauses.first {
         String(cause.summary.lowercasedFirst.dropLast())
       } else {

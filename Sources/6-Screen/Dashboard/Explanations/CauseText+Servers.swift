@@ -97,8 +97,8 @@ extension CauseText {
       let names = FaultText.list(servers.map(scene.name), of: "server")
       let holders = "which only \(names) \(plural(servers.count, "serves", "serve"))"
       return [
-        "\(share) are for \(key), \(holders); adding servers helps little",
-        "\(share) are for \(key), \(holders)", "\(key) overloads \(hosts)",
+        "\(share) of these are for \(key), \(holders); adding servers helps little",
+        "\(share) of these are for \(key), \(holders)", "\(key) overloads \(hosts)",
       ]
     }
     if let fault, fault.isDownsize, !fault.isActive, case .resize(_, let size) = fault.action {

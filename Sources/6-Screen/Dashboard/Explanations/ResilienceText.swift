@@ -16,6 +16,9 @@ struct ResilienceText {
     if case .healing(let keys) = scene.situation.status, keys > 0 { return catchingUp }
     let faults = scene.disruptions
     guard let latest = faults.last, diagnosis.outcomes.total > 0 else { return [] }
+    // A request that succeeds late has no recorded cause, and no redundancy has spared it.
+    let isLate = diagnosis.outcomes.share(\.late) >= Harm.Kind.waited.threshold
+    guard !isLate || faults.count == 1 else { return [] }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
     return wordings(for: faults.last { $0.action.verb == "lossy" && isSlow } ?? latest)
   }

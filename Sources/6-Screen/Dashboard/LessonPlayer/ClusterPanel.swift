@@ -189,6 +189,9 @@ enum ClusterPanel: Panel {
     {
       lines.append(.bold("✗ \(counted(Int(lost), "acknowledged write")) lost", .failed))
     }
+    if asked.contains("lost_items"), let lost = value("lost_items", .step), lost > 0 {
+      lines.append(.bold("✗ \(counted(Int(lost), "acknowledged item")) lost", .failed))
+    }
     for (name, title) in [
       ("linearizable", "linearizable"), ("read_your_writes", "read your writes"),
     ]

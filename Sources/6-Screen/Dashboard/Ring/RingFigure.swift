@@ -54,7 +54,7 @@ struct RingFigure {
     let locations = scene.simulation.shortLocationNames.enumerated().map {
       Phrase.bold($1, .location($0))
     }
-    var wordings = ["keys as seen from (outer band first) ", "bands, inward: ", "bands: "]
+    var wordings = ["keys as seen from (outer band first) ", "keys seen from ", "bands: "]
       .map { Phrase.soft($0) + locations.joined(.soft(", ")) }
     if locations.count == 2 {
       wordings.insert(
