@@ -27,7 +27,7 @@ import Testing
     let steps = try #require(scenario.lesson).steps[...stepIndex]
     let step = steps[stepIndex]
     // A step without its own cluster continues with the previous one.
-    let start = try Simulation(steps.compactMap(\.cluster).last ?? scenario.configuration)
+    let start = try Lesson.begin(steps.compactMap(\.cluster).last ?? scenario.configuration)
     func detour(_ actions: [Action]) throws -> LessonRunner.Detour? {
       var simulation = start
       for action in actions { try simulation.inject(action) }

@@ -16,7 +16,7 @@ lesson:
   steps:
     - say: >
         Users (n1 to n3), orders (n4 to n6) and products (n7 to n9) each have a database, which needs a
-        majority. A page queries all three. n5 is dead already. Take orders down: kill n4.
+        majority. A page queries all three. n5 is dead. Kill n4, too.
       predict:
         ask: A third of the data is unavailable. What share of pages loads?
         number: {metric: queries.availability(step), tolerance: 15%}
