@@ -45,9 +45,8 @@ lesson:
       expect: availability(recent) < 70%
       hint: C flushes the cache. Then watch.
       conclude: >
-        It stays at {availability(recent)}. The misses overload the database, and its responses come too late to
-        refill the cache. The outage sustains itself: a metastable failure. The 2021 paper's example gets ten
-        times its usual load.
+        Availability stays at {availability(recent)}. The misses overload the database, and its responses come too
+        late to refill the cache. The outage sustains itself: a metastable failure (Bronson et al., 2021).
       published:
         by: The paper
         figure: "the database gets ten times its usual load, and the cache stays empty"

@@ -27,12 +27,13 @@ lesson:
       expect: availability(recent) < 20%
       hint: + starts the greedy client.
       conclude: >
-        Not 230 of 600, but {availability(recent)}. The queues are so long that every request times out before
-        its turn, and the servers work for clients that have left. One client took everybody down.
+        Not 230 of 600, but {availability(recent)}. The queues are so long that a request is rejected, or
+        times out before its turn, and the servers work for clients that have left. One client took
+        everybody down.
       act: [{set: workload.greedy_rate 500}]
     - say: >
         Start over with a rate limit: the proxy gives each client a token bucket of 30 req/s, and rejects the
-        excess at once. Start the script again.
+        excess at once. The other clients each send less. Start the script again.
       setup: {path: {proxy: {limit: 30}}}
       control: {greedy client's req/s: workload.greedy_rate 0 500}
       predict:

@@ -71,6 +71,6 @@ lesson:
       expect: availability(recent) < 70% and lost_writes(step) = 0
       hint: The arrow keys select a node, and K kills it.
       conclude: >
-        They are refused, so there is nothing to lose, and {availability(recent)} of requests succeed.
+        Reads succeed, but writes are refused, so there is nothing to lose.
         Today's Kafka offers this, but min.insync.replicas is still 1 unless you raise it.
       act: [{kill: n2}, {kill: n3}]

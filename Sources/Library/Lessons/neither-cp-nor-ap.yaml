@@ -34,7 +34,7 @@ lesson:
       act: [{partition: halves}]
     - say: >
         So what can an available system promise? Here each region has one replica, and its clients read
-        and write only there. Slow the link down until it is a partition.
+        and write only there. Of two concurrent writes, one is lost. Slow the link down until it is a partition.
       setup:
         cluster: {nodes: {east: 1, west: 1}}
         storage: {engine: leaderless, n: 2, r: 1, w: 1}
@@ -51,9 +51,9 @@ lesson:
       expect: availability(recent) > 99% and not linearizable and read_your_writes and monotonic_reads
       hint: + slows the link down.
       conclude: >
-        Although {stale_share(recent)} of reads are stale, clients see their own writes (read your writes)
-        and never go back in time (monotonic reads). These session guarantees survive a partition, as long
-        as each client reads and writes at one replica.
+        Although {stale_share(recent)} of reads are stale, clients see their own writes, or newer
+        (read your writes), and never go back in time (monotonic reads). These session guarantees survive a
+        partition, if each client reads and writes at one replica.
       diagram: own-write
       act: [{set: network.between 10s}]
     - say: >

@@ -33,8 +33,8 @@ lesson:
         Consistency; Else, Latency or Consistency.
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
-        Keep the fast reads, make them fresh, and lose no more writes: with W=3, every replica has a write before
-        it is acknowledged.
+        Keep the fast reads, and make them fresh: with W=3, every replica has a write before it is
+        acknowledged. Until then, writes are still being lost.
       control: {write quorum W: storage.w 1 3}
       predict:
         ask: What is the median write latency in the east?

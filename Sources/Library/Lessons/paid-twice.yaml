@@ -37,7 +37,7 @@ lesson:
         It stays slow. Give each payment an ID, and let consumers skip IDs that are already done.
       control: {deduplicate by ID: path.queue.idempotent false true}
       predict:
-        ask: How many more are charged twice in the next 20 seconds?
+        ask: From then on, how many are charged twice in 20 seconds?
         number: {metric: queue.done_twice(step), tolerance: 5, max: 200}
       goal:
         consumers deduplicate: settings.path.queue.idempotent = true
