@@ -55,7 +55,7 @@ lesson:
         in the last 3s. Partition the regions, and heal them after 15 seconds.
       setup: {replication: {min_replicas: 2, in_sync_timeout: 3s}}
       predict:
-        ask: Does it still lose acknowledged writes?
+        ask: Which acknowledged writes are lost now?
         choices: {none: lost_writes(step) = 0, the first seconds' worth: lost_writes(step) > 0}
       goal:
         a second master was promoted: promotions(step) >= 1
@@ -65,6 +65,6 @@ lesson:
       expect: lost_writes(step) > 0
       hint: P, then Enter. When the first two goals are met, U.
       conclude: >
-        Yes, {lost_writes(step)}: those before the master noticed. Then it refused. Today's Redis can limit
-        the loss like this, but it still replicates asynchronously.
+        It lost {lost_writes(step)}: those before the master noticed. Then it refused. Today's Redis can
+        limit the loss like this, but it still replicates asynchronously.
       act: [{partition: data-center east}, {at: 15s, heal: }]

@@ -27,7 +27,7 @@ lesson:
       expect: unknown(step) >= 5
       hint: K kills n1. Wait three seconds, and K restarts it.
       conclude: >
-        Clients kept using n1 until they noticed. Of a write that timed out, they can't know whether it was
+        Clients kept using n1 until they noticed. If a write times out, they can't know whether it was
         applied. So drain a node before you stop it: it gets no new requests, and finishes those it has.
       diagram: failure
       act: [{kill: n1}, {at: 3s, restart: n1}]

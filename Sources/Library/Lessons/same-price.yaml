@@ -29,7 +29,7 @@ lesson:
       hint: Press x and type outage. ← → choose the data center.
       conclude: >
         Every key had three replicas, but nothing said where. A key can lose one, but about a quarter of
-        them had two in Rome, and lost their quorum.
+        them had two or more in Rome, and lost their quorum.
       act: [{outage: rome}]
       instead:
         Oslo fails: [{outage: oslo}]

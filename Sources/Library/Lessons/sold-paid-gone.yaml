@@ -27,9 +27,9 @@ lesson:
       expect: lost_writes.failover(step) > 0
       hint: K kills n1. After ten seconds, K restarts it. R restarts the step.
       conclude: >
-        The failover lost {lost_writes.failover(step)} sales from the last 100ms, which no replica
-        had received. When n1 rejoined, it discarded them. That is the price of asynchronous
-        replication.
+        The failover lost {lost_writes.failover(step)} sales from the last 100ms, which no replica had
+        received. When n1 rejoined, it discarded them. That is the price of asynchronous replication.
+        Requests also failed until the promotion.
       act: [{kill: n1}, {at: 10s, restart: n1}]
     - say: >
         New rule: the primary ships each write at once, and acknowledges it only when a replica has it, too.
@@ -47,8 +47,9 @@ lesson:
       expect: writes.p50(step) < 10ms
       hint: + changes the mode.
       conclude: >
-        Only {writes.p50(step)}, because the replica is in the same data center. With a replica in
-        another region, every write would pay that round trip.
+        Only {writes.p50(step)}, because the replica is in the same data center. With a replica in another
+        region, every write would pay that round trip. The lost writes on screen are from the earlier
+        failover.
       act: [{set: replication.mode semi-sync}]
     - say: >
         Does the new rule help? Kill n1 again, and restart it ten seconds later.
@@ -64,6 +65,6 @@ lesson:
       hint: K kills n1. After ten seconds, K restarts it.
       conclude: >
         This failover lost {lost_writes.failover(step)}. Every acknowledged write was on two nodes:
-        semi-synchronous replication. It doesn't protect you if both fail, or after the primary gives up
-        waiting and turns asynchronous, as MySQL does by default after 10s.
+        semi-synchronous replication. Writes are still lost if both fail, if a lagging replica is promoted,
+        or if the primary turns asynchronous, as MySQL does after waiting 10s.
       act: [{kill: n1}, {at: 10s, restart: n1}]

@@ -36,7 +36,7 @@ lesson:
         Switch to UDP. A lost packet stays lost, and no other waits for it.
       control: {transport: network.transport tcp udp}
       predict:
-        ask: Which requests succeed?
+        ask: Clients don't retry. Which requests succeed?
         choices:
           all: availability(recent) >= 100%
           all but a few percent: availability(recent) >= 80% and availability(recent) < 100%

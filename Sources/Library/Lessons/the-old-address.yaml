@@ -18,7 +18,7 @@ lesson:
         DNS sends clients to the nearest live load balancer: lb1 in the east, or lb2 in the west. Resolvers
         may cache its answer for five minutes, the time to live (TTL). Kill lb1.
       predict:
-        ask: What share of the east's requests succeeds?
+        ask: What share of the east's requests succeeds ten seconds later?
         number: {metric: "availability(east, recent)", tolerance: 10%}
       goal:
         lb1 is dead: faults(step) >= 1 and faults.active = 1

@@ -18,7 +18,7 @@ lesson:
   steps:
     - say: >
         A newspaper's origin is in Oslo, 150ms from Sydney. Everybody reads the same hundred pages. Let an
-        edge server in Sydney cache them for a minute.
+        edge server in each city cache them for a minute.
       control: {CDN TTL: path.cdn.ttl 1ms 60s}
       predict:
         ask: What is the median latency in Sydney then?
@@ -35,7 +35,7 @@ lesson:
     - say: >
         Take Oslo down, with the whole origin.
       predict:
-        ask: What share of Sydney's requests still succeeds?
+        ask: What share of Sydney's requests succeeds a few seconds later?
         number: {metric: "availability(sydney, recent)", tolerance: 10%}
       goal:
         Oslo is down: nodes.up = 0

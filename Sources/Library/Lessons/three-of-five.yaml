@@ -15,7 +15,7 @@ lesson:
         Five nodes run Raft: they elect a leader, and a write commits once a majority has it. Kill
         two.
       predict:
-        ask: What share of requests succeeds?
+        ask: What share of requests succeeds a few seconds later?
         number: {metric: availability(recent), tolerance: 10%}
       goal:
         two are dead: nodes.up = 3

@@ -43,6 +43,6 @@ lesson:
       for: 3s
       hint: + turns the breaker on.
       conclude: >
-        Hardly any call reaches service3 now. Clients get their error at once, and the service has room
-        to recover. Now and then, one call probes it. This is a circuit breaker.
+        Hardly any call reaches any of the services now. Clients get their error at once, and service3 has
+        room to recover. Now and then, one call probes it. This is a circuit breaker.
       act: [{set: path.services.breaker true}]

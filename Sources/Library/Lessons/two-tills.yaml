@@ -19,7 +19,7 @@ lesson:
         Each region has a leader, which acknowledges a write alone and then sends its log to the other. You are
         the network. Write in the west and in the east, then select and deliver both logs.
       predict:
-        ask: What is left?
+        ask: Both write the same key. What is left?
         choices:
           both writes: lost_writes.conflict(step) = 0
           only one of them: lost_writes.conflict(step) > 0

@@ -55,9 +55,9 @@ lesson:
       expect: stale_reads > 0 and not linearizable and availability(west, recent) < 10%
       hint: n4 is selected, and K kills it. The arrow keys select n5.
       conclude: >
-        It looked like AP: each region had its own quorum, and served stale reads. But n6 is alive and
-        refuses, so the west gets {availability(west, recent)}. At ONE or LOCAL_ONE it would answer
-        alone. You choose per request.
+        It looked like AP: each region had its own quorum, with stale reads and overwritten writes. But n6
+        is alive and refuses: the west gets {availability(west, recent)}. At ONE or LOCAL_ONE it would
+        answer alone. You choose per request.
       act: [{kill: n4}, {kill: n5}]
     - say: >
         PostgreSQL with a primary in the east and two replicas (standbys). All reads go to the primary,
