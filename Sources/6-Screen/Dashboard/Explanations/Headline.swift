@@ -19,7 +19,11 @@ struct Headline {
     let results = results
     let wordings =
       states.flatMap { state in results.map { .strong(state + ". ") + $0 } } + results
-    return wordings.first { $0.columns <= width } ?? wordings.last!
+    if let fitting = wordings.first(where: { $0.columns <= width }) { return fitting }
+    guard !scene.isMeasuring, let largest = diagnosis.harms.max(by: { $0.share < $1.share }) else {
+      return wordings.last!
+    }
+    return Self.sentences([largest]).last!
   }
 
   /// The state of the cluster, in wordings from long to short.

@@ -45,12 +45,15 @@ enum SubjectHosts: Panel {
     // A narrow panel shows the metrics below the servers instead of beside them. The last metric,
     // time per request, is always omitted, because it matters only for tiers on the clients'
     // request path.
-    let (x, top) = canvas.width >= 70 ? (35, 1) : (10, hosts.count + 1)
-    var metrics = tier.definitions.dropLast().map { metric in
+    let texts = tier.definitions.dropLast().map {
+      $0.value(scene.simulation).map($0.unit.words) ?? "-"
+    }
+    let widest = texts.reduce(7) { max($0, $1.columns) }
+    let (x, top) = canvas.width >= 70 ? (35, 1) : (widest + 3, hosts.count + 1)
+    var metrics = zip(tier.definitions, texts).map { metric, text in
       let meaning = String(metric.meaning.prefix { $0 != "," && $0 != ";" })
-      let value = metric.value(scene.simulation)
       return (
-        text: value.map(metric.unit.words) ?? "-", isZero: value ?? 0 == 0,
+        text: text, isZero: metric.value(scene.simulation) ?? 0 == 0,
         lines: TextWrap.lines(meaning, width: max(8, canvas.width - x))
       )
     }
