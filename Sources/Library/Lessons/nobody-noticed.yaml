@@ -77,7 +77,7 @@ lesson:
       expect: stale_reads(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        The two nodes serve old values until hinted handoff catches them up. Meanwhile, their writes replace
-        values that they never saw: the lost writes. With R+W > N, every read would also ask a fresh replica.
+        The two nodes serve old values until hinted handoff catches them up. With R+W > N, every read would also
+        ask a fresh replica. Writes get lost for another reason: last-write-wins replaces values unseen.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

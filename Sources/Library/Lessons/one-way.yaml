@@ -33,6 +33,7 @@ lesson:
         The west hears no leader, and keeps calling elections. Each call arrives and deposes a healthy
         leader: {elections(step)} elections, during which the east's requests fail. A clean partition would
         have spared the east. Raft's pre-vote extension prevents this.
+      diagram: election
       act: [{partition: one-way}]
       instead:
         a clean partition: [{partition: halves}]

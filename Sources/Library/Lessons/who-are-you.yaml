@@ -14,16 +14,16 @@ lesson:
   review: [Web Tier, Load Balancer]
   steps:
     - say: >
-        Each of {sessions.kept} users has a session on one of four web servers, and is always routed
+        Each user has a session on one of four web servers, and is always routed
         there: sticky sessions. Kill one web server.
       predict:
-        ask: How many of them must log in again?
+        ask: How many users must log in again?
         choices:
           nobody: sessions.logged_out(step) = 0
           about a quarter: sessions.logged_out(step) > 0 and sessions.logged_out(step) < 400
           all of them: sessions.logged_out(step) >= 400
       goal:
-        "three servers are in use, now {web.used}": web.used = 3
+        "one is out of rotation: {web.used} in use": web.used = 3
       for: 8s
       expect: sessions.logged_out(step) > 0
       hint: K kills web2.
