@@ -116,7 +116,8 @@ import Testing
     let action = try ActionGrammar.parse(fault)
     var study = RiskStudy(origin, actions: [action])
     while study.advance(events: .max) {}
-    let effect = try #require(study.risks[0].cost).effect
+    let cost = try #require(study.risks[0].cost)
+    let effect = cost.effect
     // The run goes on until the requests of the observed period have timed out.
     let end = 5 + max(45, configuration.settings.settleLimit.seconds)
     let history = try ExportedHistory(
@@ -145,7 +146,11 @@ import Testing
         #expect(abs(Double(share.1)! - percent) <= slack, "\(note): \(percent)")
       }
     }
-    check(row.1, in: from..<until)
+    // The share of stale reads goes on changing during a partition, and a row has only the part that
+    // its what-if run has seen.
+    let seen = max(from + 2, 5 + cost.span.seconds)
+    let isDrifting = row.2 == "are stale" && row.4 == "on" && action.isPartition
+    check(row.1, in: from..<(isDrifting ? seen : until))
     if let rest = row.5 {
       check(rest, in: until..<end)
     } else if until + 2 < end {
