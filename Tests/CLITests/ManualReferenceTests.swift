@@ -20,6 +20,13 @@ struct ManualReferenceTests {
   @Test(arguments: ["dial", "dials", "guarantee", "guarantees"])
   func explain_knowsAFeatureByItsName(_ name: String) { #expect(Topic.find(name) != nil) }
 
+  @Test func help_ofEveryCommand_fitsEightyColumns() {
+    for command in Program.commands {
+      let lines = HelpText.text(command, among: Program.commands).split(separator: "\n")
+      #expect(lines.filter { $0.count > 80 } == [], "\(command.name)")
+    }
+  }
+
   @Test func enginesPage_listsEverythingThatVoidsAGuarantee() throws {
     let reasons = (GuaranteeExample.engineRows + GuaranteeExample.hazardRows).map(\.last)
     for hazard in Hazard.allCases { #expect(reasons.contains(hazard.reason), "\(hazard)") }

@@ -25,11 +25,11 @@ extension Command {
     "Replays a request trace to compare eviction policies with the optimal policy",
     options: [.policies, .sizes, .column, .hostField, .statusField, .fill, .bits, .textOrJSON],
     notes: """
-      TRACE is a file with one key per line, or - for standard input. It can also be the output of
-      `redis-cli monitor`, a web server's access log, or a table such as CSV or psql output
-      (--column selects the key column, or a nested JSON field such as request.uri). The fields of
-      an access log count from 1, and a text in quotes, brackets or braces is one field. Empty lines
-      and spaces around keys are ignored. Every object has size 1. If the trace names operations,
+      TRACE is a file with one key per line, or - for standard input. It can also be the output of \
+      `redis-cli monitor`, a web server's access log, or a table such as CSV or psql output \
+      (--column selects the key column, or a nested JSON field such as request.uri). The fields of \
+      an access log count from 1, and a text in quotes, brackets or braces is one field. Empty lines \
+      and spaces around keys are ignored. Every object has size 1. If the trace names operations, \
       only reads count toward the hit ratio; writes store their key, and deletions remove it.
       Otherwise every request is a read that fills the cache on a miss. Policies:
       \(ComparedPolicy.all.map { "  \($0.name): \($0.meaning)" }.joined(separator: "\n"))

@@ -33,15 +33,15 @@ extension Command {
     "Checks the consistency of a history from a database test or `clustertop run`",
     options: [.model, .initial, .failedCas, .nilRead, .limit, .level, .textOrJSON],
     notes: """
-      HISTORY is a file, or - for standard input: history.edn, history.txt or jepsen.log from Jepsen
-      or Maelstrom, EDN from Knossos or Elle, a Porcupine log, or JSON from `clustertop run
-      --history`. `clustertop explain histories` shows all formats. Transactional histories (`:f
-      :txn`, which append to lists or write registers) are checked for isolation instead, using
+      HISTORY is a file, or - for standard input: history.edn, history.txt or jepsen.log from Jepsen \
+      or Maelstrom, EDN from Knossos or Elle, a Porcupine log, or JSON from `clustertop run \
+      --history`. `clustertop explain histories` shows all formats. Transactional histories (`:f \
+      :txn`, which append to lists or write registers) are checked for isolation instead, using \
       Elle's anomalies.
-      Operations are ordered by :index, or by line number if there is none. JSON histories are
-      ordered by time. If line order and time order disagree, a violation is reported only if both
+      Operations are ordered by :index, or by line number if there is none. JSON histories are \
+      ordered by time. If line order and time order disagree, a violation is reported only if both \
       orders show one.
-      The exit code is 0 if every check passes, 1 if a violation is found, and 2 if the result is
+      The exit code is 0 if every check passes, 1 if a violation is found, and 2 if the result is \
       unknown or the history can't be read. A note warns if no operation of some kind succeeded.
       """,
     run: { arguments throws(Failure) in try CheckCommand(arguments).run() })

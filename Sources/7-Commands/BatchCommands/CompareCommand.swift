@@ -24,12 +24,12 @@ extension Command {
     "Runs a scenario with different settings and compares the results",
     options: [.set, .vs, .vary, .length, .seed, .textJSONOrTable],
     notes: """
-      With --vs, two runs are compared on every metric. --set changes settings in the first (left)
+      With --vs, two runs are compared on every metric. --set changes settings in the first (left) \
       run, and --vs changes them in the second (right) run. Other settings come from the scenario.
       Each difference is the second run's value minus the first run's.
       With --vary, there is a column for each value, such as
-      `--vary storage.engine=leaderless,primary-replica,multi-primary,raft`, and a row for each of
-      the most important metrics; --format json has all of them. If --vary is given several times,
+      `--vary storage.engine=leaderless,primary-replica,multi-primary,raft`, and a row for each of \
+      the most important metrics; --format json has all of them. If --vary is given several times, \
       every combination is run, and --set applies to all of them.
       """,
     run: { arguments throws(Failure) in

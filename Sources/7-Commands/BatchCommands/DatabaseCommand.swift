@@ -15,13 +15,13 @@ extension Command {
     "Shows what database queries cost, and what data is lost in a power failure",
     options: [.failures, .textOrJSON],
     notes: """
-      This command runs SQLite on a simulated disk. A random page access takes 100µs, a sequential
+      This command runs SQLite on a simulated disk. A random page access takes 100µs, a sequential \
       one takes 10µs, and an fsync takes 1ms. The page cache holds 50 pages.
 
       WHAT is one of these:
 
-      queries     query plan, pages read and latency of four social network queries: on plain
-                  tables, with an index, and with a materialized feed for each user
+      queries     query plan, pages read and latency of four social network queries: on plain \
+      tables, with an index, and with a materialized feed for each user
       durability  bank transfers lost in a power failure, for each journal and sync setting
       storage     B-tree size and depth, cache and index costs, and a comparison with an LSM tree
       shapes      query costs in relational, key-value, document, column and graph data models

@@ -18,11 +18,11 @@ extension Command {
     "Shows which change would help most, with its capacity, price and catch",
     options: [.changeTime, .seed, .set, .textOrJSON],
     notes: """
-      Repairs, free settings and ways to add or resize machines are each tried in a what-if
-      run. Its capacity is the highest request rate at which the scenario's availability and
-      latency objectives hold and no queue keeps growing. Without such objectives, 99% of requests
-      must succeed with a p99 of at most 400ms. The cheapest change that meets the demand is listed
-      first. If no single change meets the demand, pairs are tried. A system with three times the
+      Repairs, free settings and ways to add or resize machines are each tried in a what-if \
+      run. Its capacity is the highest request rate at which the scenario's availability and \
+      latency objectives hold and no queue keeps growing. Without such objectives, 99% of requests \
+      must succeed with a p99 of at most 400ms. The cheapest change that meets the demand is listed \
+      first. If no single change meets the demand, pairs are tried. A system with three times the \
       capacity that it needs is offered savings instead.
       Scenario actions that are scheduled after the --at time are skipped.
       """,

@@ -13,10 +13,10 @@ extension Command {
     "Shows which anomalies PostgreSQL and MySQL prevent at each isolation level",
     options: [.isolationLevel, .textOrJSON],
     notes: """
-      This models PostgreSQL 15 and MySQL 8.4. (Before 8.0.29, MySQL had more deadlocks at its
-      serializable level.) Without FILE, it tries ten anomalies at every level and prints which can
+      This models PostgreSQL 15 and MySQL 8.4. (Before 8.0.29, MySQL had more deadlocks at its \
+      serializable level.) Without FILE, it tries ten anomalies at every level and prints which can \
       happen.
-      FILE (or - for standard input) is a transaction schedule: the initial rows as KEY=VALUE,
+      FILE (or - for standard input) is a transaction schedule: the initial rows as KEY=VALUE, \
       then one step per line:
 
         rows 1=10 2=20

@@ -58,9 +58,9 @@ extension Command {
       To answer the first two questions automatically, pipe in your database's status output:
       \(PastedCluster.commands.map { "  \($0) | clustertop new" }.joined(separator: "\n"))
       If nothing is piped in and NAME is a file with such output, that file is read.
-      Options add to such output, and win where they contradict it. With --nodes, a pipe has three
+      Options add to such output, and win where they contradict it. With --nodes, a pipe has three \
       seconds to deliver. The scenario lists what was assumed, and reports repeat that list.
-      Save the output as FILE and run `clustertop FILE`. You can also press `O` on the dashboard to
+      Save the output as FILE and run `clustertop FILE`. You can also press `O` on the dashboard to \
       answer the same questions and see which failures would hurt the cluster most.
       """,
     run: { arguments throws(Failure) in

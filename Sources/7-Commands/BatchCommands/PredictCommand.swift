@@ -28,9 +28,9 @@ extension Command {
       .replicaCount, .readQuorum, .writeQuorum, .latency, .times, .trials, .seed, .textOrJSON,
     ],
     notes: """
-      The model is WARS (Bailis et al., Probabilistically Bounded Staleness, VLDB 2012). It assumes
-      one write followed by one read, each sent to all N replicas by a coordinator that is not a
-      replica. Each replica has four independent one-way delays: write, acknowledgment, read and
+      The model is WARS (Bailis et al., Probabilistically Bounded Staleness, VLDB 2012). It assumes \
+      one write followed by one read, each sent to all N replicas by a coordinator that is not a \
+      replica. Each replica has four independent one-way delays: write, acknowledgment, read and \
       response. Read repair, hinted handoff and failures are not modeled.
       --latency accepts one of these models, which are based on production measurements:
       \(PublishedFit.allCases.map { "  \($0.rawValue): \($0.about)" }.joined(separator: "\n"))

@@ -45,18 +45,18 @@ extension Command {
       \(PlacementScheme.allCases.map { "  \($0): \($0.meaning)" }.joined(separator: "\n"))
       \(ProductPlacement.allCases.map { "  \($0.rawValue): \($0.meaning)" }.joined(separator: "\n"))
       libmemcached leaves the port 11211 out of a server's name, and so does ketama with --hash md5.
-      A key's token (its position on the ring) is the first 8 bytes of its SHA-1 hash. For
+      A key's token (its position on the ring) is the first 8 bytes of its SHA-1 hash. For \
       virtual node i of NODE, the string NODE#i is hashed instead.
-      Nodes can also be written as in twemproxy (host:port:weight) or come from a file: either
+      Nodes can also be written as in twemproxy (host:port:weight) or come from a file: either \
       nutcracker.yml, which also sets how keys are placed, or a list with one node per line.
       Keys are UTF-8 and compared by their bytes. Empty lines and spaces around keys are ignored.
-      The --keys file can also be a table; --column selects its key column. All keys are validated
-      before anything is printed. With --keys, --format json prints one line per key, such as
-      {"key": "...", "owners": ["n2", "n3", "n1"]}. With --join or --leave, each line also has
+      The --keys file can also be a table; --column selects its key column. All keys are validated \
+      before anything is printed. With --keys, --format json prints one line per key, such as \
+      {"key": "...", "owners": ["n2", "n3", "n1"]}. With --join or --leave, each line also has \
       "owners_after", and the last line has "moves".
       Without --keys, moves are counted over \
       \(NumberFormat.count(RingCommand.sampleSize)) generated keys.
-      --bound uses consistent hashing with bounded loads (Mirrokni et al.) and counts a repeated key
+      --bound uses consistent hashing with bounded loads (Mirrokni et al.) and counts a repeated key \
       once. Without --bound, a key is counted every time it appears.
       """,
     run: { arguments throws(Failure) in

@@ -28,14 +28,14 @@ extension Command {
       .failure, .sequences, .orders, .failureTime, .failureDuration, .seed, .set, .textOrJSON,
     ],
     notes: """
-      Each failure in the dashboard's fault menu (`x`) is injected into every node, zone, data
-      center, cache and tier, each in a separate run. Failed requests, stale reads and lost writes
-      are counted relative to a baseline run without the failure. Each run continues until the
-      cluster is stable, to measure the recovery time and to tell which writes are lost. A network
-      fault is also healed, to count the writes that are then overwritten. Lasting outages come
-      first, then lost writes, then pauses. Failures that cost the same share a row of the text,
+      Each failure in the dashboard's fault menu (`x`) is injected into every node, zone, data \
+      center, cache and tier, each in a separate run. Failed requests, stale reads and lost writes \
+      are counted relative to a baseline run without the failure. Each run continues until the \
+      cluster is stable, to measure the recovery time and to tell which writes are lost. A network \
+      fault is also healed, to count the writes that are then overwritten. Lasting outages come \
+      first, then lost writes, then pauses. Failures that cost the same share a row of the text, \
       but not of the JSON. The scenario's own actions run only if they are scheduled before --at.
-      With --sequences, it also tries series of crashes and partitions, then series with one wiped
+      With --sequences, it also tries series of crashes and partitions, then series with one wiped \
       disk or a power failure, and prints the shortest harmful one as a scenario.
       With --orders, it counts the orders that are not linearizable, and prints the shortest.
       The exit code is 1 if any single failure makes the scenario miss an objective.

@@ -28,10 +28,10 @@ extension Command {
     options: [.length, .seed, .set, .textOrJSON, .history, .events, .metrics, .trace],
     notes: """
       SCENARIO is a file, - for standard input, or a name from `clustertop scenarios`.
-      Regular files are written atomically; pipes and devices are written during the run. If FILE
-      is `-` or /dev/stdout, that output is printed instead of the report. Only one option can use
+      Regular files are written atomically; pipes and devices are written during the run. If FILE \
+      is `-` or /dev/stdout, that output is printed instead of the report. Only one option can use \
       standard output. For a file named `-`, write `./-`.
-      The exit code is 1 if the scenario misses an objective. Objectives are checked when the
+      The exit code is 1 if the scenario misses an objective. Objectives are checked when the \
       scenario ends. If --for stops the run earlier, unmet objectives are reported as "not judged".
       """,
     run: { arguments throws(Failure) in try RunCommand(arguments).run() })

@@ -7,7 +7,7 @@ extension Command {
     options: [],
     notes: """
       With the schema, an editor completes and explains fields, and marks mistakes as you type.
-      Save it with `clustertop schema > clustertop.schema.json`. Then, if your editor uses the YAML
+      Save it with `clustertop schema > clustertop.schema.json`. Then, if your editor uses the YAML \
       language server, begin each file with this line:
         # yaml-language-server: $schema=clustertop.schema.json
       """,

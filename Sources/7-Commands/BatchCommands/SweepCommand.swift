@@ -19,8 +19,8 @@ extension Command {
     "Runs a scenario across seeds and settings, and prints the results as JSON Lines",
     options: [.seeds, .vary, .set, .length, .jobs, .shard],
     notes: """
-      Each run prints one line of JSON. The last lines give each metric's mean and confidence
-      interval. The order of the lines doesn't depend on --jobs. With --shard, the output ends with
+      Each run prints one line of JSON. The last lines give each metric's mean and confidence \
+      interval. The order of the lines doesn't depend on --jobs. With --shard, the output ends with \
       a line that `clustertop merge` needs.
       The exit code is 1 if a run missed an objective.
       """,

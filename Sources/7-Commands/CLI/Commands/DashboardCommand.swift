@@ -74,7 +74,7 @@ extension Command {
     "lesson", operands: "[ID]", count: 0...1, "Opens a lesson or the lesson menu",
     options: screenOptions,
     notes: """
-      ID is a lesson name from `clustertop lessons`, a lesson file, a folder of them, or a learning
+      ID is a lesson name from `clustertop lessons`, a lesson file, a folder of them, or a learning \
       path (cap, instruments, interview, on-call, break-it or classics).
       """,
     run: { arguments throws(Failure) in

@@ -19,7 +19,7 @@ extension Command {
     "Lists the lessons and your progress; --notes prints a cheat sheet",
     options: [.textOrJSON, .notes, .newLesson],
     notes: """
-      PATH is a learning path, such as cap or interview. Without it, --notes takes the path on which
+      PATH is a learning path, such as cap or interview. Without it, --notes takes the path on which \
       you have finished the most lessons.
       Your own lessons are the files with a `lesson` section in ~/.config/clustertop, or in FOLDER.
       """,

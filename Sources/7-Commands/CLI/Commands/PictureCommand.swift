@@ -26,10 +26,12 @@ extension Command {
       .pictureSize, .pictureTime, .pictureKeys, .pictureFrames, .theme, .pictureForm, .seed, .set,
     ],
     notes: """
-      The screenshot is written to stdout: clustertop picture --keys "+15 P Enter +15" > split.svg
-      SCENARIO can also be a lesson: clustertop picture reload --keys "Enter B +25"
+      The screenshot is written to stdout. SCENARIO can also be a lesson, and --every makes an \
+      animation:
+        clustertop picture --keys "+15 P Enter +15" > split.svg
+        clustertop picture reload --keys "Enter B +25" > lesson.svg
+        clustertop picture --every 500ms --keys "+4 P Enter +8 U +6" > split.svg
       If --keys has no +N wait, the keys are pressed halfway between the start and the --at time.
-      An animation: clustertop picture --every 500ms --keys "+4 P Enter +8 U +6" > split.svg
       """,
     run: { arguments throws(Failure) in try takePicture(arguments) })
 

@@ -19,8 +19,8 @@ extension Command {
       .plain, .film,
     ],
     notes: """
-      To save a recording, press R on the dashboard or use --record FILE. With --headless, the exit
-      code is 1 if the final state hash differs from the recorded one, and `--metrics -` prints the
+      To save a recording, press R on the dashboard or use --record FILE. With --headless, the exit \
+      code is 1 if the final state hash differs from the recorded one, and `--metrics -` prints the \
       metrics instead of the report.
       """,
     run: { arguments throws(Failure) in

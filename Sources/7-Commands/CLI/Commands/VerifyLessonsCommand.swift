@@ -16,17 +16,17 @@ extension Command {
     "Tests that lessons can be solved and that review statements match measurements",
     options: [.timings],
     notes: """
-      Without an ID, all built-in lessons and review statements are tested. Measurements over
+      Without an ID, all built-in lessons and review statements are tested. Measurements over \
       several seeds are printed as median [lowest .. highest].
-      In each lesson step, the solution must reach the goal and wrong actions must not. Each
+      In each lesson step, the solution must reach the goal and wrong actions must not. Each \
       shortcut in the dashboard's footer is pressed before the solution, and also instead of it.
-      The solution is also tried after a 40s wait. A prediction question gets a warning if it is
+      The solution is also tried after a 40s wait. A prediction question gets a warning if it is \
       trivial or can't be answered reliably.
-      A kill, a read or a write is also tried on every other node, which must not change a graded
+      A kill, a read or a write is also tried on every other node, which must not change a graded \
       answer, and a design must not pass with its starting values. Every set of `numbers` is tested.
-      Each lesson is then played with the keys pressed at other moments, which must not change a
-      graded answer. The two runs that a review statement compares must differ in at most one way,
-      unless its `varies` field lists the differences. In your own files, all checks from the
+      Each lesson is then played with the keys pressed at other moments, which must not change a \
+      graded answer. The two runs that a review statement compares must differ in at most one way, \
+      unless its `varies` field lists the differences. In your own files, all checks from the \
       other nodes on only warn. The exit code is 1 if a lesson or review statement fails.
       """,
     run: { arguments throws(Failure) in

@@ -7,8 +7,8 @@ public struct Command: Sendable {
   let operandCount: ClosedRange<Int>
   public let summary: String
   public let options: [Option]
-  /// Help text that follows the options.
-  public var notes: String { makeNotes() }
+  /// Help text that follows the options. Each of its paragraphs is written as one line.
+  public var notes: String { HelpText.wrapped(makeNotes()) }
   /// Notes can list a catalog, which most runs of the program need not read.
   private let makeNotes: @Sendable () -> String
   public let run: @Sendable (Arguments) throws(Failure) -> Int32

@@ -9,7 +9,23 @@ public enum HelpText {
     text += "\nOptions:\n"
     text += table(command.options.map { ([$0.usage], $0.meaning) })
     if !command.notes.isEmpty { text += "\n\(command.notes)\n" }
-    return text
+    return wrapped(text)
+  }
+
+  /// Breaks the lines that are too long for a terminal of 80 columns. A row of a table continues
+  /// below its last column:
+  ///
+  ///     --history FILE  write every operation as a line
+  ///                     of JSON
+  static func wrapped(_ text: String) -> String {
+    let width = 80
+    return text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+      guard String(line).columns > width else { return String(line) }
+      let head = String(line.prefixMatch(of: /.*\s\s/)?.output ?? "")
+      let indent = String(repeating: " ", count: head == "  " ? 4 : head.columns)
+      let rest = String(line.dropFirst(head.count)).wrapped(width: width - indent.count)
+      return head + rest.joined(separator: "\n" + indent)
+    }.joined(separator: "\n")
   }
 
   /// Returns the command and option lists of `clustertop --help`, which must fit an 80x24 screen.

@@ -8,7 +8,7 @@ extension Command {
     "swarm", "Simulates random settings and faults, heals the faults, and checks invariants",
     options: [.seeds, .jobs],
     notes: """
-      Each seed produces one run. A run that violates an invariant is shrunk and printed as a
+      Each seed produces one run. A run that violates an invariant is shrunk and printed as a \
       scenario file, and the exit code is 1. `swift run Trials` offers more randomized tests.
       """,
     run: { arguments throws(Failure) in
