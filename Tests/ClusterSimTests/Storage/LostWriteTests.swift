@@ -227,4 +227,24 @@ import Testing
     sim.run(seconds: 2)
     #expect(sim.metrics.outcomes.totalCauses.map(\.cause.kind) == [.lostWrite])
   }
+
+  /// The disk is wiped at every moment of a write, also while its acknowledgment is under way.
+  @Test func loneNode_losesNoWriteInAFailover() throws {
+    var causes: [LostWrite.Cause] = []
+    for microseconds in stride(from: 0.0, to: 5000, by: 100) {
+      var sim = try Clusters.local(
+        nodes: 1,
+        [
+          "storage.engine": "primary-replica", "storage.n": "1", "storage.r": "1", "storage.w": "1",
+          "cache.enabled": "false", "workload.rate": "0",
+        ])
+      sim.run(seconds: 1)
+      try sim.inject(.write(key: "a", via: nil))
+      sim.run(seconds: microseconds / 1e6)
+      try sim.inject(.wipe(host: "n1"))
+      sim.run(seconds: 1)
+      causes += sim.lostWrites.latest.map(\.cause)
+    }
+    #expect(Set(causes) == [.wiped])
+  }
 }

@@ -17,6 +17,8 @@ struct WriteAudit {
   var continuation: GroupLogs.Continuation?
   /// Why some writes are in no log. They are not lost for as long as a message carries them.
   private(set) var doubt: LostWrite.Cause?
+  /// Why a log last lost entries. It is the fate of a write whose acknowledgment was still under way.
+  private(set) var lastLoss = LostWrite.Cause.failover
 
   var isFull: Bool { writes.count == BoundedRecord.unreplicatedWrites.limit }
 
@@ -24,7 +26,7 @@ struct WriteAudit {
 
   mutating func followInDoubt(_ write: LoggedWrite) {
     writes.append(write)
-    doubt = doubt ?? .failover
+    doubt = doubt ?? lastLoss
   }
 
   /// Stops following the oldest writes for as long as they are safe.
@@ -84,6 +86,7 @@ struct WriteAudit {
     var kept = ArraySlice<LoggedWrite>()
     var gone: [LoggedWrite] = []
     doubt = nil
+    lastLoss = cause
     for write in writes {
       if let held = logs.place(of: write, retries) {
         kept.append(held)

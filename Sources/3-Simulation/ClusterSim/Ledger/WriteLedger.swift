@@ -364,7 +364,7 @@ package struct WriteLedger {
     }
     guard let held = logs.place(of: write, retries) else {
       if isShipped() { return audits[group].followInDoubt(write) }
-      return enterUnlogged([audits[group].loss(of: write, .failover, logs)], group)
+      return enterUnlogged([audits[group].loss(of: write, audits[group].lastLoss, logs)], group)
     }
     audits[group].follow(held)
     if let stranded = audits[group].stranded(held, logs, retries) { lost.append(stranded) }
