@@ -130,7 +130,7 @@ import Testing
     guard
       let row = effect.wholeMatch(
         of:
-          /(.*?) (fail or wait|fail|wait|are stale|take over 100ms) (?:for|from (\S+)) ?(?:to )?(on|[\d.]+m?s)(?:, then (.*))?/
+          /(.*?) (fail or wait|fail|wait|are stale|take over 100ms) (?:for|from (\S+)) ?(?:to )?(?:at least )?(on|[\d.]+m?s)(?:, then (.*))?/
       )
     else {
       #expect(harm("reads", 5..<end) < 1 && harm("writes", 5..<end) < 1, note)
@@ -146,13 +146,11 @@ import Testing
         #expect(abs(Double(share.1)! - percent) <= slack, "\(note): \(percent)")
       }
     }
-    // The share of stale reads goes on changing during a partition, and a row has only the part that
-    // its what-if run has seen.
-    let seen = max(from + 2, 5 + cost.span.seconds)
-    let isDrifting = row.2 == "are stale" && row.4 == "on" && action.isPartition
-    check(row.1, in: from..<(isDrifting ? seen : until))
+    check(row.1, in: from..<until)
     if let rest = row.5 {
       check(rest, in: until..<end)
+    } else if effect.contains("at least") {
+      #expect(history.percent(row.2, of: "reads", in: until..<end + 1) > 1.5, note)
     } else if until + 2 < end {
       #expect(history.percent(row.2, of: "requests", in: until + 2..<end) < 1.5, note)
     }

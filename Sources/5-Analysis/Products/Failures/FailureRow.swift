@@ -126,7 +126,7 @@ extension Array {
   /// Sorts by the severity of each element's failure. Equal ones keep their order, and those that
   /// have not been measured come last.
   public func worstFirst(_ risk: (Element) -> Risk?) -> [Element] {
-    let severities = map { risk($0)?.cost?.severity ?? (-1, 0, .zero, 0) }
+    let severities = map { risk($0)?.cost?.severity ?? (-1, 0, .zero, 0, 0) }
     return indices.sorted {
       severities[$0] == severities[$1] ? $0 < $1 : severities[$0] > severities[$1]
     }.map { self[$0] }
@@ -142,6 +142,7 @@ extension Risk.Cost {
     let (own, others) = (settlement, other.settlement)
     return (recoveryTime == nil) == (other.recoveryTime == nil) && own.staysDown == others.staysDown
       && hidesNewWrites == other.hidesNewWrites && losesAllData == other.losesAllData
+      && abs(worstShare - other.worstShare) <= 0.1
       && areClose(own.lastingShare, others.lastingShare, slack: 0.02)
       && areClose(recoveryTime?.seconds ?? 0, other.recoveryTime?.seconds ?? 0, slack: 0.5)
       && areClose(Double(max(0, loss.writes)), Double(max(0, other.loss.writes)), slack: 3)

@@ -86,12 +86,14 @@ public struct Risk: Equatable, Sendable {
         / Double(max(1, clients.total))
     }
 
-    /// A sort key that compares lasting outages first, then lost writes, then the recovery time, and
-    /// finally `harm`.
-    public var severity: (Double, Int, SimDuration, Double) {
+    public var worstShare: Double { worstHarm?.harms[0].share ?? 0 }
+
+    /// A sort key that compares lasting outages first, then lost writes, then the recovery time, then
+    /// `harm`, and finally the share of the worst harm, which may be mere slowness.
+    public var severity: (Double, Int, SimDuration, Double, Double) {
       (
         settlement.staysDown ? settlement.lastingShare : 0, max(0, loss.writes),
-        recoveryTime ?? .seconds(1), harm
+        recoveryTime ?? .seconds(1), harm, worstShare
       )
     }
   }

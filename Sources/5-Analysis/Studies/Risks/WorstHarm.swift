@@ -10,6 +10,8 @@ public struct WorstHarm: Equatable, Sendable {
   /// The time since the failure. `until` is nil if the harm lasts as long as it was observed.
   public let from: SimDuration
   public let until: SimDuration?
+  /// The time for which the requests were observed.
+  private let observed: SimDuration
   /// The smaller share that remains after `until`, if it does.
   public let remainder: Harm?
 
@@ -31,12 +33,17 @@ public struct WorstHarm: Equatable, Sendable {
       case .slow: "take over \(Outcomes.slowAfter)"
       }
     let start = from < .seconds(1) ? nil : NumberFormat.duration(seconds: from.seconds)
-    guard let until else { return "\(verb) from \(start ?? "then") on" }
+    let period = "\(verb) \(start.map { "from \($0) to" } ?? "for") "
+    guard let until else {
+      // Replicas that can't reach each other differ on ever more keys, so that share doesn't hold.
+      return kind == .stale
+        ? period + "at least " + NumberFormat.duration(seconds: observed.seconds)
+        : "\(verb) from \(start ?? "then") on"
+    }
     let rest = remainder.map {
       ", then " + ($0.requests == harms[0].requests ? NumberFormat.percent($0.share) : $0.subject)
     }
-    return "\(verb) \(start.map { "from \($0) to" } ?? "for") "
-      + NumberFormat.duration(seconds: until.seconds) + (rest ?? "")
+    return period + NumberFormat.duration(seconds: until.seconds) + (rest ?? "")
   }
 }
 
@@ -91,6 +98,7 @@ extension WorstHarm {
         kind == .failedOrWaited
           && 20 * judged[keyPath: $0.count] >= 19 * judged[keyPath: kind.count]
       } ?? kind
+    observed = OutcomeRecord.slice * slices.count
     from = OutcomeRecord.slice * range.lowerBound
     until = isLasting ? nil : OutcomeRecord.slice * range.upperBound
     let after = range.upperBound..<slices.count
