@@ -71,6 +71,22 @@ extension ActionCost {
     #expect(!cost.changesFailures && abs(cost.actual.stale - cost.baseline.stale) <= 5)
   }
 
+  /// During an overload, any small change shifts hundreds of failures. That is noise, not a cost.
+  @Test func harmlessChangeDuringAnOverload_costsNothing() throws {
+    var charged = 0
+    for seed in 1...10 as ClosedRange<UInt64> {
+      var harness = try Harness(seed: seed)
+      try harness.act(5, .burst(factor: 3, length: .seconds(30)))
+      // A microsecond of delay is harmless, but it changes which requests find the queues full.
+      try harness.act(8, .fault(verb: "delay", host: "n3", amounts: [.time(.microseconds(1))]))
+      harness.run(until: 20)
+      let cost = harness.counterfactuals.costs[1]
+      #expect(cost.baseline.failed > 100)
+      if cost.changesFailures { charged += 1 }
+    }
+    #expect(charged <= 1)
+  }
+
   /// What the opposite CAP settings saved is still reported after the partition has healed.
   @Test func oppositeCAPSettings_stayCompared_afterTheHeal() throws {
     var harness = try Harness()

@@ -27,7 +27,9 @@ struct SteadyWorkTests {
         _ = counterfactuals.run(&sim, until: .second(second))
         while counterfactuals.isBehind { _ = counterfactuals.advance(sim) }
       }
-      #expect((1...20).contains(sim.loss.failed - counterfactuals.costs[0].actual.failed + 1))
+      // A cost leaves out the last second.
+      let latest = sim.metrics.outcomes.outcomes(in: 199 * 8..<201 * 8)
+      #expect(counterfactuals.costs[0].actual.failed == sim.loss.failed - latest.failed)
       #expect(sim.loss.failed > 100 && counterfactuals.costs[0].period == 0..<199 * 8)
       return "\(counterfactuals.costs)"
     }
