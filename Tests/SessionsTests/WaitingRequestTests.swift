@@ -69,6 +69,15 @@ import Testing
       "+9", says: ["100% of requests have waited over 1s", "  0% fresh"], not: ["Healthy"])
   }
 
+  /// A third of the clients wait for a slow link, and another third have lost their only node.
+  @Test func lateRequests_haveACause_andCountAsServed() throws {
+    var screen = try ScriptedScreen(product: "cassandra", nodes: "a=1,b=1,c=1")
+    screen.expect(
+      "+4 :delay_n1_600ms +4 :kill_n2 +8", says: ["Slow responses", "No healthy server"],
+      not: [" 0% served"])
+    screen.expect("w", says: ["Served after over 1s", "n1 delayed by 600ms", " late."])
+  }
+
   /// The requests that the old leader holds will time out, although the new one answers others late.
   @Test func backlogThatWillTimeOut_isWaiting() throws {
     var screen = try ScriptedScreen(product: "etcd", nodes: "a=3")

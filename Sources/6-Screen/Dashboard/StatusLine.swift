@@ -148,6 +148,8 @@ enum StatusLine {
   private static func faults(_ scene: Scene, isBrief: Bool = false) -> Phrase {
     switch scene.situation.status {
     case .partitioned(let shape, let since):
+      let count = scene.simulation.activeFaultTimelines.count(where: \.action.isPartition)
+      guard count == 1 else { return .bold("✂ ", .failed) + .strong("\(count) partitions") }
       let seconds = scene.wholeSeconds(since: since)
       // The label of a one-way partition already ends in its adverb.
       return .bold("✂ ", .failed) + ActionRows.partitionLabel(shape, scene.simulation)

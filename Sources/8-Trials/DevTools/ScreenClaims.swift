@@ -216,7 +216,7 @@ struct ScreenClaims {
       }
       let (isCP, isAP) = (words.contains("CP"), words.contains("AP"))
       if isCP || isAP, !isPartitioned { return "CP or AP without a partition" }
-      if percent("stale") > 2, bar.contains("fails rather") { return "CP beside stale reads" }
+      if percent("stale") > 2, bar.contains("rather than answer") { return "CP beside stale reads" }
       if isCP, bar.hasPrefix(" Now "), percent("stale") > 2,
         diagnosis.staleReads.allSatisfy(\.kind.isStaleInDatabase)
       {

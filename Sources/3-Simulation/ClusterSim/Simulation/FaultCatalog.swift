@@ -186,7 +186,7 @@ public enum FaultCatalog {
       target: .host, amounts: [.time(.milliseconds(200))],
       choices: ["10ms", "50ms", "200ms", "1s"], defaultChoice: 2, undo: "heal",
       effect: .links { .delay(Int64($0[0])) },
-      label: { host, _ in "Messages to and from \(host) are delayed" },
+      label: { "\($0) delayed by \(SimDuration(nanoseconds: Int64($1)))" },
       state: { host, _ in (host, "has a slow link") }
     ),
     FaultDefinition(

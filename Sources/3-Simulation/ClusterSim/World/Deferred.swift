@@ -16,7 +16,7 @@ package struct Deferred {
   /// The reads and writes that the user issued and that have finished. Each entry has the
   /// operation's trace number and, for a read, the number of values found.
   var userResults: [(operation: UInt64, values: Int)] = []
-  /// Failed attempts and stale reads whose cause has not been determined yet.
+  /// Failed attempts, late successes and stale reads whose cause has not been determined yet.
   var symptoms: [(operation: Operation, symptom: Symptom)] = []
   /// The nodes that were just given up on, each with the Raft follower that did so. The observer is
   /// nil if failover voters decided together.
@@ -34,6 +34,8 @@ enum Symptom {
   /// be retried.
   case failed(FailureReason, FailureSite?, retry: UInt64?)
   case stale(StaleRead)
+  /// The operation succeeded, but only after `Outcomes.stallAfter`.
+  case late
   /// A read missed a write that was waiting in the message queue. `since` is when the write was
   /// queued, in nanoseconds.
   case missedQueuedWrite(since: Int64)

@@ -62,9 +62,12 @@ extension Diagnosis.Finding {
       ? "no fault or full queue was found on the request's path" : kind.summary
   }
 
-  /// Like `summary`, but says what keeps a group without a primary, if something does.
+  /// Like `summary`, but with what this cluster adds, such as what keeps a group without a primary.
   public func summary(_ simulation: Simulation) -> String {
-    obstacle(simulation)?.text ?? lostLease(simulation.settings) ?? summary
+    if kind == .cache, simulation.settings.cache.mode == .writeBack {
+      return "the latest write was still in a write-back cache, or a cache had an older value"
+    }
+    return obstacle(simulation)?.text ?? lostLease(simulation.settings) ?? summary
   }
 
   /// With a lease store, the only quorum that a request can lack is that store's.

@@ -23,6 +23,8 @@ public struct Diagnosis: Sendable {
     fileprivate let counts: [CauseCount]
     /// Whether experiments have shown that the overload is as bad without its hot key.
     fileprivate var isHotKeyCleared = false
+    /// Whether these requests succeeded in the end, after they had stalled.
+    public fileprivate(set) var isLate = false
 
     /// How many of these requests have the trait.
     public func count(with trait: Cause.Traits) -> Int {
@@ -76,6 +78,8 @@ public struct Diagnosis: Sendable {
   /// The causes of failed or stalled requests and of stale reads, most frequent first.
   public private(set) var failures: [Finding]
   public private(set) var staleReads: [Finding]
+  /// The causes of the requests that succeeded late, most frequent first.
+  public private(set) var lateRequests: [Finding]
   public private(set) var isStale: Bool
   let counts: [CauseCount]
   let faults: [FaultTimeline]
@@ -139,13 +143,21 @@ public struct Diagnosis: Sendable {
     (self.counts, self.faults) = (counts, faults)
     failures = Self.findings(counts.filter { !$0.cause.kind.isStale }, faults, tier)
     staleReads = Self.findings(counts.filter(\.cause.kind.isStale), faults, tier)
+    lateRequests = Self.findings(record.lateCauses(in: window), faults, tier)
+    for index in lateRequests.indices { lateRequests[index].isLate = true }
     isStale = outcomes.staleShare ?? 0 >= Self.staleThreshold
   }
 
-  /// How many of the requests attributed to this cause came from the given location's clients.
-  public func count(of finding: Finding, in location: Int) -> Int {
+  /// How many of the diagnosed requests have one of a finding's causes. The finding may be that of
+  /// another period.
+  ///
+  /// - Parameter location: Counts only the requests of this location's clients.
+  public func count(of finding: Finding, in location: Int? = nil) -> Int {
     let causes = Set(finding.counts.map(\.cause))
-    return record.causes(in: window, of: location).filter { causes.contains($0.cause) }.total
+    let counts =
+      finding.isLate
+      ? record.lateCauses(in: window, of: location) : record.causes(in: window, of: location)
+    return counts.filter { causes.contains($0.cause) }.total
   }
 
   // MARK: Why
@@ -164,6 +176,11 @@ public struct Diagnosis: Sendable {
     return [failures[main], failures[0]]
   }
   public var mainStaleReads: [Finding] { isStale ? Self.leading(staleReads) : [] }
+  /// The largest cause of late requests, if they are frequent and no main failure has that cause.
+  public var mainLateRequests: [Finding] {
+    guard outcomes.share(in: .late) ?? 0 >= Self.failingThreshold else { return [] }
+    return lateRequests.prefix(1).filter { late in !mainFailures.contains { $0.kind == late.kind } }
+  }
 
   /// The faults that caused the clients' failed requests and stale reads. Those that the requests'
   /// causes name come first, followed by those that only experiments have shown to matter.
@@ -214,6 +231,7 @@ public struct Diagnosis: Sendable {
       return confirmed
     }
     (failures, staleReads) = (failures.map(confirmed), staleReads.map(confirmed))
+    lateRequests = lateRequests.map(confirmed)
     guard failures.first?.kind == .overloaded, failures[0].faults.isEmpty else { return }
     let named = failures.flatMap(\.faults).map(\.number)
     failures[0].faults = faults.filter {

@@ -10,6 +10,8 @@ struct WhyDialog: Dialog {
   private let overlay: Overlay
   private let simulation: Simulation
   private let diagnosis: Diagnosis
+  /// The requests that the dashboard describes now.
+  private let present: Diagnosis
   private let findings: [Diagnosis.Finding]
   /// The latest fault. The dialog covers the period since that fault began. Nil if there was no
   /// fault or if it began too long ago.
@@ -33,13 +35,19 @@ struct WhyDialog: Dialog {
         ?? start
     }
     diagnosis = Diagnosis(simulation, slices: start..<end, blame: scene.diagnosis.blame)
-    let (failures, stale) = (diagnosis.failures.prefix(3), diagnosis.staleReads.prefix(2))
-    findings = Array(
-      scene.diagnosis.isStale && !scene.diagnosis.isDisrupted ? stale + failures : failures + stale)
+    present = scene.diagnosis
+    // The causes that Why names come first, although an earlier one may have cost more.
+    let named = scene.diagnosis.mainFailures.map(\.kind)
+    let ranked =
+      diagnosis.failures.filter { named.contains($0.kind) }
+      + diagnosis.failures.filter { !named.contains($0.kind) }
+    let failures = ranked.prefix(3) + diagnosis.lateRequests.prefix(1)
+    let stale = diagnosis.staleReads.prefix(2)
+    findings = Array(present.isStale && !present.isDisrupted ? stale + failures : failures + stale)
   }
 
   var title: String {
-    diagnosis.outcomes.stalled > 0
+    diagnosis.outcomes.waited > 0
       ? "Why do requests wait, fail or read stale data?"
       : "Why did requests fail or read stale data?"
   }
@@ -101,10 +109,13 @@ struct WhyDialog: Dialog {
     return lines + items
   }
 
+  private var harmed: Int {
+    (diagnosis.failures + diagnosis.lateRequests + diagnosis.staleReads).reduce(0) { $0 + $1.count }
+  }
+
   /// What stands below the findings: the count of those without a row, and the losses.
   private func closingLines(width: Int) -> [Phrase] {
-    let all = (diagnosis.failures + diagnosis.staleReads).reduce(0) { $0 + $1.count }
-    let rest = findings.reduce(all) { $0 - $1.count }
+    let rest = findings.reduce(harmed) { $0 - $1.count }
     let others = Phrase.soft(NumberFormat.count(rest).rightAligned(8) + "  Other causes")
     return (rest > 0 ? [others] : []) + lossLines(width: width)
   }
@@ -124,13 +135,18 @@ struct WhyDialog: Dialog {
   /// The width of the table's label area, in screen columns. The per-location counts follow it.
   private static let firstColumn = 34
 
+  private var locations: Int { min(3, simulation.locationNames.count) }
+  /// Where the column ends that has each cause's share of the present requests.
+  private var presentColumn: Int { Self.firstColumn + 8 * locations + 7 }
+
   private var chosen: Int { min(overlay.row, findings.count - 1) }
 
   /// The most recent request with the selected cause.
   private var example: OperationTrace? {
     guard !findings.isEmpty else { return nil }
     let alike = simulation.traces.notableTraces(limit: 2000).filter {
-      $0.cause == findings[chosen].kind
+      let isLate = $0.outcome == .ok && !$0.isStale
+      return $0.cause == findings[chosen].kind && isLate == findings[chosen].isLate
     }
     // A cache hit never reaches the replicas, so it shows less than any other request.
     return alike.first { !$0.isCacheHit } ?? alike.first
@@ -147,13 +163,7 @@ struct WhyDialog: Dialog {
   func draw(_ canvas: inout Canvas) {
     guard !findings.isEmpty else {
       canvas.phrase(1, 1, .strong("No requests failed, and no reads were stale."))
-      let late = diagnosis.outcomes.late
-      let waited =
-        "\(counted(late, "request")) succeeded after waiting over \(Outcomes.stallAfter)."
-      let note =
-        late > 0
-        ? Phrase(waited)
-        : lostWrite == nil ? Phrase() : Phrase.key("Enter") + " shows how a write was lost."
+      let note = lostWrite == nil ? Phrase() : Phrase.key("Enter") + " shows how a write was lost."
       drawClosing(from: 3, &canvas)
       canvas.phrase(
         1, 2,
@@ -173,6 +183,8 @@ struct WhyDialog: Dialog {
       let waiting = Phrase.strong("\(NumberFormat.count(outcomes.stalled))\(all) \(verb) waiting.")
       summary = outcomes.failed == 0 ? waiting + "  None failed." : summary + "  " + waiting
     }
+    let late = diagnosis.lateRequests.reduce(0) { $0 + $1.count }
+    if late > 0 { summary += .strong("  \(NumberFormat.count(late)) late.") }
     if outcomes.stale > 0 {
       summary += .bold("  \(counted(outcomes.stale, "stale read")).", .stale)
     }
@@ -189,6 +201,7 @@ struct WhyDialog: Dialog {
         Self.firstColumn + 8 * (index + 1), Self.firstRow - 1, String(name.prefix(7)),
         Style(.location(index), .bold))
     }
+    canvas.textRight(presentColumn, Self.firstRow - 1, "now", .soft)
     // Keep every finding on the screen, even if that leaves one row for each explanation.
     let hasRoom =
       height(width: canvas.width) - closingLines(width: canvas.width).count - 1 <= canvas.height
@@ -213,15 +226,15 @@ struct WhyDialog: Dialog {
     for (row, line) in meaning.enumerated() {
       canvas.text(11, y + 1 + row, line, isChosen ? .text : .soft, width: canvas.width - 12)
     }
-    let locations = min(3, simulation.locationNames.count)
     for location in 0..<locations {
       let count = NumberFormat.count(diagnosis.count(of: finding, in: location))
       canvas.textRight(Self.firstColumn + 8 * (location + 1), y, count, .text)
     }
-    let x = Self.firstColumn + 8 * locations + 3
-    let share =
-      Double(finding.count) / Double(diagnosis.outcomes.unserved + diagnosis.outcomes.stale)
-    Bar(share, look: .solid, style: Style(role, on: .track))
+    let all = present.outcomes.of(finding.kind.isStale ? .read : nil).total
+    let share = all == 0 ? nil : Double(present.count(of: finding)) / Double(all)
+    canvas.textRight(presentColumn, y, NumberFormat.percent(share), .text)
+    let x = presentColumn + 3
+    Bar(Double(finding.count) / Double(harmed), look: .solid, style: Style(role, on: .track))
       .draw(&canvas, x, y, width: max(0, canvas.width - x - 3))
     guard isChosen else { return }
     canvas.put(0, y, canvas.glyphs.pointer, .strong)
@@ -245,10 +258,15 @@ struct WhyDialog: Dialog {
     default:
       let faults =
         namesFaults(finding) ? finding.blamedActions(simulation).map { $0.label(simulation) } : []
+      let cause =
+        finding.summary(simulation) + (faults.isEmpty ? "" : " (\(faults.joined(separator: ", ")))")
+      let isQueued =
+        finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
       return (
         finding.title(simulation),
-        finding.summary(simulation).capitalizedFirst
-          + (faults.isEmpty ? "." : " (\(faults.joined(separator: ", "))).")
+        (finding.isLate
+          ? "Served after over \(Outcomes.stallAfter): " + cause : cause.capitalizedFirst)
+          + (isQueued ? ", and other requests queued behind those." : ".")
       )
     }
   }

@@ -131,7 +131,7 @@ struct ActionRows {
       }
       let moved = (next?.keysMoved ?? simulation.keysMoved) - first.keysMoved
       let until = next.map { " until \(NumberFormat.clock(wholeSeconds: $0.at))" } ?? ""
-      row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(until)
+      if moved > 0 { row.effect = Phrase("\(counted(moved, "key replica")) moved") + .soft(until) }
     }
     if let fault = simulation.faults.last(where: { $0.at == first.at && $0.action == first.action })
     {

@@ -25,6 +25,17 @@ extension CauseText {
       : "reads need \(storage.r) of \(replicas), writes \(storage.w)"
   }
 
+  /// Whether other faults may have taken replicas away too. A request records only one of them.
+  private var isJoint: Bool {
+    scene.disruptions.contains { other in
+      let host = other.host.flatMap { simulation.hostID(named: $0) }.map(simulation.host)
+      return other.action.record?.group != .load && host?.kind ?? .storage == .storage
+        && !faults.contains { $0.number == other.number }
+    }
+  }
+
+  private var shortage: String { isJoint ? "too few respond" : state }
+
   /// Explains a quorum that only reads or only writes lack, because R and W differ.
   private var oneSidedQuorum: [String]? {
     let storage = settings.storage
@@ -34,7 +45,9 @@ extension CauseText {
     let replicas = counted(scene.replicationFactor, "replica")
     let need = "\(kind.plural) need \(max(storage.r, storage.w)) of \(replicas)"
     let other = "\(kind.other.plural) need \(min(storage.r, storage.w))"
-    return ["\(need), but \(state); \(other)", "\(need), but \(state)", "\(need); \(other)", need]
+    return [
+      "\(need), but \(shortage); \(other)", "\(need), but \(shortage)", "\(need); \(other)", need,
+    ]
   }
 
   var noQuorum: [String]? {
@@ -69,9 +82,9 @@ extension CauseText {
       }
     }
     let general =
-      ["\(rule), but \(state)"]
+      ["\(rule), but \(shortage)"]
       + (isPartition
-        ? ["\(rule), but too few are reachable", "too few replicas are reachable"] : [state])
+        ? ["\(rule), but too few are reachable", "too few replicas are reachable"] : [shortage])
     let names = simulation.shortLocationNames
     // Consider only the locations whose requests fail because of this finding. Skip those that fail
     // for another reason, such as having no server at all.
@@ -103,6 +116,7 @@ extension CauseText {
     let storage = settings.storage
     let replica =
       storage.readLevel.isLocal || storage.writeLevel.isLocal ? "local replica" : "replica"
+    if isJoint { return ["some keys have no \(replica) that responds"] }
     return isPartition
       ? [
         "some requests find no working replica on their side of the partition",

@@ -37,7 +37,9 @@ struct ChoiceBars {
     waivesQuorum =
       storage.engine == .leaderless && (storage.quorum == .sloppy || storage.partialQuorum)
     let action = simulation.pastActions.last { !$0.action.isOperation }
-    isOutdated = action.map { scene.diagnosis.end <= $0.at && $0.at < simulation.now } ?? false
+    isOutdated =
+      scene.isMeasuring
+      || action.map { scene.diagnosis.end <= $0.at && $0.at < simulation.now } == true
     var changed = settings
     if fault.action.isPartition {
       for case .set(let path, let value) in settings.oppositeCAPSettings {
@@ -153,7 +155,8 @@ struct ChoiceBars {
         return .strong("CP")
           + .soft(isWide ? ", but the \(cached.kind.source) serves stale reads" : "")
       }
-      return .strong("CP") + .soft(isWide ? ": fails rather than answer stale" : "")
+      let verb = diagnosis.outcomes.stalled > diagnosis.outcomes.failed ? "waits" : "fails"
+      return .strong("CP") + .soft(isWide ? ": \(verb) rather than answer stale" : "")
     case .ap:
       return .strong("AP") + .soft(isWide ? ": answers, even if it is stale" : "")
     case .neither: return .strong("Neither") + .soft(isWide ? " consistent nor available" : "")

@@ -28,7 +28,9 @@ enum FaultText {
       func part(_ names: [String], _ noun: String) -> [String] {
         count > maxNames && names.count > 1 ? [counted(names.count, noun)] : names
       }
-      let parts = part(hosts, "server") + part(locations, "data center")
+      // Beside a server's name, a data center's would read like another server.
+      let places = part(locations, "data center").map { hosts.isEmpty ? $0 : "all of " + $0 }
+      let parts = part(hosts, "server") + places
       self.init(list(parts, of: "server"), count == 1 ? one : several)
       (startsWithHost, isList) = (!hosts.isEmpty, parts.count > 1)
     }
@@ -72,7 +74,13 @@ enum FaultText {
   {
     var (clauses, past) = ([Clause](), [Clause]())
     var (down, gray, locations, slow) = ([String](), [String](), [String](), [Action]())
-    let killed = faults.filter { $0.isActive && $0.action.verb == "kill" }.map(\.host)
+    let active = faults.filter(\.isActive)
+    let stopped = active.filter { ["kill", "wipe", "freeze"].contains($0.action.verb) }.map(\.host)
+    func isInOutage(_ name: String) -> Bool {
+      guard let id = simulation.hostID(named: name) else { return false }
+      let location = simulation.locationNames[simulation.host(id).location]
+      return active.contains { $0.action == .outage(location: location) }
+    }
     for fault in faults.sorted(by: { $0.number < $1.number }) {
       let action = fault.action
       switch action {
@@ -81,6 +89,7 @@ enum FaultText {
           $0.isActive && $0.action.verb == action.verb && $0.host == fault.host
         }
         if !isRepeated { past.append(pastState(fault, simulation)) }
+      case _ where fault.host.map(isInOutage) == true: break
       case .kill(let host), .wipe(let host): down.append(host)
       // If a host with a fault has since been killed, report it as down rather than as slow or in
       // gray failure.
@@ -88,7 +97,7 @@ enum FaultText {
       where action.record?.group == .nodes
         && simulation.hostID(named: host).map(simulation.host)?.state == .killed:
         down.append(host)
-      case .fault(_, let host, _) where killed.contains(host): break
+      case .fault(_, let host, _) where stopped.contains(host): break
       case .outage(let location): locations.append(simulation.shorteningLocations(location))
       case .fault("slow", let host, _): slow = slow.filter { $0.host != host } + [action]
       case .fault("gray", let host, _)

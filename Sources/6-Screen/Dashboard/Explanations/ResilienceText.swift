@@ -16,9 +16,6 @@ struct ResilienceText {
     if case .healing(let keys) = scene.situation.status, keys > 0 { return catchingUp }
     let faults = scene.disruptions
     guard let latest = faults.last, diagnosis.outcomes.total > 0 else { return [] }
-    // A request that succeeds late has no recorded cause, and no redundancy has spared it.
-    let isLate = diagnosis.outcomes.share(\.late) >= Harm.Kind.waited.threshold
-    guard !isLate || faults.count == 1 else { return [] }
     // Packet loss that is slowing requests explains more than a later fault that does nothing.
     return wordings(for: faults.last { $0.action.verb == "lossy" && isSlow } ?? latest)
   }
@@ -77,12 +74,15 @@ struct ResilienceText {
     return ["The busiest server, " + busy]
   }
 
+  private func idleness(of host: HostView) -> [String]? {
+    host.kind == .storage && host.servedPerSecond == 0
+      ? ["\(host.name) is serving no client requests."] : nil
+  }
+
   private func slowness(of host: HostView) -> [String] {
     let storage = scene.settings.storage
     let busy = "\(host.name) is \(NumberFormat.percent(host.utilization)) busy"
-    if host.kind == .storage, host.servedPerSecond == 0 {
-      return ["\(host.name) is serving no client requests."]
-    }
+    if let idle = idleness(of: host) { return idle }
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,
       needed < scene.replicationFactor, !isSlow
@@ -100,7 +100,9 @@ struct ResilienceText {
     }
     let prompt = "under 1% of requests take over \(Outcomes.slowAfter)."
     guard let successor = successor(since: fault), scene.leaders.leads[host.id] == nil else {
-      return ["TCP retransmits the lost messages, and \(prompt)", "TCP retransmits, and \(prompt)"]
+      return idleness(of: host) ?? [
+        "TCP retransmits the lost messages, and \(prompt)", "TCP retransmits, and \(prompt)",
+      ]
     }
     return ["\(successor) took over from \(host.name), and \(prompt)"]
   }

@@ -15,9 +15,13 @@ struct Why {
   /// Returns the explanation in at most `rows` lines, or none if there is nothing to explain.
   func lines(width: Int, rows: Int) -> [Phrase] {
     guard !scene.hidesCause, !scene.isMeasuring, rows > 0 else { return [] }
-    var groups = [diagnosis.mainFailures, diagnosis.mainStaleReads].filter { !$0.isEmpty }
-    // The larger harm comes first, because a single line explains only its first cause.
-    if diagnosis.staleShare > diagnosis.outcomes.worst.share(\.unserved) { groups.reverse() }
+    let outcomes = diagnosis.outcomes
+    // The largest harm comes first, because a single line explains only its first cause.
+    let groups = [
+      (diagnosis.mainFailures, outcomes.worst.share(\.unserved)),
+      (diagnosis.mainLateRequests, outcomes.share(in: .late) ?? 0),
+      (diagnosis.mainStaleReads, diagnosis.staleShare),
+    ].sorted { $0.1 > $1.1 }.map(\.0).filter { !$0.isEmpty }
     let all = Array(groups.joined())
     guard all.isEmpty else {
       let split = all.count <= rows ? all.map { [$0] } : groups.count <= rows ? groups : [all]

@@ -67,6 +67,12 @@ struct DetectorText {
     }
   }
 
+  /// A product's timer, if the silence before a failover differs from it. Such a timer starts at a
+  /// heartbeat or between two.
+  private var meanTimer: ClusterTimer? {
+    ClusterTimer(scene.settings).flatMap { $0.value == scene.settings.replication.lease ? nil : $0 }
+  }
+
   /// Names the bars and the marks of their thresholds, in wordings from long to short.
   var legend: [Phrase] {
     let all = thresholds
@@ -76,10 +82,10 @@ struct DetectorText {
       return [.soft("━ silence  ┊ election timeout, " + range), .soft("┊ timeout " + range)]
     }
     let marks = all.map { "\($0.name) at \($0.value)" }
-    return [
-      .soft("━ silence  ┊ " + marks.joined(separator: "  ┊ ")),
-      .soft(marks.joined(separator: ", ")),
-    ]
+    let full = "━ silence  ┊ " + marks.joined(separator: "  ┊ ")
+    return
+      ((meanTimer == nil ? [] : [full + " on average"]) + [full, marks.joined(separator: ", ")])
+      .map(Phrase.soft)
   }
 
   // MARK: What it sees now
@@ -231,10 +237,7 @@ struct DetectorText {
         replication.fencing
         ? "It stops serving after \(Self.time(replication.stepDown)) without a majority."
         : "Nothing fences it: if it is only unreachable, it keeps taking writes."
-      // A product's timer starts at a heartbeat or between two, so the silence differs from it.
-      let timer = ClusterTimer(scene.settings).flatMap {
-        $0.value == replication.lease ? nil : " (the mean for \($0.name) \($0.value))"
-      }
+      let timer = meanTimer.map { " (the mean for \($0.name) \($0.value))" }
       return
         "A primary fails after \(Self.time(replication.lease)) of silence\(timer ?? ""). \(fence)\(manual)"
     case .gossip: return gossipRule + manual

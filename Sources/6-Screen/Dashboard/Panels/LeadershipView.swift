@@ -66,7 +66,8 @@ enum LeadershipView {
     guard let gap = now ?? longestGap(leaderships, scene) else { return }
     let length = NumberFormat.duration(seconds: gap.seconds)
     canvas.text(
-      2, canvas.height - 1, now == nil ? "longest gap: \(length)" : "no leader for \(length)", .soft
+      2, canvas.height - 1,
+      now == nil ? "longest gap: \(length)" : "no \(scene.leaders.word) for \(length)", .soft
     )
   }
 

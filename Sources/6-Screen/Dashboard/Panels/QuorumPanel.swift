@@ -204,10 +204,16 @@ enum QuorumPanel: Panel {
     }
   }
 
+  private static func needsOneReplica(_ scene: Scene) -> Bool {
+    scene.promises.r == 1 && scene.promises.w == 1
+  }
+
   /// What clients lack who can neither read nor write the key from this location.
   private static func missing(reached: Int, from location: Int, _ scene: Scene) -> String {
     let engine = scene.settings.storage.engine
-    guard engine != .leaderless else { return "quorum" }
+    guard engine != .leaderless else {
+      return !needsOneReplica(scene) ? "quorum" : reached == 0 ? "replica" : "local one"
+    }
     guard reached >= (engine == .raft ? scene.rules.votesNeeded : 1) else {
       return engine == .raft ? "quorum" : "replica"
     }
@@ -234,7 +240,11 @@ enum QuorumPanel: Panel {
       let means =
         isShort && storage.quorum == .sloppy
         ? "sloppy"
-        : isShort && storage.partialQuorum ? "partial" : isQuorum ? "quorum" : "reachable"
+        : isShort && storage.partialQuorum
+          ? "partial" : isQuorum && !needsOneReplica(scene) ? "quorum" : "enough"
+      var share: Double {
+        scene.diagnosis.servedShare(ofKey: key, in: location, scene.simulation) ?? 0
+      }
       let verdict: Phrase =
         switch (can.reads, can.writes) {
         case (true, true):
@@ -242,6 +252,9 @@ enum QuorumPanel: Panel {
             ?? Phrase("✓ " + means)
         case (true, false): .bold("✗ no writes", .failed)
         case (false, true): .bold("✗ no reads", .failed)
+        // A primary without its peers goes on serving until it notices that.
+        case (false, false) where !isQuorum && !scene.isMeasuring && share > 0.5:
+          served(in: location, scene)!.phrase
         case (false, false):
           .bold("✗ no " + missing(reached: reached, from: location, scene), .failed)
         }

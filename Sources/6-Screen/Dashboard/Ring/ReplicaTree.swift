@@ -41,7 +41,7 @@ struct ReplicaTree {
         return Member(
           host: $0.host, mark: Words.server($0, glyphs, leader: scene.leaders.word),
           leads: isPrimary && $0.isServing,
-          entries: isFenced ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
+          entries: isFenced || $0.isBlank ? nil : $0.lagEntries, age: isFenced ? nil : $0.lag)
       }
     isSplit = marks.hasLeaders && members.count(where: \.leads) > 1
     let owner = marks.hasLeaders && !isSplit ? marks.model.arcs[0].owner : nil

@@ -261,6 +261,10 @@ public struct Metrics: Sendable {
     outcomes.count(cause, 1, location: operation.location, invoked: operation.invoked)
   }
 
+  mutating func explainedLateness(of operation: Operation, by cause: Cause) {
+    outcomes.countLate(cause, location: operation.location, invoked: operation.invoked)
+  }
+
   mutating func retried(_ operation: Operation, at now: Int64) {
     count(operation) { $0.retries += 1 }
     outcomes.retried(Int(operation.location), at: now)

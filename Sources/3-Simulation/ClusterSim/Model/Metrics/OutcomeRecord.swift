@@ -73,6 +73,7 @@ public struct OutcomeRecord: Equatable, Sendable {
   /// Each location's outcomes since the start of the run.
   public private(set) var totals: [Outcomes]
   private var causes = CauseRecord()
+  private var lateCauses = CauseRecord()
 
   init(locations: Int) {
     self.locations = locations
@@ -137,6 +138,11 @@ public struct OutcomeRecord: Equatable, Sendable {
   /// slices, most frequent first.
   public func causes(in slices: Range<Int>, of location: Int? = nil) -> [CauseCount] {
     causes.causes(in: slices.clamped(to: kept), of: location)
+  }
+
+  /// Like `causes(in:of:)`, for the requests that succeeded late and were not stale.
+  public func lateCauses(in slices: Range<Int>, of location: Int? = nil) -> [CauseCount] {
+    lateCauses.causes(in: slices.clamped(to: kept), of: location)
   }
 
   /// The causes since the start of the run, most frequent first.
@@ -267,6 +273,10 @@ public struct OutcomeRecord: Equatable, Sendable {
   /// For a failure or a stale read, call this in the simulation event that recorded it.
   mutating func count(_ cause: Cause, _ change: Int, location: UInt8, invoked: Int64) {
     causes.count(cause, change, location: location, slice: Self.slice(of: invoked), kept: kept)
+  }
+
+  mutating func countLate(_ cause: Cause, location: UInt8, invoked: Int64) {
+    lateCauses.count(cause, 1, location: location, slice: Self.slice(of: invoked), kept: kept)
   }
 
   mutating func retried(_ location: Int, at now: Int64) {

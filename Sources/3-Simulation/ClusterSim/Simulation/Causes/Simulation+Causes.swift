@@ -41,9 +41,15 @@ extension Simulation.State {
   @inline(never)
   mutating func explainSymptoms() {
     expireRecentCauses()
+    var explained: UInt64?
     while let (operation, symptom) = world.deferred.symptoms.popLast() {
+      defer { explained = operation.trace }
       var cause: Cause
       switch symptom {
+      case .late:
+        // A late, stale read counts as stale, and has just been explained as that.
+        if operation.trace != explained { explainLateness(of: operation) }
+        continue
       case .stale(let read): cause = staleCause(of: operation, read)
       case .missedQueuedWrite(let since): cause = queueLagCause(since: since)
       case .failed(let reason, let site, let retry):
@@ -76,6 +82,14 @@ extension Simulation.State {
     world.metrics.explained(operation, by: cause)
     world.traces.explained(operation.trace, by: cause.kind)
     return cause
+  }
+
+  private mutating func explainLateness(of operation: Operation) {
+    var cause = operation.stallCause ?? operation.earlierCause ?? stallCause(of: operation)
+    cause.traits.subtract([.write, .hotKey])
+    cause.traits.insert(operation.kind == .write ? [.stalled, .write] : .stalled)
+    world.metrics.explainedLateness(of: operation, by: cause)
+    world.traces.explained(operation.trace, by: cause.kind)
   }
 
   private mutating func stallCause(of operation: Operation) -> Cause {

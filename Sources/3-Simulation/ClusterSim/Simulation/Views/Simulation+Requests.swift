@@ -1,7 +1,7 @@
 // Finds particular requests among the latest traces.
 extension Simulation {
   /// Counts the requests that began in `period`, for all keys with the same replicas as `key`. Cache
-  /// hits are left out, and a late request counts as stalled. Nil if the traces no longer reach back that far.
+  /// hits are left out. Nil if the traces no longer reach back that far.
   public func service(ofKey key: String, location: Int, in period: Range<Instant>) -> Outcomes? {
     guard let number = world.keys.number(of: key) else { return nil }
     let (world, servers) = (world, groups.servers)
@@ -19,11 +19,10 @@ extension Simulation {
       else { return }
       if isInShard[trace.key] == nil { isInShard[trace.key] = shard(of: trace.key) == own }
       guard isInShard[trace.key]! else { return }
-      let waited = (trace.outcome == .pending ? world.now.nanoseconds : trace.ended) - trace.invoked
       if trace.failure != nil {
         service.failed += 1
         if !trace.isRead { service.failedWrites += 1 }
-      } else if waited >= limit {
+      } else if trace.outcome == .pending, world.now.nanoseconds - trace.invoked >= limit {
         service.stalled += 1
         if !trace.isRead { service.stalledWrites += 1 }
       } else if trace.outcome == .ok {
