@@ -7,43 +7,47 @@ cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 100}
 path:
-  web: {servers: 2, workers: 200, queue: 400, service: exponential 1ms}
+  web: {servers: 2, workers: 8, queue: 400, service: exponential 1ms}
   services: {count: 1, pods: 3, service: exponential 10ms, timeout: 500ms, retries: 0, breaker: false}
-  autoscaler: {target: 50%, start_up: 20s}
+  autoscaler: {target: 35%, start_up: 10s}
 lesson:
   title: Is autoscaling in time?
   topic: Vertical vs horizontal
   review: [Application Layer, Vertical vs Horizontal Scaling]
   steps:
     - say: >
-        Three instances of a service (pods) can serve 300 req/s. Further requests queue, and time out after
-        500ms. An autoscaler adds pods, which take 20 seconds to start. Raise the load to 500 req/s.
+        Three pods (the workers of service1) can serve 300 req/s. Up to 800 requests queue, and clients wait
+        one second. An autoscaler adds pods, which take ten seconds to start. Raise the load to 500 req/s.
       control: {req/s: workload.rate 100 500}
       predict:
-        ask: Which requests succeed 15 seconds later?
+        ask: Until new pods run, which requests succeed?
         choices:
-          all: availability(recent) >= 90%
-          300 of 500: availability(recent) >= 40% and availability(recent) < 90%
-          almost none: availability(recent) < 40%
+          all: availability(step) >= 90%
+          300 of 500: availability(step) >= 55% and availability(step) < 90%
+          almost none: availability(step) < 55%
       goal:
         the load is 500 req/s: settings.workload.rate >= 500
-      for: 15s
-      expect: availability(recent) < 40%
-      hint: + raises the load.
+        # Only new pods raise the price. A `services` metric would replace the clients' panel.
+        new pods are running: price(step) > 0
+        "requests succeed, now {availability(recent)}": availability(recent) > 90%
+      for: 1s
+      expect: availability(step) < 55%
+      hint: + raises the load. Then wait for the autoscaler, which checks every 15 seconds.
       conclude: >
-        Every request is admitted, so every request waits too long, and the pods work for callers that have
-        left. New pods come too late: an autoscaler follows trends, not bursts.
+        Until the new pods ran, requests queued past their timeout, and the three pods worked for clients
+        that had left. An autoscaler must first notice the load, and then start pods. It follows trends,
+        not bursts.
       act: [{set: workload.rate 500}]
     - say: >
-        The same burst, but now the queue is short, and the excess is rejected at once.
-      setup: {path: {web: {workers: 8, queue: 8}}}
+        The same burst on three pods, but now the queue is short, and the excess is rejected at once.
+      setup: {path: {web: {queue: 8}}}
       control: {req/s: workload.rate 100 500}
       predict:
-        ask: What is the availability 15 seconds later?
+        ask: What is the availability until new pods run?
         number: {metric: availability(recent), tolerance: 15%, start: 0%}
       goal:
         the load is 500 req/s: settings.workload.rate >= 500
-      for: 15s
+      for: 8s
       expect: availability(recent) > 45% and availability(recent) < 75%
       hint: + raises the load.
       conclude: >
