@@ -45,10 +45,10 @@ lesson:
         only the followers run: nodes.up(n1) = 0 and nodes.up = 2
       for: 6s
       expect: promotions(step) >= 1 and lost_writes >= 50
-      hint: K kills a running node, and restarts a dead one.
+      hint: K kills n1. Then select each follower with the arrow keys, and K restarts it.
       conclude: >
-        The new leader lacks whatever only n1 had. That is an unclean election. Jepsen lost 520
-        of 987 acknowledged writes (53%).
+        The new leader lacks whatever only n1 had: an unclean election. Your count of lost writes depends on
+        how long n1 was alone. Jepsen's run lost 53% of its acknowledged writes.
       diagram: lost-write
       published:
         by: Jepsen

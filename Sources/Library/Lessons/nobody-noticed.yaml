@@ -51,7 +51,7 @@ lesson:
       predict:
         ask: How many reads will be stale?
         choices:
-          none: stale_share(recent) < 1%
+          almost none: stale_share(recent) < 1%
           many: stale_share(recent) >= 1%
       goal:
         both nodes are still dead: nodes.up = 3
@@ -64,7 +64,7 @@ lesson:
         lunch, but it works only because the live replicas have missed nothing yet.
       act: [{set: storage.r 1}, {set: storage.w 1}]
     - say: >
-        The dead nodes have missed every write since they died. Restart both, and keep R=1.
+        The dead nodes have missed every write since they died. Select and restart each, and keep R=1.
       predict:
         ask: Five healthy nodes. Is any read stale?
         choices:
@@ -77,7 +77,7 @@ lesson:
       expect: stale_reads(step) > 0
       hint: Select a dead node, and K restarts it. Then the other one.
       conclude: >
-        The two nodes serve old values until hinted handoff catches them up. With R+W > N, every read would also
-        ask a fresh replica. Writes get lost for another reason: last-write-wins replaces values unseen.
+        The two nodes serve stale values until hinted handoff catches them up. With R+W > N, every read would also
+        ask a fresh replica. Writes counted as lost were overwritten through a node that had missed them.
       diagram: stale-read
       act: [{restart: n1}, {restart: n2}]

@@ -31,17 +31,22 @@ lesson:
         stop, so it keeps acknowledging the west's writes.
       act: [{partition: data-center east}]
     - say: >
-        Both masters have acknowledged writes that the other never saw. Heal the network.
+        Both masters have acknowledged writes that the other never saw. Some already count as lost, since
+        they won't survive the heal. Heal the network.
       predict:
-        ask: What happens to the writes of the old master?
-        choices: {they are merged: lost_writes = 0, they are discarded: lost_writes > 0}
+        ask: Whose writes are discarded?
+        choices:
+          the older one on each key: lost_writes.conflict > 0
+          the old master's: lost_writes.conflict = 0 and lost_writes.split_brain > 0
+          the new master's: lost_writes.conflict = 0 and lost_writes.split_brain = 0
       goal:
         healed: reachable(n1, n3)
       for: 5s
       expect: lost_writes > 0
       hint: U heals everything.
       conclude: >
-        The old master becomes a replica, and discards everything since the partition began. Jepsen lost
+        Nothing is merged. The old master becomes a replica, and discards everything since the partition
+        began. Jepsen lost
         1,126 of 1,998 acknowledged writes (56%). The longer the partition, the larger the loss.
       diagram: lost-write
       published:
@@ -51,7 +56,7 @@ lesson:
         share: lost_writes
       act: [{heal: }]
     - say: >
-        Redis 2.8 added min-replicas-to-write: a master refuses writes unless two replicas have answered
+        Redis 2.8 added min-replicas-to-write. Here a master refuses writes unless two replicas have answered
         in the last 3s. Partition the regions, and heal them after 15 seconds.
       setup: {replication: {min_replicas: 2, in_sync_timeout: 3s}}
       predict:
