@@ -24,7 +24,7 @@ lesson:
   steps:
     - say: >
         November 2, 2020. A Cloudflare switch degrades: etcd node n1 can't reach the leader, n3, but n2
-        reaches both. A node that hears a leader ignores candidates. Partition them, with n2 as the bridge.
+        reaches both. A node that hears a leader ignores candidates. Create this partition: n2 is the bridge.
       predict:
         ask: n1 calls elections. Does n3 stay the leader?
         choices:

@@ -20,7 +20,7 @@ lesson:
         a read is stale: stale_reads > 0
         no write is lost: lost_writes = 0
       hint: A read takes the first two replies. Which two are those, and what if both know nothing?
-      conclude: R+W > N assumes that replicas remember. Until a wiped node is repaired, read from all of them.
+      conclude: R+W > N assumes that replicas remember. So rebuild a wiped node before it serves reads, or read from all replicas.
       puzzle:
         allow: [read, write, kill, restart, slow, wipe, partition, heal]
         remedy: R=3

@@ -15,7 +15,7 @@ lesson:
   ending: 1
   steps:
     - say: >
-        Your API serves up to 230 req/s, and can queue 800 requests. Its clients send 100 req/s, and wait
+        Your API serves about 230 req/s, and can queue 800 requests. Its clients send 100 req/s, and wait
         one second at most. Then one client's script starts looping. Add its 500 req/s.
       control: {greedy client's req/s: workload.greedy_rate 0 500}
       predict:
@@ -55,8 +55,8 @@ lesson:
       setup: {workload: {rate: 600}, path: {proxy: {limit: 30}}}
       control: {queue per web server: path.web.queue 10 400}
       goal:
-        the crowd stays: settings.workload.rate >= 600
-        "a third succeeds, now {availability(recent)}": availability(recent) > 33%
+        the load stays at 600 req/s: settings.workload.rate >= 600
+        "over a third succeed, now {availability(recent)}": availability(recent) > 33%
       for: 5s
       hint: A request that waits longer than its timeout is wasted work. How long can the queue be?
       conclude: >

@@ -30,8 +30,8 @@ lesson:
         standby can take over its address.
       act: [{kill: web1}]
     - say: >
-        Eight small servers have the same capacity, but a much higher p99. The load balancer picks one at
-        random, even if it has a queue. Let it pick the one with the fewest open requests.
+        Eight small servers give the same capacity for less, but a much higher p99. The load balancer picks
+        one at random, even a busy one. Let it pick the one with the fewest open requests.
       setup: {path: {web: {servers: 8, workers: 1}}}
       control: {balancing policy: path.balancer.policy random least-connections}
       predict:
@@ -46,8 +46,8 @@ lesson:
       expect: p99(recent) < 100ms
       hint: + changes the policy.
       conclude: >
-        The p99 is nearly that of the big server again. The small ones were slower only because requests
-        queued at one while another was idle.
+        The p99 falls to {p99(recent)}, much closer to the big server's. Picking at random had let requests
+        queue at one server while another was idle.
       act: [{set: path.balancer.policy least-connections}]
     - say: >
         Kill one of the eight.

@@ -30,9 +30,9 @@ lesson:
       expect: elections(step) >= 2 and availability(east, step) < 95%
       hint: P, choose "one way", Enter.
       conclude: >
-        The west hears no leader, and keeps calling elections. Each call arrives and deposes a healthy
-        leader: {elections(step)} elections, during which the east's requests fail. A clean partition would
-        have spared the east. Raft's pre-vote extension prevents this.
+        The west hears no leader, and its calls keep deposing a healthy one: {elections(step)} elections, during
+        which the east's requests fail. A clean partition would have spared the east. So would Raft's
+        pre-vote extension.
       diagram: election
       act: [{partition: one-way}]
       instead:

@@ -45,10 +45,10 @@ lesson:
           halves of transfers: bank.money != 5000
       goal:
         commits don't wait for fsync: settings.path.bank.synchronous != full
-        then it crashed, and runs again: bank.vanished(step) > 0 and faults.active = 0
+        a crash hit unsynced transfers, and it runs again: bank.vanished(step) > 0 and faults.active = 0
       for: 2s
       expect: bank.money = 5000
-      hint: Press + first. A few seconds later, K cuts the power, and K restarts.
+      hint: Press +, and wait. K cuts the power, and K restarts. If it had just synced, do it again.
       conclude: >
         It lost {bank.vanished(step)} acknowledged transfers, although none is half done. Keeping
         what you acknowledged is durability, the D of ACID. In PostgreSQL, synchronous_commit

@@ -13,7 +13,7 @@ lesson:
   review: [NoSQL, SQL, Databases]
   steps:
     - say: >
-        A document store keeps each of 5,000 users with all their posts, so a profile takes
+        A document store keeps each of 5,000 users with all their posts, so a profile page takes
         {posts.answer_time}. Now run a report: the average likes over all posts.
       control: {query: path.posts.question page average}
       predict:
@@ -52,7 +52,7 @@ lesson:
           as fast: posts.answer_time >= 0.4ms and posts.answer_time <= 1ms
           slower: posts.answer_time > 1ms
       goal:
-        the query is a page: settings.path.posts.question = page
+        the query is a profile page: settings.path.posts.question = page
       for: 5s
       expect: posts.answer_time > 2ms
       hint: "- changes the query back."

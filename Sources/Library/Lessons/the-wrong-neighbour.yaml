@@ -15,7 +15,7 @@ lesson:
   steps:
     - say: >
         Eight equal nodes each have one random token on the hash ring, and own the arc before it.
-        Keys have one replica. Kill n7.
+        The names label arcs, not tokens. Keys have one replica. Kill n7.
       predict:
         ask: What share of requests still succeeds?
         number: {metric: availability(recent), tolerance: 10%, start: 100%}

@@ -18,8 +18,8 @@ lesson:
   show: cache
   steps:
     - say: >
-        Design a ticket shop. It starts at 150 req/s, and the load doubles twice. A node serves 100
-        reads a second. Then one dies, and someone flushes the cache.
+        Design a ticket shop: 150 req/s, 95% reads, on 1,000 keys, some hot. A node serves 100 reads/s. The
+        load doubles twice, a node dies, and the cache is flushed.
       design:
         budget: 60
         for: 90s

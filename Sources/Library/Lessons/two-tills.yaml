@@ -29,7 +29,7 @@ lesson:
         the logs have crossed: messages.held = 0 and lost_writes.conflict(step) > 0
       for: 200ms
       expect: lost_writes.conflict(step) > 0
-      hint: w writes in the west. ← goes to the east, and w writes there. ↓ selects a log, and Enter delivers it.
+      hint: w writes in the west. ← goes to the east, and w writes there. G selects the last held log, and Enter delivers it.
       conclude: >
         Neither leader knew of the other's write: a write conflict, which the later timestamp won. In the replay below,
         the key has one leader, which puts the writes in order. The other region pays a round trip.
