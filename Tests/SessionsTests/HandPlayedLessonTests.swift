@@ -24,18 +24,18 @@ import Testing
     #expect(try stepsDone(id, keys) == steps)
   }
 
-  /// The write goes through n1 and reaches one more node. The read goes through the third, and asks
-  /// one of those two.
+  /// The first step works with either replica left out. In the second, the write has reached n1 and
+  /// n3, and the read through n2 asks one of those two.
   @Test(arguments: [
-    ("Enter +1 Right", "Enter", "n3"), ("Enter +1 Right", "Up Enter", "n1"),
-    ("Up Enter +1 Left", "Enter", "n2"), ("Up Enter +1 Left", "Up Enter", "n1"),
+    ("Enter +1 Right", "r +1 Enter", "n3"), ("Enter +1 Right", "r +1 Up Enter", "n1"),
+    ("Up Enter +1 Left", "Left r +1 Enter", "n3"), ("Up Enter +1 Left", "Left r +1 Up Enter", "n1"),
   ])
   func quorums_nameTheReplicaThatTheyShare(write: String, read: String, shared: String) throws {
     var live = try LiveDashboard(width: 80, height: 24)
     live.command("lesson why-quorums-overlap")
     live.play("w +1 \(write) r +1")
     #expect(live.text.contains("none, stale"), "\(live.text)")
-    live.play("Enter 2 Enter + r +1 \(read) +1")
+    live.play("Enter 2 Enter +1 \(read) +1")
     let words = live.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.contains("✓ Right"), "\(live.text)")
     #expect(words.contains("\(shared) is also in the quorum that acknowledged 1."), "\(live.text)")

@@ -1,4 +1,4 @@
-# Without repairs, the replica that the write missed stays behind for the second step.
+# Without repairs, the replica that the write missed stays behind.
 name: why-quorums-overlap
 about: Make a read miss an acknowledged write. Then try again.
 nodes: 3
@@ -36,23 +36,26 @@ lesson:
           - {at: 1s, read: x as alice via n2 holding replicas}
           - {at: 2s, release: 2}
     - say: >
-        That replica still lacks the write. Raise R to 2, and read through it again. The read now needs a
-        second reply, so deliver one of its two messages.
-      control: {read quorum R: storage.r 1 2}
+        Now R=2. Again a write reaches n1 and n3, but not n2. Read through n2. The read needs a second
+        reply, so deliver one of its two messages.
+      setup: {storage: {r: 2}}
+      # The step begins at 6s, so these are drawn right after the prediction.
+      actions:
+        - {at: 6010ms, write: x as writer via n1 holding replicas}
+        - {at: 6020ms, drop: 1}
+        - {at: 6030ms, release: 2}
       predict:
         ask: Can you still make the read miss the write?
         choices:
           yes, by choosing the message: stale_reads(step) > 0
           no, whichever you choose: stale_reads(step) = 0
       goal:
-        R=2: settings.storage.r = 2
         the read has two replies: read_availability(step) > 0%
       expect: stale_reads(step) = 0
-      hint: + raises R. Then r, and Enter delivers the selected message.
+      hint: ← and → choose n2, and r reads there. Enter delivers the selected message.
       conclude: >
         The write left out only one replica, so any two include one that has it. That is R+W > N: a read's
         quorum shares a replica with that of every acknowledged write.
       act:
-        - {set: storage.r 2}
-        - {at: 1s, read: x as bob via n2 holding replicas}
-        - {at: 2s, release: 6}
+        - {at: 1s, read: x as alice via n2 holding replicas}
+        - {at: 2s, release: 4}
