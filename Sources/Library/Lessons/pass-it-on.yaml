@@ -2,7 +2,7 @@
 name: pass-it-on
 about: Nobody announces a crash. How do the other nodes find out?
 nodes: 4
-membership: {detector: heartbeat, gossip_interval: 1s, fanout: 3, suspect_after: 600s}
+membership: {detector: heartbeat, gossip_interval: 1s, fanout: 3, suspect_after: 300s, dead_after: 300s}
 cache: {enabled: false}
 workload: {rate: 0}
 actions:
@@ -16,7 +16,7 @@ lesson:
   show: gossip
   steps:
     - say: |
-        Nodes gossip every heartbeat counter they know. n3 and n4 died during a partition, and nobody suspects them yet. Heal the partition.
+        Nodes gossip every heartbeat counter they know. n3 and n4 died during a partition, but look alive until a 300s timeout. Heal the partition.
         n1 knows n3={heartbeat(n1, n3)} n4={heartbeat(n1, n4)}
         n2 knows n3={heartbeat(n2, n3)} n4={heartbeat(n2, n4)}
       predict:
@@ -40,7 +40,7 @@ lesson:
     - say: >
         Three nodes gossip once a second. A node is suspected when its counter hasn't risen for 5s.
         Kill n3.
-      setup: {nodes: 3, membership: {suspect_after: 5s}}
+      setup: {nodes: 3, membership: {suspect_after: 5s, dead_after: 3s}}
       predict:
         ask: When is it first suspected?
         choices:
@@ -58,7 +58,7 @@ lesson:
       diagram: gossip
       act: [{kill: n3}]
     - say: >
-        SWIM needs no heartbeats. Each second, a node pings one other, and suspects it if no ack comes.
+        Now without heartbeats: each second, a node pings one other, and suspects it if no ack comes.
         Cut only the link between n1 and n3.
       setup: {nodes: 3, membership: {detector: swim, indirect: 0}}
       predict:
@@ -78,7 +78,8 @@ lesson:
       diagram: gossip
       act: [{partition: bridge n2}]
     - say: >
-        So SWIM adds a rule: a node that gets no ack asks a neighbor to ping for it. Cut the same link.
+        The SWIM protocol pings like that, with one more rule: a node that gets no ack asks a neighbor to ping
+        for it. Cut the same link.
       setup: {nodes: 3, membership: {detector: swim, indirect: 1}}
       predict:
         ask: Who is suspected now?

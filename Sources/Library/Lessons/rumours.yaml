@@ -16,7 +16,7 @@ lesson:
     - say: >
         Each of 20 nodes watches the other 19, and suspects one after 1.5s without news. Gossip takes a few
         hundred milliseconds, and 10% of it is lost. Lower the timeout to 500ms.
-      control: {suspect after: membership.suspect_after 500ms 1000ms 1500ms}
+      control: {suspect after: membership.suspect_after 500ms 1s 1.5s}
       predict:
         ask: Nobody is dead. How many false suspicions in ten seconds?
         choices:
@@ -24,7 +24,8 @@ lesson:
           a handful: false_suspicions(step) > 0 and false_suspicions(step) < 100
           hundreds: false_suspicions(step) >= 100
       goal:
-        nodes are suspected after 500ms: settings.membership.suspect_after <= 500ms
+        "the timeout is 500ms; false suspicions so far: {false_suspicions(step)}":
+          settings.membership.suspect_after <= 500ms
       for: 10s
       expect: false_suspicions(step) >= 100
       hint: "- shortens the timeout."

@@ -4,7 +4,14 @@ nodes: 1
 storage: {n: 1, r: 1, w: 1}
 cache: {mode: cache-aside, policy: lru, capacity: 3, ttl: 24h}
 workload: {rate: 0}
+# The keys get their values while the cache is off, so that its table begins with the reads.
 actions:
+  - {at: 0s, set: cache.enabled false}
+  - {at: 100ms, write: tea via n1}
+  - {at: 200ms, write: milk via n1}
+  - {at: 300ms, write: eggs via n1}
+  - {at: 400ms, write: jam via n1}
+  - {at: 500ms, set: cache.enabled true}
   - {at: 1s, read: tea}
   - {at: 2s, read: milk}
   - {at: 3s, read: eggs}
@@ -37,8 +44,8 @@ lesson:
       instead:
         jam first: [{read: jam}, {at: 1s, read: tea}]
     - say: >
-        A miss fills the cache, and a write invalidates the key. Read price, and write it. Select and deliver
-        the two held messages in an order that leaves the old price cached. Then read again.
+        A miss fills the cache (c-here), and a write invalidates the key. Read price, and write it. Select and
+        deliver the two held messages in an order that leaves the old price cached. Then read again.
       setup: {}
       actions: [{at: 1s, write: price as writer}]
       show: messages
