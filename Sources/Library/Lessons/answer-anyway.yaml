@@ -5,7 +5,8 @@ cluster:
 network: {between: 30ms}
 storage: {n: 3, r: 2, w: 2}
 cache: {enabled: false}
-workload: {rate: 300, read_share: 50%, keys: 40}
+# Writes to one key rarely overlap, so that hardly any is lost before the partition heals.
+workload: {rate: 300, read_share: 70%, keys: 100, distribution: uniform}
 actions: [{at: 1s, partition: halves}]
 lesson:
   title: "AP: what does it cost?"
@@ -19,16 +20,16 @@ lesson:
         fails. Let a read (R) and a write (W) wait for only one replica: R=1 W=1.
       predict:
         ask: What share of the west's reads will be stale?
-        number: {metric: "stale_share(west, step)", tolerance: 15%, start: 0%}
+        number: {metric: "stale_share(west, recent)", tolerance: 15%, start: 0%}
       goal:
         the partition lasts: not reachable(n1, n3)
         R=1 W=1: settings.storage.r = 1 and settings.storage.w = 1
         the west is served: availability(west, recent) > 99%
       for: 5s
-      expect: stale_share(west, step) > 10%
+      expect: stale_share(west, recent) > 10%
       hint: a switches between a quorum and one replica.
       conclude: >
-        Everybody is served, {stale_share(west, step)} stale in the west: AP. The CAP theorem says that during
+        Everybody is served, {stale_share(west, recent)} stale in the west: AP. The CAP theorem says that during
         a partition, no system is both linearizable (C: it acts like one copy) and available (A: every live
         node answers every request without an error).
       act: [{set: storage.r 1}, {set: storage.w 1}]

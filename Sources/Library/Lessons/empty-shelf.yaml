@@ -55,9 +55,9 @@ lesson:
     - say: >
         Serve all 500 req/s again, with the same three nodes.
       control: {req/s: workload.rate 100 300 500}
+      # The load is no goal of its own, since shedding it would then count as a setback.
       goal:
-        the load is 500 req/s: settings.workload.rate >= 500
-        "requests succeed, now {availability(recent)}": availability(recent) > 99%
+        over 99% succeed at 500 req/s: availability(recent) > 99% and settings.workload.rate >= 500
         the same three nodes: nodes.up = 3 and settings.host.workers = 1
       for: 5s
       hint: A cache warms up under light load. Who could wait ten seconds?

@@ -32,8 +32,9 @@ lesson:
         Requests also failed until the promotion.
       act: [{kill: n1}, {at: 10s, restart: n1}]
     - say: >
-        New rule: the primary ships each write at once, and acknowledges it only when a replica has it, too.
-        All three are in one data center.
+        Change the rule: the primary ships each write at once, and acknowledges it only when a replica has it,
+        too. All three are in one data center.
+      setup: {}
       control: {replication mode: replication.mode async semi-sync}
       predict:
         ask: How long does a write take then?
@@ -48,8 +49,7 @@ lesson:
       hint: + changes the mode.
       conclude: >
         Only {writes.p50(step)}, because the replica is in the same data center. With a replica in another
-        region, every write would pay that round trip. The lost writes on screen are from the earlier
-        failover.
+        region, every write would pay that round trip.
       act: [{set: replication.mode semi-sync}]
     - say: >
         Does the new rule help? Kill n1 again, and restart it ten seconds later.

@@ -23,7 +23,7 @@ lesson:
         ask: It still keeps up. What is the median latency?
         number: {metric: p50(step), tolerance: 5ms, max: 40ms}
       goal:
-        the load is 930 req/s: settings.workload.rate >= 930
+        "930 req/s, median so far {p50(step)}": settings.workload.rate >= 930
       for: 20s
       expect: p50(step) > 4ms
       hint: + raises the load.
