@@ -54,7 +54,7 @@ lesson:
         is: $peak_load req/s / 425 req/s a server / 75% busy + 1 that may die
         within: 1.25
       hint: Divide the peak load by what one server should carry. Then add the spare.
-      conclude: The cluster now runs with your figure, at the peak load.
+      conclude: Next, the cluster runs with your estimate, at the peak load.
     - say: >
         Your servers get $peak_load req/s. Each costs $200 a month. After six seconds, one dies.
       design:

@@ -17,7 +17,7 @@ lesson:
         clock, and the latest stamp wins.
       goal:
         a read is stale: stale_reads > 0
-      hint: What if a later write gets an earlier stamp? Press x and skew a clock by 5s. ← and → choose who stamps a write.
+      hint: What if a later write gets an earlier stamp? Press x and set a clock 5s ahead. With ← and →, write through that node, and then through another.
       conclude: Last write wins trusts the clocks, so it discarded a newer write and acknowledged it anyway.
       puzzle:
         allow: [read, write, freeze, slow, skew, delay, heal]

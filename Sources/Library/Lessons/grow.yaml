@@ -46,8 +46,8 @@ lesson:
       Each shard has its own primary and its own share of the keys, so the writes are divided. A
       replica has to apply them all.
     data-center: >
-      Users in the west now read from servers nearby. Their writes still cross the ocean to reach
-      the primary.
+      You pay for a second set of servers. Users in the west read from those, but their writes still
+      cross the ocean to the primary.
   steps:
     - say: >
         Your shop runs on one web server and one database. Today it opens, and traffic rises from 30
@@ -176,8 +176,8 @@ lesson:
         a bigger database: [{resize: database medium}]
 
     - say: >
-        Two million people visit every day: 2,400 req/s at the peak. Pages are slow to render
-        again, and nearly half of the requests are for their photos.
+        Two million people visit every day: 2,400 req/s at the peak. Pages now take four times as long
+        to render, and nearly half of the requests are for photos.
       stage:
         name: Two million users
         load: [{set: path.cdn.static 45%}, {set: path.web.service exponential 20ms}, {ramp: 2400 5s}]
@@ -296,7 +296,7 @@ lesson:
       for: 4s
       hint: >
         Select the dead machine's box. Press A for a new one, and D on the dead one.
-      conclude: The cheapest machine can be a single point of failure.
+      conclude: The cheapest machine can be a single point of failure. Give it a standby.
       act: [{add: session-store in east}, {remove: sessions1}]
       instead:
         more web servers: [{add: web x2}]

@@ -24,7 +24,8 @@ lesson:
       hint: An append is a read, and then a write. What can happen between them?
       conclude: >
         Both appends read the same cart, and the second write replaced the first: a lost update. Quorums
-        don't make a read and a write one step. Compare-and-set does.
+        don't make a read and a write one step. Compare-and-set does. Or keep both carts, as siblings,
+        and merge them.
       puzzle:
         allow: [append, read, burst, join]
         within: 1s

@@ -16,9 +16,9 @@ lesson:
   steps:
     - say: >
         Users (n1 to n3), orders (n4 to n6) and products (n7 to n9) each have a database, which needs a
-        majority. A page queries all three. n5 is dead. Kill n4, too.
+        majority. A page is a multi-key query to all three. n5 is dead. Kill n4, too.
       predict:
-        ask: A third of the data is unavailable. What share of pages loads?
+        ask: With orders down, what share of pages loads?
         number: {metric: queries.availability(step), tolerance: 15%}
       goal:
         only n4 and n5 are dead: nodes.up(n4) = 0 and nodes.up = 7
@@ -26,7 +26,7 @@ lesson:
       expect: queries.availability(step) < 25% and availability(recent) > 40%
       hint: n4 is selected, and K kills it.
       conclude: >
-        Most single requests succeed, as the panel shows. But {queries.availability(step)} of pages load,
-        because each needs orders, too. A page that needs three databases fails when any of them does.
-        Render what you have instead: graceful degradation.
+        Most single requests succeed, as the panel shows. But every page needs orders, and
+        {queries.availability(step)} have loaded since the kill. A page that needs three databases fails when
+        any of them does. Render what you have instead: graceful degradation.
       act: [{kill: n4}]

@@ -50,9 +50,9 @@ lesson:
       expect: availability(recent) < 50% and load_factor(step) >= 2
       hint: "- lowers the load."
       conclude: >
-        Still {availability(recent)}. Each request is sent {load_factor(step)} times. The nodes are
-        busy with requests whose clients have given up. In the 2021 paper on such failures, a database
-        for 300 req/s fails at 280, and recovers only below 150.
+        Still {availability(recent)}. Each request is sent {load_factor(step)} times, so the nodes stay
+        busy with requests whose clients have given up. The cluster recovers only when the load, with all
+        its retries, falls below 330 req/s.
       published:
         by: The paper
         figure: "a database for 300 req/s stays down at 280, and recovers below 150"

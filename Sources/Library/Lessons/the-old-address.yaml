@@ -27,14 +27,15 @@ lesson:
       hint: K kills lb1.
       conclude: >
         The east gets {availability(east, recent)}, so half of all requests fail. The west is up, but the
-        east's resolvers keep the dead address until its TTL expires. DNS failover can take as long as the
-        TTL.
+        east's resolvers keep the dead address. DNS failover takes the time to detect the failure, plus up to
+        one TTL.
       act: [{kill: lb1}]
     - say: >
-        Now the TTL is two seconds. Kill lb1 again.
+        Now the TTL is two seconds. DNS checks each load balancer once a second, and drops it after three
+        failed checks. Kill lb1 again.
       setup: {path: {dns: {ttl: 2s}}}
       predict:
-        ask: What share of the east's requests succeeds ten seconds later?
+        ask: Ten seconds later, what share succeeds in the east now?
         number: {metric: "availability(east, recent)", tolerance: 10%}
       goal:
         lb1 is dead: faults(step) >= 1 and faults.active = 1
@@ -42,6 +43,6 @@ lesson:
       expect: availability(east, recent) > 90%
       hint: K kills lb1.
       conclude: >
-        The east gets {availability(east, recent)}: its resolvers soon asked again, and found the
-        west. Lower the TTL before you move a service. Some clients ignore it anyway.
+        The east gets {availability(east, recent)}: DNS dropped lb1, and within two more seconds the
+        resolvers asked again and found the west. Lower the TTL before you move a service. Some clients ignore it anyway.
       act: [{kill: lb1}]

@@ -1,5 +1,5 @@
 name: the-slow-captain
-about: Five Raft nodes are alive, and requests time out. Why?
+about: Five Raft nodes are alive, and requests fail. Why?
 cluster:
   nodes: {dc1: 5}
 storage: {engine: raft, n: 5, shards: 1}
@@ -12,11 +12,11 @@ lesson:
   review: [Consistency, Availability]
   steps:
     - say: >
-        You are paged: all five Raft nodes are alive, but requests time out. Find the cause, and fix it.
+        You are paged: all five Raft nodes are alive, but requests fail. Find the cause, and fix it.
       unguided: true
       goal:
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
-        "median under 5ms, now {p50(recent)}": p50(recent) < 5ms
+        the median latency is under 5ms: p50(recent) < 5ms
       for: 5s
       hint: Every request goes through the leader. Which node is that?
       conclude: >

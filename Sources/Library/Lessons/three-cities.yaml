@@ -17,16 +17,16 @@ lesson:
   review: [System Design Framework, Data Centers, CAP Theorem]
   steps:
     - say: >
-        Design a shop in three regions, 20ms apart. A node serves 250 req/s. The load will double. Then Oslo
-        goes down, and the shop must stay up.
+        Design a shop in three regions, 20ms apart, with three replicas per key (N=3). A node serves 250 req/s.
+        The load will double. Then Oslo goes down.
       design:
         budget: 60
         for: 60s
         parts:
           - {name: nodes per region, set: servers, values: 1 2 3 4, price: 10}
-          - {name: spread by, set: ring.spread, values: location none}
-          - {name: read quorum, set: storage.r, values: 1 2 3}
-          - {name: write quorum, set: storage.w, values: 1 2 3}
+          - {name: spread replicas by, set: ring.spread, values: none location, start: none}
+          - {name: read quorum R, set: storage.r, values: 1 2 3}
+          - {name: write quorum W, set: storage.w, values: 1 2 3}
         passes:
           one replica per region: 2 location 1 2
         fails:
@@ -35,9 +35,10 @@ lesson:
           twice the money and replicas anywhere: 4 none 1 2
       goal:
         "98% available, so far {availability}": availability >= 98%
-        "99% at the end, now {availability(recent)}": availability(recent) >= 99%
+        "99% available at the end, now {availability(recent)}": availability(recent) >= 99%
         "median within 30ms, so far {p50}": p50 <= 30ms
-        "at most 0.3% stale, so far {stale_share}": stale_share <= 0.3%
+        # The share is shown with one decimal, so a rounded value never equals this limit.
+        "at most 0.25% stale, so far {stale_share}": stale_share <= 0.25%
         no write is lost: lost_writes = 0
       hint: What must each region have?
       conclude: >

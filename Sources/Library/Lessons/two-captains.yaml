@@ -57,7 +57,7 @@ lesson:
       expect: lost_writes(step) > 0 and lost_writes(step) < 110 and availability(west, step) <= 90%
       hint: P, then Enter. When the first goal is met, U.
       conclude: >
-        The old primary stopped when its lease ran out, losing only {lost_writes(step)} unreplicated
+        The old primary stopped when its lease expired, losing only that second's {lost_writes(step)}
         writes. That is fencing, if its clock runs right and it isn't paused. Storage that rejects an
         earlier primary's number (a fencing token) needs neither.
       act: [{partition: data-center east}, {at: 10s, heal: }]

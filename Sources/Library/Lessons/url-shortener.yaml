@@ -28,7 +28,7 @@ lesson:
         Redirect with 301 or 302?: {answer: "302, so that every click reaches us"}
         How many new links a day?: {answer: $links new links a day, needed: true}
         How often is a link followed?: {answer: "Each link is followed 9 times: 10 requests in all", needed: true}
-        May users pick their own key?: {answer: Not in the first version}
+        May users pick their own key?: {answer: Users can't pick their own key}
         How uneven is the traffic?: {answer: The peak is $peak times the average, needed: true}
         Can a link be edited?: {answer: A link never changes}
         How long must a link last?: {answer: "A link is 500 B, lasts $years years, and is never lost", needed: true}
@@ -63,7 +63,7 @@ lesson:
         is: $peak_load req/s / 250 req/s a server / 75% busy
         within: 1.1
       hint: Divide the peak load by what one server should carry.
-      conclude: Your design starts with your own figure. The cache and the database are still to be sized.
+      conclude: Your design starts with your own estimate. The cache and the database are still to be sized.
     - say: >
         Step 2: design it, for $peak_load req/s. This cluster is scaled down: 2,000 links, and 250 reads a second per
         node. Real nodes serve thousands.
@@ -108,8 +108,9 @@ lesson:
       expect: shards.hottest > 90% and availability(recent) < 90%
       hint: + starts the writes.
       conclude: >
-        A counter never collides, but its keys are neighbors: one range gets {shards.hottest} of the writes. They
-        queue until they time out, so only {availability(recent)} succeed. Anybody can also guess the next link.
+        A counter never collides, but its keys are neighbors: one range, on one node, gets {shards.hottest} of the
+        writes. They queue until they time out, so only {availability(recent)} succeed. Anybody can also guess the
+        next link.
       act: [{set: workload.rate 200}]
     - say: >
         Choose another way to make the keys, so that all four shards take writes.
@@ -149,7 +150,7 @@ lesson:
           no spare: $web 1000 $more_nodes 3
       goal:
         "at least $web web servers left, now {web.used}": web.used >= $web
-        "no link is lost, now {lost_writes}": lost_writes = 0
+        "0 links lost, now {lost_writes}": lost_writes = 0
         "99.9% available afterward, now {availability(recent)}": availability(recent) >= 99.9%
         "p99 within 150ms, now {p99(recent)}": p99(recent) <= 150ms
       hint: How many replicas still have a majority after one has died? Each write also costs more.

@@ -23,12 +23,12 @@ lesson:
           about a quarter: sessions.logged_out(step) > 0 and sessions.logged_out(step) < 400
           all of them: sessions.logged_out(step) >= 400
       goal:
-        "one is out of rotation: {web.used} in use": web.used = 3
+        "three servers are in use, now {web.used}": web.used = 3
       for: 8s
       expect: sessions.logged_out(step) > 0
       hint: K kills web2.
       conclude: >
-        It logged out {sessions.logged_out(step)} users. The site is up, but the dead server's state
+        The crash logged out {sessions.logged_out(step)} users. The site is up, but the dead server's state
         is gone: who was logged in, and what was in their cart.
       act: [{kill: web2}]
     - say: >
@@ -43,6 +43,6 @@ lesson:
       expect: sessions.logged_out(step) = 0
       hint: K kills web2.
       conclude: >
-        This time it logged out {sessions.logged_out(step)}. The web servers are stateless, so any
+        The crash logged out {sessions.logged_out(step)} users. The web servers are stateless, so any
         of them can serve any user. Now the session store must not die, so replicate it.
       act: [{kill: web2}]
