@@ -37,20 +37,21 @@ lesson:
         Any node can work this out, so no directory is needed.
       act: [{write: 85}]
     - say: >
-        A read needs two of a key's three replicas (R=2). Make key 25 unreadable, with as few kills
-        as you can.
-      offer: {read key 25 through A: read 25 via A}
+        A read needs two of a key's three replicas (R=2). Make key 85 unreadable, with as few kills
+        as you can. Then try to read it.
+      offer: {read key 85 through E: read 85 via E}
       puzzle: {allow: [kill, read], remedy: R=1, setup: {storage: {r: 1}}}
       goal:
-        key 25 has no quorum: failures.not-enough-replicas(step) > 0 or failures.timeout(step) > 0
-      hint: Walk clockwise from 25. The arrow keys select a node, K kills it, and 1 reads.
-      conclude: The key is on C, D and E, so losing any two of them is enough.
-      act: [{kill: C}, {at: 1s, kill: D}, {at: 2s, read: 25 via A}]
+        a read of key 85 finds no quorum: failures.not-enough-replicas(step) > 0 or failures.timeout(step) > 0
+      hint: The arrow keys select a node, K kills it, and 1 reads.
+      conclude: The key is on A, B and C, so losing any two of them is enough.
+      act: [{kill: A}, {at: 1s, kill: B}, {at: 2s, read: 85 via E}]
       instead:
-        one replica: [{kill: C}, {at: 1s, kill: B}, {at: 2s, read: 25 via A}]
+        one replica: [{kill: A}, {at: 1s, kill: D}, {at: 2s, read: 85 via E}]
     - say: >
         All five nodes run again. A sixth, F, joins at position 45.
       setup: {}
+      actions: [{at: 1s, write: 25}]
       predict:
         ask: Which positions get a new owner?
         choices:
@@ -66,5 +67,5 @@ lesson:
       hint: 1 adds the node.
       conclude: >
         A node owns the range that ends at its position. So F takes {nodes.ring_share(F)} of the ring,
-        all from D. It also becomes a replica of the two ranges before its own.
+        all from D. It also becomes a replica of the two ranges before its own, as for key 25.
       act: [{join: F at 45}]
