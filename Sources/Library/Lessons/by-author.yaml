@@ -4,7 +4,7 @@ cluster:
   nodes: {dc1: 3}
 cache: {enabled: false}
 observe: {verdict: false}
-workload: {rate: 50}
+workload: {rate: 130}
 path:
   feed: {rate: 130, index: true}
 lesson:

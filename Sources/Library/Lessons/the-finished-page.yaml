@@ -4,7 +4,7 @@ cluster:
   nodes: {dc1: 3}
 cache: {enabled: false}
 observe: {verdict: false}
-workload: {rate: 50}
+workload: {rate: 90}
 path:
   feed: {rate: 90}
 lesson:
@@ -13,9 +13,9 @@ lesson:
   review: [Denormalizing]
   steps:
     - say: >
-        To show a feed, the database joins the posts of the ten people you follow, in {feed.page_time}. Precompute each user's
-        feed instead, and update it with every post. The first build stalls the database.
-      control: {precomputed feeds: path.feed.copy none with_post later}
+        To show a feed, the database joins the posts of the ten people you follow. Precompute each feed instead,
+        and add new posts later, once a second. The first build stalls the database.
+      control: {precomputed feeds: path.feed.copy none later}
       predict:
         ask: Afterward, what happens to the page latency?
         choices:
@@ -23,31 +23,31 @@ lesson:
           it hardly changes: feed.page_time >= 3ms and feed.page_time < 20ms
           it rises: feed.page_time >= 20ms
       goal:
-        feeds are updated with each post: settings.path.feed.copy = with_post
+        feeds are precomputed: settings.path.feed.copy = later
       for: 32s
-      expect: feed.page_time < 3ms and feed.post_time < 20ms
-      hint: + selects "with post".
-      conclude: >
-        The spike was that first build. Now a page is one lookup instead of a join. But each post is written
-        to every follower's feed, fan-out on write, and takes {feed.post_time}. Denormalization moves the
-        work from reads to writes.
-      act: [{set: path.feed.copy with_post}]
-    - say: >
-        An author waits for that fan-out, the longer the more followers she has. Do it in the background,
-        once a second. A feed gets a new post about every 20 seconds.
-      control: {precomputed feeds: path.feed.copy with_post later}
-      predict:
-        ask: How many pages will miss a post?
-        choices:
-          none: feed.old_pages(step) < 1
-          a few percent: feed.old_pages(step) >= 1 and feed.old_pages(step) < 300
-          most: feed.old_pages(step) >= 300
-      goal:
-        feeds are updated later: settings.path.feed.copy = later
-      for: 20s
-      expect: feed.old_pages(step) > 0 and feed.page_time < 3ms and feed.post_time < 3ms
+      expect: feed.page_time < 3ms and feed.post_time < 3ms and feed.old_pages(step) > 0
       hint: + selects "later".
       conclude: >
-        Reads and writes are both fast now, but {feed.old_pages(step)} pages were stale. For celebrities
-        with millions of followers, sites skip the fan-out and merge their posts at read time.
+        The spike was that first build. Now a page is one lookup, and posts no longer queue behind joins. This is
+        denormalization. Its price so far: {feed.old_pages(step)} pages were stale, because a post had not reached
+        them yet.
       act: [{set: path.feed.copy later}]
+    - say: >
+        A post takes {feed.post_time}. To end the stale pages, write it to each follower's feed before you
+        acknowledge it. An author has about ten followers.
+      control: {precomputed feeds: path.feed.copy later with_post}
+      predict:
+        ask: What happens to the post latency?
+        choices:
+          it falls: feed.post_time < 1ms
+          it hardly changes: feed.post_time >= 1ms and feed.post_time < 2ms
+          it rises several times over: feed.post_time >= 2ms
+      goal:
+        feeds are updated with each post: settings.path.feed.copy = with_post
+      for: 24s
+      expect: feed.page_time < 3ms and feed.post_time > 3ms and feed.post_time < 20ms
+      hint: + selects "with post".
+      conclude: >
+        A post now takes {feed.post_time}: fan-out on write moves the work from reads to writes. That cost grows
+        with the followers, so real sites do it in the background, and merge a celebrity's posts at read time.
+      act: [{set: path.feed.copy with_post}]
