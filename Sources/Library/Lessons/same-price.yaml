@@ -22,11 +22,12 @@ lesson:
           all of them: availability(recent) >= 99%
           most, but not all: availability(recent) >= 50% and availability(recent) < 99%
           fewer than half: availability(recent) < 50%
+      offer: {take Rome down: outage rome}
       goal:
         Rome is down: nodes.up = 6 and nodes.up(n7) = 0 and faults.active = 1
       for: 8s
       expect: availability(recent) < 95%
-      hint: Press x and type outage. ← → choose the data center.
+      hint: 1 takes Rome down.
       conclude: >
         Every key had three replicas, but nothing said where. A key can lose one, but about a quarter of
         them had two or more in Rome, and lost their quorum.
@@ -40,12 +41,14 @@ lesson:
       predict:
         ask: What share succeeds this time?
         number: {metric: availability(recent), tolerance: 5%}
+      offer: {take Rome down: outage rome}
       goal:
         Rome is down: nodes.up = 6 and nodes.up(n7) = 0 and faults.active = 1
       for: 8s
       expect: availability(recent) > 99%
-      hint: Press x and type outage. ← → choose the data center.
+      hint: 1 takes Rome down.
       conclude: >
         Availability is {availability(recent)}, for the same price. Each replica now has its own
-        failure domain. At a cloud provider, that is an availability zone or a region.
+        failure domain: at a cloud provider, an availability zone or a region. The p99 rises because Rome's
+        clients now travel to another data center.
       act: [{outage: rome}]

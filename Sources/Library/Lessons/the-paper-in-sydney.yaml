@@ -6,7 +6,7 @@ storage: {n: 3, r: 1, w: 1}
 network: {between: 150ms}
 cache: {enabled: false}
 observe: {verdict: false}
-workload: {rate: 400, read_share: 100%, keys: 100}
+workload: {rate: 400, read_share: 100%, keys: 100, distribution: uniform}
 path:
   cdn: {edges: 1, ttl: 1ms}
   web: {servers: 2, workers: 200, queue: 64, service: exponential 3ms}
@@ -17,12 +17,12 @@ lesson:
   show: cluster
   steps:
     - say: >
-        A newspaper's origin is in Oslo, 150ms from Sydney. Everybody reads the same hundred pages. Let an
+        A newspaper's origin is in Oslo, 150ms from Sydney each way. Everybody reads the same hundred pages. Let an
         edge server in each city cache them for a minute.
       control: {CDN TTL: path.cdn.ttl 1ms 60s}
       predict:
         ask: What is the median latency in Sydney then?
-        number: {metric: "p50(sydney, recent)", tolerance: 10ms, max: 400ms}
+        number: {metric: "p50(sydney, recent)", tolerance: 20ms, max: 400ms}
       goal:
         the edge caches for a minute: settings.path.cdn.ttl >= 60s
       for: 8s
@@ -33,17 +33,17 @@ lesson:
         servers that cache near the readers form a content delivery network (CDN).
       act: [{set: path.cdn.ttl 60s}]
     - say: >
-        Take Oslo down, with the whole origin.
+        Take Oslo down, with the whole origin and Oslo's own edge server.
       predict:
         ask: What share of Sydney's requests succeeds a few seconds later?
         number: {metric: "availability(sydney, recent)", tolerance: 10%}
+      offer: {take Oslo down: outage oslo}
       goal:
         Oslo is down: nodes.up = 0
       for: 8s
       expect: availability(sydney, recent) > 80%
-      hint: Press x and type outage. ← → choose the data center.
+      hint: 1 takes Oslo down.
       conclude: >
-        Sydney still gets {availability(sydney, recent)}; the failures are in Oslo. The edge serves what it
-        has cached until the TTL expires. A CDN hides a short outage, for pages that somebody nearby has already
-        read.
+        In Sydney, {availability(sydney, recent)} succeed: its edge serves what it has cached, until the TTL
+        expires. A CDN hides a short outage, but only for pages that somebody nearby has already read.
       act: [{outage: oslo}]

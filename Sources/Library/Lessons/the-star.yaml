@@ -15,8 +15,8 @@ lesson:
   show: cluster
   steps:
     - say: >
-        Eight nodes hold 400 profiles, with three replicas each. A node can serve 500 of the 2,000 req/s.
-        One user becomes a celebrity. Send 90% of all requests to her key.
+        Eight nodes hold 400 profiles, with three replicas each. The load is 2,000 req/s, and a node can
+        serve 500. One user becomes a celebrity. Send 90% of all requests to her key.
       control: {share of the hot key: workload.hot_share 1% 50% 90%}
       predict:
         ask: What share of all requests succeeds?
@@ -47,15 +47,18 @@ lesson:
       act: [{join: n9 in dc1}, {join: n10 in dc1}, {join: n11 in dc1}, {join: n12 in dc1}]
     - say: >
         The key stays hot. Restore availability.
+      offer:
+        add another node: join n13 in dc1
+        copy her profile to 8 keys: split user:1 8
       goal:
         the key is still hot: settings.workload.hot_share >= 90%
         "requests succeed, now {availability(recent)}": availability(recent) > 99%
       for: 5s
-      hint: "Spread her key over more nodes: press x, and type replicate."
+      hint: Which of the two lets more nodes answer for her?
       conclude: >
-        Availability is back at {availability(recent)}. One key needed more replicas; the cluster
-        didn't need more nodes. A cache does the same for reads. A key that everybody writes, such
-        as a counter, must be split into parts.
+        Availability is back at {availability(recent)}: each read picks one of eight keys, on different
+        nodes. A cache would also absorb the reads. A key that everybody writes, such as a counter,
+        must be split into parts.
       act: [{split: user:1 8}]
       instead:
         two more nodes: [{join: n13 in dc1}, {join: n14 in dc1}]
