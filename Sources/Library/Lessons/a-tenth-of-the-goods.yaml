@@ -12,8 +12,8 @@ lesson:
   show: cache
   steps:
     - say: >
-        A cache holds all 1,000 products of a shop. A few are bestsellers: the top 100 get two thirds of the
-        reads. Memory is expensive, so shrink the cache to 100.
+        A cache has room for all 1,000 products of a shop. The top 100 are bestsellers, and get two thirds of
+        the reads. Memory is expensive, so shrink the cache to 100.
       control: {cache capacity: cache.capacity 100 200 1000}
       predict:
         ask: What is the hit ratio then?

@@ -42,7 +42,7 @@ lesson:
         yours: "{lost_writes(step)} acknowledged writes existed only in the east"
       act: [{partition: data-center east}]
     - say: >
-        The new primary stays in the west, about 30ms away. Before all this, a write in the east took 2ms.
+        The new primary stays in the west, about 30ms away each way. Before all this, a write in the east took 2ms.
         Heal the network.
       predict:
         ask: What is the east's median write latency afterward?

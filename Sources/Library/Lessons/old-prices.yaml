@@ -28,7 +28,7 @@ lesson:
         {hit_ratio(recent)}. A hit means that a value was there, not that it was fresh.
       act: [{set: cache.ttl 60s}]
     - say: >
-        Start over with a new rule: every write removes its key from the cache (invalidation). Raise the
+        Now every write removes its key from the cache (invalidation). Of 600 req/s, 30 are writes. Raise the
         TTL to a minute again.
       setup: {cache: {invalidate: all}}
       control: {TTL: cache.ttl 100ms 10s 60s}
@@ -41,7 +41,7 @@ lesson:
       expect: hit_ratio(recent) > 80% and stale_share(recent) < 1%
       hint: + raises the TTL.
       conclude: >
-        The hit ratio is {hit_ratio(recent)}, with {stale_share(recent)} stale. Invalidation beats
+        Each write costs about one miss, and {stale_share(recent)} of reads are stale. Invalidation beats
         guessing a TTL. Keep a TTL anyway: now and then, a slow read that races with a write puts the
         stale value back.
       act: [{set: cache.ttl 60s}]

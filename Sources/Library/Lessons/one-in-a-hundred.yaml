@@ -16,8 +16,8 @@ lesson:
   ending: 0
   steps:
     - say: >
-        Reads take a few milliseconds, but one in a hundred takes 50ms. A page sends 100 reads at once, and
-        needs all. Let one request in ten be a page.
+        Reads are fast, but one in 100 takes 50ms, so the p99 jumps around. A page sends 100 reads at once, and
+        needs all. Make 10% of requests pages.
       control: {share of pages: workload.query_share 0% 10%}
       predict:
         ask: What is the median latency of a page?

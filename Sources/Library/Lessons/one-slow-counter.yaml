@@ -30,7 +30,7 @@ lesson:
       hint: S makes web2 slower.
       conclude: >
         The slow server passes its health checks, and still gets a quarter of the requests, which queue
-        there. The other three quarters are as fast as before, so a dashboard of medians wouldn't show it.
+        there. The other three quarters are as fast as before, so the median, {p50(recent)}, hides the problem.
       act: [{slow: web2 x10}]
     - say: >
         It stays slow. Let the load balancer pick the server with the fewest open requests.

@@ -3,7 +3,8 @@ about: Orders arrive in order. How should you shard them?
 cluster:
   nodes: {shop: 4}
 storage: {engine: raft, n: 3, shards: 4, sharding: range}
-raft: {start_with_leader: true}
+# Long election timeouts keep one leader on each node, even when the nodes are overloaded.
+raft: {start_with_leader: true, election_min: 2s, election_max: 4s}
 cache: {enabled: false}
 observe: {verdict: false}
 host: {workers: 1, queue: 50, read_service: exponential 3ms, write_service: exponential 1ms}
@@ -49,8 +50,8 @@ lesson:
         only {shards.hottest}. Is hashing simply better?
       act: [{set: workload.rate 600}]
     - say: >
-        Now clients browse all orders, at 600 req/s. Most of them want a list of 40 consecutive ones: a
-        range query, which costs a shard as much as one read. Turn those lists on.
+        Still hashed, at 600 req/s. Now clients browse all orders, and most want a list of 40 consecutive ones:
+        a range query, which costs a shard as much as one read. Turn lists on.
       setup: {storage: {sharding: hash}, workload: {distribution: uniform, rate: 600}}
       control: {share of range queries: workload.query_share 0% 70%}
       predict:
@@ -69,7 +70,7 @@ lesson:
         and needs them all, so the shards are overloaded, and only {queries.availability(step)} of lists load.
       act: [{set: workload.query_share 70%}]
     - say: >
-        Back to ranges, with the same clients. Turn the same lists on.
+        Back to ranges: each shard holds 250 consecutive orders. Turn the same lists of 40 on.
       setup: {workload: {distribution: uniform, rate: 600}}
       control: {share of range queries: workload.query_share 0% 70%}
       predict:

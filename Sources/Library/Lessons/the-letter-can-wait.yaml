@@ -19,16 +19,18 @@ lesson:
       control: {messages per second: path.queue.rate 100 300}
       predict:
         ask: Nothing is rejected. How old is the oldest message after 20 seconds?
-        number: {metric: queue.age, tolerance: 1500ms, max: 20000ms}
+        choices:
+          under a second: queue.age < 1s
+          about 7 seconds: queue.age >= 1s and queue.age < 13s
+          about 20 seconds: queue.age >= 13s
       goal:
         300 messages arrive each second: settings.path.queue.rate >= 300
       for: 20s
       expect: queue.age > 3000ms and queue.refused = 0
       hint: + raises the rate.
       conclude: >
-        The oldest has waited {queue.age}. The backlog is {queue.waiting}, and grows by 100 a
-        second. Producers see no errors, because this queue accepts everything. It stores work, but
-        does none.
+        The backlog grows by 100 a second, and is now {queue.waiting}: as many as arrived in the last {queue.age}.
+        Producers see no errors, because this queue accepts everything. It stores work, but does none.
       act: [{set: path.queue.rate 300}]
     - say: >
         The burst is over. Go back to 100 messages a second.
@@ -44,7 +46,7 @@ lesson:
       expect: queue.age > 1000ms
       hint: "- lowers the rate."
       conclude: >
-        The backlog shrinks only by the spare capacity, 100 a second. A queue absorbs a short burst.
-        For a long one you need more consumers, or backpressure: a limit that slows the producers
-        down.
+        The backlog shrinks only by the spare 100 a second, and its oldest emails have waited even longer. A
+        queue absorbs a short burst. A long one needs more consumers, or backpressure: a limit that slows the
+        producers down.
       act: [{set: path.queue.rate 100}]

@@ -7,9 +7,9 @@ cache: {enabled: false}
 observe: {verdict: false}
 workload: {rate: 10}
 path:
-  web: {servers: 2, workers: 100, queue: 400, service: exponential 1ms}
+  web: {servers: 2, workers: 2, queue: 400, service: exponential 1ms}
   services:
-    {count: 3, calls: chain, pods: 50, service: exponential 1ms, timeout: 1s, retries: 2, retry_budget: 2, breaker: false}
+    {count: 3, calls: chain, pods: 4, service: exponential 1ms, timeout: 1s, retries: 2, retry_budget: 2, breaker: false}
 lesson:
   title: Why a circuit breaker?
   topic: Application layer

@@ -20,7 +20,7 @@ lesson:
         later read miss it.
       goal:
         not linearizable: not linearizable
-        no read is stale: stale_reads = 0
+        no read misses an acknowledged write: stale_reads = 0
       hint: A write that fails is not undone. And a read takes the first two replies.
       conclude: A write that timed out stayed on one replica, so only some quorums see it.
       puzzle:
