@@ -112,12 +112,26 @@ review:
       means: Injecting faults on purpose, to check that a system keeps its promises.
       related: [fault injection, Jepsen]
       see: risks
-    Fork:
+    What-if run:
       means: >
-        Here, a copy of a simulation that runs with one change, or without it as the baseline, to measure
-        what the change cost.
+        Here, a copy of the simulation that runs with one change, to measure what the change would gain or
+        cost. The original run is not affected.
+      synonyms: [what-if]
+      see: compare --help
+    Fork:
+      means: Here, another name for a what-if run, or for the baseline with which it is compared.
       related: [baseline]
       see: compare --help
+    Instrument:
+      means: >
+        Here, one of the dashboard's panels 2 to 5, each of which shows one mechanism at work: the hash ring,
+        gossip, the quorum or the cache.
+      see: who-has-the-key
+    Dial:
+      means: >
+        Here, a table that compares a few values of one setting, with what each would gain and cost. On the
+        dashboard, z opens one on panels 2 to 5.
+      see: default
     SLI:
       means: >
         A service level indicator: a measure of what users get, such as the share of requests that
