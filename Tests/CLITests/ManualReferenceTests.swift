@@ -20,6 +20,10 @@ struct ManualReferenceTests {
   @Test(arguments: ["dial", "dials", "guarantee", "guarantees"])
   func explain_knowsAFeatureByItsName(_ name: String) { #expect(Topic.find(name) != nil) }
 
+  @Test func everyPage_isFoundByItsName() {
+    for page in Topic.all { #expect(Topic.find(page.name)?.name == page.name) }
+  }
+
   @Test func help_ofEveryCommand_fitsEightyColumns() {
     for command in Program.commands {
       let lines = HelpText.text(command, among: Program.commands).split(separator: "\n")

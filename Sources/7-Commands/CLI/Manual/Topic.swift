@@ -29,9 +29,7 @@ public struct Topic: Sendable {
     Topic(String(decoding: $0.bytes, as: UTF8.self))
   }
 
-  private static let otherNames = [
-    "figures": "metrics", "dials": "dial", "guarantee": "guarantees",
-  ]
+  private static let otherNames = ["dials": "dial", "guarantee": "guarantees"]
 
   /// Finds a page or section by name.
   public static func find(_ name: String) -> Topic? {
