@@ -263,10 +263,8 @@ struct WhyDialog: Dialog {
       let isQueued =
         finding.kind != .overloaded && finding.count(with: .queued) * 5 >= finding.count
       return (
-        finding.title(simulation),
-        (finding.isLate
-          ? "Served after over \(Outcomes.stallAfter): " + cause : cause.capitalizedFirst)
-          + (isQueued ? ", and other requests queued behind those." : ".")
+        finding.isLate ? "Late (over \(Outcomes.stallAfter))" : finding.title(simulation),
+        cause.capitalizedFirst + (isQueued ? ", and other requests queued behind those." : ".")
       )
     }
   }

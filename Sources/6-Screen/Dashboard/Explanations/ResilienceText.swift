@@ -74,15 +74,12 @@ struct ResilienceText {
     return ["The busiest server, " + busy]
   }
 
-  private func idleness(of host: HostView) -> [String]? {
-    host.kind == .storage && host.servedPerSecond == 0
-      ? ["\(host.name) is serving no client requests."] : nil
-  }
-
   private func slowness(of host: HostView) -> [String] {
     let storage = scene.settings.storage
     let busy = "\(host.name) is \(NumberFormat.percent(host.utilization)) busy"
-    if let idle = idleness(of: host) { return idle }
+    if host.kind == .storage, host.servedPerSecond == 0 {
+      return ["\(host.name) is serving no client requests."]
+    }
     let needed = max(storage.r, storage.w)
     guard host.kind == .storage, storage.usesNumericQuorum, storage.readTargets == .all,
       needed < scene.replicationFactor, !isSlow
@@ -99,11 +96,11 @@ struct ResilienceText {
       return ["TCP retransmits the lost messages, so requests are delayed but succeed."]
     }
     let prompt = "under 1% of requests take over \(Outcomes.slowAfter)."
-    guard let successor = successor(since: fault), scene.leaders.leads[host.id] == nil else {
-      return idleness(of: host) ?? [
-        "TCP retransmits the lost messages, and \(prompt)", "TCP retransmits, and \(prompt)",
-      ]
+    guard host.kind == .storage, scene.leaders.groups > 0, scene.leaders.leads[host.id] == nil
+    else {
+      return ["TCP retransmits the lost messages, and \(prompt)", "TCP retransmits, and \(prompt)"]
     }
+    guard let successor = successor(since: fault) else { return redundancy(fault) }
     return ["\(successor) took over from \(host.name), and \(prompt)"]
   }
 
