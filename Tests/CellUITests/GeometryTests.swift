@@ -14,17 +14,6 @@ import Testing
     #expect(rect.splitRight(-3).right.isEmpty)
   }
 
-  @Test func columns_shareTheWidthWithoutGaps() {
-    let rect = Rect(x: 0, y: 0, width: 101, height: 5)
-    for weights in [[1, 1], [2, 3, 5], [0, 0, 0], [1], [7, 0, 1]] {
-      let parts = rect.columns(weights)
-      #expect(parts.count == weights.count)
-      #expect(parts.first!.x == 0 && parts.last!.maxX == 101)
-      for (one, two) in zip(parts, parts.dropFirst()) { #expect(one.maxX == two.x) }
-    }
-    #expect(rect.columns([1, 3]).map(\.width) == [25, 76])
-  }
-
   @Test func inset_tooMuch_isEmptyAndNeverNegative() {
     let rect = Rect(x: 0, y: 0, width: 3, height: 3).inset(x: 2, y: 2)
     #expect(rect.isEmpty && rect.width == 0 && rect.height == 0)

@@ -76,27 +76,18 @@ public struct Canvas {
     }
     let columns = shown.value < 0x300 ? 1 : shown.columns
     guard gy >= visible.y, gy < visible.maxY else { return columns }
-    if columns == 1 {
-      // When a wide character is replaced by a substitute, fill both of its columns so that the
-      // text stays aligned.
-      if shown != scalar && scalar.columns == 2 {
-        if gx + 1 >= visible.x && gx + 1 < visible.maxX { store(gx + 1, gy, Cell(shown, style)) }
-        if gx >= visible.x && gx < visible.maxX { store(gx, gy, Cell(shown, style)) }
-        return 2
-      }
-      if gx >= visible.x && gx < visible.maxX { store(gx, gy, Cell(shown, style)) }
-      return 1
-    }
-    if gx >= visible.x && gx + 1 < visible.maxX {
+    if columns == 2, gx >= visible.x, gx + 1 < visible.maxX {
       store(gx, gy, Cell(shown, style))
       store(gx + 1, gy, .filler(style))
-    } else {
-      // Only half of this wide character is visible, so draw a space instead to keep the text
-      // aligned.
-      if gx >= visible.x && gx < visible.maxX { store(gx, gy, Cell(" ", style)) }
-      if gx + 1 >= visible.x && gx + 1 < visible.maxX { store(gx + 1, gy, Cell(" ", style)) }
+      return 2
     }
-    return 2
+    // To keep the text aligned, the substitute for a wide character fills both of its columns, and
+    // the visible half of a clipped one is a space.
+    let used = shown != scalar && scalar.columns == 2 ? 2 : columns
+    for column in gx..<gx + used where column >= visible.x && column < visible.maxX {
+      store(column, gy, Cell(columns == 2 ? " " : shown, style))
+    }
+    return used
   }
 
   /// Writes text from column `x`. Control characters become visible symbols, and invisible scalars
@@ -114,7 +105,10 @@ public struct Canvas {
     if !glyphs.isASCII, string.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) {
       // Fast path for printable ASCII, where each byte takes one column.
       used = min(string.utf8.count, width == nil ? max(0, self.width - x) : available)
-      store(x, y, string.utf8.prefix(used), style)
+      for (column, byte) in zip((frame.x + x)..., string.utf8.prefix(used))
+      where visible.contains(Point(column, frame.y + y)) {
+        store(column, frame.y + y, Cell(Unicode.Scalar(byte), style))
+      }
     } else {
       // A mark at the start would join a character that isn't part of this text.
       for scalar in string.unicodeScalars.drop(while: { $0.columns == 0 }) {
@@ -124,7 +118,7 @@ public struct Canvas {
       }
     }
     if isTruncated && limit > 0 {
-      put(x + used, y, glyphs.ellipsis, style)
+      put(x + used, y, "…", style)
       used += 1
     }
     if isTruncated || x + used >= self.width && string.columns > used {
@@ -206,17 +200,24 @@ public struct Canvas {
     }
   }
 
-  /// Dims the whole drawing area, so that a dialog drawn on top of it stands out.
-  public mutating func dimForDialog() {
-    restyle(bounds) { $0.with(.veiled) }
-  }
-
   public mutating func hline(_ x: Int, _ y: Int, _ length: Int, _ style: Style = Style(.rule)) {
-    fill(Rect(x: x, y: y, width: length, height: 1), glyphs.horizontal, style)
+    fill(Rect(x: x, y: y, width: length, height: 1), "─", style)
   }
 
   public mutating func vline(_ x: Int, _ y: Int, _ length: Int, _ style: Style = Style(.rule)) {
-    fill(Rect(x: x, y: y, width: 1, height: length), glyphs.vertical, style)
+    fill(Rect(x: x, y: y, width: 1, height: length), "│", style)
+  }
+
+  /// Draws a border around the current drawing area.
+  public mutating func frame(_ edge: Style) {
+    hline(1, 0, width - 2, edge)
+    hline(1, height - 1, width - 2, edge)
+    vline(0, 1, height - 2, edge)
+    vline(width - 1, 1, height - 2, edge)
+    put(0, 0, "╭", edge)
+    put(width - 1, 0, "╮", edge)
+    put(0, height - 1, "╰", edge)
+    put(width - 1, height - 1, "╯", edge)
   }
 
   /// Positions the terminal's cursor. The last call in a frame wins. A position outside the visible
@@ -226,22 +227,6 @@ public struct Canvas {
     guard visible.contains(point) else { return }
     cursor = point
     cursorVisible = shown
-  }
-
-  /// Writes printable ASCII characters into the cells starting at (`x`, `y`). Characters outside
-  /// the visible area are skipped.
-  private mutating func store(
-    _ x: Int, _ y: Int, _ characters: Substring.UTF8View, _ style: Style
-  ) {
-    let (x, y) = (frame.x + x, frame.y + y)
-    guard y >= visible.y, y < visible.maxY else { return }
-    var column = x
-    for character in characters {
-      if column >= visible.x && column < visible.maxX {
-        store(column, y, Cell(Unicode.Scalar(character), style))
-      }
-      column += 1
-    }
   }
 
   /// Stores a cell at a position that must be in bounds. If this overwrites half of a wide
@@ -255,19 +240,5 @@ public struct Canvas {
       grid.cells[index + 1] = Cell(" ", grid.cells[index + 1].style)
     }
     grid.cells[index] = cell
-  }
-}
-
-extension Canvas {
-  /// Draws a border around the current drawing area.
-  public mutating func frame(_ edge: Style) {
-    hline(1, 0, width - 2, edge)
-    hline(1, height - 1, width - 2, edge)
-    vline(0, 1, height - 2, edge)
-    vline(width - 1, 1, height - 2, edge)
-    put(0, 0, glyphs.topLeft, edge)
-    put(width - 1, 0, glyphs.topRight, edge)
-    put(0, height - 1, glyphs.bottomLeft, edge)
-    put(width - 1, height - 1, glyphs.bottomRight, edge)
   }
 }

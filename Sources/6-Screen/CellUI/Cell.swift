@@ -11,11 +11,6 @@ public struct Cell: Equatable, Hashable, Sendable {
     self.style = style
   }
 
-  private init(code: UInt32, style: Style) {
-    self.code = code
-    self.style = style
-  }
-
   /// Compares two cells as pairs of integers. This must be fast, because every frame compares all
   /// cells.
   public static func == (lhs: Cell, rhs: Cell) -> Bool {
@@ -25,7 +20,7 @@ public struct Cell: Equatable, Hashable, Sendable {
   public static let blank = Cell(" ", Style(.text))
 
   /// Returns the placeholder cell that stands for the right half of a wide character.
-  public static func filler(_ style: Style) -> Cell { Cell(code: 0, style: style) }
+  public static func filler(_ style: Style) -> Cell { Cell("\0", style) }
 
   public var isFiller: Bool { code == 0 }
   public var scalar: Unicode.Scalar { Unicode.Scalar(code) ?? " " }

@@ -40,18 +40,8 @@ public struct CellGrid: Equatable, Sendable {
   /// wide characters.
   public func line(_ y: Int) -> String {
     var scalars = String.UnicodeScalarView()
-    var blanks = 0
-    for x in 0..<width {
-      let cell = self[x, y]
-      if cell.isFiller { continue }
-      if cell.code == 32 && cell.marks.count == 0 {
-        blanks += 1
-        continue
-      }
-      for _ in 0..<blanks { scalars.append(" ") }
-      blanks = 0
-      scalars.append(cell)
-    }
+    for x in 0..<width where !self[x, y].isFiller { scalars.append(self[x, y]) }
+    while scalars.last == " " { scalars.removeLast() }
     return String(scalars)
   }
 

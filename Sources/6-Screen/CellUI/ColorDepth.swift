@@ -34,11 +34,7 @@ public enum ColorDepth: Int, Comparable, Sendable {
     for index in 0..<216 {
       result.append(RGB(steps[index / 36], steps[index / 6 % 6], steps[index % 6]))
     }
-    for gray in 0..<24 {
-      let value = UInt8(8 + gray * 10)
-      result.append(RGB(value, value, value))
-    }
-    return result
+    return result + stride(from: UInt8(8), through: 238, by: 10).map { RGB($0, $0, $0) }
   }()
 
   private static let labs: [RGB.Lab] = palette.map { $0.lab }

@@ -110,18 +110,4 @@ public struct Rect: Equatable, Hashable, Sendable {
     let (rest, right) = splitLeft(width - min(max(0, columns), width))
     return (rest, right)
   }
-
-  /// Splits into columns whose widths are proportional to `weights` and add up to the full width.
-  /// Negative weights count as 0; if all are 0, the columns are equal.
-  public func columns(_ weights: [Int]) -> [Rect] {
-    let positive = weights.map { max(0, $0) }
-    let total = positive.reduce(0, +)
-    if total == 0 && !weights.isEmpty { return columns(weights.map { _ in 1 }) }
-    var before = 0
-    return positive.map { weight in
-      let start = width * before / total
-      before += weight
-      return Rect(x: x + start, y: y, width: width * before / total - start, height: height)
-    }
-  }
 }

@@ -1,7 +1,7 @@
 import Formatting
 
 /// The set of characters that may be used for drawing. `braille` and `block` need UTF-8 and a font
-/// that has those characters. With `ascii`, everything on the screen is seven-bit ASCII.
+/// that has those characters. With `ascii`, a canvas draws each character as its nearest one in ASCII.
 public enum Glyphs: String, CaseIterable, Sendable {
   case braille, block, ascii
 
@@ -23,30 +23,10 @@ public enum Glyphs: String, CaseIterable, Sendable {
   public var left: Unicode.Scalar { pick("○", "-") }
   public var unknown: Unicode.Scalar { pick("·", ".") }
 
-  // Symbols that appear inline in text, such as the failure mark and the ellipsis.
-  public var failed: Unicode.Scalar { pick("✗", "x") }
   public var warning: Unicode.Scalar { pick("▲", "!") }
   public var partition: Unicode.Scalar { pick("╳", "X") }
-  public var pointer: Unicode.Scalar { pick("▶", ">") }
-  public var ellipsis: Unicode.Scalar { pick("…", ".") }
-  public var arrowRight: Unicode.Scalar { pick("→", ">") }
-  public var dot: Unicode.Scalar { pick("·", ".") }
-  public var leader: Unicode.Scalar { pick("★", "L") }
-
-  // The glyphs for drawing lines.
-  public var horizontal: Unicode.Scalar { pick("─", "-") }
-  public var vertical: Unicode.Scalar { pick("│", "|") }
   public var dottedHorizontal: Unicode.Scalar { pick("┄", ".") }
   public var dottedVertical: Unicode.Scalar { pick("┊", ":") }
-  public var topLeft: Unicode.Scalar { pick("╭", "+") }
-  public var topRight: Unicode.Scalar { pick("╮", "+") }
-  public var bottomLeft: Unicode.Scalar { pick("╰", "+") }
-  public var bottomRight: Unicode.Scalar { pick("╯", "+") }
-  public var teeDown: Unicode.Scalar { pick("┬", "+") }
-  public var teeUp: Unicode.Scalar { pick("┴", "+") }
-  public var teeRight: Unicode.Scalar { pick("├", "+") }
-  public var teeLeft: Unicode.Scalar { pick("┤", "+") }
-  public var cross: Unicode.Scalar { pick("┼", "+") }
 
   /// Returns the glyph of a cell that is filled from the bottom by `eighths` (0...8) of its height.
   public func column(_ eighths: Int) -> Unicode.Scalar {

@@ -4,11 +4,6 @@ public enum GridDiff {
   public struct Run: Equatable, Sendable {
     public var y: Int
     public var x: Range<Int>
-
-    public init(y: Int, x: Range<Int>) {
-      self.y = y
-      self.x = x
-    }
   }
 
   /// Returns the runs of changed cells, from top to bottom and left to right. Runs less than `gap`

@@ -83,10 +83,8 @@ public struct SVGPicture {
           Box(x: left + 2 + column * 4, y: top + 2 + row * 4, width: 0, height: 0), foreground)
       }
     } else if let parts = Self.parts(code) {
-      for part in parts {
-        foregrounds.add(
-          Box(x: left + part.x, y: top + part.y, width: part.width, height: part.height), foreground
-        )
+      for (x, y, width, height) in parts {
+        foregrounds.add(Box(x: left + x, y: top + y, width: width, height: height), foreground)
       }
     } else {
       addText(cell, x, y, foreground)
@@ -116,39 +114,32 @@ public struct SVGPicture {
 
   /// Returns the rectangles that make up a block or line-drawing character, or nil for any other
   /// character.
-  private static func parts(_ code: UInt32) -> [Box]? {
-    func box(_ x: Int, _ y: Int, _ width: Int, _ height: Int) -> Box {
-      Box(x: x, y: y, width: width, height: height)
-    }
+  private static func parts(_ code: UInt32) -> [(x: Int, y: Int, width: Int, height: Int)]? {
     let eighths = Int(code & 15)
-    switch code {
-    case 0x2580: return [box(0, 0, 8, 8)]
-    case 0x2581...0x2588: return [box(0, 16 - eighths * 2, 8, eighths * 2)]
-    case 0x2589...0x258F: return [box(0, 0, 16 - eighths, 16)]
-    case 0x2594: return [box(0, 0, 8, 1)]
-    case 0x2595: return [box(7, 0, 1, 16)]
-    case 0x25A0: return [box(1, 5, 6, 6)]
-    case 0x25AA: return [box(2, 6, 4, 4)]
-    case 0x2501: return [box(0, 7, 8, 3)]
-    case 0x254C: return [box(0, 8, 3, 1), box(4, 8, 3, 1)]
-    default: break
-    }
-    // Describe each line glyph by the cell edges it touches: left, right, up, down.
-    let sides: [UInt32: String] = [
-      0x2500: "lr", 0x2502: "ud", 0x250A: "ud", 0x256D: "rd", 0x256E: "ld", 0x256F: "lu",
-      0x2570: "ru", 0x251C: "rud", 0x2524: "lud", 0x252C: "lrd", 0x2534: "lru", 0x253C: "lrud",
-    ]
-    return sides[code].map { sides in
-      sides == "lr"
-        ? [box(0, 8, 8, 1)]
-        : sides.map { side in
-          switch side {
-          case "l": box(0, 8, 5, 1)
-          case "r": box(4, 8, 4, 1)
-          case "u": box(4, 0, 1, 9)
-          default: box(4, 8, 1, 8)
-          }
-        }
+    // The strokes of a line, from the middle of the cell to each of its edges.
+    let (left, right, up, down) = ((0, 8, 5, 1), (4, 8, 4, 1), (4, 0, 1, 9), (4, 8, 1, 8))
+    return switch Unicode.Scalar(code)! {
+    case "▀": [(0, 0, 8, 8)]
+    case "▁"..."█": [(0, 16 - eighths * 2, 8, eighths * 2)]
+    case "▉"..."▏": [(0, 0, 16 - eighths, 16)]
+    case "▔": [(0, 0, 8, 1)]
+    case "▕": [(7, 0, 1, 16)]
+    case "■": [(1, 5, 6, 6)]
+    case "▪": [(2, 6, 4, 4)]
+    case "━": [(0, 7, 8, 3)]
+    case "╌": [(0, 8, 3, 1), (4, 8, 3, 1)]
+    case "─": [(0, 8, 8, 1)]
+    case "│", "┊": [up, down]
+    case "╭": [right, down]
+    case "╮": [left, down]
+    case "╯": [left, up]
+    case "╰": [right, up]
+    case "├": [right, up, down]
+    case "┤": [left, up, down]
+    case "┬": [left, right, down]
+    case "┴": [left, right, up]
+    case "┼": [left, right, up, down]
+    default: nil
     }
   }
 

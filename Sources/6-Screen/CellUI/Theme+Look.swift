@@ -40,18 +40,11 @@ extension Theme {
   public func look(_ style: Style, _ depth: ColorDepth) -> Look {
     var attributes = style.attributes.subtracting([.selected, .veiled, .nodeColor])
     switch depth {
-    case .direct:
-      let (foreground, background) = colors(style)
+    case .direct, .indexed:
+      let (ink, ground) = depth == .direct ? direct(style) : indexed(style)
       return Look(
-        foreground: usesTerminalColor(ofText: style) ? -1 : Int(foreground.hex),
-        background: usesTerminalColor(ofBackground: style) ? -1 : Int(background.hex),
-        attributes: attributes)
-    case .indexed:
-      let (foreground, background) = indexed(style)
-      return Look(
-        foreground: usesTerminalColor(ofText: style) ? -1 : foreground,
-        background: usesTerminalColor(ofBackground: style) ? -1 : background, attributes: attributes
-      )
+        foreground: usesTerminalColor(ofText: style) ? -1 : ink,
+        background: usesTerminalColor(ofBackground: style) ? -1 : ground, attributes: attributes)
     case .sixteen, .eight, .mono:
       // Without color, a cell that is marked only by its background is drawn in reverse video.
       let marked = style.background == .chip || style.attributes.contains(.selected)
@@ -81,6 +74,11 @@ extension Theme {
           ? -1 : veiled ? basicColor(.page, depth) : basicColor(style.background, depth),
         attributes: attributes)
     }
+  }
+
+  private func direct(_ style: Style) -> (ink: Int, ground: Int) {
+    let (ink, ground) = colors(style)
+    return (Int(ink.hex), Int(ground.hex))
   }
 
   private func usesTerminalColor(ofText style: Style) -> Bool {

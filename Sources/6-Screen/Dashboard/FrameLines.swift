@@ -10,6 +10,8 @@ struct FrameLines {
   private static let down: UInt8 = 2
   private static let left: UInt8 = 4
   private static let right: UInt8 = 8
+  /// The glyph for each combination of those directions.
+  private static let glyphs = Array(" │││─╯╮┤─╰╭├─┴┬┼".unicodeScalars)
 
   init(_ layout: Layout) {
     area = layout.area
@@ -36,11 +38,9 @@ struct FrameLines {
 
   func draw(_ canvas: inout Canvas) {
     for y in 0..<area.height {
-      for x in 0..<area.width {
-        let mask = masks[y * area.width + x]
-        if mask != 0 {
-          canvas.put(area.x + x, area.y + y, Self.glyph(mask, canvas.glyphs), Style(.rule))
-        }
+      for x in 0..<area.width where masks[y * area.width + x] != 0 {
+        let glyph = Self.glyphs[Int(masks[y * area.width + x])]
+        canvas.put(area.x + x, area.y + y, glyph, Style(.rule))
       }
     }
   }
@@ -55,22 +55,5 @@ struct FrameLines {
       }
     }
     return nil
-  }
-
-  /// The glyph for a bit mask of line directions: up 1, down 2, left 4, right 8.
-  private static func glyph(_ mask: UInt8, _ glyphs: Glyphs) -> Unicode.Scalar {
-    switch mask {
-    case 1, 2, 3: glyphs.vertical
-    case 4, 8, 12: glyphs.horizontal
-    case 5: glyphs.bottomRight
-    case 6: glyphs.topRight
-    case 9: glyphs.bottomLeft
-    case 10: glyphs.topLeft
-    case 7: glyphs.teeLeft
-    case 11: glyphs.teeRight
-    case 13: glyphs.teeUp
-    case 14: glyphs.teeDown
-    default: glyphs.cross
-    }
   }
 }

@@ -169,7 +169,7 @@ public enum Screen {
     for (y, choice) in choices[first...].prefix(rows).enumerated() {
       let style = Style.text.selected(first + y == selected)
       canvas.fill(Rect(x: 0, y: y, width: width, height: 1), " ", style)
-      if first + y == selected { canvas.put(0, y, canvas.glyphs.pointer, Style.strong.selected()) }
+      if first + y == selected { canvas.put(0, y, "▶", Style.strong.selected()) }
       let text = choice.text.leftAligned(widest) + "  " + choice.meaning
       canvas.text(2, y, text, style, width: max(0, width - 2))
     }

@@ -56,7 +56,7 @@ enum Words {
   static func server(_ server: RaftServerView, _ glyphs: Glyphs) -> Mark {
     if server.isRunning, let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     return switch server.state {
-    case .leader: Mark(glyph: glyphs.leader, word: "leader", style: Style(.strong, .bold))
+    case .leader: Mark(glyph: "★", word: "leader", style: Style(.strong, .bold))
     case .staleLeader: Mark(glyph: glyphs.warning, word: "deposed", style: Style(.failed, .bold))
     case .follower: Mark(glyph: glyphs.alive, word: "follower", style: Style(.text))
     case .candidate: Mark(glyph: glyphs.suspect, word: "candidate", style: Style(.strong, .bold))
@@ -76,7 +76,7 @@ enum Words {
     if let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     if server.role == .primary, !server.isBlank, server.counts {
       return server.isServing
-        ? Mark(glyph: glyphs.leader, word: leader, style: Style(.strong, .bold))
+        ? Mark(glyph: "★", word: leader, style: Style(.strong, .bold))
         : Mark(
           glyph: glyphs.warning, word: server.isReady ? "fenced" : "starting",
           style: Style(.strong, .bold))
@@ -86,7 +86,7 @@ enum Words {
       return Mark(glyph: glyphs.joining, word: "learner", style: Style(.soft))
     }
     if server.isDivergent {
-      return Mark(glyph: glyphs.failed, word: "diverged", style: Style(.failed, .bold))
+      return Mark(glyph: glyphs.dead, word: "diverged", style: Style(.failed, .bold))
     }
     return Mark(glyph: glyphs.alive, word: "replica", style: Style(.text))
   }

@@ -26,10 +26,10 @@ public struct Bar {
       let isFilled = filled >= 4
       if look == .meter {
         canvas.put(
-          x + column, y, isFilled ? "■" : canvas.glyphs.dot,
+          x + column, y, isFilled ? "■" : "·",
           isFilled ? style : Style(.rule, on: style.background))
       } else {
-        canvas.put(x + column, y, filled == 0 ? " " : canvas.glyphs.row(filled), style)
+        canvas.put(x + column, y, canvas.glyphs.row(filled), style)
       }
     }
   }

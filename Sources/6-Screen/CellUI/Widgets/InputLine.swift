@@ -14,11 +14,7 @@ public struct InputLine: Equatable, Sendable {
     cursor = scalars.count
   }
 
-  public var text: String {
-    var view = String.UnicodeScalarView()
-    view.append(contentsOf: scalars)
-    return String(view)
-  }
+  public var text: String { String(String.UnicodeScalarView(scalars)) }
 
   /// Handles an editing key. Returns false for any other key, such as Enter, Esc, Tab, up or down.
   public mutating func handle(_ key: Key) -> Bool {

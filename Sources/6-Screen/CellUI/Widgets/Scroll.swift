@@ -21,10 +21,8 @@ public enum Scroll {
     let hidden = count - rows
     let start = ((rows - length) * offset * 2 + hidden) / (hidden * 2)
     for row in 0..<rows {
-      let inside = row >= start && row < start + length
-      canvas.put(
-        x, y + row, inside ? canvas.glyphs.shade(4) : canvas.glyphs.vertical,
-        Style(inside ? .strong : .rule))
+      let isThumb = row >= start && row < start + length
+      canvas.put(x, y + row, isThumb ? "█" : "│", Style(isThumb ? .strong : .rule))
     }
   }
 }

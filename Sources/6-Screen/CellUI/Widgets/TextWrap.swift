@@ -19,11 +19,8 @@ public enum TextWrap {
   public static func lines(_ text: String, width: Int, hanging: Int = 0) -> [String] {
     let maxWidth = max(2, width)
     let indent = String(repeating: " ", count: min(max(0, hanging), maxWidth - 2))
-    var result: [String] = []
-    for paragraph in text.split(separator: "\n", omittingEmptySubsequences: false) {
-      wrap(paragraph, maxWidth, indent, &result)
-    }
-    return result
+    return text.split(separator: "\n", omittingEmptySubsequences: false)
+      .flatMap { wrap($0, maxWidth, indent) }
   }
 
   /// Returns as many whole sentences as fit in `width`. If even the first sentence is too long,
@@ -56,11 +53,11 @@ public enum TextWrap {
     return words
   }
 
-  private static func wrap(
-    _ paragraph: Substring, _ maxWidth: Int, _ indent: String, _ result: inout [String]
-  ) {
-    var line = ""
-    var used = 0
+  private static func wrap(_ paragraph: Substring, _ maxWidth: Int, _ indent: String) -> [String] {
+    var result: [String] = []
+    // Keep the indentation before the first word.
+    var used = min(paragraph.prefix { $0 == " " }.count, maxWidth - 2)
+    var line = String(repeating: " ", count: used)
     var hasWord = false
     func startLine() {
       result.append(line)
@@ -68,10 +65,6 @@ public enum TextWrap {
       used = indent.utf8.count
       hasWord = false
     }
-    // Keep the indentation before the first word.
-    let leading = paragraph.prefix { $0 == " " }.count
-    line = String(repeating: " ", count: min(leading, maxWidth - 2))
-    used = line.utf8.count
     for word in words(paragraph) {
       let columns = word.columns
       if hasWord && used + 1 + columns > maxWidth { startLine() }
@@ -94,6 +87,6 @@ public enum TextWrap {
         used += scalar.columns
       }
     }
-    result.append(line)
+    return result + [line]
   }
 }

@@ -127,14 +127,14 @@ struct DiagramLayout {
       items.first { $0.box.id == id }?.frame.inset(x: 1, y: 0)
     }
     let (first, last) = (arrows[0].frame, arrows[arrows.count - 1].frame)
-    let halves = first.inset(x: 1, y: 0).columns([1, 1])
+    let halves = first.inset(x: 1, y: 0).splitLeft(first.width / 2 - 1)
     switch id {
     case .replica, .shard: return interior(.tier(.database))!
     case .users, .dns, .dataCenter: return interior(.users)!
-    case .tier(.cache), .tier(.queue): return arrows.count == 1 ? halves[1] : last.inset(right: 1)
+    case .tier(.cache), .tier(.queue): return arrows.count == 1 ? halves.rest : last.inset(right: 1)
     case .tier(.cdn): return first.inset(right: 1)
-    case .tier(.sessions), .tier(.services): return interior(.tier(.web)) ?? halves[0]
-    default: return interior(.tier(.balancer)) ?? halves[0]
+    case .tier(.sessions), .tier(.services): return interior(.tier(.web)) ?? halves.left
+    default: return interior(.tier(.balancer)) ?? halves.left
     }
   }
 

@@ -310,7 +310,7 @@ struct SystemDiagram {
       machine.detail = simulation.shortLocationNames[host.location]
     }
     if host.queue > 0 { machine.detail = "queue \(NumberFormat.compact(host.queue))" }
-    if scene.leaders.leads[host.id]?.groups ?? 0 > 0 { machine.badge = .strong("\(glyphs.leader)") }
+    if scene.leaders.leads[host.id]?.groups ?? 0 > 0 { machine.badge = .strong("★") }
     let truth = Words.truth(host, glyphs)
     if host.state != .up || host.gray {
       (machine.condition, machine.detail) = (truth, "")

@@ -45,7 +45,7 @@ enum SystemPanel: Panel {
     canvas.inside(body(canvas.bounds)) { part in
       let layout = layout(scene, part.bounds.size, part.glyphs)
       for connector in layout.connectors {
-        let glyph = connector.box.isDotted ? part.glyphs.dottedVertical : part.glyphs.vertical
+        let glyph = connector.box.isDotted ? part.glyphs.dottedVertical : "│"
         part.fill(connector.frame, glyph, connector.box.edgeStyle)
       }
       for arrow in layout.arrows { draw(arrow, &part) }
@@ -71,7 +71,7 @@ enum SystemPanel: Panel {
       && arrow.target.machines.allSatisfy { $0.condition?.style.role == .failed }
     let style = Style(isDown ? .failed : arrow.target.rate ?? 0 > 0 ? .fresh : .soft)
     canvas.fill(frame, "━", style)
-    canvas.put(frame.maxX - 1, frame.y, isDown ? canvas.glyphs.dead : canvas.glyphs.pointer, style)
+    canvas.put(frame.maxX - 1, frame.y, isDown ? canvas.glyphs.dead : "▶", style)
     guard arrow.isLabeled else { return }
     let label = DiagramBox.label(arrow.target.rate, width: frame.width - 1)
     canvas.text(frame.x + (frame.width - label.columns + 1) / 2, frame.y - 1, label, .text)

@@ -76,7 +76,7 @@ extension Dialog {
   /// Dims the canvas and draws the dialog on top of it.
   func show(_ canvas: inout Canvas) {
     if isPage { return showPage(&canvas) }
-    canvas.dimForDialog()
+    canvas.restyle(canvas.bounds) { $0.with(.veiled) }
     let area = area(Size(width: canvas.width, height: canvas.height))
     canvas.inside(area) { box in
       box.fill()

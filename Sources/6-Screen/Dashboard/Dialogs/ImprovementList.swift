@@ -190,7 +190,7 @@ struct ImprovementList: Dialog {
     let line = Rect(x: 0, y: y, width: canvas.width - 1, height: 1)
     canvas.clickable(line, .row(results.rows.count))
     guard isOnOthers else { return }
-    canvas.put(1, y, canvas.glyphs.pointer, .strong)
+    canvas.put(1, y, "▶", .strong)
     canvas.restyle(line) { $0.on(.chip) }
   }
 
@@ -246,7 +246,7 @@ struct ImprovementList: Dialog {
     let isUseful = change.change == nil ? change.meetsDemand : change.isUseful
     let style: Style = isSelected ? .strong : isUseful ? .text : .soft
     let isEnough = isUseful && change.meetsDemand
-    if isSelected { canvas.put(1, 0, canvas.glyphs.pointer, .strong) }
+    if isSelected { canvas.put(1, 0, "▶", .strong) }
     canvas.text(3, 0, change.title, style, width: columns.bar.lowerBound - 3)
     let length = Int(
       (Double(change.shownCapacity) / scale * Double(columns.bar.count)).rounded())

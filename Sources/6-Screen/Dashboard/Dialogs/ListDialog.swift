@@ -245,7 +245,7 @@ struct ListDialog: Dialog {
   private func drawRow(_ row: ListRow, isChosen: Bool, _ y: Int, _ canvas: inout Canvas) {
     let background: Role = isChosen ? .chip : .page
     if isChosen {
-      canvas.put(0, y, canvas.glyphs.pointer, Style(.strong, .bold, on: .chip))
+      canvas.put(0, y, "▶", Style(.strong, .bold, on: .chip))
       canvas.placeCursor(0, y)
     }
     if !row.key.isEmpty { canvas.phrase(2, y, .key(row.key), end: nameColumn - 1) }

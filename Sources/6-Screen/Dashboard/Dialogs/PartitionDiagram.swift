@@ -32,7 +32,7 @@ struct PartitionDiagram {
       for (node, position) in zip(left, positions) {
         drawName(node, x + position.0, y + position.1, &canvas)
       }
-      canvas.put(x + 8, y + 1, canvas.glyphs.failed, wall)
+      canvas.put(x + 8, y + 1, canvas.glyphs.dead, wall)
     } else if let bridge {
       drawSide(left, x, y, width: 6, &canvas)
       canvas.text(x + 6, y + 1, "─", .soft)

@@ -172,7 +172,7 @@ struct PartitionDialog: Dialog {
       let background: Role = y == chosen ? .chip : .page
       if y == chosen {
         canvas.fill(Rect(x: 0, y: y + 1, width: width, height: 1), " ", Style(.text, on: .chip))
-        canvas.put(1, y + 1, canvas.glyphs.pointer, Style(.strong, .bold, on: .chip))
+        canvas.put(1, y + 1, "▶", Style(.strong, .bold, on: .chip))
         canvas.placeCursor(1, y + 1)
       }
       canvas.text(3, y + 1, choice.title, (y == chosen ? Style.strong : .text).on(background))

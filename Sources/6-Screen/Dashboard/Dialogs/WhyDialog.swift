@@ -224,7 +224,7 @@ struct WhyDialog: Dialog {
     Bar(share, look: .solid, style: Style(role, on: .track))
       .draw(&canvas, x, y, width: max(0, canvas.width - x - 3))
     guard isChosen else { return }
-    canvas.put(0, y, canvas.glyphs.pointer, .strong)
+    canvas.put(0, y, "▶", .strong)
     canvas.placeCursor(0, y)
     canvas.restyle(Rect(x: 0, y: y, width: canvas.width, height: 1 + meaning.count)) {
       $0.background == .page ? $0.on(.chip) : $0

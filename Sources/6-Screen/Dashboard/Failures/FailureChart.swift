@@ -21,7 +21,7 @@ struct FailureChart {
       StackedOutcomes(columns, height: $0.height).draw(&$0)
     }
     guard let x = chart.column(of: cost.start) else { return }
-    for row in 0..<y { canvas.put(x, row, canvas.glyphs.vertical, .strong) }
+    for row in 0..<y { canvas.put(x, row, "│", .strong) }
     canvas.text(0, y, "10s before", .soft)
     canvas.phrase(x, y, label)
     canvas.textRight(canvas.width, y, "20s later", .soft)

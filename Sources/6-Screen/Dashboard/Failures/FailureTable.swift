@@ -105,7 +105,7 @@ struct FailureTable {
       }
       guard line == 0 else { continue }
       if isChosen {
-        canvas.put(1, y, canvas.glyphs.pointer, Style(.strong, .bold, on: .chip))
+        canvas.put(1, y, "▶", Style(.strong, .bold, on: .chip))
         canvas.placeCursor(1, y)
       }
       canvas.phraseRight(ends.lost, y, row.lost, on: background)

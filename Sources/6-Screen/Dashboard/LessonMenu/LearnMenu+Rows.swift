@@ -107,7 +107,7 @@ extension LearnMenu {
         part.fill(Rect(x: 0, y: y, width: part.width - 1, height: 1), " ", Style(.text, on: .chip))
       }
       if isChosen, first + y == pointerLine {
-        part.put(0, y, part.glyphs.pointer, Style(.strong, .bold, on: .chip))
+        part.put(0, y, "▶", Style(.strong, .bold, on: .chip))
         part.placeCursor(0, y)
       }
       if line.isDone { part.put(2, y, "✓", Style(.fresh, on: background)) }

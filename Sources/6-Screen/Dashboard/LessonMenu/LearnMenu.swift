@@ -249,7 +249,7 @@ struct LearnMenu: PageDialog {
       part.fill(Rect(x: 1, y: y, width: part.width - 2, height: 1), " ", Style(.text, on: .chip))
     }
     if isChosen, overlay.isInLeftPane {
-      part.put(0, y, part.glyphs.pointer, Style(.strong, .bold))
+      part.put(0, y, "▶", Style(.strong, .bold))
       part.placeCursor(0, y)
     }
     let background: Role = isChosen ? .chip : .page

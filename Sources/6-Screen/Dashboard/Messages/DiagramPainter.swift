@@ -22,7 +22,7 @@ struct DiagramPainter {
   func drawLifelines(_ faults: FaultSnapshot, _ y: Int, _ canvas: inout Canvas) {
     for column in columns.columns {
       let isStopped = column.party.map { faults.stopped.contains($0.host) } ?? false
-      canvas.put(column.x, y, isStopped ? canvas.glyphs.dot : canvas.glyphs.vertical, Style(.rule))
+      canvas.put(column.x, y, isStopped ? "·" : "│", Style(.rule))
     }
     for x in columns.walls(faults) { canvas.put(x, y, "╱", Style(.failed)) }
   }
@@ -124,11 +124,11 @@ struct DiagramPainter {
           step > 0 ? (chip.lowerBound - 1, "▶", shaft) : (chip.upperBound, "◀", shaft))
       case .held: heads.append((target.x - step, step > 0 ? "›" : "‹", .strong))
       case .unanswered: heads.append((target.x, "?", Style(.stale, .bold)))
-      case .unhandled: heads.append((target.x, canvas.glyphs.failed, cross))
+      case .unhandled: heads.append((target.x, canvas.glyphs.dead, cross))
       case .blocked, .dropped:
         let between = walls.filter { ($0 - source.x) * step > 0 && (target.x - $0) * step > 0 }
         let wall = row.fate == .blocked ? (step > 0 ? between.last : between.first) : nil
-        heads.append((wall ?? target.x - 2 * step, canvas.glyphs.failed, cross))
+        heads.append((wall ?? target.x - 2 * step, canvas.glyphs.dead, cross))
       }
     }
     let low = min(source.x, heads.map(\.x).min() ?? source.x)

@@ -96,11 +96,11 @@ struct ReplicaTree {
   private func draw(_ replica: Member, isLast: Bool, _ canvas: inout Canvas) {
     let y = canvas.height > 2 ? 1 : 0
     canvas.vline(0, 0, isLast ? y : canvas.height, .soft)
-    canvas.put(0, y, isLast ? canvas.glyphs.bottomLeft : "├", .soft)
+    canvas.put(0, y, isLast ? "╰" : "├", .soft)
     let source = leader ?? members.first(where: \.leads)
     let isPartitioned = source.map { !scene.simulation.reachable($0.host, replica.host) } ?? false
     canvas.put(
-      1, y, isPartitioned ? "✂" : canvas.glyphs.horizontal,
+      1, y, isPartitioned ? "✂" : "─",
       isPartitioned ? Style(.failed, .bold) : .soft)
     let isLagging = replica.age.map { $0 > .seconds(1) } ?? (replica.entries ?? 0 > 100)
     let lag = Phrase(lagText(replica), isLagging ? Style(.stale, .bold) : .text)
