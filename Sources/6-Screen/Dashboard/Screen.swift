@@ -108,7 +108,7 @@ public enum Screen {
       part.phrase(1, 0, .strong(LessonPanel.title(scene)) + .soft("  " + LessonPanel.note(scene)))
       let top = part.height > 10 ? 2 : 1
       part.inside(part.bounds.inset(left: 1, top: top, right: 1)) { LessonPanel.draw(scene, &$0) }
-      part.restyle(part.bounds) { $0.background == .page ? $0.on(.pop) : $0 }
+      part.shade(part.bounds, .pop)
     }
   }
 

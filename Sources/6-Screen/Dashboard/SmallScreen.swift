@@ -107,9 +107,7 @@ enum SmallScreen {
 
   private static func drawLast(_ scene: Scene, _ canvas: inout Canvas, _ y: Int) {
     if let message = scene.state.message {
-      canvas.phrase(
-        1, y, message.kind == .error ? .bold(message.text, .failed) : Phrase(message.text),
-        end: canvas.width - 1)
+      canvas.phrase(1, y, message.phrase, end: canvas.width - 1)
       return
     }
     guard let row = ActionRows.rows(scene, limit: 1).first else {
@@ -121,22 +119,16 @@ enum SmallScreen {
       return
     }
     let impact = row.costs.first ?? row.effect ?? ""
-    if canvas.width >= 56 {
-      var clock = NumberFormat.clock(row.at)
-      clock.removeLast(2)
-      canvas.phrase(
-        1, y, .soft(clock + " ") + row.mark + " " + row.label + "  " + impact,
-        end: canvas.width - 1)
-    } else {
-      canvas.phrase(1, y, row.mark + " " + impact, end: canvas.width - 1)
-    }
+    let clock = Phrase.soft(NumberFormat.clock(wholeSeconds: row.at) + " ")
+    let lead = canvas.width >= 56 ? clock + row.mark + " " + row.label + " " : row.mark
+    canvas.phrase(1, y, lead + " " + impact, end: canvas.width - 1)
   }
 
   /// Draws the layout for tiny screens: the client outcomes, then one line per node.
   static func drawLine(_ scene: Scene, _ canvas: inout Canvas) {
     guard canvas.height > 0 else { return }
     canvas.phrase(0, 0, numbers(scene).reduce("") { $0 + $1.value + .soft(" \($1.name) ") })
-    for y in 1..<max(1, canvas.height) where y - 1 < scene.nodes.count {
+    for y in 1..<canvas.height where y - 1 < scene.nodes.count {
       canvas.phrase(0, y, scene.label(scene.nodes[y - 1]) + " " + NodesPanel.mark(scene, y - 1))
     }
     canvas.placeCursor(0, 0)

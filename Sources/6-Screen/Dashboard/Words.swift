@@ -8,6 +8,8 @@ struct Mark: Equatable {
   let style: Style
   /// Whether the mark says that nothing is wrong with a host, and nothing is going on.
   var isNormal = false
+
+  var phrase: Phrase { Phrase("\(glyph) \(word)", style) }
 }
 
 /// The words and symbols that represent the states of nodes and servers throughout the dashboard.

@@ -89,7 +89,7 @@ extension Dialog {
       box.inside(inside(box.bounds)) { draw(&$0) }
       if box.height >= 8 { box.hline(1, box.height - 3, box.width - 2) }
     }
-    canvas.restyle(area) { $0.background == .page ? $0.on(.pop) : $0 }
+    canvas.shade(area, .pop)
   }
 }
 
@@ -132,12 +132,10 @@ struct TextDialog: Dialog {
     // Leave a blank row below the title if the text still fits.
     let top = lines.count < canvas.height ? 1 : 0
     let first = Scroll.offset(first, selected: nil, rows: canvas.height, count: lines.count)
-    for (y, line) in lines.dropFirst(first).prefix(max(0, canvas.height)).enumerated() {
+    canvas.scrolling(lines, from: first) { line, y, canvas in
       canvas.text(1, top + y, line.text, line.style, width: max(0, canvas.width - 2))
       for strip in line.strips { strip.draw(&canvas, top + y) }
     }
-    Scroll.drawBar(
-      &canvas, x: canvas.width - 1, y: 0, rows: canvas.height, offset: first, count: lines.count)
     canvas.placeCursor(0, 0)
   }
 }

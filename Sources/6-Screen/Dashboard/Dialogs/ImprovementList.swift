@@ -172,9 +172,7 @@ struct ImprovementList: Dialog {
         let hasMarker = Self.hasBars(box.width) && end < rows.maxY
         if hasMarker { drawDemand(&box, y: end) }
         drawOthers(advice, &box, y: hasMarker ? end + 1 : end)
-        for (y, line) in details(width: width).enumerated() {
-          box.text(3, box.height - 3 + y, line, .text, width: width)
-        }
+        box.lines(3, box.height - 3, details(width: width).map { Phrase($0) }, end: 3 + width)
       } else {
         let text = results.refusal ?? "Measuring the current system…"
         box.paragraph(3, 2, text, .soft, width: width)
@@ -227,17 +225,14 @@ struct ImprovementList: Dialog {
 
   func draw(_ canvas: inout Canvas) {
     let first = first(canvas.bounds.size)!
-    for (y, change) in results.rows.dropFirst(first).prefix(max(0, canvas.height)).enumerated() {
+    canvas.scrolling(results.rows, from: first) { change, y, canvas in
       let line = Rect(x: 0, y: y, width: canvas.width - 1, height: 1)
       canvas.inside(line) {
         draw(change, Columns(width: line.width + 1), isSelected: first + y == row, &$0)
       }
       canvas.clickable(line, .row(first + y))
-      if first + y == row { canvas.restyle(line) { $0.on(.chip) } }
+      if first + y == row { canvas.shade(line, .chip) }
     }
-    Scroll.drawBar(
-      &canvas, x: canvas.width - 1, y: 0, rows: canvas.height, offset: first,
-      count: results.rows.count)
   }
 
   private func draw(

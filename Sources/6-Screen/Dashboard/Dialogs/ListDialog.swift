@@ -223,7 +223,7 @@ struct ListDialog: Dialog {
     Scroll.drawBar(
       &canvas, x: canvas.width - 1, y: shown.lowerBound, rows: shown.count, offset: first,
       count: lines.count)
-    if hasValues { drawTitles(&canvas) }
+    if hasValues { drawValues(columns.map(Phrase.soft), 0, on: .page, &canvas) }
     guard shown.upperBound < canvas.height, let detail else { return }
     canvas.hline(0, shown.upperBound, canvas.width)
     let width = canvas.width - 2
@@ -234,28 +234,20 @@ struct ListDialog: Dialog {
 
   private var chosen: Int { max(0, min(overlay.row, rows.count - 1)) }
 
-  private func drawTitles(_ canvas: inout Canvas) {
+  private func drawValues(_ values: [Phrase], _ y: Int, on background: Role, _ canvas: inout Canvas)
+  {
     var end = canvas.width - 2
-    for (title, width) in zip(columns, valueWidths).reversed() {
-      canvas.textRight(end, 0, title, .soft)
+    for (value, width) in zip(values, valueWidths).reversed() {
+      canvas.phraseRight(end, y, value, on: background)
       end -= width
     }
   }
 
   private func drawRow(_ row: ListRow, isChosen: Bool, _ y: Int, _ canvas: inout Canvas) {
     let background: Role = isChosen ? .chip : .page
-    if isChosen {
-      canvas.put(0, y, "▶", Style(.strong, .bold, on: .chip))
-      canvas.placeCursor(0, y)
-    }
-    if !row.key.isEmpty { canvas.phrase(2, y, .key(row.key), end: nameColumn - 1) }
-    var end = canvas.width - 2
-    if row.values.contains(where: { !$0.isEmpty }) {
-      for (value, width) in zip(row.values, valueWidths).reversed() {
-        canvas.phraseRight(end, y, value, on: background)
-        end -= width
-      }
-    }
+    if isChosen { canvas.pointer(0, y, "▶", on: .chip) }
+    canvas.phrase(2, y, .key(row.key), end: nameColumn - 1)
+    drawValues(row.values, y, on: background, &canvas)
     let start = textStart(row, canvas.width)
     let name = row.isDimmed ? Style.soft : .strong
     canvas.text(

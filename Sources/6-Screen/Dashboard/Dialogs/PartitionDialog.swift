@@ -161,7 +161,7 @@ struct PartitionDialog: Dialog {
       cell.text(2, 5, title, .strong)
       cell.paragraph(2, 6, meaning, isChosen ? .text : .soft, width: 21, rows: 2)
       guard isChosen else { return }
-      cell.restyle(cell.bounds) { $0.background == .page ? $0.on(.chip) : $0 }
+      cell.shade(cell.bounds, .chip)
       cell.placeCursor(2, 5)
     }
   }
@@ -169,14 +169,12 @@ struct PartitionDialog: Dialog {
   private func drawList(_ canvas: inout Canvas) {
     let width = min(28, canvas.width)
     for (y, choice) in choices.enumerated() {
-      let background: Role = y == chosen ? .chip : .page
-      if y == chosen {
-        canvas.fill(Rect(x: 0, y: y + 1, width: width, height: 1), " ", Style(.text, on: .chip))
-        canvas.put(1, y + 1, "▶", Style(.strong, .bold, on: .chip))
-        canvas.placeCursor(1, y + 1)
-      }
-      canvas.text(3, y + 1, choice.title, (y == chosen ? Style.strong : .text).on(background))
-      canvas.clickable(Rect(x: 0, y: y + 1, width: width, height: 1), .row(y))
+      let row = Rect(x: 0, y: y + 1, width: width, height: 1)
+      canvas.text(3, row.y, choice.title, y == chosen ? .strong : .text)
+      canvas.clickable(row, .row(y))
+      guard y == chosen else { continue }
+      canvas.pointer(1, row.y, "▶")
+      canvas.shade(row, .chip)
     }
     canvas.vline(width + 1, 0, canvas.height - 2)
     if overlay.filter.text.isEmpty {

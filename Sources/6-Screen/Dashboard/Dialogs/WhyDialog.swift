@@ -84,7 +84,7 @@ struct WhyDialog: Dialog {
     guard !hidesCause else { return [] }
     let items = simulation.lostItemText.prefix(1).flatMap { text -> [Phrase] in
       let total = "\(counted(simulation.items.lost, "acknowledged item")) lost since the start."
-      return ["", .bold(total, .failed)] + TextWrap.lines(text, width: width - 3).map { .soft($0) }
+      return ["", .bold(total, .failed)] + Phrase.wrapped(text, .soft, width: width - 3)
     }
     guard lost.count > 0 else { return items }
     let total = "\(counted(lost.count, "acknowledged write")) lost since the start"
@@ -94,9 +94,8 @@ struct WhyDialog: Dialog {
       return (NumberFormat.count(lost.count(cause)), cause.summary + caveat)
     }
     for (count, text) in causes + simulation.strandedWritesText.prefix(1).map({ ("", $0) }) {
-      for (row, line) in TextWrap.lines(text, width: width - 12).enumerated() {
-        lines.append(.bold((row == 0 ? count : "").rightAligned(8), .failed) + .soft("  " + line))
-      }
+      lines += Phrase.wrapped(
+        text, .soft, width: width - 12, after: .bold(count.rightAligned(8), .failed) + "  ")
     }
     return lines + items
   }
@@ -107,12 +106,6 @@ struct WhyDialog: Dialog {
     let rest = findings.reduce(all) { $0 - $1.count }
     let others = Phrase.soft(NumberFormat.count(rest).rightAligned(8) + "  Other causes")
     return (rest > 0 ? [others] : []) + lossLines(width: width)
-  }
-
-  private func drawClosing(from y: Int, _ canvas: inout Canvas) {
-    for (row, line) in closingLines(width: canvas.width).enumerated() {
-      canvas.phrase(1, y + row, line)
-    }
   }
 
   /// The explanation of each finding, wrapped for a dialog of this width.
@@ -154,7 +147,7 @@ struct WhyDialog: Dialog {
         late > 0
         ? Phrase(waited)
         : lostWrite == nil ? Phrase() : Phrase.key("Enter") + " shows how a write was lost."
-      drawClosing(from: 3, &canvas)
+      canvas.lines(1, 3, closingLines(width: canvas.width))
       canvas.phrase(
         1, 2,
         violation == nil
@@ -199,7 +192,8 @@ struct WhyDialog: Dialog {
       canvas.clickable(y: y, rows: 1 + meanings[index].count, .row(index))
       y += 1 + meanings[index].count
     }
-    if height(width: canvas.width) - 1 <= canvas.height { drawClosing(from: y, &canvas) }
+    guard height(width: canvas.width) - 1 <= canvas.height else { return }
+    canvas.lines(1, y, closingLines(width: canvas.width))
   }
 
   private func draw(
@@ -224,11 +218,8 @@ struct WhyDialog: Dialog {
     Bar(share, look: .solid, style: Style(role, on: .track))
       .draw(&canvas, x, y, width: max(0, canvas.width - x - 3))
     guard isChosen else { return }
-    canvas.put(0, y, "▶", .strong)
-    canvas.placeCursor(0, y)
-    canvas.restyle(Rect(x: 0, y: y, width: canvas.width, height: 1 + meaning.count)) {
-      $0.background == .page ? $0.on(.chip) : $0
-    }
+    canvas.pointer(0, y, "▶")
+    canvas.shade(Rect(x: 0, y: y, width: canvas.width, height: 1 + meaning.count), .chip)
   }
 
   /// The title and explanation of a diagnosed cause. If the lesson asks the learner to find the

@@ -108,7 +108,7 @@ struct DialView {
   func finish(_ value: Int, in frame: Rect, _ canvas: inout Canvas) {
     canvas.clickable(frame, .dialValue(value))
     guard value == open.cursor else { return }
-    canvas.restyle(frame) { $0.background == .page ? $0.on(.bar) : $0 }
+    canvas.shade(frame, .bar)
     canvas.placeCursor(frame.x, frame.y)
   }
 

@@ -32,9 +32,7 @@ enum ZoomFrame {
   private static func draw(_ sentences: [Phrase], _ canvas: inout Canvas) -> Int {
     guard let first = sentences.first else { return 0 }
     guard first.columns <= canvas.width else {
-      let lines = TextWrap.lines(first.text, width: canvas.width)
-      for (y, line) in lines.enumerated() { canvas.text(0, y, line, .strong) }
-      return lines.count
+      return canvas.lines(0, 0, Phrase.wrapped(first.text, .strong, width: canvas.width))
     }
     var x = 0
     for sentence in sentences where x + sentence.columns <= canvas.width {

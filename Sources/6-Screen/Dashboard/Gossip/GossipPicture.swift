@@ -11,7 +11,7 @@ enum GossipPicture {
       canvas.text(2, 1, "No node matches '\(scene.state.nodeFilter)'.", .soft)
       return
     }
-    let rule = TextWrap.lines(DetectorText(scene).rule, width: canvas.width - 2)
+    let rule = Phrase.wrapped(DetectorText(scene).rule, .soft, width: canvas.width - 2)
     let room = canvas.height - SilenceTable.headerRows
     guard order.count + rule.count <= room else { return drawMany(order, rule, scene, &canvas) }
     // Rows are spread out only if the history still fits below them.
@@ -21,7 +21,7 @@ enum GossipPicture {
     let table = SilenceTable(scene, order, rows: room, rowHeight: rowHeight, width: canvas.width)
     table.draw(&canvas)
     var y = table.height + (table.height + rule.count < canvas.height ? 1 : 0)
-    y = draw(rule, &canvas, y)
+    y = canvas.lines(1, y, rule)
     if canvas.height - y > order.count + 1 { y += 1 }
     guard canvas.height - y >= 2 else { return }
     canvas.inside(canvas.bounds.inset(top: y)) { drawPast(order, scene, &$0) }
@@ -29,7 +29,7 @@ enum GossipPicture {
 
   /// With more nodes than rows, the grid of who has heard of a crash goes below the first few.
   private static func drawMany(
-    _ order: [Int], _ rule: [String], _ scene: Scene, _ canvas: inout Canvas
+    _ order: [Int], _ rule: [Phrase], _ scene: Scene, _ canvas: inout Canvas
   ) {
     let room = canvas.height - SilenceTable.headerRows
     // The grid's first row is its title. Where room is short, it is left to the table.
@@ -41,7 +41,7 @@ enum GossipPicture {
       scene, order, rows: max(2, room - below), rowHeight: 1, width: canvas.width)
     table.draw(&canvas)
     guard gridRows != nil else {
-      if below > 0 { _ = draw(rule, &canvas, table.height + 1) }
+      if below > 0 { canvas.lines(1, table.height + 1, rule) }
       return
     }
     canvas.inside(canvas.bounds.splitBottom(below).bottom) { part in
@@ -50,11 +50,6 @@ enum GossipPicture {
       }
       NodeGridView.draw(scene, &part)
     }
-  }
-
-  private static func draw(_ lines: [String], _ canvas: inout Canvas, _ top: Int) -> Int {
-    for (row, line) in lines.enumerated() { canvas.text(1, top + row, line, .soft) }
-    return top + lines.count
   }
 
   /// Draws the last 30s of each node's heartbeats, and the events beside them. Without a detector,
@@ -90,9 +85,7 @@ enum GossipPicture {
       let invites = scene.simulation.activeFaultTimelines.isEmpty && !scene.isInLesson
       let none: Phrase =
         invites ? .key("K") + .soft(" kills the selected node") : .soft("None yet.")
-      for (row, line) in (lines.isEmpty ? [none] : lines).enumerated() {
-        part.phrase(2, row + 1, line)
-      }
+      part.lines(2, 1, lines.isEmpty ? [none] : lines)
     }
   }
 }

@@ -110,8 +110,7 @@ struct SilenceTable {
     if scene.settings.storage.engine == .raft {
       guard node.state == .up else { return .bold("✗ down", .failed) }
       if let server = scene.raftServer(index), server.state != .follower {
-        let mark = Words.server(server, .braille)
-        return Phrase("\(mark.glyph) \(mark.word)", mark.style)
+        return Words.server(server, .braille).phrase
       }
       return scene.leaders.mark(node.id)
         ?? (scene.silence(index) == nil ? "" : Phrase("●", scene.colors[node]) + " follower")

@@ -90,14 +90,9 @@ struct ClosingPicture {
     case .designs(let design): drawLosers(design, &canvas)
     case .replays(let replays):
       let lines = LessonLines(scene, lesson, width: canvas.width - 2).replayRows(replays)
-      Page.rule("Your actions, replayed", "", &canvas, y: 0)
-      let top = canvas.height > lines.count + 1 ? 2 : 1
-      for (y, line) in lines.enumerated() { canvas.phrase(1, top + y, line.text) }
+      drawRows("Your actions, replayed", lines.map(\.text), &canvas)
     case .twins(let table):
-      Page.rule("Two runs that look the same", "", &canvas, y: 0)
-      let lines = table.lines(width: margins.width)
-      let top = canvas.height > lines.count + 1 ? 2 : 1
-      for (y, line) in lines.enumerated() { canvas.phrase(1, top + y, line) }
+      drawRows("Two runs that look the same", table.lines(width: margins.width), &canvas)
     case .messages:
       guard let view = ending.diagram else { return Page.rule("Messages", "", &canvas, y: 0) }
       if let index = view.replayIndex {
@@ -128,6 +123,11 @@ struct ClosingPicture {
       canvas.phraseRight(canvas.width - 1, 0, legend)
       canvas.inside(margins) { drawOutcomes(&$0) }
     }
+  }
+
+  private func drawRows(_ title: String, _ lines: [Phrase], _ canvas: inout Canvas) {
+    Page.rule(title, "", &canvas, y: 0)
+    canvas.lines(1, canvas.height > lines.count + 1 ? 2 : 1, lines)
   }
 
   private func drawLosers(_ design: Design, _ canvas: inout Canvas) {

@@ -100,16 +100,13 @@ extension LearnMenu {
   /// Draws the visible lines, beginning with the one at index `first`.
   func draw(_ lines: [Line], from first: Int, _ part: inout Canvas) {
     let pointerLine = lines.firstIndex { $0.row == row }
-    for (y, line) in lines.dropFirst(first).prefix(max(0, part.height)).enumerated() {
+    part.scrolling(lines, from: first) { line, y, part in
       let isChosen = line.row == row && !overlay.isInLeftPane
       let background: Role = isChosen ? .chip : .page
       if isChosen {
         part.fill(Rect(x: 0, y: y, width: part.width - 1, height: 1), " ", Style(.text, on: .chip))
       }
-      if isChosen, first + y == pointerLine {
-        part.put(0, y, "▶", Style(.strong, .bold, on: .chip))
-        part.placeCursor(0, y)
-      }
+      if isChosen, first + y == pointerLine { part.pointer(0, y, "▶") }
       if line.isDone { part.put(2, y, "✓", Style(.fresh, on: background)) }
       let x = line.row == nil ? 1 : Self.indent
       let end = part.phrase(x, y, line.text, end: part.width - 1, on: background)
@@ -118,8 +115,6 @@ extension LearnMenu {
       }
       if let row = line.row { part.clickable(y: y, .row(row)) }
     }
-    Scroll.drawBar(
-      &part, x: part.width - 1, y: 0, rows: part.height, offset: first, count: lines.count)
   }
 }
 

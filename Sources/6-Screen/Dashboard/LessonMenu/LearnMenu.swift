@@ -219,7 +219,7 @@ struct LearnMenu: PageDialog {
       part.fill()
       RowPreview(chosen, isNext: row == course.nextRow(on: state.path), state).draw(
         &part, isLarge: isLarge)
-      part.restyle(part.bounds) { $0.background == .page ? $0.on(.bar) : $0 }
+      part.shade(part.bounds, .bar)
     }
     Page.drawField(overlay.filter, "Type any term", &page, y: height)
     let examples = ["linearizable", "p99", "split brain", "idempotent", "quorum"]
@@ -236,12 +236,10 @@ struct LearnMenu: PageDialog {
     let offset = Scroll.offset(
       max(0, position - part.height / 2), selected: position, rows: part.height, count: listed.count
     )
-    for (y, index) in listed.dropFirst(offset).prefix(part.height).enumerated() {
+    part.scrolling(Array(listed), from: offset) { index, y, part in
       drawTopic(course.sections[index], isChosen: index == chosen, y: y, &part)
       part.clickable(y: y, .row(first(of: index)))
     }
-    Scroll.drawBar(
-      &part, x: part.width - 1, y: 0, rows: part.height, offset: offset, count: listed.count)
   }
 
   private func drawTopic(_ section: Course.Section, isChosen: Bool, y: Int, _ part: inout Canvas) {

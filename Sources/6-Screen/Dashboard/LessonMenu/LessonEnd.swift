@@ -127,16 +127,13 @@ struct LessonEnd: PageDialog {
 
   /// Draws blocks of text below an empty row.
   private func draw(_ blocks: [[Phrase]], from top: Int, isSpaced: Bool, _ page: inout Canvas) {
-    let lines = blocks.joined(separator: isSpaced ? [""] : [])
-    for (y, line) in lines.enumerated() { page.phrase(1, top + 1 + y, line, end: page.width) }
+    page.lines(1, top + 1, Array(blocks.joined(separator: isSpaced ? [""] : [])))
     page.placeCursor(0, top + 1)
   }
 
   /// Wraps `text` to the right of `label`.
   private func lines(_ label: Phrase, _ text: String, _ style: Style, width: Int) -> [Phrase] {
-    TextWrap.lines(text, width: max(8, width - label.columns)).enumerated().map {
-      ($0 == 0 ? label : Phrase("".leftAligned(label.columns))) + Phrase($1, style)
-    }
+    Phrase.wrapped(text, style, width: max(8, width - label.columns), after: label)
   }
 
   /// The sentence that one would say in an interview.

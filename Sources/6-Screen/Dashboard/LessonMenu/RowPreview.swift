@@ -80,11 +80,7 @@ struct RowPreview {
     }
     part.text(3, 1, texts.about, .soft)
     part.phrase(3, 2, .strong(texts.title) + .soft("  " + texts.note), end: 3 + width)
-    var y = 3
-    for line in lines.flatMap({ TextWrap.lines($0, width: width) }).prefix(3) {
-      part.text(3, y, line, .text)
-      y += 1
-    }
+    let y = part.lines(3, 3, lines.flatMap { Phrase.wrapped($0, width: width) }.prefix(3))
     part.phrase(3, y, .key("Enter") + .strong("  " + texts.does))
   }
 

@@ -119,14 +119,13 @@ struct StatementPage: PageDialog {
     let end = page.text(x, y, statement.sentence, .strong, width: page.width - x - 8)
     page.text(x + end + 3, y, statement.kind.rawValue, .soft)
     y += isLarge ? 2 : 1
+    let why = Phrase.wrapped(statement.why, width: page.width - 2 * x)
     guard let trial = statement.trial else {
-      y = drawText(statement.why, &page, x, y + 1)
-      return drawNext(&page, x, y + 1, isLarge)
+      let end = page.lines(x, y + 1, why)
+      return drawNext(&page, x, end + 1, isLarge)
     }
     let notes = notes(trial, width: page.width - 2 * x)
-    let textRows =
-      TextWrap.lines(statement.why, width: page.width - 2 * x).count + notes.count
-      + (trial.sides.count > 2 ? (isLarge ? 4 : 2) : 0)
+    let textRows = why.count + notes.count + (trial.sides.count > 2 ? (isLarge ? 4 : 2) : 0)
     let rows = max(2, min(9, page.height - textRows - (isLarge ? 19 : 8)))
     let height = 5 + rows + (isLarge ? 1 : 0)
     let half = page.width / 2
@@ -139,16 +138,13 @@ struct StatementPage: PageDialog {
       }
     }
     page.vline(half, y, height)
-    y = drawText(statement.why, &page, x, y + height + (isLarge ? 1 : 0))
+    y = page.lines(x, y + height + (isLarge ? 1 : 0), why)
     if isLarge {
       page.hline(0, y + 1, page.width)
       y += 2
     }
     y = drawSideSelector(trial, &page, x, y + (isLarge ? 1 : 0), isLarge)
-    for note in notes {
-      page.phrase(x, y, note, end: page.width - 1)
-      y += 1
-    }
+    y = page.lines(x, y, notes, end: page.width - 1)
     drawNext(&page, x, y, isLarge)
   }
 
@@ -164,16 +160,8 @@ struct StatementPage: PageDialog {
     }
     let indent = 2 + (notes.map(\.label.count).max() ?? 0)
     return notes.flatMap { label, text in
-      TextWrap.lines(text, width: max(8, width - indent)).enumerated().map {
-        Phrase.soft(($0 == 0 ? label : "").leftAligned(indent)) + Phrase($1)
-      }
+      Phrase.wrapped(text, width: max(8, width - indent), after: .soft(label.leftAligned(indent)))
     }
-  }
-
-  private func drawText(_ text: String, _ page: inout Canvas, _ x: Int, _ y: Int) -> Int {
-    let lines = TextWrap.lines(text, width: page.width - 2 * x)
-    for (index, line) in lines.enumerated() { page.text(x, y + index, line, .text) }
-    return y + lines.count
   }
 
   private func drawNext(_ page: inout Canvas, _ x: Int, _ y: Int, _ isLarge: Bool) {
@@ -248,11 +236,7 @@ extension StatementPage {
       end = part.text(0, y + 1, number.isEmpty ? words : number, Style(role(trial), .bold)) + 1
     }
     end += part.text(end, y + 2, unit, Style(role(trial), .bold)) + 2
-    for (index, line) in TextWrap.lines(trial.label, width: max(6, part.width - end)).suffix(3)
-      .enumerated()
-    {
-      part.text(end, y + 1 + index, line, .text, width: part.width - end)
-    }
+    part.lines(end, y + 1, Phrase.wrapped(trial.label, width: max(6, part.width - end)).suffix(3))
     let area = Rect(x: 0, y: y + 3, width: part.width, height: part.height - y - 4)
     part.inside(area) { drawChart(trial, result, top, &$0) }
     let foot = part.height - 1
@@ -275,13 +259,7 @@ extension StatementPage {
       return StackedOutcomes(columns, height: part.height).draw(&part)
     }
     for column in 0..<part.width {
-      let eighths = Int(
-        ((result.series[slice(column)] ?? 0) / top * Double(part.height * 8)).rounded())
-      for row in 0..<part.height {
-        let filled = min(8, eighths - (part.height - 1 - row) * 8)
-        guard filled > 0 else { continue }
-        part.put(column, row, filled == 8 ? "█" : part.glyphs.column(filled), .soft)
-      }
+      part.column(column, share: (result.series[slice(column)] ?? 0) / top, .soft)
     }
   }
 

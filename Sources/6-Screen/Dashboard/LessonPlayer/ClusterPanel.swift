@@ -59,9 +59,7 @@ enum ClusterPanel: Panel {
       canvas.inside(gap) { NodesPanel.drawLink(scene, from: location, &$0) }
     }
     let top = min(layout.end + 1, canvas.height - findings.count)
-    for (row, line) in findings.enumerated() {
-      canvas.phrase(layout.columns[0].box.x, top + row, line)
-    }
+    canvas.lines(layout.columns[0].box.x, top, findings)
   }
 
   private static func notes(_ scene: Scene) -> [Phrase] {
@@ -129,7 +127,7 @@ enum ClusterPanel: Panel {
     canvas.text(1, 0, scene.short(node.name, name), style, width: name)
     let truth = Words.truth(node, canvas.glyphs)
     let role = truth.isNormal ? scene.leaders.mark(node.id) ?? fence(of: node, scene) : nil
-    let status = role ?? Phrase("\(truth.glyph) \(truth.word)", truth.style)
+    let status = role ?? truth.phrase
     let isPlain = truth.isNormal && role == nil
     var x = name + 2
     if canvas.width >= 30 || !isPlain {
@@ -161,9 +159,7 @@ enum ClusterPanel: Panel {
     let server = scene.simulation.replicaGroups.joined().first {
       $0.host == node.id && $0.role == .primary && $0.isReady && !$0.isServing
     }
-    return server.map { Words.server($0, .braille, leader: scene.leaders.word) }.map {
-      Phrase("\($0.glyph) \($0.word)", $0.style)
-    }
+    return server.map { Words.server($0, .braille, leader: scene.leaders.word).phrase }
   }
 
   /// What can't be seen in the outcomes of requests. While a question is open, it could be the answer.

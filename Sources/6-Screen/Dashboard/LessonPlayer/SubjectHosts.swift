@@ -54,7 +54,7 @@ enum SubjectHosts: Panel {
       let meaning = String(metric.meaning.prefix { $0 != "," && $0 != ";" })
       return (
         text: text, isZero: metric.value(scene.simulation) ?? 0 == 0,
-        lines: TextWrap.lines(meaning, width: max(8, canvas.width - x))
+        lines: Phrase.wrapped(meaning, .soft, width: max(8, canvas.width - x))
       )
     }
     // Leave out whole metrics instead of cutting their meanings, first those that are still zero.
@@ -64,10 +64,7 @@ enum SubjectHosts: Panel {
     var y = top
     for (text, _, lines) in metrics {
       canvas.textRight(x - 2, y, text, .strong)
-      for line in lines {
-        canvas.text(x, y, line, .soft, width: canvas.width - x)
-        y += 1
-      }
+      y = canvas.lines(x, y, lines)
     }
   }
 }

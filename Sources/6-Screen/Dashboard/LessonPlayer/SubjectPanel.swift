@@ -2,6 +2,7 @@ import CellUI
 import ClusterSim
 import Formatting
 import Lessons
+import Plots
 
 /// A panel that replaces the clients panel during a lesson that is not about the database. It lists
 /// up to three metrics, and charts the one that the lesson explains.
@@ -66,10 +67,8 @@ enum SubjectPanel: Panel {
     var value: Double?
     for x in 0...min(width - 1, column(scene.now)) {
       value = columns[x] ?? value
-      let eighths = Int(((value ?? 0) / maxValue * Double(rows) * 8).rounded())
-      for row in 0..<rows where eighths > row * 8 {
-        canvas.put(
-          x, rows - 1 - row, canvas.glyphs.column(min(8, eighths - row * 8)), Style(.soft))
+      canvas.inside(canvas.bounds.inset(bottom: 1)) {
+        $0.column(x, share: (value ?? 0) / maxValue, .soft)
       }
     }
     if highest > 0 {

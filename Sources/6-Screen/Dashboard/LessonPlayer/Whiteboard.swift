@@ -20,30 +20,19 @@ struct Whiteboard {
     let fitting = blocks.indices.first {
       blocks[$0...].reduce(0) { $0 + $1.count + 1 } < canvas.height
     }
-    var y = 2
-    for block in blocks.dropFirst(fitting ?? max(0, blocks.count - 1)) {
-      for line in block {
-        canvas.phrase(2, y, line)
-        y += 1
-      }
-      y += 1
-    }
+    let shown = blocks.dropFirst(fitting ?? max(0, blocks.count - 1))
+    canvas.lines(2, 2, Array(shown.joined(separator: [""])))
   }
 
   private func blocks(width: Int) -> [[Phrase]] {
-    func wrapped(_ text: String, _ style: Style, mark: Phrase = "  ") -> [Phrase] {
-      TextWrap.lines(text, width: width - 2).enumerated().map {
-        ($0 == 0 ? mark : "  ") + Phrase($1, style)
-      }
-    }
     let isScoping = lesson.step?.estimate == nil
     let requirements = lesson.requirements.filter { isScoping || $0.question.isNeeded }
       .flatMap { question, wasAsked in
         let isMissed = isScoping && !wasAsked
         let isBeside = !question.isNeeded && lesson.stage == .concluding
-        return wrapped(
+        return Phrase.wrapped(
           (isMissed ? "You didn't ask: " : "") + question.answer,
-          isMissed ? Style(.stale) : isBeside ? .soft : .text, mark: .soft("· "))
+          isMissed ? Style(.stale) : isBeside ? .soft : .text, width: width - 2, after: .soft("· "))
       }
     var (earlier, worked) = (lesson.knownEstimates, [Phrase]())
     if lesson.stage == .concluding, let estimate = lesson.step?.estimate {
@@ -60,7 +49,7 @@ struct Whiteboard {
     let empty =
       isScoping
       ? "The interviewer's answers go here." : "The arithmetic appears once you have answered."
-    return blocks.isEmpty ? [TextWrap.lines(empty, width: width).map { .soft($0) }] : blocks
+    return blocks.isEmpty ? [Phrase.wrapped(empty, .soft, width: width)] : blocks
   }
 }
 

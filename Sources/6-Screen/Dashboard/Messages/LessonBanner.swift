@@ -68,6 +68,6 @@ struct LessonBanner {
       }
       canvas.phrase(line.mark == nil ? 1 : 3, row + 1, line.text)
     }
-    canvas.restyle(canvas.bounds) { $0.background == .page ? $0.on(.pop) : $0 }
+    canvas.shade(canvas.bounds, .pop)
   }
 }

@@ -177,11 +177,8 @@ struct MessageView {
       }
       canvas.clickable(y: y, .row(index))
       if isSelected {
-        canvas.put(0, y, "▸", .strong)
-        canvas.placeCursor(0, y)
-        canvas.restyle(Rect(x: 0, y: y, width: canvas.width, height: 1)) {
-          $0.background == .page ? $0.on(.bar) : $0
-        }
+        canvas.pointer(0, y)
+        canvas.shade(Rect(x: 0, y: y, width: canvas.width, height: 1), .bar)
       }
       y += 1
     }
@@ -279,7 +276,7 @@ struct MessageView {
     guard let selection = view.selection, let detail = view.content?.lines[selection].last.detail
     else { return }
     let lines = DetailLines.lines(detail, simulation, width: canvas.width).prefix(canvas.height)
-    for (y, line) in zip((canvas.height - lines.count)..., lines) { canvas.phrase(0, y, line) }
+    canvas.lines(0, canvas.height - lines.count, lines)
   }
 
   // MARK: The caption
@@ -292,11 +289,7 @@ struct MessageView {
     } else if let selection = view.selection, let line = view.content?.lines[selection] {
       text = line.last.sentence
     }
-    let lines = TextWrap.lines(text, width: max(1, canvas.width))
-    for y in 0..<min(lines.count, canvas.height) {
-      let line = y == canvas.height - 1 ? lines[y...].joined(separator: " ") : lines[y]
-      canvas.text(0, y, line, style, width: canvas.width)
-    }
+    canvas.lines(0, 0, Phrase.wrapped(text, style, width: canvas.width, rows: canvas.height))
   }
 
   private var emptyCaption: String {

@@ -40,13 +40,13 @@ public struct OrdersPanel {
   }
 
   func lines(width: Int) -> [Phrase] {
-    var lines = TextWrap.lines(heading, width: max(1, width)).map { Phrase.strong($0) }
+    var lines = Phrase.wrapped(heading, .strong, width: width)
     let column = (rows.map(\.name.columns).max() ?? 0) + 3
     var said: Set<String> = []
     for row in rows {
       lines.append(.soft(row.name.leftAligned(column)) + Self.result(of: row.search))
       for caveat in row.search?.caveats ?? [] where said.insert(caveat).inserted {
-        lines += TextWrap.lines(caveat, width: max(1, width)).map { Phrase.soft($0) }
+        lines += Phrase.wrapped(caveat, .soft, width: width)
       }
     }
     return lines
@@ -62,9 +62,7 @@ public struct OrdersPanel {
   }
 
   func draw(_ canvas: inout Canvas) {
-    for (y, line) in lines(width: canvas.width).suffix(canvas.height).enumerated() {
-      canvas.phrase(0, y, line)
-    }
+    canvas.lines(0, 0, lines(width: canvas.width).suffix(canvas.height))
   }
 
   static func progress(of search: OrderSearch?) -> Phrase {

@@ -97,7 +97,7 @@ struct UserClusterQuestions: Dialog {
       5, "Latency between data centers?", from: "ping", y + 1 + gap, &canvas)
     canvas.phrase(6, y, pingPhrase)
     y += 1 + gap
-    drawHeading("Your cluster", &canvas, y)
+    Page.rule("Your cluster", "", &canvas, y: y)
     y += 1 + gap
     let freeRows = canvas.height - y - 2 * gap - max(2, observationLines(canvas.width).count)
     if freeRows >= 5 {
@@ -112,11 +112,6 @@ struct UserClusterQuestions: Dialog {
     let command = cluster.product.nodesFrom
     let isRead = PastedCluster.commands.contains { $0.contains(command) || command.hasPrefix($0) }
     return isRead ? "or paste: \(command)" : command
-  }
-
-  private func drawHeading(_ text: String, _ canvas: inout Canvas, _ y: Int) {
-    canvas.hline(0, y, canvas.width)
-    canvas.phrase(2, y, Phrase(" ") + .strong(text) + " ")
   }
 
   private func drawQuestion(
@@ -294,15 +289,12 @@ struct UserClusterQuestions: Dialog {
       canvas.text(6, y, problem, Style(.failed, .bold), width: canvas.width - 8)
       return
     }
-    let lines = observationLines(canvas.width)
     canvas.text(6, y, page.pasted == nil ? "At a glance" : "Pasted", .soft)
-    for (index, line) in lines.enumerated() where y + index < canvas.height {
-      canvas.text(20, y + index, line, .text)
-    }
+    canvas.lines(20, y, observationLines(canvas.width))
   }
 
-  private func observationLines(_ width: Int) -> [String] {
-    TextWrap.lines(page.pasted ?? observation, width: width - 22)
+  private func observationLines(_ width: Int) -> [Phrase] {
+    Phrase.wrapped(page.pasted ?? observation, width: width - 22)
   }
 
   private var observation: String {

@@ -34,7 +34,7 @@ struct CacheZoom {
 
   private func drawPicture(_ canvas: inout Canvas) {
     let contents = CacheContentsLine.lines(scene, width: canvas.width - 2)
-    for (y, line) in contents.enumerated() { canvas.phrase(1, y, line) }
+    canvas.lines(1, 0, contents)
     canvas.inside(canvas.bounds.inset(top: contents.count)) { drawChart(&$0) }
   }
 

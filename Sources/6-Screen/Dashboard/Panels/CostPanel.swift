@@ -120,9 +120,7 @@ enum CostPanel: Panel {
 
   private static func drawWhy(_ lines: [Phrase], _ canvas: inout Canvas, _ y: Int) {
     if !lines.isEmpty { canvas.text(1, y, "Why", .strong) }
-    for (row, line) in lines.enumerated() {
-      canvas.phrase(whyColumn(canvas), y + row, line, end: canvas.width - 1)
-    }
+    canvas.lines(whyColumn(canvas), y, lines, end: canvas.width - 1)
   }
 
   /// Draws as many key hints as fit on one row.
@@ -176,12 +174,7 @@ enum CostPanel: Panel {
   }
 
   static func drawMessage(_ message: Message, _ canvas: inout Canvas, _ y: Int) {
-    let phrase: Phrase =
-      switch message.kind {
-      case .note, .done: Phrase(message.text)
-      case .error: .bold(message.text, .failed)
-      }
     canvas.cover(y: y)
-    canvas.phrase(1, y, phrase, end: canvas.width - 1)
+    canvas.phrase(1, y, message.phrase, end: canvas.width - 1)
   }
 }

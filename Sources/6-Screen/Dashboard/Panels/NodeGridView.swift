@@ -141,9 +141,8 @@ enum NodeGridView {
     } else {
       canvas.textRight(1 + width, y, scene.now == end ? "now" : short(end), .soft)
     }
-    for (row, line) in timeline(fault, subject, scene).prefix(rows + 1).enumerated() {
-      canvas.phrase(width + 5, 1 + row, line, end: canvas.width - 1)
-    }
+    let milestones = timeline(fault, subject, scene).prefix(rows + 1)
+    canvas.lines(width + 5, 1, milestones, end: canvas.width - 1)
     guard canvas.height >= 8, scene.lesson == nil else { return }
     let isPartitioned = if case .partitioned = scene.situation.status { true } else { false }
     let suggestion: (Character, String) =

@@ -102,8 +102,7 @@ enum NodesPanel: Panel {
       canvas.inside(below) { part in
         if hasLegendRow { part.phrase(0, 0, .longest(legend, within: part.width)) }
         let top = (hasLegendRow ? 1 : 0) + (part.height >= 5 ? 1 : 0)
-        let lines = events(scene, part.bounds.inset(top: top).size)
-        for (row, line) in lines.enumerated() { part.phrase(0, top + row, line) }
+        part.lines(0, top, events(scene, part.bounds.inset(top: top).size))
       }
     }
   }
@@ -293,9 +292,7 @@ enum NodesPanel: Panel {
   /// Draws a `▸` pointer if the node at `index` is the selected one.
   static func drawPointer(_ scene: Scene, _ index: Int, _ canvas: inout Canvas, _ x: Int, _ y: Int)
   {
-    guard index == scene.selected else { return }
-    canvas.put(x, y, "▸", .strong)
-    canvas.placeCursor(x, y)
+    if index == scene.selected { canvas.pointer(x, y) }
   }
 
   /// The status symbol and text for a node, as the failure detector sees it. If it believes

@@ -66,11 +66,7 @@ enum RecoveryView {
     keys += [
       ("K", "kill \(scene.selectedName)"), ("x", "what would hurt most?"), ("t", "learn CAP"),
     ]
-    var x = canvas.phrase(1, y, .strong("Try next   "))
-    for (key, does) in keys {
-      let phrase: Phrase = .key("\(key)") + .soft(" " + does)
-      guard x + phrase.columns < canvas.width else { break }
-      x = canvas.phrase(x, y, phrase) + 3
-    }
+    let x = canvas.phrase(1, y, .strong("Try next   "))
+    CostPanel.draw(keys, &canvas, y, from: x)
   }
 }

@@ -127,8 +127,8 @@ struct ReplicaTree {
   ) {
     let host = scene.simulation.host(member.host)
     if member.host == marks.selected { canvas.put(x, y, "▸", .strong) }
-    let role = Phrase(" \(member.mark.glyph) \(member.mark.word)", member.mark.style)
-    let end = canvas.phrase(x + 1, y, scene.label(host, width: 8) + role)
+    let end = canvas.phrase(
+      x + 1, y, scene.label(host, width: 8) + Phrase(" ", member.mark.style) + member.mark.phrase)
     let note = note ?? .soft(scene.simulation.shortLocationNames[host.location])
     canvas.phraseRight(canvas.width, y, .longest([note], within: canvas.width - end - 1))
     canvas.clickable(y: 0, rows: canvas.height, .host(member.host))

@@ -1,3 +1,4 @@
+import CellUI
 import ClusterSim
 
 /// What the user has opened, selected and typed in one cluster, lesson or figure.
@@ -94,4 +95,6 @@ public struct Message: Equatable, Sendable {
     self.text = text
     self.operation = operation
   }
+
+  var phrase: Phrase { kind == .error ? .bold(text, .failed) : Phrase(text) }
 }

@@ -52,11 +52,7 @@ struct StoryHeader {
       } else {
         ("This run differs from the figure, so its conclusion is left out.", .text)
       }
-    let wrapped = TextWrap.lines(text, width: width)
-    var lines = wrapped.prefix(rows - 1).map { Phrase($0, style) }
-    if wrapped.count >= rows {
-      lines.append(Phrase(wrapped[(rows - 1)...].joined(separator: " "), style))
-    }
+    var lines = Phrase.wrapped(text, style, width: width, rows: rows)
     guard !isAsking else { return lines }
     for offer in offers {
       if lines.count < rows {
