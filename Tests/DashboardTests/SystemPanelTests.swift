@@ -153,7 +153,8 @@ import Testing
     let cache = DrawCache()
     let scene = Scene(simulation, AppState(), cache: cache)
     func text(_ detail: Detail) -> String {
-      DetailText.lines(detail, scene, width: 100).map(\.text).joined(separator: "\n")
+      let dialog = DetailText.dialog(detail, .details(detail), scene) as? TextDialog
+      return (dialog?.lines(100) ?? []).map(\.text).joined(separator: "\n")
     }
     #expect(text(.server(simulation.balancerHosts[0])).contains("round-robin: each server in turn"))
     #expect(

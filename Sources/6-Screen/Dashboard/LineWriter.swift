@@ -23,8 +23,6 @@ struct LineWriter {
   let width: Int
   private(set) var lines: [Line] = []
 
-  init(width: Int) { self.width = width }
-
   mutating func add(_ text: String, _ style: Style = .text, hanging: Int = 0) {
     // Text that fits is not wrapped: wrapping would collapse the spaces of a table.
     let wrapped =

@@ -4,55 +4,38 @@ import Formatting
 
 /// Builds the text of the details dialogs.
 enum DetailText {
-  static func title(_ detail: Detail, _ scene: Scene) -> String {
+  static func dialog(_ detail: Detail, _ overlay: Overlay, _ scene: Scene) -> any Dialog {
+    let simulation = scene.simulation
     switch detail {
-    case .key(let key): "Key \(key)"
-    case .group(let index): "Group \(index + 1)"
-    case .topology: "Data centers and links"
-    case .shards: "Shards and queries"
-    case .faults: "Fault timelines"
-    case .cache(let index): "Cache server \(name(scene.simulation.cacheServers, index, scene))"
-    case .server(let id): PathText.title(id, scene)
-    case .clients(let index): "Clients in \(scene.simulation.locationNames[index])"
-    case .prediction(let name): PredictionText.title(name, scene)
-    // Return an empty title, because `NodeDialog` and `ViolationDialog` draw their own.
-    case .node, .violation: ""
-    }
-  }
-
-  private static func name(_ hosts: [NodeID], _ index: Int, _ scene: Scene) -> String {
-    hosts.indices.contains(index) ? scene.simulation.host(hosts[index]).name : "-"
-  }
-
-  static func lines(_ detail: Detail, _ scene: Scene, width: Int) -> [LineWriter.Line] {
-    var writer = LineWriter(width: width)
-    switch detail {
-    case .key(let key): self.key(key, scene, &writer)
+    case .node(let id): return NodeDialog(id, scene)
+    case .violation(let index): return ViolationDialog(index, scene)
+    case .key(let name): return overlay.text("Key \(name)") { key(name, scene, &$0) }
     case .group(let index):
-      if scene.simulation.raftGroups.isEmpty {
-        ReplicaText.lines(index, scene, &writer)
-      } else {
-        RaftText.lines(index, scene, &writer)
+      let write = simulation.raftGroups.isEmpty ? ReplicaText.lines : RaftText.lines
+      return overlay.text("Group \(index + 1)") { write(index, scene, &$0) }
+    case .topology: return overlay.text("Data centers and links") { TopologyText.lines(scene, &$0) }
+    case .shards: return overlay.text("Shards and queries") { ShardText.lines(scene, &$0) }
+    case .faults: return overlay.text("Fault timelines") { faults(scene, &$0) }
+    case .cache(let index):
+      let name = simulation.cacheServers.dropFirst(index).first.map(scene.name) ?? "-"
+      return overlay.text("Cache server \(name)") { cache(index, scene, &$0) }
+    case .server(let id):
+      return overlay.text(PathText.title(id, scene)) { PathText.lines(id, scene, &$0) }
+    case .clients(let index):
+      let name = simulation.locationNames[index]
+      return overlay.text("Clients in \(name)") { ClientsText.lines(index, scene, &$0) }
+    case .prediction(let name):
+      let prediction = scene.predictions.first { $0.name == name }
+      return overlay.text(prediction?.title ?? "Prediction") {
+        PredictionText.lines(prediction, &$0)
       }
-    case .topology: TopologyText.lines(scene, &writer)
-    case .shards: ShardText.lines(scene, &writer)
-    case .faults: faults(scene, &writer)
-    case .cache(let index): cache(index, scene, &writer)
-    case .server(let id): PathText.lines(id, scene, &writer)
-    case .clients(let index): clients(index, scene, &writer)
-    case .prediction(let name): PredictionText.lines(name, scene, &writer)
-    case .node, .violation: break
     }
-    return writer.lines
   }
 
   private static func key(_ key: String, _ scene: Scene, _ writer: inout LineWriter) {
     let storage = scene.settings.storage
-    writer.pair(
-      "position",
-      "\(NumberFormat.percentDigits(KeySpace.position(ofToken: scene.simulation.token(ofKey: key)), decimals: 2))% "
-        + "around the ring"
-    )
+    let position = KeySpace.position(ofToken: scene.simulation.token(ofKey: key))
+    writer.pair("position", "\(NumberFormat.percentDigits(position, decimals: 2))% around the ring")
     let sizes = PromiseText.sizes(scene.promises, scene.settings)
     if storage.engine == .leaderless {
       writer.pair("quorum", "\(sizes) \(storage.quorum.rawValue)")
@@ -78,14 +61,11 @@ enum DetailText {
     for (replica, version) in zip(scene.replicas, versions) {
       let host = scene.simulation.host(replica)
       let truth = Words.truth(host, .ascii)
-      let age =
-        version.map {
-          $0 == latest
-            ? "has the latest version, from \(formatVersion($0))"
-            : "has a stale version, from \(formatVersion($0))"
-        } ?? "does not have the key"
+      let age = version.map {
+        "has \($0 == latest ? "the latest" : "a stale") version, from \(formatVersion($0))"
+      }
       writer.pair(
-        host.name, truth.word.leftAligned(9) + age,
+        host.name, truth.word.leftAligned(9) + (age ?? "does not have the key"),
         version == latest ? truth.style : Style(.stale))
     }
     if storage.versions == .vector { siblings(key, scene, &writer) }
@@ -140,17 +120,14 @@ enum DetailText {
       Style(membership.falseSuspicions > 0 ? .strong : .text))
     if let silence = membership.longestSilence {
       let limit = scene.settings.membership.suspectAfter
-      let isNear = silence.seconds > 0.9 * limit.seconds
       let needed = scene.simulation.neededSuspectAfter
+      let isNear = silence.seconds > 0.9 * limit.seconds
+      let advice =
+        ": increase this timeout\(needed > limit ? " to \(needed)" : ""), or use the SWIM detector"
       writer.pair(
         "longest silence",
         "\(NumberFormat.age(silence)) without a heartbeat from a running node; "
-          + "suspect_after is \(limit)"
-          + (isNear
-            ? ": increase this timeout\(needed > limit ? " to \(needed)" : ""), "
-              + "or use the SWIM detector"
-            : ""),
-        Style(isNear ? .strong : .text))
+          + "suspect_after is \(limit)" + (isNear ? advice : ""), Style(isNear ? .strong : .text))
     }
   }
 
@@ -211,59 +188,7 @@ enum DetailText {
     }
   }
 
-  private static func clients(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
-    let recorder = scene.simulation.metrics
-    group("Since the start", recorder.clientMetrics(of: index), &writer)
-    for phase in recorder.phases.reversed() {
-      let end = phase.to.map { NumberFormat.clock($0) } ?? "now"
-      if recorder.phases.count > 1 {
-        group(
-          "From \(NumberFormat.clock(phase.from)) to \(end) (\(phase.label))",
-          phase.locations[index], &writer)
-      }
-      CostText.lines(phase.costs[index], &writer)
-    }
-  }
-
-  private static func group(
-    _ title: String, _ metrics: ClientMetrics, _ writer: inout LineWriter
-  ) {
-    writer.heading(title)
-    writer.pair(
-      "operations",
-      "\(NumberFormat.count(metrics.begun)) started: \(NumberFormat.count(metrics.ok)) ok, "
-        + "\(NumberFormat.count(metrics.fail)) failed, \(NumberFormat.count(metrics.info)) unknown")
-    writer.pair("availability", NumberFormat.percent(metrics.availability, decimals: 2))
-    if metrics.stalled > 0 { writer.pair("waiting", counted(metrics.stalled, "request")) }
-    func latency(_ histogram: LatencyHistogram) -> String {
-      "p50 \(NumberFormat.duration(nanoseconds: histogram.quantile(0.5)))"
-        + "  p99 \(NumberFormat.duration(nanoseconds: histogram.quantile(0.99)))"
-    }
-    writer.pair("reads", latency(metrics.readLatency))
-    writer.pair("writes", latency(metrics.writeLatency))
-    writer.pair(
-      "stale reads",
-      "\(NumberFormat.count(metrics.stale)) (\(NumberFormat.percent(metrics.staleShare))): "
-        + "\(NumberFormat.count(metrics.staleFromCache)) from the cache, \(NumberFormat.count(metrics.staleFromQuorum)) from the database"
-        + (metrics.staleFromQueue > 0
-          ? ", \(NumberFormat.count(metrics.staleFromQueue)) from the queue" : ""))
-    writer.pair(
-      "staleness",
-      metrics.stale == 0
-        ? "-"
-        : "p50 \(NumberFormat.duration(nanoseconds: metrics.staleness.quantile(0.5))), max "
-          + "\(NumberFormat.duration(nanoseconds: metrics.staleness.max)), "
-          + "up to \(counted(metrics.versionsBehind, "version")) behind")
-    writer.pair(
-      "writes discarded",
-      "\(NumberFormat.count(metrics.conflicts)) acknowledged but overwritten by concurrent writes")
-    writer.pair("failures", FailureText.failures(metrics) ?? "none")
-    if let retries = FailureText.retries(metrics) { writer.pair("retries", retries) }
-  }
-}
-
-extension DetailText {
-  static func cache(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
+  private static func cache(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
     guard scene.simulation.cacheServers.indices.contains(index) else { return }
     let cache = scene.simulation.cache(index)
     let truth = Words.truth(scene.shown(cache.host), .ascii)
@@ -275,7 +200,7 @@ extension DetailText {
     writer.pair("hit ratio", "\(NumberFormat.percent(cache.hitRatio, decimals: 1)) since the start")
     writer.pair(
       "hits, misses", "\(NumberFormat.count(cache.hits)) / \(NumberFormat.count(cache.misses))")
-    cacheWrites(cache, scene, &writer)
+    cacheWrites(index, cache, scene, &writer)
     writer.pair("evicted", NumberFormat.count(cache.evictions))
     writer.pair("expired", NumberFormat.count(cache.expired))
     writer.pair("invalidated", NumberFormat.count(cache.invalidated))
@@ -288,7 +213,7 @@ extension DetailText {
   /// Adds details of a cache server to the dialog's text. They include its write mode, the writes
   /// that would be lost if it died, and its best possible hit ratio.
   private static func cacheWrites(
-    _ cache: CacheView, _ scene: Scene, _ writer: inout LineWriter
+    _ index: Int, _ cache: CacheView, _ scene: Scene, _ writer: inout LineWriter
   ) {
     let mode = scene.settings.cache.mode
     writer.pair("mode", mode.rawValue + ": " + mode.summary)
@@ -305,7 +230,6 @@ extension DetailText {
     writer.pair(
       "stale fills",
       "\(NumberFormat.count(cache.staleFills)) objects were already stale when cached")
-    guard let index = scene.simulation.cacheServers.firstIndex(of: cache.host) else { return }
     if scene.settings.cache.servers > 1 {
       writer.pair("open requests", "\(scene.simulation.openRequests(atCache: index)) now")
       writer.pair(

@@ -39,33 +39,22 @@ enum PathText {
       .soft)
   }
 
-  /// Summarizes in one line what happened to the requests that a tier received.
-  private static func flow(_ tier: String, _ simulation: Simulation) -> String {
-    guard let record = TierCatalog.all.first(where: { $0.name == tier }),
-      let flow = record.flow(simulation)
-    else { return "" }
-    let parts = [
-      ("succeeded", flow.served), ("forwarded", flow.passed), ("rejected", flow.refused),
-      ("lost", flow.lost), ("waiting", flow.waiting),
-    ]
-    return "\(NumberFormat.count(flow.entered)) received"
-      + parts.filter { $0.1 > 0 }.map { ", \(NumberFormat.count($0.1)) \($0.0)" }.joined()
-  }
-
-  /// Returns the metrics that are specific to a tier, each with its description. The values cover
-  /// the whole run.
-  private static func metrics(
-    _ tier: String, _ simulation: Simulation
-  ) -> [(value: String, meaning: String)] {
-    (TierCatalog.all.first { $0.name == tier }?.definitions ?? []).map {
-      ($0.unit.text($0.value(simulation)), $0.meaning)
-    }
-  }
-
+  /// Adds what happened to the requests that a tier received, and its own metrics of the whole run.
   private static func member(_ tier: String, _ scene: Scene, _ writer: inout LineWriter) {
-    writer.add(flow(tier, scene.simulation))
+    guard let record = TierCatalog.all.first(where: { $0.name == tier }) else { return }
+    let summary = record.flow(scene.simulation).map { flow in
+      let parts = [
+        ("succeeded", flow.served), ("forwarded", flow.passed), ("rejected", flow.refused),
+        ("lost", flow.lost), ("waiting", flow.waiting),
+      ]
+      return "\(NumberFormat.count(flow.entered)) received"
+        + parts.filter { $0.1 > 0 }.map { ", \(NumberFormat.count($0.1)) \($0.0)" }.joined()
+    }
+    writer.add(summary ?? "")
     writer.heading("Since the start")
-    for metric in metrics(tier, scene.simulation) { writer.pair(metric.value, metric.meaning) }
+    for metric in record.definitions {
+      writer.pair(metric.unit.text(metric.value(scene.simulation)), metric.meaning)
+    }
   }
 
   private static func balancer(_ location: Int, _ scene: Scene, _ writer: inout LineWriter) {
@@ -81,9 +70,7 @@ enum PathText {
           + "\(path.unhealthy) failed checks, back in rotation after \(path.healthy) successes"
         : "off (path.health.checks)")
     writer.pair("forwarded", "\(NumberFormat.count(view.forwarded)), \(view.open) in progress")
-    writer.pair(
-      "no response", "\(NumberFormat.count(view.noResponse))",
-      view.noResponse > 0 ? Style(.failed) : .text)
+    writer.pair("no response", NumberFormat.count(view.noResponse), style(view.noResponse))
     writer.pair(
       "rejected", "\(NumberFormat.count(view.rejected)) requests while no web server was healthy")
     writer.heading("Web servers, as seen by the load balancer")

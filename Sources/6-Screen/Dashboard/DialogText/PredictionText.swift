@@ -5,31 +5,16 @@ import Predictions
 
 /// The details of one prediction: its inputs, formula, source and assumptions.
 enum PredictionText {
-  private static func find(_ name: String, _ scene: Scene) -> Prediction? {
-    scene.predictions.first { $0.name == name }
-  }
-
-  static func title(_ name: String, _ scene: Scene) -> String {
-    find(name, scene)?.title ?? "Prediction"
-  }
-
-  static func lines(_ name: String, _ scene: Scene, _ writer: inout LineWriter) {
-    guard let prediction = find(name, scene) else {
-      writer.add("This prediction is no longer available.")
-      return
-    }
+  static func lines(_ prediction: Prediction?, _ writer: inout LineWriter) {
+    guard let prediction else { return writer.add("This prediction is no longer available.") }
     let unit = prediction.unit
     let both = [prediction.measured, prediction.predicted]
     let maxValue = both.compactMap { $0 }.filter(\.isFinite).map(\.magnitude).max() ?? 0
     for ((name, role), value) in zip([("measured", Role.strong), ("predicted", .soft)], both) {
       let share = value.map { maxValue > 0 ? $0.magnitude / maxValue : 0 } ?? 0
-      writer.add(
-        name.leftAligned(14) + unit.text(value).rightAligned(14), .strong,
-        strips: [
-          .init(
-            x: 31, width: max(0, writer.width - 32), to: share,
-            style: Style(role))
-        ])
+      let bar = LineWriter.Strip(
+        x: 31, width: max(0, writer.width - 32), to: share, style: Style(role))
+      writer.add(name.leftAligned(14) + unit.text(value).rightAligned(14), .strong, strips: [bar])
     }
     writer.add(
       "difference".leftAligned(14) + unit.text(prediction.difference).rightAligned(14))

@@ -7,8 +7,7 @@ enum RaftText {
   static func lines(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
     let groups = scene.simulation.raftGroups
     guard groups.indices.contains(index) else {
-      writer.add("This Raft group does not exist.")
-      return
+      return writer.add("This Raft group does not exist.")
     }
     let group = groups[index]
     func name(_ node: NodeID?) -> String { node.map { scene.name($0) } ?? "-" }
@@ -19,21 +18,16 @@ enum RaftText {
     let voters = group.servers.count { $0.state != .learner }
     writer.pair("quorum", "\(voters / 2 + 1) of \(voters) nodes")
     sides(group, scene, &writer)
-    writer.heading("Nodes and their logs")
-    writer.add("            role       term  vote   log end  committed  lag", .soft)
-    let logs = LogStrips(
-      group.servers.map { (last: $0.last, safe: $0.commit) }, x: 60, width: writer.width - 60)
-    for (row, server) in group.servers.enumerated() {
+    let logs = group.servers.map { server -> LineWriter.Log in
       let mark = Words.server(server, .ascii)
       let cells = [
-        (scene.name(server.host), 12), (mark.word, 11), ("\(server.term)", 6),
-        (name(server.vote), 7), ("\(server.last)", 9), ("\(server.commit)", 11),
-        (server.lag.map { "\($0)" } ?? "-", 0),
+        scene.name(server.host), mark.word, "\(server.term)", name(server.vote), "\(server.last)",
+        "\(server.commit)", server.lag.map { "\($0)" } ?? "-",
       ]
-      writer.add(
-        cells.map { $0.0.leftAligned($0.1) }.joined(), mark.style, strips: logs.strips[row])
+      return (cells, mark.style, server.last, server.commit)
     }
-    writer.add(logs.legend("committed"), .soft)
+    let titles = ["", "role", "term", "vote", "log end", "committed", "lag"]
+    writer.table(of: logs, titles, widths: [12, 11, 6, 7, 9, 11, 0], barsAt: 60, safe: "committed")
     if let metrics = scene.simulation.raftMetrics {
       writer.heading("All groups")
       writer.pair(
@@ -55,11 +49,7 @@ enum RaftText {
     _ group: RaftGroupView, _ scene: Scene, _ writer: inout LineWriter
   ) {
     let running = group.servers.filter(\.isRunning)
-    var leaders: [NodeID] = []
-    for server in running {
-      if let leader = server.leader, !leaders.contains(leader) { leaders.append(leader) }
-    }
-    for leader in leaders {
+    for leader in running.compactMap(\.leader).uniqued {
       let followers = running.filter { $0.leader == leader }.map { scene.name($0.host) }
       let isCurrent = leader == group.leader
       writer.pair(

@@ -8,8 +8,7 @@ enum ReplicaText {
   static func lines(_ index: Int, _ scene: Scene, _ writer: inout LineWriter) {
     let groups = scene.simulation.replicaGroups
     guard groups.indices.contains(index) else {
-      writer.add("This replica group does not exist.")
-      return
+      return writer.add("This replica group does not exist.")
     }
     let servers = groups[index]
     let isMulti = scene.simulation.multiPrimaryMetrics != nil
@@ -25,50 +24,39 @@ enum ReplicaText {
             + "\(scene.settings.replication.shipDelay) later)"
           : waits(scene.settings.replication))
     }
-    writer.heading("Nodes and their logs")
-    writer.add("            role        timeline  log end  replayed  lag  lag ms", .soft)
-    let logs = LogStrips(
-      servers.map { (last: $0.last, safe: $0.applied) }, x: 67, width: writer.width - 67)
-    for (row, server) in servers.enumerated() {
+    let logs = servers.map { server -> LineWriter.Log in
       let mark = Words.server(server, .ascii, leader: scene.leaders.word)
       let cells = [
-        (scene.name(server.host), 12), (mark.word, 12), ("\(server.timeline)", 10),
-        ("\(server.last)", 9), ("\(server.applied)", 10), ("\(server.lagEntries)", 5),
-        (NumberFormat.millisecondDigits(nanoseconds: server.lag?.nanoseconds), 0),
+        scene.name(server.host), mark.word, "\(server.timeline)", "\(server.last)",
+        "\(server.applied)",
+        "\(server.lagEntries)",
+        NumberFormat.millisecondDigits(nanoseconds: server.lag?.nanoseconds),
       ]
-      writer.add(
-        cells.map { $0.0.leftAligned($0.1) }.joined(), mark.style, strips: logs.strips[row])
+      return (cells, mark.style, server.last, server.applied)
     }
-    writer.add(logs.legend("replayed"), .soft)
+    let titles = ["", "role", "timeline", "log end", "replayed", "lag", "lag ms"]
+    writer.table(of: logs, titles, widths: [12, 12, 10, 9, 10, 5, 0], barsAt: 67, safe: "replayed")
     if !isMulti { failovers(index, scene, &writer) }
     arrivals(index, scene, &writer)
     losses(index, scene, &writer)
     writer.add("")
-    if isMulti {
-      let lag =
-        "Lag: how many of the other primaries' log entries this replica is missing, "
-        + "and the age of the oldest missing entry. "
-      if scene.settings.storage.versions == .vector {
-        writer.add(
-          lag
-            + "Concurrent writes are kept as siblings "
-            + "until a client reads all of them and writes a new value.", .soft)
-        return
-      }
-      writer.add(
-        lag
-          + "Of two concurrent writes, the one with the later timestamp wins. "
-          + "The other write counts as lost once no primary has it, "
-          + "unless a subsequent write overwrote it.", .soft)
-      return
-    }
     writer.add(
-      "Lag: how many of the current primary's log entries this replica is missing, "
-        + "and the age of the oldest missing entry. "
-        + "A failover goes through three stages: detected (a replica requests promotion), "
+      "Lag: how many of the \(isMulti ? "other primaries'" : "current primary's") log entries this "
+        + "replica is missing, and the age of the oldest missing entry. "
+        + mechanism(isMulti: isMulti, scene.settings), .soft)
+  }
+
+  private static func mechanism(isMulti: Bool, _ settings: Settings) -> String {
+    if !isMulti {
+      "A failover goes through three stages: detected (a replica requests promotion), "
         + "promoted (the new primary accepts requests) "
-        + "and redirected (all reachable nodes route requests to the new primary).",
-      .soft)
+        + "and redirected (all reachable nodes route requests to the new primary)."
+    } else if settings.storage.versions == .vector {
+      "Concurrent writes are kept as siblings until a client reads all of them and writes a new value."
+    } else {
+      "Of two concurrent writes, the one with the later timestamp wins. The other write counts as "
+        + "lost once no primary has it, unless a subsequent write overwrote it."
+    }
   }
 
   private static func waits(_ settings: Settings.Replication) -> String {
@@ -137,11 +125,15 @@ enum ReplicaText {
         "of \(write.key), acknowledged at \(NumberFormat.clock(write.acknowledged)), "
           + "lost at \(NumberFormat.clock(write.at)): \(write.cause.name)", column: 16)
     }
-    if let metrics = scene.simulation.replicationMetrics {
-      if let text = scene.simulation.strandedWritesText.first { writer.pair("stranded", text) }
-      unknown(metrics.auditDropped, &writer)
-    } else if let metrics = scene.simulation.multiPrimaryMetrics {
-      unknown(metrics.untracked, &writer)
+    let metrics = scene.simulation.replicationMetrics
+    if metrics != nil, let text = scene.simulation.strandedWritesText.first {
+      writer.pair("stranded", text)
+    }
+    if let count = metrics?.auditDropped ?? scene.simulation.multiPrimaryMetrics?.untracked,
+      count > 0
+    {
+      let text = "\(counted(count, "older write")), so the count of lost writes is a lower bound"
+      writer.pair("not tracked", text, Style(.strong))
     }
     writer.pair(
       "in all groups",
@@ -149,13 +141,5 @@ enum ReplicaText {
         ? "none"
         : LostWrite.Cause.allCases.filter { lost.count($0) > 0 }
           .map { "\(lost.count($0)) \($0.name)" }.joined(separator: ", "))
-  }
-
-  private static func unknown(_ count: Int, _ writer: inout LineWriter) {
-    guard count > 0 else { return }
-    writer.pair(
-      "not tracked",
-      "\(counted(count, "older write")), so the count of lost writes is a lower bound",
-      Style(.strong))
   }
 }

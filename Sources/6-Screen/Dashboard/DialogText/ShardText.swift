@@ -11,14 +11,17 @@ enum ShardText {
   }
 
   static func lines(_ scene: Scene, _ writer: inout LineWriter) {
-    let simulation = scene.simulation
-    guard let epoch = simulation.directoryEpoch else {
+    if let epoch = scene.simulation.directoryEpoch {
+      shards(scene, epoch, &writer)
+    } else {
       writer.add("The leaderless engine has no shards: the ring determines each key's replicas.")
-      families(scene, &writer)
-      queries(scene, &writer)
-      return
     }
-    let storage = scene.settings.storage
+    families(scene, &writer)
+    queries(scene, &writer)
+  }
+
+  private static func shards(_ scene: Scene, _ epoch: Int, _ writer: inout LineWriter) {
+    let (simulation, storage) = (scene.simulation, scene.settings.storage)
     writer.pair(
       "sharding", "by \(storage.sharding.rawValue), \(storage.shards) groups")
     if let owner = simulation.directoryOwner {
@@ -28,14 +31,6 @@ enum ShardText {
         "epoch \(epoch), kept by \(scene.name(owner))\(runs ? "" : ", which is down")",
         runs ? .text : Style(.failed, .bold))
     }
-    routes(scene, epoch, &writer)
-    load(scene, &writer)
-    moves(scene, &writer)
-    families(scene, &writer)
-    queries(scene, &writer)
-  }
-
-  private static func routes(_ scene: Scene, _ epoch: Int, _ writer: inout LineWriter) {
     let behind = scene.nodes.filter {
       $0.state != .left && (scene.simulation.routeEpoch(of: $0.id) ?? epoch) < epoch
     }
@@ -48,6 +43,8 @@ enum ShardText {
       "stale routes",
       "\(routing.stale) requests rejected; directory requested \(routing.asked) times, received "
         + "\(routing.told)")
+    load(scene, &writer)
+    moves(scene, &writer)
   }
 
   private static func load(_ scene: Scene, _ writer: inout LineWriter) {
@@ -99,12 +96,7 @@ enum ShardText {
         "none yet; press E to move the busiest shard, or type :split-shard to split it", .soft)
     }
     for move in moves.reversed() {
-      let style: Style =
-        switch (move.isOver, move.state) {
-        case (false, _): Style(.strong, .bold)
-        case (true, .moved): Style(.fresh)
-        case (true, _): Style(.stale)
-        }
+      let style = move.isOver ? Style(move.state == .moved ? .fresh : .stale) : .strong
       var text = "\(move.state.text), \(counted(move.keys, "key")), \(move.bytes / 1024) kB"
       if let ended = move.endedAt { text += " in \((ended - move.beganAt).rough)" }
       writer.pair("s\(move.shard) g\(move.from) > g\(move.to)", text, style, column: 16)
@@ -133,8 +125,7 @@ enum ShardText {
     let metrics = scene.simulation.queryMetrics
     writer.heading("Multi-key queries")
     guard metrics.begun > 0 else {
-      writer.add("No multi-key queries yet. Set workload.query_share to enable them.", .soft)
-      return
+      return writer.add("No multi-key queries yet. Set workload.query_share to enable them.", .soft)
     }
     func time(_ histogram: LatencyHistogram, _ quantile: Double) -> String {
       NumberFormat.millisecondDigits(nanoseconds: histogram.quantile(quantile))

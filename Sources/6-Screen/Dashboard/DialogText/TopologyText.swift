@@ -17,9 +17,7 @@ enum TopologyText {
         "\(NumberFormat.percentDigits(availability))% availability in the last half second")
       let stalled = simulation.metrics.clientMetrics(of: index).stalled
       if stalled > 0 { writer.pair("waiting", counted(stalled, "request")) }
-      var zones: [Int?] = []
-      for node in nodes where !zones.contains(node.zone) { zones.append(node.zone) }
-      for zone in zones {
+      for zone in nodes.map(\.zone).uniqued {
         let here = nodes.filter { $0.zone == zone }.map { node -> String in
           let truth = Words.truth(node, .ascii)
           return truth.isNormal ? node.name : "\(node.name) (\(truth.word))"
@@ -45,7 +43,7 @@ enum TopologyText {
   /// Describes the links by their latency or, if they are faulty, by the fault.
   private static func describe(_ view: LinksView) -> (text: String, style: Style) {
     let latency = view.latency.map { NumberFormat.millisecondDigits($0 / 1e6) + "ms" } ?? "sampled"
-    if view.pairs > 0, view.blocked == view.pairs { return ("PARTITIONED", Style(.failed, .bold)) }
+    if view.blocked == view.pairs { return ("PARTITIONED", Style(.failed, .bold)) }
     if view.blocked > 0 { return ("\(view.blocked)/\(view.pairs) blocked", Style(.failed, .bold)) }
     guard view.degraded > 0 else { return (latency, .text) }
     let added =

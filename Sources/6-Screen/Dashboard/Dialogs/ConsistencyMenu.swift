@@ -66,12 +66,8 @@ enum ConsistencyMenu {
       "What can clients rely on?", width: 110, columns: ["promised", "observed"], overlay,
       rows: rows, enterLabel: "show the timeline"
     ) { index, reducer in
-      reducer.state.overlays.append(overlay)
       // If the selected row is not a violation, open the first violation.
-      let violation = max(0, index - guarantees)
-      if checker.violations.indices.contains(violation) {
-        reducer.state.overlays.append(.details(.violation(violation)))
-      }
+      reducer.state.overlays += [overlay, .details(.violation(max(0, index - guarantees)))]
     }
     if checker.violations.isEmpty { dialog.enterRefusal = "No key has violated linearizability." }
     dialog.isFilterable = false
@@ -139,12 +135,5 @@ enum ConsistencyMenu {
     case .monotonicWrites: "a client's writes apply in order"
     case .writesFollowReads: "a client's writes follow the writes it read"
     }
-  }
-}
-
-extension Overlay.Kind {
-  /// The dialog that lists the consistency guarantees and their violations.
-  static let consistency = Self("guarantees") { overlay, scene, _ in
-    ConsistencyMenu.dialog(overlay, scene)
   }
 }

@@ -75,9 +75,12 @@ extension Dialog {
 
   /// Dims the canvas and draws the dialog on top of it.
   func show(_ canvas: inout Canvas) {
-    if isPage { return showPage(&canvas) }
+    if isPage {
+      canvas.fill()
+      return canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
+    }
     canvas.restyle(canvas.bounds) { $0.with(.veiled) }
-    let area = area(Size(width: canvas.width, height: canvas.height))
+    let area = area(canvas.bounds.size)
     canvas.inside(area) { box in
       box.fill()
       guard box.height >= 5, box.width >= 12 else { return draw(&box) }
@@ -90,14 +93,6 @@ extension Dialog {
       if box.height >= 8 { box.hline(1, box.height - 3, box.width - 2) }
     }
     canvas.shade(area, .pop)
-  }
-}
-
-extension Dialog {
-  /// Draws the dialog over the whole screen, between the status line and the footer.
-  private func showPage(_ canvas: inout Canvas) {
-    canvas.fill()
-    canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
   }
 }
 
@@ -137,5 +132,17 @@ struct TextDialog: Dialog {
       for strip in line.strips { strip.draw(&canvas, top + y) }
     }
     canvas.placeCursor(0, 0)
+  }
+}
+
+extension Overlay {
+  /// A dialog with the text that `write` adds.
+  func text(_ title: String, _ write: @escaping (inout LineWriter) -> Void) -> TextDialog {
+    func lines(width: Int) -> [LineWriter.Line] {
+      var writer = LineWriter(width: width)
+      write(&writer)
+      return writer.lines
+    }
+    return TextDialog(title: title, width: 96, lines: lines, first: row)
   }
 }

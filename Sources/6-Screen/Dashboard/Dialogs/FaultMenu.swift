@@ -96,8 +96,3 @@ enum FaultMenu {
     return dialog
   }
 }
-
-extension Overlay.Kind {
-  static let faultList = Self("all faults") { overlay, scene, _ in FaultMenu.dialog(overlay, scene)
-  }
-}

@@ -6,57 +6,40 @@ import Plots
 /// Compares two forks of one run side by side. It shows the actions taken in each fork and the
 /// outcomes for clients.
 struct ForksDialog: Dialog {
-  private let this: ForkSummary?
-  private let other: ForkSummary?
-  /// The current time of the main run. The two forks being compared may have been simulated beyond
-  /// this time.
-  private let now: Instant
-  /// The request outcomes to draw before time 0, so that the chart is full from the start.
-  private let past: OutcomeRecord?
-  /// The keyboard shortcut, with its label, that either switches to the other fork or applies that
-  /// fork's settings. Nil if neither is possible.
-  private let switchKey: (key: String, does: String)?
+  private let scene: Scene
+  /// This run and the other, which may have been simulated beyond the present time.
+  private let forks: [ForkSummary]
 
-  init(_ scene: Scene) {
-    let forks = scene.state.comparedForks
-    now = scene.now
-    past = scene.counterfactuals.past.outcomes
-    switchKey =
-      if scene.state.showsImprovements {
-        nil
-      } else if scene.status.hasOtherFork {
-        ("v", "switch to the other run")
-      } else {
-        scene.choice?.key.map { ("\($0)", "use the other run's settings") }
-      }
-    this = forks.first
-    other = forks.count > 1 ? forks[1] : nil
-  }
+  init(_ scene: Scene) { (self.scene, forks) = (scene, scene.state.comparedForks) }
 
   var title: String { "Compare two runs" }
   var note: Phrase {
-    guard let this else { return "" }
+    guard let this = forks.first else { return "" }
     return .soft(
       "apart since \(NumberFormat.clock(this.branchPoint.at)), compared at \(NumberFormat.clock(this.now))"
-        + (this.now > now ? " (if you do nothing)" : ""))
+        + (this.now > scene.now ? " (if you do nothing)" : ""))
   }
   var width: Int { 112 }
   var keys: [ScreenKey] {
-    guard let switchKey else { return [.close()] }
-    let change = ScreenKey(switchKey.key, switchKey.does) { _, reducer in
-      reducer.state.overlays = []
-      reducer.perform(switchKey.key == "v" ? .switchFork : .toggleQuorum)
+    func leave(_ name: String, _ label: String, to intent: Intent) -> ScreenKey {
+      ScreenKey(name, label) { _, reducer in
+        reducer.state.overlays = []
+        reducer.perform(intent)
+      }
     }
-    return [change, .close()]
+    guard !scene.state.showsImprovements else { return [.close()] }
+    if scene.status.hasOtherFork {
+      return [leave("v", "switch to the other run", to: .switchFork), .close()]
+    }
+    guard let key = scene.choice?.key else { return [.close()] }
+    return [leave("\(key)", "use the other run's settings", to: .toggleQuorum), .close()]
   }
   func height(width: Int) -> Int { 2 + changeRows(width: width) + 9 + rows.count + 2 }
 
   private static func halfWidth(_ width: Int) -> Int { (width - 3) / 2 }
 
   private func changeRows(width: Int) -> Int {
-    [this, other].reduce(1) { rows, fork in
-      max(rows, fork.map { changeLines($0, width: Self.halfWidth(width)).count } ?? 0)
-    }
+    forks.reduce(1) { max($0, changeLines($1, width: Self.halfWidth(width)).count) }
   }
 
   /// The fork's latest changes that fit in three rows. A long label is wrapped.
@@ -64,10 +47,9 @@ struct ForksDialog: Dialog {
     var lines: [Phrase] = []
     for change in fork.changes.reversed() {
       let lead = .soft(NumberFormat.clock(change.at) + " ") + ActionRows.mark(change.key) + " "
-      let indent = Phrase(String(repeating: " ", count: lead.columns))
-      let label = TextWrap.lines(change.label, width: width - lead.columns).prefix(3)
+      let label = Phrase.wrapped(change.label, width: width - lead.columns, after: lead).prefix(3)
       guard lines.count + label.count <= 3 else { break }
-      lines = label.enumerated().map { ($0 == 0 ? lead : indent) + $1 } + lines
+      lines = label + lines
     }
     return lines
   }
@@ -80,13 +62,11 @@ struct ForksDialog: Dialog {
   }
 
   private var rows: [Row] {
-    guard let this, let other else { return [] }
+    guard !forks.isEmpty else { return [] }
     func count(_ name: String, _ value: (ForkSummary) -> Int) -> Row {
-      Row(name: name, figures: [this, other].map { .count(value($0)) }) {
-        NumberFormat.count(Int($0))
-      }
+      Row(name: name, figures: forks.map { .count(value($0)) }) { NumberFormat.count(Int($0)) }
     }
-    let results = [this.results, other.results]
+    let results = forks.map(\.results)
     let isWaiting = results.contains { $0.requests.stalled > 0 }
     return OutcomeRow.rows(comparing: results).map {
       Row(name: $0.name, figures: results.map($0.figure), textOfDifference: $0.text)
@@ -96,13 +76,11 @@ struct ForksDialog: Dialog {
   }
 
   func draw(_ canvas: inout Canvas) {
-    guard let this, let other else { return }
+    guard let top = forks.map(\.top).max() else { return }
     let (half, changeRows) = (Self.halfWidth(canvas.width), changeRows(width: canvas.width))
-    let top = max(this.top, other.top)
     let chart = max(3, canvas.height - 4 - changeRows - rows.count)
-    for (index, fork) in [this, other].enumerated() {
-      let area = Rect(
-        x: index * (half + 3), y: 0, width: half, height: 1 + changeRows + chart)
+    for (index, fork) in forks.enumerated() {
+      let area = Rect(x: index * (half + 3), y: 0, width: half, height: 1 + changeRows + chart)
       canvas.text(area.x, 0, index == 0 ? "This run" : "Other run", .strong)
       canvas.inside(area) { draw(fork, changeRows: changeRows, top: top, &$0) }
     }
@@ -111,8 +89,9 @@ struct ForksDialog: Dialog {
 
   private func draw(_ fork: ForkSummary, changeRows: Int, top: Double, _ canvas: inout Canvas) {
     if fork.changes.isEmpty { canvas.text(0, 1, "no changes", .soft) }
-    for (y, line) in zip(1..., changeLines(fork, width: canvas.width)) { canvas.phrase(0, y, line) }
+    canvas.lines(0, 1, changeLines(fork, width: canvas.width))
     let chart = OutcomeChart(fork.record, width: canvas.width)
+    let past = scene.counterfactuals.past.outcomes
     canvas.inside(canvas.bounds.inset(top: 1 + changeRows, bottom: 1)) {
       StackedOutcomes(chart.columns(fork.record, past: past, top: top), height: $0.height).draw(&$0)
     }
@@ -130,7 +109,7 @@ struct ForksDialog: Dialog {
       canvas.textRight(end, first, title, .soft)
     }
     let kept = OutcomeRecord.slice * OutcomeRecord.capacity
-    let isLong = this.map { $0.now - $0.branchPoint.at > kept } ?? false
+    let isLong = forks[0].now - forks[0].branchPoint.at > kept
     let note = isLong ? " (requests: last \(NumberFormat.duration(seconds: kept.seconds)))" : ""
     canvas.phrase(0, first, .strong("Since then") + .soft(note))
     for (index, row) in rows.enumerated() {
@@ -144,13 +123,6 @@ struct ForksDialog: Dialog {
       let difference = (mine > theirs ? "+" : "-") + row.textOfDifference(abs(mine - theirs))
       canvas.textRight(ends[2], y, isSame ? "same" : difference, isSame ? .soft : .strong)
     }
-  }
-}
-
-extension Overlay.Kind {
-  /// The dialog that compares two forks side by side.
-  public static let forks = Self("comparison") { _, scene, _ in
-    ForksDialog(scene)
   }
 }
 

@@ -263,7 +263,6 @@ struct ImprovementList: Dialog {
 
   private func drawDemand(_ canvas: inout Canvas, y: Int) {
     let bar = Columns(width: canvas.width).bar
-    guard !bar.isEmpty else { return }
     let length = Int((results.demand / scale * Double(bar.count)).rounded())
     canvas.phrase(
       bar.lowerBound + max(0, length - 1), y,
@@ -329,6 +328,18 @@ struct ImprovementList: Dialog {
   }
 }
 
+extension Overlay {
+  /// The changes that the list of improvements has no row for, each with its measured reason.
+  func otherChanges(_ advice: Advice?) -> TextDialog {
+    text("Why not these?") { writer in
+      for other in advice?.others ?? [] {
+        writer.heading("\(other.title), \(other.priceText) a month")
+        writer.add(advice?.reason(against: other) ?? "")
+      }
+    }
+  }
+}
+
 extension Catch {
   fileprivate var style: Style {
     switch self {
@@ -340,28 +351,5 @@ extension Catch {
       .utilization:
       .text
     }
-  }
-}
-
-extension Overlay.Kind {
-  /// The changes that the list of improvements has no row for, each with its measured reason.
-  static let otherChanges = Self("other changes") { overlay, scene, _ in
-    let advice = scene.state.improvements?.advice
-    return TextDialog(
-      title: "Why not these?", width: 96,
-      lines: { width in
-        var writer = LineWriter(width: width)
-        for other in advice?.others ?? [] {
-          if !writer.lines.isEmpty { writer.add("") }
-          writer.add("\(other.title), \(other.priceText) a month", .strong)
-          writer.add(advice?.reason(against: other) ?? "")
-        }
-        return writer.lines
-      }, first: overlay.row)
-  }
-
-  /// The "What would help most?" dialog, which lists suggested improvements.
-  public static let improve = Self("improvements") { overlay, scene, _ in
-    ImprovementList(overlay, scene)
   }
 }

@@ -84,15 +84,10 @@ struct ListDialog: Dialog {
       + Phrase("▏", .strong)
   }
   var keys: [ScreenKey] {
-    let enter = chosenIndex.map { index in
-      ScreenKey.enter(enterLabel, help: enterHelp, refusal: enterRefusal) { [onEnter] in
-        onEnter(index, &$0)
-      }
-    }
-    return (enterLabel.isEmpty ? [] : [enter].compactMap(\.self)) + [
-      .rows("choose", help: "Select a row.")
-    ] + extraKeys
-      + [.close()]
+    let select = [.rows("choose", help: "Select a row.")] + extraKeys + [.close()]
+    guard let index = chosenIndex, !enterLabel.isEmpty else { return select }
+    return [.enter(enterLabel, help: enterHelp, refusal: enterRefusal) { onEnter(index, &$0) }]
+      + select
   }
 
   private enum Line: Equatable {
@@ -202,8 +197,7 @@ struct ListDialog: Dialog {
         1, 1, "Nothing matches '\(overlay.filter.text)'. Backspace edits the filter.", .text)
       return
     }
-    let size = Size(width: canvas.width, height: canvas.height)
-    let (first, shown) = window(size)
+    let (first, shown) = window(canvas.bounds.size)
     var hasValues = false
     for (y, line) in zip(shown, lines.dropFirst(first)) {
       let isChosen = line.row == chosen

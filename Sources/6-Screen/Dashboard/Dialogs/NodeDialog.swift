@@ -89,39 +89,28 @@ struct NodeDialog: Dialog {
     let keys = Double(max(1, scene.settings.workload.keys))
     let busiest = scene.nodes.map(\.servedPerSecond).max() ?? 0
     let served = host.state == .up ? host.servedPerSecond : 0
-    var rows: [(String, String, String, Double)] = [
-      (
-        "keys stored", NumberFormat.count(host.keys),
-        hasRing
-          ? "owns \(NumberFormat.percent(host.ringShare, decimals: 1)) of the ring"
-          : "\(NumberFormat.percent(min(1, Double(host.keys) / keys))) of all keys",
-        Double(host.keys) / keys
-      ),
-      (
-        "requests", NumberFormat.compact(served), "per second, \(host.queue) queued",
-        served / max(1, busiest)
-      ),
-    ]
-    if scene.settings.storage.engine == .leaderless {
-      rows += [
-        (
-          "pending hints", NumberFormat.count(host.hintsAwaited), "held by peers for this node",
-          Double(host.hintsAwaited) / keys
-        ),
-        (
-          "hints held", NumberFormat.count(host.hintsHeld), "held for unreachable nodes",
-          Double(host.hintsHeld) / keys
-        ),
-      ]
-    }
-    for (index, (name, value, text, share)) in rows.enumerated() {
-      let y = 3 + index * 3
+    var y = 3
+    func row(_ name: String, _ value: String, _ text: String, share: Double) {
       canvas.text(half, y, name, .soft)
       canvas.textRight(half + 24, y, value, .strong)
       Bar(share, look: .solid, style: scene.colors[host].on(.track))
-        .draw(&canvas, half + 26, y, width: max(0, canvas.width - half - 28))
+        .draw(&canvas, half + 26, y, width: canvas.width - half - 28)
       canvas.text(half, y + 1, text, .soft)
+      y += 3
     }
+    func row(_ name: String, count: Int, _ text: String) {
+      row(name, NumberFormat.count(count), text, share: Double(count) / keys)
+    }
+    let owned =
+      hasRing
+      ? "owns \(NumberFormat.percent(host.ringShare, decimals: 1)) of the ring"
+      : "\(NumberFormat.percent(min(1, Double(host.keys) / keys))) of all keys"
+    row("keys stored", count: host.keys, owned)
+    let queued = "per second, \(host.queue) queued"
+    row("requests", NumberFormat.compact(served), queued, share: served / max(1, busiest))
+    guard hasRing else { return }
+    row("pending hints", count: host.hintsAwaited, "held by peers for this node")
+    row("hints held", count: host.hintsHeld, "held for unreachable nodes")
   }
 
   private func drawGossip(_ canvas: inout Canvas) {

@@ -133,7 +133,9 @@ enum OpenMenu {
         engine == scene.settings.storage.engine ? "In use." : "", .openEngine(engine),
         about: engine.record?.about
           ?? "Any node accepts writes, and reads use a quorum, as in Cassandra.",
-        metrics: results[engine].map { cells(columns, of: $0) } ?? [])
+        metrics: results[engine].map { results in
+          columns.map { $0.figure(results) }.map { Phrase($0.text, Style($0.role ?? .soft)) }
+        } ?? [])
     }
     let clusters = ClusterEntry.builtIn
     for (file, name, summary) in featured {
@@ -175,16 +177,4 @@ enum OpenMenu {
     dialog.detail = (rows: 4, text: dialog.chosenIndex.map { descriptions[$0] } ?? "")
     return dialog
   }
-
-  private static func cells(_ columns: [OutcomeRow], of results: ClientResults) -> [Phrase] {
-    columns.map { column in
-      let figure = column.figure(results)
-      return Phrase(figure.text, figure.role.map { Style($0) } ?? .soft)
-    }
-  }
-}
-
-extension Overlay.Kind {
-  /// The menu for opening another cluster, or the current cluster with another engine.
-  public static let open = Self("open") { overlay, scene, _ in OpenMenu.dialog(overlay, scene) }
 }

@@ -1,72 +1,37 @@
 import CellUI
 import ClusterSim
 
-// These dialogs are plain lists or text, so they need no type of their own.
-extension Overlay.Kind {
-  /// The help dialog, which lists the keyboard shortcuts that currently work.
-  static let help = Self("keys") { HelpDialog.dialog($0, $1, $2) }
-  static let settings = Self("settings") { overlay, scene, _ in overlay.settings(scene) }
-  public static let lessons = Self("learn") { overlay, scene, lessons in
-    LearnMenu(overlay, scene.state.learn, lessons())
-  }
-  /// The glossary of metrics and terms.
-  static let definitions = Self("definitions") { overlay, _, _ in overlay.definitions() }
-  /// The dialog that compares the values that formulas predict with the measured values.
-  static let predictions = Self("predictions") { overlay, scene, _ in overlay.predictions(scene) }
-
-  public static func details(_ detail: Detail) -> Self {
-    Self("details", detail: detail) { overlay, scene, _ in
-      switch detail {
-      case .node(let id): NodeDialog(id, scene)
-      case .violation(let index): ViolationDialog(index, scene)
-      default: overlay.text(detail, scene)
-      }
-    }
-  }
-}
-
+// These dialogs are plain lists, so they need no type of their own.
 extension Overlay {
-  fileprivate func text(_ detail: Detail, _ scene: Scene) -> TextDialog {
-    TextDialog(
-      title: DetailText.title(detail, scene), width: 96,
-      lines: { DetailText.lines(detail, scene, width: $0) }, first: row)
-  }
-
   /// The rows of the settings, with the setting of each and whether it has a dial.
   private static func settingRows(_ scene: Scene, offersDials: Bool)
     -> (rows: [ListRow], settings: [(setting: SettingDefinition, hasDial: Bool)])
   {
     // The most relevant settings come first. Settings that have no effect appear only in search
     // results.
-    let groups: [(name: String, settings: [SettingDefinition])] = [
-      ("Try these first", []), ("Other settings in use", []),
-      ("Fixed at startup: a change restarts the cluster", []), ("No effect in this cluster", []),
+    let headings = [
+      "Try these first", "Other settings in use", "Fixed at startup: a change restarts the cluster",
+      "No effect in this cluster",
     ]
-    let all = SettingCatalog.all.reduce(into: groups) { groups, setting in
-      let group =
-        setting.ignored(in: scene.settings) != nil
-        ? 3 : !setting.live ? 2 : Self.featuredSettings.contains(setting.path) ? 0 : 1
-      groups[group].settings.append(setting)
-    }.flatMap { group in group.settings.map { (group: group.name, setting: $0) } }
-    let dialed = offersDials ? DialSelection.settings(in: scene.simulation) : []
-    func hasDial(_ setting: SettingDefinition) -> Bool {
-      dialed.contains { $0.path == setting.path }
+    func group(_ setting: SettingDefinition) -> Int {
+      if setting.ignored(in: scene.settings) != nil { return 3 }
+      return !setting.live ? 2 : featuredSettings.contains(setting.path) ? 0 : 1
     }
-    let rows = all.map { group, setting in
-      let isIgnored = setting.ignored(in: scene.settings) != nil
+    let dialed = offersDials ? DialSelection.settings(in: scene.simulation).map(\.path) : []
+    let all = Dictionary(grouping: SettingCatalog.all, by: group).sorted { $0.key < $1.key }
+      .flatMap(\.value).map { (setting: $0, hasDial: dialed.contains($0.path)) }
+    let rows = all.map { setting, hasDial in
+      let group = group(setting)
       return ListRow(
-        group: group, name: setting.path,
+        group: headings[group], name: setting.path,
         text: "\(setting.meaning(in: scene.settings)): \(setting.kind.range)",
-        values: [
-          (hasDial(setting) ? .soft("dial  ") : "") + .strong(setting.text(in: scene.settings))
-        ],
-        isDimmed: isIgnored,
-        isHiddenUntilSearch: isIgnored)
+        values: [(hasDial ? .soft("dial  ") : "") + .strong(setting.text(in: scene.settings))],
+        isDimmed: group == 3, isHiddenUntilSearch: group == 3)
     }
-    return (rows, all.map { ($0.setting, hasDial($0.setting)) })
+    return (rows, all)
   }
 
-  fileprivate func settings(_ scene: Scene) -> ListDialog {
+  func settings(_ scene: Scene) -> ListDialog {
     let offersDials = scene.lesson?.stage != .asking
     let (rows, all) = cached(for: scene.settings, offersDials) {
       Self.settingRows(scene, offersDials: offersDials)
@@ -102,7 +67,7 @@ extension Overlay {
     "network.loss",
   ]
 
-  fileprivate func definitions() -> ListDialog {
+  func definitions() -> ListDialog {
     ListDialog(
       "Definitions", width: 116, self,
       rows: cached(for: kind) {
@@ -112,7 +77,7 @@ extension Overlay {
     ) { _, _ in }
   }
 
-  fileprivate func predictions(_ scene: Scene) -> ListDialog {
+  func predictions(_ scene: Scene) -> ListDialog {
     let all = scene.predictions
     let rows = all.map { prediction in
       let unit = prediction.unit
@@ -130,8 +95,7 @@ extension Overlay {
       rows: rows, rest: "hidden because their assumptions are violated; type to search",
       enterLabel: "show the formula"
     ) { index, reducer in
-      reducer.state.overlays.append(self)
-      reducer.state.overlays.append(.details(.prediction(all[index].name)))
+      reducer.state.overlays += [self, .details(.prediction(all[index].name))]
     }
   }
 }

@@ -6,29 +6,23 @@ struct PartitionDialog: Dialog {
   typealias Choice = (shape: PartitionShape, title: String, meaning: String)
 
   private let overlay: Overlay
-  private let simulation: Simulation
-  private let keyAccess: [[KeyAccess]]
+  private let scene: Scene
+  private var simulation: Simulation { scene.simulation }
   let choices: [Choice]
   /// A sample input for a custom partition: the names of the nodes on one side.
   private let example: String
-  /// Whether a lesson has just asked the learner to predict the partition's effect. If so, the
-  /// dialog hides the expected availability.
-  private let hasPrediction: Bool
 
   init(_ overlay: Overlay, _ scene: Scene) {
     self.overlay = overlay
-    simulation = scene.simulation
-    keyAccess = scene.keyAccess
-    hasPrediction = scene.lesson?.answer != nil
+    self.scene = scene
     let filter = overlay.filter.text.lowercased()
     let names = scene.nodes.filter { $0.state != .left }.map(\.name)
     let typed = overlay.filter.text.split(separator: " ").map(String.init)
     let custom = PartitionShape.nodes(typed)
     if !typed.isEmpty, typed.allSatisfy(names.contains),
-      (try? simulation.blockedLinks(of: custom)) != nil
+      (try? scene.simulation.blockedLinks(of: custom)) != nil
     {
-      let words = custom.labels(names.count, simulation.locationNames)
-      choices = [(custom, words.title, simulation.shorteningLocations(words.effect))]
+      choices = [Self.choice(custom, scene)]
     } else {
       choices = Self.all(scene).filter {
         filter.isEmpty || "\($0.title) \($0.meaning)".lowercased().contains(filter)
@@ -38,13 +32,18 @@ struct PartitionDialog: Dialog {
       .joined(separator: " ")
   }
 
+  private static func choice(_ shape: PartitionShape, _ scene: Scene) -> Choice {
+    let words = shape.labels(scene.present, scene.simulation.locationNames)
+    let short = scene.simulation.shorteningLocations
+    return (shape, short(words.title), short(words.effect))
+  }
+
   private static func all(_ scene: Scene) -> [Choice] {
     let simulation = scene.simulation
     let nodes = scene.nodes.filter { $0.state != .left }
     guard nodes.count > 1 else { return [] }
     let chosen = nodes.first { $0.id == scene.selectedHost?.id }?.name ?? nodes[0].name
-    let locations = simulation.locationNames
-    let last = locations[locations.count - 1]
+    let last = simulation.locationNames.last!
     // The kinds of partition that are easiest to understand are listed first.
     var first: [PartitionShape] = [
       .dataCenter(location: last), .majorityMinority, .halves, .isolate(node: chosen), .oneWay,
@@ -63,28 +62,19 @@ struct PartitionDialog: Dialog {
     // active fault.
     var seen: [[NodeSet]] = simulation.activeFaultTimelines.compactMap { fault in
       guard case .partition(let shape) = fault.action else { return nil }
-      return (try? simulation.blockedLinks(of: shape))?.map(\.from)
+      return senders(shape)
     }
     return (first + others).compactMap { shape in
-      guard let blocks = try? simulation.blockedLinks(of: shape), !blocks[0].from.isEmpty else {
-        return nil
-      }
-      let sides = blocks.map(\.from)
+      let sides = senders(shape)
+      guard sides.first?.isEmpty == false else { return nil }
       defer { seen.append(sides) }
-      if seen.contains(where: { $0 == sides || $0 == sides.reversed() }) { return nil }
-      let words = shape.labels(nodes.count, locations)
-      return (
-        shape: shape, title: simulation.shorteningLocations(words.title),
-        meaning: simulation.shorteningLocations(words.effect)
-      )
+      return seen.contains { $0 == sides || $0 == sides.reversed() } ? nil : choice(shape, scene)
     }
   }
 
-  var title: String { isPartitioned ? "Add another partition" : "Partition the network" }
-  private var isPartitioned: Bool {
-    simulation.activeFaultTimelines.contains {
-      if case .partition = $0.action { true } else { false }
-    }
+  var title: String {
+    let isPartitioned = simulation.activeFaultTimelines.contains(where: \.action.isPartition)
+    return isPartitioned ? "Add another partition" : "Partition the network"
   }
   var note: Phrase {
     overlay.filter.text.isEmpty
@@ -128,10 +118,11 @@ struct PartitionDialog: Dialog {
     canvas.hline(0, canvas.height - 2, canvas.width)
     let question = Self.isGrid(canvas.width) ? "What will happen?  " : ""
     let shape = choices[chosen].shape
+    // If a lesson has just asked the learner to predict the effect, the forecast would grade it.
     let outlook =
-      hasPrediction
+      scene.lesson?.answer != nil
       ? "You will see whether your prediction was right."
-      : overlay.cached(for: shape, keyAccess) { forecast(shape) }
+      : overlay.cached(for: shape, scene.keyAccess) { forecast(shape) }
     canvas.phrase(1, canvas.height - 1, .strong(question) + Phrase(outlook))
   }
 
@@ -205,9 +196,4 @@ struct PartitionDialog: Dialog {
     let row = chosen + (key == .left ? -1 : key == .right ? 1 : key == .up ? -rows : rows)
     if choices.indices.contains(row) { reducer.overlay.row = row }
   }
-}
-
-extension Overlay.Kind {
-  /// The dialog for choosing how to partition the network.
-  static let partition = Self("partition") { overlay, scene, _ in PartitionDialog(overlay, scene) }
 }

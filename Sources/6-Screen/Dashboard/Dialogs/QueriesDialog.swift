@@ -6,13 +6,8 @@ import Formatting
 /// Shows the plans and costs of four SQL queries, and how an index or denormalization changes them.
 /// The dialog also compares query times for the same data in other data models.
 struct QueriesDialog: Dialog {
-  private let additions: QueryAdditions
-  private let measured: Measured
-
-  init(_ additions: QueryAdditions) {
-    self.additions = additions
-    measured = Measured.of(additions)
-  }
+  let additions: QueryAdditions
+  private var measured: Measured { .of(additions) }
 
   /// Whether the cluster has a tier that runs SQL queries.
   static func applies(_ simulation: Simulation) -> Bool {
@@ -140,11 +135,4 @@ private struct Measured: Sendable {
       models.map { DataModels.run(query, of: $0, about: 7).cost.milliseconds }
     }
   }()
-}
-
-extension Overlay.Kind {
-  /// The dialog that shows the cost of database queries.
-  static func queries(_ additions: QueryAdditions = .init()) -> Self {
-    Self("queries", additions: additions) { _, _, _ in QueriesDialog(additions) }
-  }
 }

@@ -15,7 +15,7 @@ struct ViolationDialog: Dialog {
     self.index = index
     simulation = scene.simulation
     let all = simulation.checker.violations
-    violation = all.indices.contains(index) ? all[index] : nil
+    violation = all.dropFirst(index).first
   }
 
   var title: String { "Linearizability violation" }
@@ -48,6 +48,7 @@ struct ViolationDialog: Dialog {
   }
 
   private var query: MessageQuery? { violation.flatMap { MessageQuery($0, in: simulation) } }
+  private var start: Int64? { violation?.operations.compactMap(\.invokeTime).min() }
 
   func draw(_ canvas: inout Canvas) {
     guard let violation else {
@@ -56,7 +57,7 @@ struct ViolationDialog: Dialog {
     }
     let operations = violation.operations
     canvas.phrase(1, 1, .strong(Self.explain(violation)))
-    let names = operations.indices.map(name)
+    let names = operations.indices.map { name($0, in: violation) }
     let head = 3 + (names.map(\.columns).max() ?? 0)
     let times = 2 + (operations.map { time($0).columns }.max() ?? 0)
     let order = operations.flatMap { [$0.begin] + ($0.end.map { [$0] } ?? []) }.sorted()
@@ -89,8 +90,7 @@ struct ViolationDialog: Dialog {
   }
 
   /// Returns the label for one operation in the timeline, such as `east  writes 7`.
-  private func name(_ row: Int) -> Phrase {
-    guard let violation else { return "" }
+  private func name(_ row: Int, in violation: LiveChecker.Violation) -> Phrase {
     let operation = violation.operations[row]
     let tag = violation.tags.indices.contains(row) ? violation.tags[row] : 0
     let trace = tag > 0 ? simulation.traces.trace(tag) : nil
@@ -110,9 +110,7 @@ struct ViolationDialog: Dialog {
   }
 
   private func time(_ operation: Violation.Operation) -> String {
-    guard let begin = operation.invokeTime,
-      let first = violation?.operations.compactMap(\.invokeTime).min()
-    else { return "" }
+    guard let begin = operation.invokeTime, let first = start else { return "" }
     let took = operation.completeTime.map {
       ", took \(NumberFormat.millisecondDigits(nanoseconds: $0 - begin))ms"
     }
@@ -121,13 +119,10 @@ struct ViolationDialog: Dialog {
 
   /// The last two network partitions that were active while the conflicting requests ran.
   private var partitions: [FaultTimeline] {
-    guard let violation, let first = violation.operations.compactMap(\.invokeTime).min() else {
-      return []
-    }
-    return simulation.faults.filter { fault in
-      guard case .partition = fault.action else { return false }
-      return fault.at.nanoseconds <= violation.at
-        && fault.endedAt?.nanoseconds ?? .max >= first
+    guard let violation, let start else { return [] }
+    return simulation.faults.filter {
+      $0.action.isPartition && $0.at.nanoseconds <= violation.at
+        && $0.endedAt?.nanoseconds ?? .max >= start
     }.suffix(2)
   }
 

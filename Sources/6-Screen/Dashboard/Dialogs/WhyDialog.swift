@@ -260,8 +260,3 @@ struct WhyDialog: Dialog {
     }
   }
 }
-
-extension Overlay.Kind {
-  /// The dialog that explains why requests have failed since the last fault.
-  static let why = Self("why") { overlay, scene, _ in WhyDialog(overlay, scene) }
-}

@@ -194,22 +194,19 @@ struct LearnMenu: PageDialog {
     return .soft("\(path.topic.name): \(path.lessons.progressText)")
   }
 
-  func show(_ canvas: inout Canvas) {
-    Page.draw(&canvas) { page in
-      let size = Size(width: page.width, height: page.height)
-      let frames = frames(size)
-      if found != nil {
-        Page.drawField(overlay.filter, "Search", &page, y: 0)
-        if frames.list.y > 1 { page.hline(0, 1, page.width) }
-      } else if let topics = frames.topics {
-        drawTop(&page, isLarge: isLarge(size), height: topics.y - 2)
-        page.vline(topics.width, topics.y, topics.height)
-        page.inside(topics) { drawTopics(&$0) }
-      }
-      page.inside(frames.list) { part in
-        let lines = lines(width: part.width)
-        draw(lines, from: offset(lines, part.height), &part)
-      }
+  func draw(_ page: inout Canvas) {
+    let frames = frames(page.bounds.size)
+    if found != nil {
+      Page.drawField(overlay.filter, "Search", &page, y: 0)
+      if frames.list.y > 1 { page.hline(0, 1, page.width) }
+    } else if let topics = frames.topics {
+      drawTop(&page, isLarge: isLarge(page.bounds.size), height: topics.y - 2)
+      page.vline(topics.width, topics.y, topics.height)
+      page.inside(topics) { drawTopics(&$0) }
+    }
+    page.inside(frames.list) { part in
+      let lines = lines(width: part.width)
+      draw(lines, from: offset(lines, part.height), &part)
     }
   }
 

@@ -4,24 +4,15 @@ import Formatting
 import Lessons
 import ScenarioFiles
 
-extension Overlay.Kind {
-  /// The page that summarizes a finished lesson.
-  public static let lessonEnd = Self("summary") { _, scene, lessons in
-    LessonEnd(scene, lessons())
-  }
-}
-
 /// The last page of a lesson: the picture that decided it, the sentence to remember, the predictions
 /// next to the results, and what comes next. The page also makes sense on its own as a screenshot.
 struct LessonEnd: PageDialog {
   let scene: Scene
-  let lessons: [LessonEntry]
   let entry: LessonEntry?
   let next: Course.Next?
 
   init(_ scene: Scene, _ lessons: [LessonEntry]) {
     self.scene = scene
-    self.lessons = lessons
     // The row for a night on call stands for every incident, and says nothing about this one.
     let entry = lessons.first { $0.id == scene.status.lessonID && !$0.isOnCallShift }
     self.entry = entry
@@ -89,9 +80,7 @@ struct LessonEnd: PageDialog {
   var subtitle: String { entry?.card?.term ?? "" }
   var note: Phrase { .soft(scene.lesson?.lesson.title ?? "") }
 
-  func show(_ canvas: inout Canvas) { Page.draw(&canvas) { drawContents(&$0) } }
-
-  private func drawContents(_ page: inout Canvas) {
+  func draw(_ page: inout Canvas) {
     guard let lesson = scene.lesson else { return }
     let width = max(8, min(120, page.width - 2))
     if lesson.lesson.isGrowth {

@@ -9,22 +9,18 @@ extension PageDialog {
   var width: Int { 0 }
   var isPage: Bool { true }
   func height(width: Int) -> Int { 0 }
-  func draw(_ canvas: inout Canvas) {}
-  func area(_ size: Size) -> Rect { Rect(size) }
   func inside(_ area: Rect) -> Rect {
     area.height >= 6 ? area.inset(top: 1, bottom: 1) : area
+  }
+
+  func show(_ canvas: inout Canvas) {
+    canvas.fill()
+    canvas.inside(inside(canvas.bounds)) { draw(&$0) }
   }
 }
 
 /// Draws the common parts of a full-screen page: its fields and headings.
 enum Page {
-  /// Clears the screen, and draws between the status line and the footer.
-  static func draw(_ canvas: inout Canvas, _ draw: (inout Canvas) -> Void) {
-    canvas.fill()
-    guard canvas.height >= 6 else { return draw(&canvas) }
-    canvas.inside(canvas.bounds.inset(top: 1, bottom: 1)) { draw(&$0) }
-  }
-
   /// Draws a labeled text field.
   static func drawField(_ input: InputLine, _ name: String, _ canvas: inout Canvas, y: Int) {
     let x = canvas.phrase(3, y, .soft(name)) + (name.isEmpty ? 0 : 2)

@@ -24,33 +24,18 @@ extension Overlay {
 
 /// A full-screen page of scrolling text. It may have a related lesson.
 struct ReadingPage: PageDialog {
-  private struct Paragraph {
-    var text = ""
-    var style = Style.text
-    /// A symbol in the margin of the first line.
-    var mark: Phrase = ""
-  }
-
-  let subtitle: String
+  private(set) var subtitle = ""
   private(set) var note: Phrase = ""
-  private var paragraphs: [Paragraph] = []
+  private var paragraphs: [(text: String, style: Style, mark: Phrase)] = []
   private let lesson: LessonEntry?
   /// The index of the first visible line.
   private let first: Int
 
-  private static let margin = 4
-
   init(_ question: InterviewQuestion, _ lesson: LessonEntry?, first: Int) {
-    subtitle = ""
-    self.lesson = lesson
-    self.first = first
-    paragraphs = [
-      Paragraph(text: question.text, style: .strong), Paragraph(),
-      Paragraph(text: question.answer ?? "This question has no model answer."),
-    ]
-    if let lesson {
-      paragraphs += [Paragraph(), Paragraph(text: "Related lesson: \(lesson.title)", style: .soft)]
-    }
+    (self.lesson, self.first) = (lesson, first)
+    add("\n" + question.text, .strong)
+    add("\n" + (question.answer ?? "This question has no model answer."))
+    if let lesson { add("\nRelated lesson: \(lesson.title)", .soft) }
   }
 
   init(_ path: ReviewTopic, _ lessons: [LessonEntry], first: Int) {
@@ -58,35 +43,26 @@ struct ReadingPage: PageDialog {
     lesson = lessons.first { !$0.isDone }
     self.first = first
     let all = lessons.flatMap(\.predictions)
-    if !all.isEmpty {
-      note = .soft("predictions: ") + .strong(all.map(\.grade).summary + " ")
-    }
+    if !all.isEmpty { note = .soft("predictions: ") + .strong(all.map(\.grade).summary + " ") }
+    add("")
     for entry in lessons where !entry.isOnCallShift {
-      paragraphs.append(
-        Paragraph(
-          text: entry.title + (entry.isDone ? "" : " (not finished)"),
-          style: entry.isDone ? .strong : .soft))
+      add(entry.title + (entry.isDone ? "" : " (not finished)"), entry.isDone ? .strong : .soft)
       for record in entry.predictions {
-        paragraphs += [
-          Paragraph(text: record.question, style: .soft),
-          Paragraph(
-            text: "you: \(record.predicted)  ·  measured: \(record.measured)",
-            mark: Phrase(String(record.grade.mark), Style(record.grade.role))),
-        ]
+        add(record.question, .soft)
+        let grade = Phrase(String(record.grade.mark), Style(record.grade.role))
+        add("you: \(record.predicted)  ·  measured: \(record.measured)", mark: grade)
       }
-      if let takeaway = entry.shownTakeaway {
-        paragraphs.append(Paragraph(text: takeaway, mark: .soft("→")))
-      }
-      paragraphs.append(Paragraph())
+      if let takeaway = entry.shownTakeaway { add(takeaway, mark: .soft("→")) }
+      add("")
     }
-    if !path.summary.isEmpty {
-      paragraphs.append(Paragraph(text: "What to remember", style: .strong))
-    }
-    for text in path.summary { paragraphs += [Paragraph(), Paragraph(text: text)] }
-    guard let id = path.path else { return }
-    paragraphs += [
-      Paragraph(), Paragraph(text: "As Markdown: clustertop lessons --notes \(id)", style: .soft),
-    ]
+    if !path.summary.isEmpty { add("What to remember", .strong) }
+    for text in path.summary { add("\n" + text) }
+    if let id = path.path { add("\nAs Markdown: clustertop lessons --notes \(id)", .soft) }
+  }
+
+  /// Adds a paragraph, with a symbol in the margin of its first line.
+  private mutating func add(_ text: String, _ style: Style = .text, mark: Phrase = " ") {
+    paragraphs.append((text, style, mark + " "))
   }
 
   var keys: [ScreenKey] {
@@ -99,31 +75,16 @@ struct ReadingPage: PageDialog {
     ]
   }
 
-  private func lines(width: Int) -> [Paragraph] {
-    let width = max(8, min(100, width - Self.margin - 2))
-    return [Paragraph()]
-      + paragraphs.flatMap { paragraph in
-        paragraph.text.isEmpty
-          ? [paragraph]
-          : TextWrap.lines(paragraph.text, width: width).enumerated().map {
-            Paragraph(text: $1, style: paragraph.style, mark: $0 == 0 ? paragraph.mark : "")
-          }
-      }
+  private func lines(width: Int) -> [Phrase] {
+    paragraphs.flatMap { Phrase.wrapped($0, $1, width: max(8, min(100, width - 6)), after: $2) }
   }
 
   func count(_ size: Size) -> Int { max(1, lines(width: size.width).count - size.height + 1) }
 
-  func show(_ canvas: inout Canvas) {
-    Page.draw(&canvas) { page in
-      let lines = lines(width: page.width)
-      let first = Scroll.offset(first, selected: nil, rows: page.height, count: lines.count)
-      for (y, line) in lines.dropFirst(first).prefix(max(0, page.height)).enumerated() {
-        page.phrase(Self.margin - 2, y, line.mark)
-        page.text(Self.margin, y, line.text, line.style)
-      }
-      Scroll.drawBar(
-        &page, x: page.width - 1, y: 0, rows: page.height, offset: first, count: lines.count)
-      page.placeCursor(0, 0)
-    }
+  func draw(_ page: inout Canvas) {
+    let lines = lines(width: page.width)
+    let first = Scroll.offset(first, selected: nil, rows: page.height, count: lines.count)
+    page.scrolling(lines, from: first) { $2.phrase(2, $1, $0) }
+    page.placeCursor(0, 0)
   }
 }

@@ -11,16 +11,6 @@ extension Overlay {
   }
 }
 
-extension Overlay.Kind {
-  static func statement(_ statement: Statement) -> Self {
-    var kind = Self("pros and cons") { overlay, scene, lessons in
-      StatementPage(statement, overlay, scene.state.learn, lessons())
-    }
-    kind.statement = statement
-    return kind
-  }
-}
-
 /// A page that demonstrates a claim about system design. It shows the metrics and charts of two
 /// simulated clusters side by side.
 struct StatementPage: PageDialog {
@@ -28,15 +18,6 @@ struct StatementPage: PageDialog {
   let overlay: Overlay
   let state: LearnState
   let lessons: [LessonEntry]
-
-  init(
-    _ statement: Statement, _ overlay: Overlay, _ state: LearnState, _ lessons: [LessonEntry]
-  ) {
-    self.statement = statement
-    self.overlay = overlay
-    self.state = state
-    self.lessons = lessons
-  }
 
   var keys: [ScreenKey] {
     let sides = statement.trial?.sides.count ?? 0
@@ -108,11 +89,7 @@ struct StatementPage: PageDialog {
     position.map { .strong("\($0 + 1)") + .soft(" of \(state.playlist.count)") } ?? ""
   }
 
-  func show(_ canvas: inout Canvas) {
-    Page.draw(&canvas) { drawPage(&$0) }
-  }
-
-  private func drawPage(_ page: inout Canvas) {
+  func draw(_ page: inout Canvas) {
     let isLarge = page.height >= 30
     let x = page.width >= 100 ? 3 : 1
     var y = isLarge ? 1 : 0

@@ -6,10 +6,8 @@ import Products
 /// The "My own cluster" dialog, which asks five questions and shows the cluster that the answers
 /// describe.
 struct UserClusterQuestions: Dialog {
-  private let page: UserClusterForm
+  let page: UserClusterForm
   private var cluster: UserCluster { page.cluster }
-
-  init(_ page: UserClusterForm) { self.page = page }
 
   var title: String { "My own cluster" }
   var note: Phrase { .soft("no data leaves this computer") }
@@ -325,13 +323,6 @@ struct UserClusterQuestions: Dialog {
         + "so one data center can hold most of the replicas."
     }
     return "Each data center has its own replication factor."
-  }
-}
-
-extension Overlay.Kind {
-  /// The form that asks the user five questions about their own cluster.
-  public static let userCluster = Self("my own cluster") { _, scene, _ in
-    UserClusterQuestions(scene.state.own)
   }
 }
 

@@ -11,7 +11,7 @@ enum CachePanel: Panel {
     if !scene.simulation.hasWebTier, let server = scene.simulation.tierMembers.behind.first {
       return .details(.server(server.host))
     }
-    return .details(.cache(selectedServer(scene) ?? 0), offset: 0)
+    return .details(.cache(selectedServer(scene) ?? 0))
   }
 
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {

@@ -7,7 +7,7 @@ import Formatting
 enum CostPanel: Panel {
   static let id = PanelID.cost
 
-  static func detail(_ scene: Scene) -> Overlay { .details(.faults, offset: 0) }
+  static func detail(_ scene: Scene) -> Overlay { .details(.faults) }
 
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {}
 

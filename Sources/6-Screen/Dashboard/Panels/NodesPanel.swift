@@ -10,7 +10,7 @@ enum NodesPanel: Panel {
   static let id = PanelID.nodes
 
   static func detail(_ scene: Scene) -> Overlay {
-    .details(.node(scene.nodes[scene.selected ?? 0].id), offset: 0)
+    .details(.node(scene.nodes[scene.selected ?? 0].id))
   }
 
   /// Indices into `scene.nodes`, grouped by location. In large clusters, unhealthy nodes come

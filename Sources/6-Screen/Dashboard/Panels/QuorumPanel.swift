@@ -9,7 +9,7 @@ enum QuorumPanel: Panel {
   static let id = PanelID.quorum
 
   static func detail(_ scene: Scene) -> Overlay {
-    .details(group(scene).map { .group($0) } ?? .key(scene.state.followedKey), offset: 0)
+    .details(group(scene).map { .group($0) } ?? .key(scene.state.followedKey))
   }
 
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {

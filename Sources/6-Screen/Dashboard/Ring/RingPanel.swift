@@ -8,9 +8,7 @@ import Plots
 enum RingPanel: Panel {
   static let id = PanelID.ring
 
-  static func detail(_ scene: Scene) -> Overlay {
-    .details(.key(scene.state.followedKey), offset: 0)
-  }
+  static func detail(_ scene: Scene) -> Overlay { .details(.key(scene.state.followedKey)) }
 
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     NodesPanel.move(move, &state, scene)

@@ -77,9 +77,7 @@ public struct Overlay: Equatable, Sendable {
     }
   }
 
-  public static func details(_ detail: Detail, offset: Int = 0) -> Overlay {
-    Overlay(.details(detail), row: offset)
-  }
+  public static func details(_ detail: Detail) -> Overlay { Overlay(.details(detail)) }
 }
 
 /// The optimizations that the user added to the tables in the queries dialog.
