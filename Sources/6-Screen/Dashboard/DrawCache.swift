@@ -136,15 +136,8 @@ final class PictureCache {
   private var keyInputs: KeyInputs?
   /// What the simulation has said to each action that was tried on a copy. It depends on no selection.
   var rejections: [Action: String?] = [:]
-  private var refusals: [Intent: String?] = [:]
-
-  /// Returns why an intent would do nothing, calling `tryOut` once for as long as the footer stays.
-  func refusal(of intent: Intent, _ tryOut: () -> String?) -> String? {
-    if let known = refusals[intent] { return known }
-    let reason = tryOut()
-    refusals[intent] = .some(reason)
-    return reason
-  }
+  /// Why each intent that was tried out would do nothing. It lasts as long as the footer.
+  var refusals: [Intent: String?] = [:]
 
   /// Draws a panel in the given rectangle. If nothing that the panel shows has changed, its cached
   /// drawing is copied instead.

@@ -152,10 +152,10 @@ public enum Screen {
         KeyTable(prompt: line, scene.simulation) { lessons }.drawFooter(scene, &$0)
       }
     }
-    line.input.draw(&canvas, 0, y, width: canvas.width, prompt: line.prompt)
-    let x = line.prompt.columns + 1
+    line.input.draw(&canvas, 0, y, width: canvas.width, prompt: line.words.prompt)
+    let x = line.words.prompt.columns + 1
     if line.input.text.isEmpty {
-      canvas.phrase(x, y, .longest([.soft(line.placeholder)], within: canvas.width - x))
+      canvas.phrase(x, y, .longest([.soft(line.words.placeholder)], within: canvas.width - x))
     }
   }
 

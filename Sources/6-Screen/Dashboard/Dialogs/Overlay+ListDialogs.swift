@@ -41,7 +41,9 @@ extension Overlay {
     ) { index, reducer in
       // Keep the list dialog open behind the text input.
       reducer.state.overlays.append(self)
-      reducer.edit(all[index].setting)
+      let setting = all[index].setting
+      reducer.state.line = LineEntry(
+        .command, "set \(setting.path) \(setting.text(in: scene.settings))")
     }
     dialog.enterHelp = "Type a new value for the selected setting."
     let chosen = dialog.chosenIndex.map { all[$0] }

@@ -45,9 +45,7 @@ extension [Region] {
   func targets(at point: Point) -> [ClickTarget] {
     reversed().compactMap { $0.frame.contains(point) ? $0.meaning as? ClickTarget : nil }
   }
-}
 
-extension [Region] {
   /// The texts of which only the beginning is on the screen, without those that a dialog or a
   /// message hides.
   public var truncatedTexts: [String] {

@@ -24,11 +24,11 @@ public struct KeyBinding: Sendable {
   public let intent: Intent
 
   init(
-    _ keys: [Key], _ intent: Intent, word: String? = nil, in context: KeyContext = .everywhere,
+    _ names: String, _ intent: Intent, word: String? = nil, in context: KeyContext = .everywhere,
     _ help: String
   ) {
-    self.keys = keys
-    shown = keys.map(\.description).joined(separator: " ")
+    keys = Key.keys(named: names)
+    shown = names
     self.word = word
     self.help = help
     self.context = context

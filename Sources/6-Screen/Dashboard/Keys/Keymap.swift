@@ -38,116 +38,89 @@ public enum Keymap {
   }
 
   /// The first binding with this intent.
-  public static func record(doing intent: Intent) -> KeyBinding? {
-    byIntent[intent]
-  }
+  public static func record(doing intent: Intent) -> KeyBinding? { byIntent[intent] }
 
   private static let byIntent = Dictionary(records.map { ($0.intent, $0) }) { first, _ in first }
 
-  private static let byKey: [KeyContext: [Key: KeyBinding]] = {
-    var table: [KeyContext: [Key: KeyBinding]] = [:]
-    for record in records {
-      for key in record.keys { table[record.context, default: [:]][key] = record }
-    }
-    return table
-  }()
-
-  private static func character(_ character: Character) -> Key {
-    .character(character.unicodeScalars.first!)
+  private static let byKey: [KeyContext: [Key: KeyBinding]] = records.reduce(into: [:]) {
+    table, record in
+    for key in record.keys { table[record.context, default: [:]][key] = record }
   }
 
   private static let basics: [KeyBinding] = [
     KeyBinding(
-      [character("?"), .function(1)], .show(.help), word: "help",
+      "? F1", .show(.help), word: "help",
       "Show the keyboard shortcuts. Type to filter; Enter runs the selected one."),
-    KeyBinding(
-      [character("q"), .function(10), .control("c")], .quit, word: "quit", "Quit the program."),
+    KeyBinding("q F10 ^C", .quit, word: "quit", "Quit the program."),
   ]
 
   private static let program: [KeyBinding] = [
     KeyBinding(
-      [character("d")], .show(.definitions), word: "definitions",
-      "Show definitions of terms and metrics."),
+      "d", .show(.definitions), word: "definitions", "Show definitions of terms and metrics."),
     KeyBinding(
-      [character("w")], .show(.why), word: "why",
-      "Show why requests failed. Tab shows which guarantees hold."),
+      "w", .show(.why), word: "why", "Show why requests failed. Tab shows which guarantees hold."),
     KeyBinding(
-      [character("p")], .show(.predictions), word: "predictions",
+      "p", .show(.predictions), word: "predictions",
       "Compare what formulas predict with what was measured."),
     KeyBinding(
-      [character("Q")], .show(.queries()), word: "queries",
+      "Q", .show(.queries()), word: "queries",
       "Show what SQL queries cost. Try an index or a materialized view."),
     KeyBinding(
-      [character("M")], .show(.details(.shards)), word: "shards",
+      "M", .show(.details(.shards)), word: "shards",
       "Show shard load and moves, key families and multi-key queries."),
     KeyBinding(
-      [character("c")], .show(.details(.topology)),
-      "Show the data centers and the links between them."),
+      "c", .show(.details(.topology)), "Show the data centers and the links between them."),
     KeyBinding(
-      [character(":"), .control("p")], .command,
-      "Type a command, such as kill n3 or set storage.r 1. Tab completes it."),
+      ": ^P", .command, "Type a command, such as kill n3 or set storage.r 1. Tab completes it."),
     KeyBinding(
-      [character("/")], .search, word: "search",
-      "Find a node by name, or show a database key's replicas."),
+      "/", .search, word: "search", "Find a node by name, or show a database key's replicas."),
+    KeyBinding("n", .nextMatch, "Go to the next matching node."),
+    KeyBinding("N", .previousMatch, "Go to the previous matching node."),
+    KeyBinding("f", .filter, word: "filter", "Show only nodes whose name contains what you type."),
+    KeyBinding("F", .follow, word: "follow", "Follow a database key: the ring shows its replicas."),
     KeyBinding(
-      [character("n")], .nextMatch, "Go to the next matching node."),
-    KeyBinding(
-      [character("N")], .previousMatch, "Go to the previous matching node."),
-    KeyBinding(
-      [character("f")], .filter, word: "filter",
-      "Show only nodes whose name contains what you type."),
-    KeyBinding(
-      [character("F")], .follow, word: "follow",
-      "Follow a database key: the ring shows its replicas."),
-    KeyBinding(
-      [character(","), .function(2)], .show(.settings), word: "settings",
+      ", F2", .show(.settings), word: "settings",
       "Show all settings with their values and meanings. Enter edits the selected setting."),
     KeyBinding(
-      [character("O")], .open, word: nil,
+      "O", .open,
       "Open another cluster, go to one that is still open, or change the database engine."),
     KeyBinding(
-      [character("Z")], .reset, word: "reset",
+      "Z", .reset, word: "reset",
       "Reset the cluster or restart the figure, undoing all faults and changes."),
     KeyBinding(
-      [character("b")], .returnToCluster,
-      "Return to the previous cluster. This one stays open, and O lists it."),
+      "b", .returnToCluster, "Return to the previous cluster. This one stays open, and O lists it."),
+    KeyBinding("T", .nextTheme, word: "theme", "Switch to the next theme."),
     KeyBinding(
-      [character("T")], .nextTheme, word: "theme", "Switch to the next theme."),
-    KeyBinding(
-      [character("m")], .mouse, word: "mouse",
+      "m", .mouse, word: "mouse",
       "Turn the mouse on or off. Turn it off to select text in the terminal."),
+    KeyBinding("y", .copyScreen, word: "copy", "Save the screen as SVG and as text."),
     KeyBinding(
-      [character("y")], .copyScreen, word: "copy", "Save the screen as SVG and as text."),
-    KeyBinding(
-      [character("R")], .saveRecording, word: "record",
+      "R", .saveRecording, word: "record",
       "Save the session as a recording for `clustertop replay`."),
-    KeyBinding([.control("l")], .redraw, word: "redraw", "Redraw the screen."),
-    KeyBinding([.control("z")], .suspend, word: "suspend", "Suspend the program; fg resumes it."),
+    KeyBinding("^L", .redraw, word: "redraw", "Redraw the screen."),
+    KeyBinding("^Z", .suspend, word: "suspend", "Suspend the program; fg resumes it."),
   ]
 
   private static let time: [KeyBinding] = [
     KeyBinding(
-      [.character(" ")], .pause, word: "pause",
+      "Space", .pause, word: "pause",
       "Pause or resume the simulation. Shortcuts and panels work while paused."),
     KeyBinding(
-      [character(".")], .messages, word: "messages",
+      ".", .messages, word: "messages",
       "Show the messages of a key, of gossip or of an election. Press again for the next one."),
+    KeyBinding("[", .seek(-1), word: "back", "Go back one second."),
+    KeyBinding("]", .seek(1), word: "forward", "Go forward one second."),
+    KeyBinding("{", .seek(-10), "Go back ten seconds."),
+    KeyBinding("}", .seek(10), "Go forward ten seconds."),
+    KeyBinding("End", .live, word: "live", "Jump to the latest simulated time."),
     KeyBinding(
-      [character("[")], .seek(-1), word: "back", "Go back one second."),
-    KeyBinding([character("]")], .seek(1), word: "forward", "Go forward one second."),
-    KeyBinding([character("{")], .seek(-10), "Go back ten seconds."),
-    KeyBinding([character("}")], .seek(10), "Go forward ten seconds."),
-    KeyBinding([.end], .live, word: "live", "Jump to the latest simulated time."),
-    KeyBinding(
-      [character("v")], .switchFork, word: "other-fork",
+      "v", .switchFork, word: "other-fork",
       "Switch to the other run. To start a what-if run, rewind and change something."),
     KeyBinding(
-      [character("V")], .compareForks, word: "forks",
-      "Compare this run with its what-if run, side by side."),
-    KeyBinding(
-      [character("+"), character("=")], .faster, word: "faster", "Double the speed, up to 100x."),
-    KeyBinding([character("-")], .slower, word: "slower", "Halve the speed, down to 0.1x."),
-    KeyBinding([character("0")], .normalSpeed, word: "realtime", "Reset the speed to real time."),
+      "V", .compareForks, word: "forks", "Compare this run with its what-if run, side by side."),
+    KeyBinding("+ =", .faster, word: "faster", "Double the speed, up to 100x."),
+    KeyBinding("-", .slower, word: "slower", "Halve the speed, down to 0.1x."),
+    KeyBinding("0", .normalSpeed, word: "realtime", "Reset the speed to real time."),
   ]
 
   private static let navigation: [KeyBinding] =
@@ -155,102 +128,85 @@ public enum Keymap {
       "clients", "hash ring or shards", "gossip", "quorum", "cache or leaders",
       "what each action cost", "who reaches whom", "latency", "the system diagram",
     ].enumerated().map { index, name in
-      KeyBinding(
-        [character(Character("\(index + 1)"))], .panel(index + 1),
-        "Go to panel \(index + 1): \(name).")
+      KeyBinding("\(index + 1)", .panel(index + 1), "Go to panel \(index + 1): \(name).")
     } + [
-      KeyBinding([.tab], .nextPanel, "Go to the next panel."),
-      KeyBinding([.backTab], .previousPanel, "Go to the previous panel."),
-      KeyBinding([.up, character("k")], .move(.up), "Move the selection up."),
-      KeyBinding([.down, character("j")], .move(.down), "Move the selection down."),
-      KeyBinding([.left, character("h")], .move(.left), "Move the selection left."),
-      KeyBinding([.right, character("l")], .move(.right), "Move the selection right."),
-      KeyBinding([character("g"), .home], .move(.first), "Go to the first entry."),
-      KeyBinding([character("G")], .move(.last), "Go to the last entry."),
-      KeyBinding([.pageUp], .move(.pageUp), "Move up ten entries."),
-      KeyBinding([.pageDown], .move(.pageDown), "Move down ten entries."),
+      KeyBinding("Tab", .nextPanel, "Go to the next panel."),
+      KeyBinding("S-Tab", .previousPanel, "Go to the previous panel."),
+      KeyBinding("Up k", .move(.up), "Move the selection up."),
+      KeyBinding("Down j", .move(.down), "Move the selection down."),
+      KeyBinding("Left h", .move(.left), "Move the selection left."),
+      KeyBinding("Right l", .move(.right), "Move the selection right."),
+      KeyBinding("g Home", .move(.first), "Go to the first entry."),
+      KeyBinding("G", .move(.last), "Go to the last entry."),
+      KeyBinding("PgUp", .move(.pageUp), "Move up ten entries."),
+      KeyBinding("PgDn", .move(.pageDown), "Move down ten entries."),
+      KeyBinding("Enter", .details, "Show details of the selection."),
       KeyBinding(
-        [.enter], .details, "Show details of the selection."),
-      KeyBinding(
-        [character("z")], .zoom, word: "zoom",
+        "z", .zoom, word: "zoom",
         "Zoom in on the focused panel, or out. Panels 2 to 5 then show a dial."),
       KeyBinding(
-        [.escape], .back, "Go back one step along the top row: out of a page, a panel or a lesson."
-      ),
+        "Esc", .back, "Go back one step along the top row: out of a page, a panel or a lesson."),
       KeyBinding(
-        [character("o")], .observer, word: "observer",
+        "o", .observer, word: "observer",
         "Show the cluster as the selected node sees it. Press again for the default view."),
     ]
 
   private static let cluster: [KeyBinding] = [
     KeyBinding(
-      [character("a")], .toggleQuorum, word: "toggle-quorum",
+      "a", .toggleQuorum, word: "toggle-quorum",
       "Switch R and W between one replica and a majority. With a primary, toggle fencing."),
     KeyBinding(
-      [character("x")], .show(.faults), word: "faults",
-      "List what each fault would cost, and apply one."),
+      "x", .show(.faults), word: "faults", "List what each fault would cost, and apply one."),
     KeyBinding(
-      [character("I")], .show(.improve), word: "improve",
+      "I", .show(.improve), word: "improve",
       "Measure which change would help most, and at what price."),
-    KeyBinding(
-      [character("u")], .undo, word: "undo", "Undo the last fault or change."),
-    KeyBinding(
-      [character("U")], .healAll, word: "heal-all", "Heal all hosts and links."),
-    KeyBinding(
-      [character("r")], .recover, "Heal the selected host."),
-    KeyBinding([character(")")], .traffic(up: true), "Increase traffic."),
-    KeyBinding([character("(")], .traffic(up: false), "Decrease traffic."),
+    KeyBinding("u", .undo, word: "undo", "Undo the last fault or change."),
+    KeyBinding("U", .healAll, word: "heal-all", "Heal all hosts and links."),
+    KeyBinding("r", .recover, "Heal the selected host."),
+    KeyBinding(")", .traffic(up: true), "Increase traffic."),
+    KeyBinding("(", .traffic(up: false), "Decrease traffic."),
   ]
 
   private static let faults: [KeyBinding] = FaultCatalog.all.compactMap { record in
     guard let key = record.key else { return nil }
     let what = "\(record.name.capitalizedFirst): \(record.summary)."
     return KeyBinding(
-      [character(key)], .fault(record.verb),
-      record.verb == "kill" ? what + " K again restarts it." : what)
+      "\(key)", .fault(record.verb), record.verb == "kill" ? what + " K again restarts it." : what)
   }
 
   private static let lessons: [KeyBinding] = [
-    KeyBinding(
-      [character("t"), .function(9)], .lessons, word: "lessons", "Show the lessons."),
+    KeyBinding("t F9", .lessons, word: "lessons", "Show the lessons."),
     // List the hint binding before the Enter binding. The help dialog opens with its first row
     // selected. If that row were "Submit your prediction", pressing Enter could submit a prediction
     // by accident.
+    KeyBinding("i", .lessonHint, word: "hint", in: .lesson, "Show or hide the hint."),
     KeyBinding(
-      [character("i")], .lessonHint, word: "hint", in: .lesson,
-      "Show or hide the hint."),
-    KeyBinding(
-      [.enter], .lessonContinue, in: .lesson,
+      "Enter", .lessonContinue, in: .lesson,
       "Submit your prediction, or continue when a step is done."),
     KeyBinding(
-      [character("R")], .lessonRetry, word: "retry", in: .lesson,
+      "R", .lessonRetry, word: "retry", in: .lesson,
       "Retry the step from its initial cluster state."),
     KeyBinding(
-      [.control("r")], .lessonPrevious, word: "previous", in: .lesson,
+      "^R", .lessonPrevious, word: "previous", in: .lesson,
       "Go back to the previous step, and start it again. First answers still count."),
     KeyBinding(
-      [character("n")], .lessonSkip, word: "skip", in: .lesson,
+      "n", .lessonSkip, word: "skip", in: .lesson,
       "Skip the step: the lesson performs it and shows the result."),
     KeyBinding(
-      [character("X")], .lessonLeave, word: "leave", in: .lesson,
+      "X", .lessonLeave, word: "leave", in: .lesson,
       "Leave the lesson and return to your cluster. The menu resumes it."),
   ]
 
   private static let panels: [KeyBinding] = [
     KeyBinding(
-      [character("+"), character("=")], .increase, in: .panel(.quorum),
-      "Increase the selected value (N, R or W) by one."),
+      "+ =", .increase, in: .panel(.quorum), "Increase the selected value (N, R or W) by one."),
     KeyBinding(
-      [character("-")], .decrease, in: .panel(.quorum),
-      "Decrease the selected value (N, R or W) by one."),
+      "-", .decrease, in: .panel(.quorum), "Decrease the selected value (N, R or W) by one."),
+    KeyBinding("A", .addMachine, in: .panel(.path), "Add a machine to the selected tier."),
+    KeyBinding("D", .removeMachine, in: .panel(.path), "Remove the selected machine."),
     KeyBinding(
-      [character("A")], .addMachine, in: .panel(.path), "Add a machine to the selected tier."),
-    KeyBinding([character("D")], .removeMachine, in: .panel(.path), "Remove the selected machine."),
+      ">", .resize(up: true), in: .panel(.path), "Restart the selected tier on larger machines."),
     KeyBinding(
-      [character(">")], .resize(up: true), in: .panel(.path),
-      "Restart the selected tier on larger machines."),
-    KeyBinding(
-      [character("<")], .resize(up: false), in: .panel(.path),
-      "Restart the selected tier on smaller machines."),
+      "<", .resize(up: false), in: .panel(.path), "Restart the selected tier on smaller machines."),
   ]
 }

@@ -8,18 +8,20 @@ extension Scene {
   /// Why the intent would do nothing now, or nil if it would act. The text is empty if a press
   /// would give no reason.
   func refusal(of intent: Intent) -> String? {
-    pictures.refusal(of: intent) {
-      if let note = intent.emptyNote(simulation) { return note }
-      if let refusal = lesson?.refusal(of: intent, in: simulation) { return refusal.text }
-      switch intent {
-      // These always act, and opening some of them takes long.
-      case .messages, .lessons, .show, .pause, .quit, .follow: return nil
-      default: return tryOut(intent)
-      }
-    }
+    if let known = pictures.refusals[intent] { return known }
+    let reason =
+      intent.emptyNote(simulation) ?? lesson?.refusal(of: intent, in: simulation)?.text
+      ?? tryOut(intent)
+    pictures.refusals[intent] = .some(reason)
+    return reason
   }
 
   private func tryOut(_ intent: Intent) -> String? {
+    switch intent {
+    // These always act, and opening some of them takes long.
+    case .messages, .lessons, .show, .pause, .quit, .follow: return nil
+    default: break
+    }
     var before = state
     before.message = nil
     var context = ReducerContext(size: Size(width: 80, height: 24), lesson: lesson)

@@ -7,31 +7,11 @@ import ScenarioFiles
 extension AppReducer {
   var names: ActionNames { ActionNames(of: simulation) }
 
-  mutating func performChange(_ intent: Intent) {
-    switch intent {
-    case .fault(let verb): if let record = FaultCatalog.find(verb) { act(record) }
-    case .undo: undo()
-    case .healAll: healAll()
-    case .recover:
-      guard let host = state.target(in: simulation) else { return }
-      inject(.recover(host: host.name))
-    case .toggleQuorum: toggleQuorum()
-    case .increase: changeQuorum(1)
-    case .decrease: changeQuorum(-1)
-    case .addMachine: addMachine()
-    case .removeMachine: removeMachine()
-    case .resize(let up): resizeTier(up: up)
-    case .traffic(let up): changeTraffic(up: up)
-    default: break
-    }
-  }
-
   /// Applies a fault to the current selection. The fault's magnitude is the one chosen in the menu,
   /// or else the default.
   mutating func act(_ record: FaultDefinition, with choice: String? = nil) {
     guard record.isApplicable(simulation.settings) else {
-      say(.note, "Can't \(record.name): this cluster has no \(record.prerequisite).")
-      return
+      return say(.note, "Can't \(record.name): this cluster has no \(record.prerequisite).")
     }
     let host = state.target(in: simulation)
     var words = [record.verb]
@@ -50,27 +30,21 @@ extension AppReducer {
     case .key: words.append(state.followedKey)
     case .newNode where simulation.joinsAsSpare: words = ["add", "replica"]
     case .newNode:
-      let names = ActionNames(everyHostOf: simulation)
+      // The names of the nodes that have left the cluster can't be reused.
+      let nodes = simulation.storageViews.map(\.name)
+      let hosts = nodes + simulation.otherServers.map { simulation.host($0).name }
+      let names = ActionNames(nodes: nodes, hosts: hosts, locations: simulation.locationNames)
       words += ActionGrammar.completions(for: "\(record.verb) ", names: names).map(\.text)
-    case .partition:
-      state.overlays.append(Overlay(.partition))
-      return
+    case .partition: return state.overlays.append(Overlay(.partition))
     case .location, .noTarget: break
     }
     if let choice { words.append(choice) }
     run(words.joined(separator: " "))
   }
 
-  /// Parses and injects an action; if the text is not valid, shows the error and returns false.
-  @discardableResult
-  public mutating func run(_ text: String) -> Bool {
-    do {
-      inject(try ActionGrammar.parse(text, names: names))
-      return true
-    } catch {
-      say(.error, error.message)
-      return false
-    }
+  /// Parses and injects an action, or shows why the text is not valid.
+  mutating func run(_ text: String) {
+    do { inject(try ActionGrammar.parse(text, names: names)) } catch { say(.error, error.message) }
   }
 
   mutating func inject(_ action: Action) {
@@ -112,7 +86,7 @@ extension AppReducer {
     return setting.ignored(in: changed)
   }
 
-  private mutating func undo() {
+  mutating func undo() {
     if let cause = context.lesson?.setback?.cause, context.lesson?.detour == nil,
       cause.at <= simulation.now
     {
@@ -140,7 +114,7 @@ extension AppReducer {
     say(.note, "nothing to undo")
   }
 
-  private mutating func healAll() {
+  mutating func healAll() {
     let named = context.lesson?.step?.faultsToHeal(in: simulation) ?? []
     let active = named.isEmpty ? simulation.activeFaultTimelines : named
     for fault in active { inject(.heal(fault: fault.number)) }
@@ -150,25 +124,23 @@ extension AppReducer {
   /// Switches between favoring availability and favoring consistency. With leaderless replication,
   /// R and W switch between one replica and a majority. With a primary, fencing is turned on or
   /// off.
-  private mutating func toggleQuorum() {
-    let storage = simulation.settings.storage
+  mutating func toggleQuorum() {
     let choice = simulation.settings.oppositeCAPSettings
     guard !choice.isEmpty else {
-      say(
+      return say(
         .note,
-        storage.engine == .leaderless
+        simulation.settings.storage.engine == .leaderless
           ? "To change these quorums, set storage.read_level and storage.write_level."
           : "This engine's quorum size is fixed. Press O to open another cluster.")
-      return
     }
     for change in choice { inject(change) }
   }
 
-  private mutating func changeQuorum(_ by: Int) {
+  mutating func changeQuorum(_ by: Int) {
     let engine = simulation.settings.storage.engine
     guard engine == .leaderless else {
-      say(.note, "With the \(engine.rawValue) engine, N is fixed, and R and W have no effect.")
-      return
+      return say(
+        .note, "With the \(engine.rawValue) engine, N is fixed, and R and W have no effect.")
     }
     let value = state.quorumField.value(in: simulation.settings.storage) + by
     setQuorum([QuorumChange(state.quorumField, value)])
@@ -205,15 +177,5 @@ extension AppReducer {
       }
       inject(.set(path: field.path, value: "\(value)"))
     }
-  }
-}
-
-extension ActionNames {
-  /// Like `init(of:)`, but also includes nodes that have left the cluster, because their names
-  /// cannot be reused.
-  init(everyHostOf simulation: Simulation) {
-    let nodes = simulation.storageViews.map(\.name)
-    let others = simulation.otherServers.map { simulation.host($0).name }
-    self.init(nodes: nodes, hosts: nodes + others, locations: simulation.locationNames)
   }
 }

@@ -78,16 +78,15 @@ extension AppReducer {
   mutating func selectMatch(forward: Bool) {
     let (nodes, selected) = (scene.nodes, scene.selected ?? 0)
     guard !nodes.isEmpty else { return }
-    for step in 1...nodes.count {
-      let offset = forward ? step : nodes.count - step % nodes.count
-      let index = (selected + offset) % nodes.count
-      if nodes[index].state != .left,
-        state.searched.isEmpty || nodes[index].name.contains(state.searched)
-      {
-        state.select(nodes[index].id, in: simulation)
-        return
-      }
+    let order = (1...nodes.count).lazy.map {
+      nodes[(selected + (forward ? $0 : nodes.count - $0)) % nodes.count]
     }
-    say(.error, "no node matches '\(state.searched)'")
+    let text = state.searched
+    guard
+      let match = order.first(where: {
+        $0.state != .left && (text.isEmpty || $0.name.contains(text))
+      })
+    else { return say(.error, "no node matches '\(text)'") }
+    state.select(match.id, in: simulation)
   }
 }

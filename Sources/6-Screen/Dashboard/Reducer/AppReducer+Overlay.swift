@@ -31,10 +31,4 @@ extension AppReducer {
   mutating func select(row: Int, in dialog: any Dialog, _ size: Size) {
     overlay.select(row: row, first: dialog.first(size))
   }
-
-  /// Prefills the prompt with a setting so that the user can edit it.
-  mutating func edit(_ setting: SettingDefinition) {
-    state.line = LineEntry(
-      .command, "set \(setting.path) \(setting.text(in: simulation.settings))")
-  }
 }

@@ -4,23 +4,12 @@ import Formatting
 import ScenarioFiles
 
 /// An autocomplete suggestion for the command prompt.
-struct PromptChoice: Equatable {
-  let text: String
-  let meaning: String
-  let line: String
-}
+typealias PromptChoice = (text: String, meaning: String, line: String)
 
 extension KeyTable {
   /// The keys of the input line.
   init(prompt line: LineEntry, _ simulation: Simulation, lessons: () -> [LessonEntry]) {
-    let label =
-      switch line.purpose {
-      case .command: "apply"
-      case .search: "find"
-      case .key: "follow"
-      case .filter: "keep the filter"
-      }
-    var rows = [ScreenKey("Enter", label, .high) { $1.submit(line) }]
+    var rows = [ScreenKey("Enter", line.words.enter, .high) { $1.submit(line) }]
     if line.purpose == .command {
       let hasChoices = !AppReducer.choices(line.input.text, simulation, lessons()).isEmpty
       rows += [
@@ -58,17 +47,15 @@ extension AppReducer {
     _ text: String, _ simulation: Simulation, _ lessons: [LessonEntry]
   ) -> [PromptChoice] {
     let names = ActionNames(of: simulation)
-    var result = ActionGrammar.completions(for: text, names: names).map {
-      PromptChoice(text: $0.text, meaning: $0.meaning, line: $0.line)
+    var result: [PromptChoice] = ActionGrammar.completions(for: text, names: names).map {
+      ($0.text, $0.meaning, $0.line)
     }
     let parts = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     func add(_ candidates: [(String, String)], after head: String, _ begun: String) {
-      for (word, meaning) in candidates where word.hasPrefix(begun) {
-        result.append(PromptChoice(text: word, meaning: meaning, line: head + word))
-      }
+      result += candidates.filter { $0.0.hasPrefix(begun) }.map { ($0, $1, head + $0) }
     }
     if parts.count <= 1 {
-      add(words.map { ($0.word, $0.meaning) }, after: "", text)
+      add(words, after: "", text)
       add(Keymap.records.compactMap { r in r.word.map { ($0, r.help) } }, after: "", text)
     } else if parts.count == 2 {
       let head = parts[0] + " "
@@ -114,8 +101,7 @@ extension AppReducer {
       let index = line.historyIndex + (key == .up ? 1 : -1)
       guard (0...state.profile.history.count).contains(index) else { return }
       line.historyIndex = index
-      line.input = InputLine(
-        index == 0 ? "" : state.profile.history[state.profile.history.count - index])
+      line.input = InputLine(state.profile.history.suffix(index).first ?? "")
       return
     }
     let choices = Self.choices(line.input.text, simulation, context.lessons)
@@ -196,9 +182,8 @@ extension AppReducer {
     }
     if let problem {
       // Keep the input line open, so that the user can correct the command.
-      var again = line
-      again.error = problem
-      state.line = again
+      state.line = line
+      state.line?.error = problem
     }
   }
 
@@ -253,15 +238,11 @@ extension AppReducer {
   /// key and follows that key.
   private mutating func search(_ text: String) {
     state.searched = text
-    if names.nodes.contains(where: { $0.contains(text) }) {
-      if let exact = simulation.hostID(named: text), simulation.storageNodes.contains(exact) {
-        state.select(exact, in: simulation)
-      } else {
-        selectMatch(forward: true)
-      }
-    } else {
-      follow(text)
+    guard names.nodes.contains(where: { $0.contains(text) }) else { return follow(text) }
+    guard let exact = simulation.hostID(named: text), simulation.storageNodes.contains(exact) else {
+      return selectMatch(forward: true)
     }
+    state.select(exact, in: simulation)
   }
 
   private mutating func follow(_ key: String) {

@@ -51,9 +51,8 @@ public struct AppReducer {
   /// when a lesson has raised the traffic and the learner may start to change the system.
   public static func loadHasRisen(_ state: inout AppState, _ simulation: Simulation) {
     state.focus = .path
-    switch simulation.bottleneck {
-    case .tier(let tier)?: state.diagram = DiagramSelection(box: .tier(tier))
-    case .distance?, nil: break
+    if case .tier(let tier)? = simulation.bottleneck {
+      state.diagram = DiagramSelection(box: .tier(tier))
     }
   }
 
@@ -180,59 +179,50 @@ public struct AppReducer {
       state.line = LineEntry(.filter, state.nodeFilter)
     case .nextMatch: selectMatch(forward: true)
     case .previousMatch: selectMatch(forward: false)
-    case .pause, .step, .live, .switchFork, .compareForks, .seek, .faster, .slower, .normalSpeed:
-      performTime(intent)
-    case .panel, .nextPanel, .previousPanel, .move, .details, .zoom, .back, .observer:
-      performNavigation(intent)
-    case .act(let action): inject(action)
-    case .fault, .undo, .healAll, .recover, .toggleQuorum, .increase, .decrease, .addMachine,
-      .removeMachine, .resize, .traffic:
-      performChange(intent)
-    case .lessonContinue, .lessonHint, .lessonRetry, .lessonPrevious, .lessonSkip, .lessonLeave:
-      performLesson(intent)
-    }
-  }
-}
-
-// These methods control how fast simulated time runs, and move it forward or back.
-extension AppReducer {
-  /// The speeds that + and - step through. They double from 0.125 to 64, with the minimum (0.1) and
-  /// the maximum (100) at either end.
-  static let speeds = [0.1, 0.125, 0.25, 0.5, 1, 2, 4, 8, 16, 32, 64, 100]
-
-  private mutating func performTime(_ intent: Intent) {
-    switch intent {
     case .pause: state.isPaused.toggle()
-    case .step:
-      if state.isPaused {
-        commands.append(.step)
-      } else {
-        say(.note, "pause first (Space), then type :step to run one event")
-      }
+    case .step where state.isPaused: commands.append(.step)
+    case .step: say(.note, "pause first (Space), then type :step to run one event")
     case .seek(let seconds):
       // Pause when seeking, or the simulation would immediately run past the target time.
       state.isPaused = true
       commands.append(.seek(.seconds(Double(seconds))))
     case .live: commands.append(.seekLive)
-    case .switchFork, .compareForks:
-      let status = context.status
-      guard status.hasOtherFork || intent == .compareForks && status.hasAlternativeFork else {
-        guard !status.hasAlternativeFork else {
-          return say(
-            .note, "V only shows its what-if run. To make one of your own, rewind ([) and act.")
-        }
-        return say(
-          .note,
-          simulation.canFork
-            ? "No what-if run yet. Rewind with [ and change something to start one."
-            : "This run is too large for an automatic what-if. Rewind ([) and make a change."
-        )
-      }
-      commands.append(intent == .switchFork ? .switchFork : .compareForks)
+    case .switchFork where context.status.hasOtherFork: commands.append(.switchFork)
+    case .compareForks where context.status.hasOtherFork || context.status.hasAlternativeFork:
+      commands.append(.compareForks)
+    case .switchFork, .compareForks: say(.note, whyNoFork)
     case .faster: state.speed = Self.speeds.first { $0 > state.speed } ?? Self.speeds.last!
     case .slower: state.speed = Self.speeds.last { $0 < state.speed } ?? Self.speeds[0]
     case .normalSpeed: state.speed = 1
-    default: break
+    case .panel, .nextPanel, .previousPanel, .move, .details, .zoom, .back, .observer:
+      performNavigation(intent)
+    case .act(let action): inject(action)
+    case .fault(let verb): if let record = FaultCatalog.find(verb) { act(record) }
+    case .undo: undo()
+    case .healAll: healAll()
+    case .recover: if let host = state.target(in: simulation) { inject(.recover(host: host.name)) }
+    case .toggleQuorum: toggleQuorum()
+    case .increase: changeQuorum(1)
+    case .decrease: changeQuorum(-1)
+    case .addMachine: addMachine()
+    case .removeMachine: removeMachine()
+    case .resize(let up): resizeTier(up: up)
+    case .traffic(let up): changeTraffic(up: up)
+    case .lessonContinue, .lessonHint, .lessonRetry, .lessonPrevious, .lessonSkip, .lessonLeave:
+      performLesson(intent)
     }
+  }
+
+  /// The speeds that + and - step through. They double from 0.125 to 64, with the minimum (0.1) and
+  /// the maximum (100) at either end.
+  static let speeds = [0.1, 0.125, 0.25, 0.5, 1, 2, 4, 8, 16, 32, 64, 100]
+
+  private var whyNoFork: String {
+    if context.status.hasAlternativeFork {
+      return "V only shows its what-if run. To make one of your own, rewind ([) and act."
+    }
+    return simulation.canFork
+      ? "No what-if run yet. Rewind with [ and change something to start one."
+      : "This run is too large for an automatic what-if. Rewind ([) and make a change."
   }
 }

@@ -143,22 +143,13 @@ public struct LineEntry: Equatable, Sendable {
     input = InputLine(text)
   }
 
-  /// What to type, which the empty line shows.
-  var placeholder: String {
+  /// What stands before the text, what Enter does, and what the empty line shows.
+  var words: (prompt: String, enter: String, placeholder: String) {
     switch purpose {
-    case .command: "type a command, such as kill n3 or set storage.r 1"
-    case .search: "type a node's name, or a key such as user:1"
-    case .key: "type the key to follow, such as user:1"
-    case .filter: "type a part of the names to keep"
-    }
-  }
-
-  public var prompt: String {
-    switch purpose {
-    case .command: ":"
-    case .search: "/"
-    case .key: "key: "
-    case .filter: "nodes: "
+    case .command: (":", "apply", "type a command, such as kill n3 or set storage.r 1")
+    case .search: ("/", "find", "type a node's name, or a key such as user:1")
+    case .key: ("key: ", "follow", "type the key to follow, such as user:1")
+    case .filter: ("nodes: ", "keep the filter", "type a part of the names to keep")
     }
   }
 }
