@@ -197,7 +197,7 @@ import Testing
       var state = AppState()
       state.focus = .path
       let scene = Scene(simulation, state, lesson: nil)
-      let boxes = SystemDiagram(scene, glyphs: .braille).boxes
+      let boxes = SystemDiagram(scene: scene, glyphs: .braille).boxes
       for (width, height) in [77, 80, 99, 120, 250].flatMap({ w in (7...30).map { (w, $0) } }) {
         let panel = Rect(x: 0, y: 0, width: width, height: height)
         let layout = DiagramLayout(boxes, scene.diagramOutline, in: panel.size)

@@ -79,12 +79,9 @@ struct Layout: Equatable {
       return
     }
     guard !content.hasImprovements else {
-      (area, lesson) = (
-        rest.splitBottom(ImprovementList.rows(onScreenOfHeight: size.height)).0, .zero
-      )
-      visibleTiles = Self.system(area, below: nil, rows: 0).map {
-        Tile(panel: $0.panel, frame: $0.frame)
-      }
+      let list = ImprovementList.rows(onScreenOfHeight: size.height)
+      (area, lesson) = (rest.splitBottom(list).rest, .zero)
+      visibleTiles = Self.system(area).map(Tile.init)
       return
     }
     let hasRoom = rest.width >= 76 && rest.height >= 19
@@ -101,11 +98,9 @@ struct Layout: Equatable {
     } else if isZoomed, focus != .lesson {
       tiles = [(focus, area)]
     } else if content.showsSystem {
-      tiles =
-        [.path, .lesson, .clients].contains(focus)
-        ? Self.system(area, below: nil, rows: 0) : [(focus, area)]
+      tiles = [.path, .lesson, .clients].contains(focus) ? Self.system(area) : [(focus, area)]
     } else if focus == .path, area.height >= 14 {
-      tiles = Self.system(area, below: .cost, rows: area.height >= 34 ? 6 : 3)
+      tiles = Self.system(area, costRows: area.height >= 34 ? 6 : 3)
     } else if hasRoom {
       tiles = withLesson ? Self.besideLesson(area, focus, content) : Self.dashboard(area, content)
       tiles.removeAll { $0.frame.isEmpty }
@@ -115,16 +110,15 @@ struct Layout: Equatable {
       // The small screen stands in for those three, and no other may get keys without being seen.
       tiles = [(focus, area)]
     }
-    visibleTiles = tiles.map { Tile(panel: $0.panel, frame: $0.frame) }
+    visibleTiles = tiles.map(Tile.init)
   }
 
   func tile(of panel: PanelID) -> Tile? { visibleTiles.first { $0.panel == panel } }
 
-  /// Stacks three full-width panels: the clients panel, the system diagram, and the panel `below`,
-  /// which is `rows` rows tall. The clients panel is left out if the diagram would get fewer than
-  /// nine rows.
-  private static func system(_ area: Rect, below: PanelID?, rows: Int) -> Tiles {
-    let (upper, lower) = area.splitBottom(below == nil ? 0 : rows)
+  /// Stacks the clients panel, the system diagram and the cost panel. The first is left out if the
+  /// diagram would get fewer than nine rows.
+  private static func system(_ area: Rect, costRows: Int = 0) -> Tiles {
+    let (upper, lower) = area.splitBottom(costRows)
     let top =
       switch upper.height {
       case ..<13: 0
@@ -133,7 +127,7 @@ struct Layout: Equatable {
       default: 9
       }
     let (clients, diagram) = upper.splitTop(top)
-    let tiles: Tiles = [(.clients, clients), (.path, diagram), (below ?? .cost, lower)]
+    let tiles: Tiles = [(.clients, clients), (.path, diagram), (.cost, lower)]
     return tiles.filter { !$0.frame.isEmpty }
   }
 

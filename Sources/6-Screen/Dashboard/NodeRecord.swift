@@ -20,11 +20,8 @@ struct NodeRecord {
   /// A copy of this snapshot with the nodes' faults hidden. It is used in lessons in which the
   /// learner must find the fault.
   var withoutHostFaults: NodeRecord {
-    NodeRecord(
-      nodes.map {
-        var node = $0
-        node.hideHostFault()
-        return node
-      })
+    var nodes = nodes
+    for index in nodes.indices { nodes[index].hideHostFault() }
+    return NodeRecord(nodes)
   }
 }

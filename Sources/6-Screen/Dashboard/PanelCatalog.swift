@@ -5,13 +5,8 @@ import ClusterSim
 /// state of its own.
 protocol Panel: SendableMetatype {
   static var id: PanelID { get }
-  /// The panel's title. If it is empty, the panel draws its own title, and its canvas includes the
-  /// title row.
-  static func title(_ scene: Scene) -> String
-  /// A short note that is shown at the right end of the panel's title row.
-  static func note(_ scene: Scene) -> String
   static func draw(_ scene: Scene, _ canvas: inout Canvas)
-  /// Moves the selection in the panel.
+  /// Moves the selection in the panel. By default, it moves through the nodes.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene)
   /// The dialog that opens when the user presses Enter in this panel.
   static func detail(_ scene: Scene) -> Overlay
@@ -20,9 +15,10 @@ protocol Panel: SendableMetatype {
 }
 
 extension Panel {
-  static func title(_ scene: Scene) -> String { "" }
-  static func note(_ scene: Scene) -> String { "" }
-  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {}
+  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
+    NodesPanel.selectNode(move, &state, scene)
+  }
+
   static func dials(_ simulation: Simulation) -> [Dial] { [] }
 
   static func drawTitle(

@@ -53,10 +53,10 @@ public final class Scene {
   /// `keyAccess[location][key]` says what a client in that location gets when it requests the key:
   /// fresh data, stale data or no response. `usable[location]` is the share of keys that are
   /// available in that location.
-  let keyAccess: [[KeyAccess]]
-  let usable: [Double]
+  var keyAccess: [[KeyAccess]] { cache?.access ?? [] }
+  var usable: [Double] { cache?.usable ?? simulation.locationNames.map { _ in 1 } }
   let pictures: PictureCache
-  let dialStudy: DialStudy
+  var dialStudy: DialStudy { cache?.dialStudy ?? DialStudy() }
   /// The dial of the zoomed panel, if it has one.
   private(set) lazy var dial = OpenDial(state, simulation, product: status.product)
   /// It has the same count of divergent keys as the cost panel's chart, so that the headline agrees
@@ -80,12 +80,12 @@ public final class Scene {
   private(set) lazy var rules =
     simulation.group(ofKey: state.followedKey).map(promises.rules(ofGroup:)) ?? promises.rules
   private(set) lazy var keyInputs = KeyInputs(self)
-  private var objectives: [Condition] = []
+  private let objectives: [Condition]
   /// A latency objective of the scenario that the cluster misses.
   private(set) lazy var missedObjective = objectives.lazy.compactMap { [simulation] in
     $0.missedLatencyLimit(in: simulation)
   }.first
-  let gossipSpread: GossipSpread
+  var gossipSpread: GossipSpread { cache?.gossipSpread ?? GossipSpread() }
   /// What formulas predict for the cluster.
   private(set) lazy var predictions: [Prediction] = (cache?.memo ?? Memo()).value(for: [
     simulation.metrics.samples, simulation.steadyPeriod.since,
@@ -99,37 +99,21 @@ public final class Scene {
   /// order.
   private(set) lazy var replicas: [NodeID] = simulation.replicas(ofKey: state.followedKey)
 
-  public convenience init(
+  public init(
     _ simulation: Simulation, _ state: AppState, status: SessionStatus = SessionStatus(),
-    lesson: LessonRunner? = nil,
-    counterfactuals: Counterfactuals = Counterfactuals(), blame: Blame = .init(),
-    objectives: [Condition] = [], cache: DrawCache
+    lesson: LessonRunner? = nil, counterfactuals: Counterfactuals = Counterfactuals(),
+    blame: Blame = .init(), objectives: [Condition] = [], cache: DrawCache? = nil
   ) {
-    cache.update(simulation, state, status, blame, inLesson: lesson != nil)
-    self.init(
-      simulation, state, status: status, lesson: lesson, counterfactuals: counterfactuals,
-      cached: cache)
-    self.objectives = objectives
-    pictures.update(keyInputs)
-  }
-
-  init(
-    _ simulation: Simulation, _ state: AppState, status: SessionStatus = SessionStatus(),
-    lesson: LessonRunner?,
-    counterfactuals: Counterfactuals = Counterfactuals(), cached cache: DrawCache? = nil
-  ) {
-    let state = state.fitting(simulation)
+    cache?.update(simulation, state, status, blame, inLesson: lesson != nil)
     self.simulation = simulation
-    self.state = state
+    self.state = state.fitting(simulation)
     self.status = status
     self.lesson = lesson
     self.counterfactuals = counterfactuals
+    self.objectives = objectives
     self.cache = cache
-    keyAccess = cache?.access ?? []
-    usable = cache?.usable ?? simulation.locationNames.map { _ in 1 }
     pictures = cache?.pictures ?? PictureCache()
-    dialStudy = cache?.dialStudy ?? DialStudy()
-    gossipSpread = cache?.gossipSpread ?? GossipSpread()
+    if cache != nil { pictures.update(keyInputs) }
   }
 
   /// Returns the index of the node whose view of cluster membership is shown.

@@ -27,7 +27,11 @@ public enum Screen {
       canvas.inside(layout.status) { StatusLine.draw(scene, &$0) }
       // Under a dialog, the dashboard's keys don't work.
       canvas.fill(layout.footer, " ", Style(.text, on: .bar))
-      if top == nil { drawFooter(scene, layout, &canvas) }
+      if top == nil {
+        scene.pictures.draw(.footer, at: layout.footer, &canvas) {
+          KeyTable(dashboard: scene, size: size).drawFooter(scene, &$0)
+        }
+      }
       if layout.visibleTiles.isEmpty { SmallScreen.draw(scene, layout.area, &canvas) }
       canvas.inside(layout.header) { StoryHeader(scene)?.draw(&$0) }
       if !layout.lesson.isEmpty { drawLesson(scene, layout.lesson, &canvas) }
@@ -60,13 +64,6 @@ public enum Screen {
     return FrameLines(Layout(grid.size, state, simulation, lesson)).firstGap(grid)
   }
 
-  private static func drawFooter(_ scene: Scene, _ layout: Layout, _ canvas: inout Canvas) {
-    let size = canvas.bounds.size
-    scene.pictures.draw(.footer, at: layout.footer, &canvas) {
-      KeyTable(dashboard: scene, size: size).drawFooter(scene, &$0)
-    }
-  }
-
   private static func drawPanels(_ scene: Scene, _ layout: Layout, _ canvas: inout Canvas) {
     scene.pictures.draw(.borders, [layout], &canvas) { FrameLines(layout).draw(&$0) }
     for tile in layout.visibleTiles {
@@ -79,12 +76,7 @@ public enum Screen {
         default: PanelCatalog.panel(tile.panel)
         }
       canvas.clickable(tile.frame, .panel(tile.panel))
-      scene.pictures.draw(.panel(panel.id), at: tile.frame, &canvas) { part in
-        let title = panel.title(scene)
-        guard !title.isEmpty else { return panel.draw(scene, &part) }
-        panel.drawTitle(title, note: .soft(panel.note(scene)), scene, &part)
-        part.inside(part.bounds.inset(left: 1, top: 1)) { panel.draw(scene, &$0) }
-      }
+      scene.pictures.draw(.panel(panel.id), at: tile.frame, &canvas) { panel.draw(scene, &$0) }
     }
   }
 
@@ -105,7 +97,7 @@ public enum Screen {
   private static func drawLesson(_ scene: Scene, _ area: Rect, _ canvas: inout Canvas) {
     canvas.inside(area) { part in
       part.fill()
-      part.phrase(1, 0, .strong(LessonPanel.title(scene)) + .soft("  " + LessonPanel.note(scene)))
+      part.phrase(1, 0, LessonPanel.heading(scene))
       let top = part.height > 10 ? 2 : 1
       part.inside(part.bounds.inset(left: 1, top: top, right: 1)) { LessonPanel.draw(scene, &$0) }
       part.shade(part.bounds, .pop)
@@ -129,12 +121,11 @@ public enum Screen {
     let y = max(0, canvas.height - (canvas.height >= 8 ? 2 : 1))
     canvas.clickable(canvas.bounds, .cover)
     if let error = line.error, y > 0 {
-      canvas.fill(Rect(x: 0, y: y - 1, width: canvas.width, height: 1))
-      canvas.put(1, y - 1, canvas.glyphs.warning, Style(.failed, .bold))
-      canvas.text(3, y - 1, error, Style(.failed, .bold), width: max(0, canvas.width - 3))
+      canvas.cover(y: y - 1)
+      canvas.phrase(1, y - 1, .bold("\(canvas.glyphs.warning) \(error)", .failed))
     } else if let offer = line.offer, y > 0 {
-      canvas.fill(Rect(x: 0, y: y - 1, width: canvas.width, height: 1))
-      canvas.text(1, y - 1, offer, .strong, width: max(0, canvas.width - 1))
+      canvas.cover(y: y - 1)
+      canvas.phrase(1, y - 1, .strong(offer))
     } else if line.purpose == .key, y > 6 {
       let rows = min(y - 1, max(8, y / 2))
       let area = Rect(x: 0, y: y - rows, width: canvas.width, height: rows)

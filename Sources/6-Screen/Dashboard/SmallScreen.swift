@@ -96,12 +96,8 @@ enum SmallScreen {
     let gap = canvas.width >= 56 ? 2 : 1
     for index in NodesPanel.order(scene) {
       let node = scene.nodes[index]
-      let mark = NodesPanel.mark(scene, index)
       guard x + node.name.columns + 1 < canvas.width else { break }
-      x = canvas.phrase(x, y, scene.label(node))
-      if let first = mark.parts.first {
-        x += canvas.text(x, y, String(first.text.prefix(1)), first.style) + gap
-      }
+      x = canvas.phrase(x, y, scene.label(node) + NodesPanel.symbol(scene, index)) + gap
     }
   }
 

@@ -15,9 +15,7 @@ struct Mark: Equatable {
 /// The words and symbols that represent the states of nodes and servers throughout the dashboard.
 enum Words {
   static func belief(_ belief: Belief?, _ glyphs: Glyphs) -> Mark {
-    guard let belief else {
-      return Mark(glyph: glyphs.unknown, word: "unknown", style: Style(.soft))
-    }
+    guard let belief else { return Mark(glyph: glyphs.unknown, word: "unknown", style: .soft) }
     return switch belief {
     case .alive: Mark(glyph: glyphs.alive, word: belief.name, style: Style(.text))
     case .suspect: Mark(glyph: glyphs.suspect, word: belief.name, style: Style(.strong, .bold))
@@ -77,16 +75,12 @@ enum Words {
     if !server.isRunning { return Mark(glyph: glyphs.dead, word: "stopped", style: Style(.failed)) }
     if let copied = server.snapshotProgress { return syncing(copied, glyphs) }
     if server.role == .primary, !server.isBlank, server.counts {
-      return server.isServing
-        ? Mark(glyph: "★", word: leader, style: Style(.strong, .bold))
-        : Mark(
-          glyph: glyphs.warning, word: server.isReady ? "fenced" : "starting",
-          style: Style(.strong, .bold))
+      if server.isServing { return Mark(glyph: "★", word: leader, style: .strong) }
+      return Mark(
+        glyph: glyphs.warning, word: server.isReady ? "fenced" : "starting", style: .strong)
     }
     if server.isBlank { return Mark(glyph: glyphs.left, word: "empty", style: Style(.soft)) }
-    if !server.counts {
-      return Mark(glyph: glyphs.joining, word: "learner", style: Style(.soft))
-    }
+    if !server.counts { return Mark(glyph: glyphs.joining, word: "learner", style: .soft) }
     if server.isDivergent {
       return Mark(glyph: glyphs.dead, word: "diverged", style: Style(.failed, .bold))
     }

@@ -184,15 +184,13 @@ public final class NcursesTerminal: Terminal {
     if flags == 0 { return nil }
     if flags & Int(CT_STOP) != 0 {
       suspend()
-      return .resize
-    }
-    if flags & Int(CT_CONTINUED) != 0 {
+    } else if flags & Int(CT_CONTINUED) != 0 {
       ct_resume()
       redraw()
-      return .resize
+    } else {
+      guard ct_resize() else { return nil }
+      shown = nil
     }
-    guard ct_resize() else { return nil }
-    shown = nil
     return .resize
   }
 }

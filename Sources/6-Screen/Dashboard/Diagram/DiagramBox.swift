@@ -6,7 +6,7 @@ import Formatting
 struct DiagramBox {
   struct Machine {
     let id: NodeID
-    public let name: String
+    let name: String
     let color: Style
     /// The share of the machine's workers that are busy. Nil for a machine whose work is not
     /// simulated, such as a load balancer.
@@ -86,11 +86,8 @@ struct DiagramBox {
       .selected(isSelected)
   }
 
-  /// Returns the machine shown in the given row of the box, or nil if the box doesn't show one
-  /// machine per row.
-  func machine(atRow row: Int, height: Int) -> NodeID? {
-    machines.count <= height - 2 && machines.indices.contains(row - 1) ? machines[row - 1].id : nil
-  }
+  /// The machines that have a row of their own: all of them, or none.
+  func rows(inHeight height: Int) -> [Machine] { machines.count <= height - 2 ? machines : [] }
 
   // MARK: Drawing
 
@@ -187,7 +184,7 @@ struct DiagramBox {
       machines.first { $0.id == selectedMachine } ?? machines.first { $0.condition != nil }
       ?? machines.max { $0.utilization ?? 0 < $1.utilization ?? 0 }!
     guard canvas.height > 1 else {
-      let names = machines.reduce(Phrase()) { $0 + ($0.isEmpty ? "" : " ") + name($1) }
+      let names = machines.map(name).joined(" ")
       if names.columns <= canvas.width,
         machines.allSatisfy({ $0.utilization == nil && $0.condition == nil })
       {

@@ -19,17 +19,11 @@ struct DiagramLayout {
     var isLabeled = true
   }
 
-  /// A vertical line that links a box in the top or bottom row of the diagram to a box or arrow in
-  /// the middle row.
-  struct Connector {
-    let frame: Rect
-    let box: DiagramBox
-  }
-
   let isList: Bool
   private(set) var items: [Item] = []
   private(set) var arrows: [Arrow] = []
-  private(set) var connectors: [Connector] = []
+  /// The vertical lines that link the boxes of the top and the bottom row to the middle row.
+  private(set) var connectors: [Item] = []
 
   init(_ boxes: [DiagramBox], _ outline: DiagramOutline, in size: Size) {
     isList = size.width < 77 || size.height < 7
@@ -45,11 +39,9 @@ struct DiagramLayout {
     placeMiddle(bands[1], in: rows[1])
     arrows[0].isLabeled =
       arrows.count == 1 || boxes.contains { $0.id == .tier(.cdn) && !$0.isDotted }
-    let span = Rect(
-      x: items[0].frame.x, y: 0, width: items[items.count - 1].frame.maxX - items[0].frame.x,
-      height: 0)
+    let (left, right) = (items[0].frame.x, items[items.count - 1].frame.maxX)
     for band in [0, 2] {
-      let row = Rect(x: span.x, y: rows[band].y, width: span.width, height: rows[band].height)
+      let row = Rect(x: left, y: rows[band].y, width: right - left, height: rows[band].height)
       hang(bands[band], in: row, isAbove: band == 0)
     }
   }
@@ -174,7 +166,7 @@ struct DiagramLayout {
       let (top, bottom) = isAbove ? (frame.maxY, anchor.y) : (anchor.maxY, frame.y)
       let x = min(max(overlap(index).first!, anchor.x + anchor.width / 2), overlap(index).last!)
       let line = Rect(x: x, y: top, width: 1, height: bottom - top)
-      connectors.append(Connector(frame: line, box: box))
+      connectors.append(Item(box: box, frame: line))
     }
   }
 

@@ -6,16 +6,11 @@ import Studies
 
 /// Fills the boxes of the system diagram with the cluster's current measurements.
 struct SystemDiagram {
-  private let scene: Scene
-  private let glyphs: Glyphs
+  let scene: Scene
+  let glyphs: Glyphs
   private var simulation: Simulation { scene.simulation }
   private var outline: DiagramOutline { scene.diagramOutline }
   private var bottleneck: Bottleneck? { scene.marksBottleneck ? scene.bottleneck : nil }
-
-  init(_ scene: Scene, glyphs: Glyphs) {
-    self.scene = scene
-    self.glyphs = glyphs
-  }
 
   /// The boxes to draw. A dotted box stands for a tier that the user could add. All dotted boxes
   /// are shown while the diagram has the focus or the list of improvements is open. Otherwise a
@@ -80,8 +75,7 @@ struct SystemDiagram {
         (String(names[location].prefix(4)), short),
       ].map { Phrase($0, Style(.location(location))) + " \($1)" }
     }
-    let target = simulation.rampTarget.map { [Phrase.soft("→ " + NumberFormat.count(Int($0)))] }
-    box.alert = target ?? []
+    box.alert = simulation.rampTarget.map { [.soft("→ " + NumberFormat.count(Int($0)))] } ?? []
     box.notes = [total] + (byLocation.count > 1 ? byLocation : [])
     return box
   }

@@ -35,7 +35,7 @@ enum SystemPanel: Panel {
   private static func body(_ panel: Rect) -> Rect { panel.inset(top: 1) }
 
   private static func layout(_ scene: Scene, _ size: Size, _ glyphs: Glyphs) -> DiagramLayout {
-    DiagramLayout(SystemDiagram(scene, glyphs: glyphs).boxes, scene.diagramOutline, in: size)
+    DiagramLayout(SystemDiagram(scene: scene, glyphs: glyphs).boxes, scene.diagramOutline, in: size)
   }
 
   // MARK: Drawing
@@ -52,13 +52,10 @@ enum SystemPanel: Panel {
       for item in layout.items {
         part.inside(item.frame) { item.box.draw(&$0, showsRate: layout.isList) }
         part.clickable(item.frame, .box(DiagramSelection(box: item.box.id)))
-        for (y, row) in zip(item.frame.y..., 0..<item.frame.height) {
-          guard let machine = item.box.machine(atRow: row, height: item.frame.height) else {
-            continue
-          }
+        for (y, machine) in zip((item.frame.y + 1)..., item.box.rows(inHeight: item.frame.height)) {
           part.clickable(
             Rect(x: item.frame.x, y: y, width: item.frame.width, height: 1),
-            .box(DiagramSelection(box: item.box.id, machine: machine)))
+            .box(DiagramSelection(box: item.box.id, machine: machine.id)))
         }
       }
     }

@@ -42,7 +42,6 @@ struct Dial {
         name, unit, better, place, figure
       )
     }
-
   }
 
   /// The titles of a dial that crosses two settings. Its values are listed row by row.

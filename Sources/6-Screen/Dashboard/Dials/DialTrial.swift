@@ -92,12 +92,10 @@ struct DialTrial {
   /// Returns true once the next draw can begin.
   private mutating func settle() -> Bool {
     guard settling!.run(until: nextDraw) else { return false }
-    guard settling!.simulation.isChanging, nextDraw < settling!.start.now + Self.longestChange
-    else {
-      return true
-    }
-    nextDraw = nextDraw + .seconds(1)
-    return false
+    let isWaiting =
+      settling!.simulation.isChanging && nextDraw < settling!.start.now + Self.longestChange
+    if isWaiting { nextDraw = nextDraw + .seconds(1) }
+    return !isWaiting
   }
 
   private mutating func begin(_ experiment: Experiment, for length: SimDuration) {

@@ -52,12 +52,17 @@ enum FailoverDial {
     return (shorter + [usual] + longer.prefix(4 - shorter.count)).map(SimDuration.seconds)
   }
 
-  private static var draws: Experiment.Draws {
-    .init(
+  /// An experiment that hits the leader, and ends when another has taken over.
+  private static func onLeader(
+    for duration: @escaping (Settings) -> SimDuration, _ row: Dial.Row,
+    faults: @escaping (String) -> [Experiment.Fault]
+  ) -> Experiment {
+    let draws = Experiment.Draws(
       count: { _ in 5 },
-      period: {
-        $0.storage.engine == .raft ? $0.raft.heartbeat : Metrics.samplePeriod
-      })
+      period: { $0.storage.engine == .raft ? $0.raft.heartbeat : Metrics.samplePeriod })
+    return Experiment(
+      for: duration, draws: draws, faults: Experiment.on({ $0.victim($1)?.host }, faults),
+      until: { run in run.victim.map { run.takeover(from: $0) != nil } ?? true }, rows: [row])
   }
 
   private static func crash(named crash: String) -> Experiment {
@@ -66,10 +71,9 @@ enum FailoverDial {
       return run.takeover(from: victim).map { .duration(seconds: ($0 - run.start.now).seconds) }
         ?? .noFailover("none", after: victim, run)
     }
-    return Experiment(
-      for: { $0.reactionTime + $0.raft.electionMax * 4 + .seconds(5) }, draws: draws,
-      faults: Experiment.on({ $0.victim($1)?.host }) { [(.zero, .kill(host: $0))] },
-      until: { run in run.victim.map { run.takeover(from: $0) != nil } ?? true }, rows: [row])
+    return onLeader(for: { $0.reactionTime + $0.raft.electionMax * 4 + .seconds(5) }, row) {
+      [(.zero, .kill(host: $0))]
+    }
   }
 
   private static func pause(_ length: SimDuration) -> Experiment {
@@ -78,18 +82,14 @@ enum FailoverDial {
       return run.takeover(from: victim) == nil
         ? Figure("no", rank: 0) : Figure("yes", rank: 1, role: .failed)
     }
-    return Experiment(
-      for: { _ in length + .seconds(2) }, draws: draws,
-      faults: Experiment.on({ $0.victim($1)?.host }) {
-        [(.zero, .freeze(host: $0)), (length, .thaw(host: $0))]
-      },
-      until: { run in run.victim.map { run.takeover(from: $0) != nil } ?? true }, rows: [row])
+    return onLeader(for: { _ in length + .seconds(2) }, row) {
+      [(.zero, .freeze(host: $0)), (length, .thaw(host: $0))]
+    }
   }
 
   private static var others: Dial.Row {
     Dial.Row("other failovers in 10s", .incidents(noun: nil)) { run in
-      let count = run.end.leaderships.count { $0.from > run.start.now }
-      return .count(count, role: count > 0 ? .failed : nil)
+      .alarms(run.end.leaderships.count { $0.from > run.start.now })
     }
   }
 }
@@ -97,17 +97,14 @@ enum FailoverDial {
 extension Figure {
   static func noFailover(_ text: String, after victim: Leadership, _ run: Experiment.Run) -> Figure
   {
-    var figure = Figure(text, rank: worstRank, role: .failed)
     let reason = run.end.failoverObstacle(of: victim)?.text ?? "nobody takes over"
     let too = run.start.failures.isEmpty ? "" : " too"
-    figure.remark = "If \(run.start.host(victim.host).name) crashes\(too), \(reason)."
-    return figure
+    let remark = "If \(run.start.host(victim.host).name) crashes\(too), \(reason)."
+    return Figure(text, rank: worstRank, role: .failed, remark: remark)
   }
 
   static func noLeader(in cluster: Simulation) -> Figure {
-    var figure = Figure.unknown
     let word = cluster.settings.storage.engine == .raft ? "leader" : "primary"
-    figure.remark = "While the fault lasts, there is no \(word) to replace."
-    return figure
+    return Figure(unknown.text, remark: "While the fault lasts, there is no \(word) to replace.")
   }
 }

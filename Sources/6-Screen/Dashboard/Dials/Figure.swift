@@ -26,10 +26,10 @@ struct Figure: Equatable {
 
   init(
     _ text: String, value: Double? = nil, rank: Double? = nil, role: Role? = nil,
-    caption: String? = nil, brief: String? = nil
+    caption: String? = nil, brief: String? = nil, remark: String? = nil
   ) {
     (self.text, self.value, self.rank) = (text, value, rank)
-    (self.role, self.caption, self.brief) = (role, caption, brief)
+    (self.role, self.caption, self.brief, self.remark) = (role, caption, brief, remark)
   }
 
   /// What the figure is compared by. Nil if it can't be.
@@ -48,6 +48,9 @@ struct Figure: Equatable {
   static func count(_ count: Int, role: Role? = nil) -> Figure {
     Figure(NumberFormat.count(count), value: Double(count), role: role)
   }
+
+  /// A count of things that should never happen.
+  static func alarms(_ count: Int) -> Figure { .count(count, role: count > 0 ? .failed : nil) }
 
   static func rate(_ count: Int, seconds: Double) -> Figure {
     .count(Int((Double(count) / seconds).rounded()))

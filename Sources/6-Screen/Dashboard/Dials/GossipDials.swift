@@ -243,10 +243,8 @@ struct GossipDials {
   /// Delays one node's messages, and counts how often a healthy node is then taken for dead.
   private static func slowObserver(delay: SimDuration) -> Experiment {
     let row = Dial.Row("false deaths if a node is slow", .incidents(noun: nil)) { run in
-      guard fault(run) != nil, let count = run.end.metrics.probe?.healthyNodesDeclaredDead else {
-        return .unknown
-      }
-      return .count(count, role: count > 0 ? .failed : nil)
+      guard fault(run) != nil else { return .unknown }
+      return run.end.metrics.probe.map { .alarms($0.healthyNodesDeclaredDead) } ?? .unknown
     }
     return Experiment(
       for: { _ in delay * 15 }, draws: draws,
@@ -261,8 +259,7 @@ struct GossipDials {
 
   private static var falseAlarms: Dial.Row {
     Dial.Row("false alarms in 10s", .count) { run in
-      let count = run.end.membership.falseSuspicions - run.start.membership.falseSuspicions
-      return .count(count, role: count > 0 ? .failed : nil)
+      .alarms(run.end.membership.falseSuspicions - run.start.membership.falseSuspicions)
     }
   }
 

@@ -109,12 +109,8 @@ struct ClosingPicture {
       Page.rule(subject.title + ":", subject.values[subject.main].label, &canvas, y: 0)
       canvas.inside(margins) { SubjectPanel.drawChart(scene, trace, &$0) }
     case .panel(let id):
-      let panel = PanelCatalog.panel(id)
-      let title = panel.title(scene)
       canvas.hline(0, 0, canvas.width)
-      guard !title.isEmpty else { return panel.draw(scene, &canvas) }
-      Page.rule(title, panel.note(scene), &canvas, y: 0)
-      canvas.inside(margins) { panel.draw(scene, &$0) }
+      PanelCatalog.panel(id).draw(scene, &canvas)
     case .outcomes:
       Page.rule("What clients got", "", &canvas, y: 0)
       let legend =

@@ -10,10 +10,6 @@ enum ClusterPanel: Panel {
 
   static func detail(_ scene: Scene) -> Overlay { NodesPanel.detail(scene) }
 
-  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
-    NodesPanel.move(move, &state, scene)
-  }
-
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     if let board = Whiteboard(scene.lesson) { return board.draw(&canvas) }
     if let draft = DesignPicture(scene) { return draft.draw(scene, &canvas) }

@@ -7,19 +7,15 @@ import Formatting
 enum LessonPanel: Panel {
   static let id = PanelID.lesson
 
-  static func title(_ scene: Scene) -> String {
-    scene.lesson?.step?.growth?.name ?? scene.lesson?.lesson.title ?? "Lesson"
-  }
-
-  static func note(_ scene: Scene) -> String {
-    guard let lesson = scene.lesson else { return "press t for lessons" }
-    let count = lesson.lesson.steps.count
-    guard let step = lesson.step else { return "done" }
-    let position = "\(lesson.stepIndex + 1) of \(count)"
-    return step.growth.map {
-      "stage \(position), budget \(NumberFormat.dollars($0.budget)) a month"
+  static func heading(_ scene: Scene) -> Phrase {
+    guard let lesson = scene.lesson else { return "" }
+    var position =
+      lesson.step == nil ? "done" : "\(lesson.stepIndex + 1) of \(lesson.lesson.steps.count)"
+    let growth = lesson.step?.growth
+    if let growth {
+      position = "stage \(position), budget \(NumberFormat.dollars(growth.budget)) a month"
     }
-      ?? position
+    return .strong(growth?.name ?? lesson.lesson.title) + .soft("  " + position)
   }
 
   static func detail(_ scene: Scene) -> Overlay { Overlay(.lessons) }
@@ -28,7 +24,7 @@ enum LessonPanel: Panel {
   /// work, because nodes may be laid out horizontally or vertically.
   static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     let move: Move = move == .left ? .up : move == .right ? .down : move
-    if !SubjectHosts.move(move, &state, scene) { NodesPanel.move(move, &state, scene) }
+    if !SubjectHosts.move(move, &state, scene) { NodesPanel.selectNode(move, &state, scene) }
   }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {

@@ -171,16 +171,11 @@ extension AppReducer {
   }
 
   mutating func writeByHand(_ view: MessageViewState) {
-    if simulation.hasItems(key: keyByHand(view)) {
-      let item = simulation.items.nextName
-      sendByHand({ .append(key: $0, item: item, via: $1) }, view)
-    } else {
-      sendByHand({ .write(key: $0, via: $1) }, view)
+    guard simulation.hasItems(key: keyByHand(view)) else {
+      return sendByHand({ .write(key: $0, via: $1) }, view)
     }
-  }
-
-  mutating func readByHand(_ view: MessageViewState) {
-    sendByHand({ .read(key: $0, via: $1) }, view)
+    let item = simulation.items.nextName
+    sendByHand({ .append(key: $0, item: item, via: $1) }, view)
   }
 
   /// A lesson that asks a question in the message view keeps the learner there.
@@ -235,14 +230,15 @@ extension AppReducer {
     state.selectedHost = side
   }
 
-  private mutating func sendByHand(_ request: (String, String?) -> Action, _ view: MessageViewState)
-  {
+  mutating func sendByHand(_ request: (String, String?) -> Action, _ view: MessageViewState) {
     let key = keyByHand(view)
     if view.query.subject != .key(key) || view.query.isFocused {
       openMessages(about: .key(key))
     }
     guard let side = state.messageView?.side else { return }
-    let action = request(key, Self.name(ofSide: side, simulation))
+    let host = simulation.host(side)
+    let action = request(
+      key, host.kind == .clients ? simulation.locationNames[host.location] : host.name)
     sendAndWatch(view.isNetwork ? simulation.holdingMessages(of: action, from: side) : action)
   }
 
@@ -254,11 +250,5 @@ extension AppReducer {
     guard context.lesson?.instrument != .messages else { return key }
     let candidates = [key, "mine"] + (2...9).map { "mine-\($0)" }
     return candidates.first { !simulation.hasTraffic(on: $0) } ?? key
-  }
-
-  /// What follows `via` in a request from this side: a location or a node.
-  static func name(ofSide side: NodeID, _ simulation: Simulation) -> String {
-    let host = simulation.host(side)
-    return host.kind == .clients ? simulation.locationNames[host.location] : host.name
   }
 }

@@ -27,10 +27,8 @@ struct DiagramLine {
       } else {
         let isNewOperation = row.operations.first.map { operations.insert($0).inserted } ?? false
         let isRemark = row.event == .note && row.states.isEmpty
-        lines.append(
-          DiagramLine(
-            index: index, rows: [row], isBeginning: isNewOperation || isRemark || row.action != nil)
-        )
+        let isBeginning = isNewOperation || isRemark || row.action != nil
+        lines.append(DiagramLine(index: index, rows: [row], isBeginning: isBeginning))
       }
     }
     return lines

@@ -41,10 +41,7 @@ struct DiagramPainter {
     drawLifelines(line.last.faults, y, &canvas)
     let chips = line.rows.flatMap { row in
       row.states.compactMap { state -> (state: HostLabel, x: Int)? in
-        guard let column = columns.column(of: state.host, in: row), column.party != nil else {
-          return nil
-        }
-        return (state, column.x)
+        columns.column(of: state.host, in: row).flatMap { $0.party == nil ? nil : (state, $0.x) }
       }
     }
     var taken = chips.map { extent(of: $0.state, at: $0.x, isAlone: chips.count == 1) }
@@ -133,10 +130,8 @@ struct DiagramPainter {
     }
     let low = min(source.x, heads.map(\.x).min() ?? source.x)
     let high = max(source.x, heads.map(\.x).max() ?? source.x)
-    canvas.hline(low, y, high - low, shaft)
-    if line.first.fate == .held {
-      canvas.fill(Rect(x: low, y: y, width: high - low, height: 1), "╌", shaft)
-    }
+    let stroke: Unicode.Scalar = line.first.fate == .held ? "╌" : "─"
+    canvas.fill(Rect(x: low, y: y, width: high - low, height: 1), stroke, shaft)
     // A held message has not passed a partition.
     for wall in walls where line.first.fate == .held && (low...high).contains(wall) {
       heads.append((wall, "╱", Style(.failed)))

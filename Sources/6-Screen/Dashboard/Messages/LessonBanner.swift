@@ -14,7 +14,7 @@ struct LessonBanner {
   }
 
   init(_ scene: Scene, width: Int, maxRows: Int) {
-    title = .strong(LessonPanel.title(scene)) + .soft("  " + LessonPanel.note(scene))
+    title = LessonPanel.heading(scene)
     guard let lesson = scene.lesson, let step = lesson.step else { return }
     let text = LessonLines(scene, lesson, width: min(110, width - 4))
     switch lesson.stage {

@@ -53,7 +53,7 @@ struct MessageKeys {
     }
   }
 
-  private var network: NetworkKeys { NetworkKeys(view, scene) }
+  private var network: NetworkKeys { NetworkKeys(view: view, scene: scene) }
 
   private var free: [ScreenKey] {
     let around = [subject, back("back"), ScreenKey.help.with(.normal)]
@@ -67,10 +67,8 @@ struct MessageKeys {
     }
     guard !view.isNetwork else {
       let release = release.with(scene.simulation.heldMessageCount > 0 ? .normal : .helpOnly)
-      return [move.with(.high)] + requests + [
-        network.orders, release, network.toggle,
-      ]
-        + [subject.with(.low)] + around.dropFirst()
+      return [move.with(.high)] + requests
+        + [network.orders, release, network.toggle, subject.with(.low)] + around.dropFirst()
     }
     return [move, next, release] + requests + [network.toggle, network.orders]
       + [ScreenKey(.follow, "key", .low)] + faults + around
@@ -182,7 +180,7 @@ struct MessageKeys {
 
   private var read: ScreenKey {
     ScreenKey("r", "read", .high, help: "Read the key, from the chosen side.") {
-      $1.readByHand(view)
+      $1.sendByHand({ .read(key: $0, via: $1) }, view)
     }
   }
 }

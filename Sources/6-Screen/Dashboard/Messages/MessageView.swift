@@ -1,6 +1,8 @@
 import CellUI
 import ClusterSim
+import Consistency
 import Formatting
+import MessageDiagrams
 
 /// The page with the sequence diagram of one subject. It takes the place of the panels.
 struct MessageView {
@@ -90,34 +92,52 @@ struct MessageView {
 
   private func drawTitle(_ canvas: inout Canvas) {
     canvas.hline(0, 0, canvas.width)
-    let scores =
-      view.content.flatMap { MessageScore($0.diagram, of: simulation, scene)?.phrases } ?? []
+    let scores = view.content.map { self.scores(of: $0.diagram) } ?? []
     let room = canvas.width - 3 - (scores.last?.columns ?? 0)
     let title = ComparedRuns(view, scene).map { runs in
       runs.titles.first { $0.columns <= room } ?? runs.titles[1]
     }
     let end = canvas.phrase(1, 0, title ?? subjectTitle)
     guard let content = view.content else { return }
-    guard let selection = view.selection else {
-      guard !scores.isEmpty else { return }
-      canvas.phraseRight(canvas.width - 1, 0, .longest(scores, within: canvas.width - end - 2))
-      return
-    }
-    let position =
-      "row \(NumberFormat.count(selection + 1)) of \(NumberFormat.count(content.lines.count))"
-    let others = counted(content.diagram.hidden, "other message")
-    var notes: [Phrase] = [.soft(" \(position) ")]
-    if content.diagram.hidden > 0, !view.query.isFocused {
-      notes.insert(.soft(" \(position); \(others) left out "), at: 0)
-    }
-    if !scores.isEmpty {
-      notes = [notes[notes.count - 1] + Phrase("──", Style(.rule)) + scores[0]] + scores
-    }
-    if let lag = view.lag {
-      let behind = NumberFormat.duration(seconds: lag.seconds) + " behind"
-      notes = [.bold(" \(behind) the clock ", .stale), .bold(" \(behind) ", .stale)]
+    var notes = scores
+    if let selection = view.selection {
+      let position =
+        "row \(NumberFormat.count(selection + 1)) of \(NumberFormat.count(content.lines.count))"
+      notes = [.soft(" \(position) ")]
+      if let score = scores.first {
+        notes = [notes[0] + Phrase("──", Style(.rule)) + score] + scores
+      } else if content.diagram.hidden > 0, !view.query.isFocused {
+        let others = counted(content.diagram.hidden, "other message")
+        notes.insert(.soft(" \(position); \(others) left out "), at: 0)
+      }
+      if let lag = view.lag {
+        let behind = NumberFormat.duration(seconds: lag.seconds) + " behind"
+        notes = [.bold(" \(behind) the clock ", .stale), .bold(" \(behind) ", .stale)]
+      }
     }
     canvas.phraseRight(canvas.width - 1, 0, .longest(notes, within: canvas.width - end - 2))
+  }
+
+  /// Where there is no traffic, the quorum sizes and whether the key's history is linearizable so far,
+  /// in wordings from long to short.
+  private func scores(of diagram: MessageDiagram) -> [Phrase] {
+    guard let answer = diagram.linearizable, simulation.isQuiet, !diagram.query.isFocused else {
+      return []
+    }
+    let word: Phrase =
+      switch answer {
+      case .yes: .bold("yes ", .fresh)
+      case .no: .bold("no ", .stale)
+      case .unknown: .soft("- ")
+      }
+    let verdict = Phrase.soft(" linearizable: ") + word
+    guard simulation.settings.storage.engine == .leaderless else { return [verdict] }
+    let marked = SandboxKeys(scene).map { $0.letter + "=" }
+    let sizes = PromiseText.sizes(simulation.promises, simulation.settings).split(separator: " ")
+      .map {
+        marked.map($0.hasPrefix) == true ? Phrase.strong(" ▸\($0)") : Phrase(" \($0)")
+      }
+    return [sizes.joined("") + "  " + verdict, verdict]
   }
 
   // MARK: The diagram
@@ -225,14 +245,9 @@ struct MessageView {
     _ content: MessageContent, _ visible: Range<Int>, _ names: PartyNames, _ width: Int
   ) -> [DiagramColumns.Party] {
     func involved(_ lines: Range<Int>) -> [DiagramColumns.Party] {
-      var parties: [DiagramColumns.Party] = []
-      for line in lines.reversed() {
-        for row in content.lines[line].rows {
-          if let sender = row.sender { parties.append(names.party(sender, in: row)) }
-          if let receiver = row.receiver { parties.append(names.party(receiver, in: row)) }
-        }
+      content.lines[lines].reversed().flatMap(\.rows).flatMap { row in
+        [row.sender, row.receiver].compactMap { $0.map { names.party($0, in: row) } }
       }
-      return parties
     }
     var leading = side.map { [$0] } ?? []
     // Beside named clients, the anonymous ones get a column once they have sent something.
@@ -245,9 +260,7 @@ struct MessageView {
     case .election: break
     }
     func distinct(_ middle: [DiagramColumns.Party], last: [NodeID]) -> [DiagramColumns.Party] {
-      var seen: Set<DiagramColumns.Party> = []
-      return (leading.map { .init(host: $0) } + middle + last.map { .init(host: $0) })
-        .filter { seen.insert($0).inserted }
+      (leading.map { .init(host: $0) } + middle + last.map { .init(host: $0) }).uniqued
     }
     // The columns stay the same from page to page if there is room for all of them.
     let room = DiagramColumns.room(in: width)

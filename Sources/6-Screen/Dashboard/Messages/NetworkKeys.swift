@@ -4,17 +4,14 @@ import Formatting
 
 /// The keys with which the user is the network in the message view, and tries every order.
 struct NetworkKeys {
-  private let view: MessageViewState
-  private let simulation: Simulation
-  /// Whether traffic or a cache is in the way of `N` and `o`, and the user is free to go elsewhere.
-  private let offersSandbox: Bool
+  let view: MessageViewState
+  let scene: Scene
+  private var simulation: Simulation { scene.simulation }
 
-  init(_ view: MessageViewState, _ scene: Scene) {
-    self.view = view
-    simulation = scene.simulation
-    offersSandbox =
-      scene.lesson == nil && !scene.state.home.isSandbox
-      && (!scene.simulation.isQuiet || scene.settings.cache.enabled)
+  /// Whether traffic or a cache is in the way of `N` and `o`, and the user is free to go elsewhere.
+  private var offersSandbox: Bool {
+    scene.lesson == nil && !scene.state.home.isSandbox
+      && (!simulation.isQuiet || scene.settings.cache.enabled)
   }
 
   private var offer: String {

@@ -156,16 +156,13 @@ public struct UserClusterForm: Equatable, Sendable {
       let steps = [0.5, 1, 2, 3, 5, 6, 9, 10, 15, 20, 30, 45, 60].map { SimDuration.seconds($0) }
       let next = step > 0 ? steps.first { $0 > now } : steps.last { $0 < now }
       if let next { try? cluster.apply(timeout: next.description) }
-    case .replicas:
-      switch cluster.replicas {
-      case .total(let count): cluster.replicas = .total(max(1, count + step))
-      case .each(let replicas): setReplicasPerLocation((replicas.map(\.value).max() ?? 1) + step)
-      }
+    case .replicas: setReplicas(replicaCount.count + step)
     case .spread:
-      switch cluster.replicas {
-      case .total(let count):
+      let (count, isEach) = replicaCount
+      if isEach {
+        cluster.replicas = .total(count)
+      } else {
         setReplicasPerLocation(min(count, cluster.locations.map(\.nodes).min() ?? 1))
-      case .each(let replicas): cluster.replicas = .total(replicas.map(\.value).max() ?? 3)
       }
     case .read:
       cluster.read = Self.next(cluster.read, cluster.product.reads, step)
@@ -193,15 +190,29 @@ public struct UserClusterForm: Equatable, Sendable {
     all[((all.firstIndex(of: value) ?? 0) + step + all.count) % all.count]
   }
 
+  /// The number of replicas, and whether it is that of each location.
+  var replicaCount: (count: Int, isEach: Bool) {
+    switch cluster.replicas {
+    case .total(let count): (count, false)
+    case .each(let replicas): (replicas.map(\.value).max() ?? 1, true)
+    }
+  }
+
+  private mutating func setReplicas(_ count: Int) {
+    if replicaCount.isEach {
+      setReplicasPerLocation(count)
+    } else {
+      cluster.replicas = .total(max(1, count))
+    }
+  }
+
   private mutating func setReplicasPerLocation(_ count: Int) {
     cluster.replicas = .each(cluster.locations.map { .init($0.name, min(max(1, count), $0.nodes)) })
   }
 
   /// Updates the per-location replica counts after the locations change.
   private mutating func fitReplicas() {
-    if cluster.isAnswered(.replicas), case .each(let replicas) = cluster.replicas {
-      setReplicasPerLocation(replicas.map(\.value).max() ?? 1)
-    }
+    if cluster.isAnswered(.replicas), replicaCount.isEach { setReplicas(replicaCount.count) }
   }
 
   /// Handles a typed digit. The first digit replaces the field's number, and later digits are
@@ -214,11 +225,7 @@ public struct UserClusterForm: Equatable, Sendable {
       guard count > 0 else { return removeLocation() }
       cluster.locations[index].nodes = count
       fitReplicas()
-    case .replicas:
-      switch cluster.replicas {
-      case .total(let count): cluster.replicas = .total(max(1, joined(count)))
-      case .each: setReplicasPerLocation(digit)
-      }
+    case .replicas: setReplicas(replicaCount.isEach ? digit : joined(replicaCount.count))
     case .ping:
       try? cluster.apply(ping: "\(joined(Int(cluster.ping.nanoseconds / 1_000_000)))ms")
     case .racks: try? cluster.apply(racks: "\(digit)")

@@ -185,12 +185,7 @@ struct UserClusterQuestions: Dialog {
     if cluster.product.isFullyReplicated {
       return .strong("\(cluster.nodeCount)") + .soft("  every node stores all keys")
     }
-    let count: Int
-    let isEach: Bool
-    switch cluster.replicas {
-    case .total(let total): (count, isEach) = (total, false)
-    case .each(let replicas): (count, isEach) = (replicas.map(\.value).max() ?? 0, true)
-    }
+    let (count, isEach) = page.replicaCount
     let phrase = value("\(count)", .replicas) + "  "
     guard cluster.locations.count > 1 else { return phrase }
     return phrase + value(isEach ? "per data center" : "in total", .spread)

@@ -95,12 +95,10 @@ struct CacheZoom {
     }
     database.append((.soft("busiest node"), NumberFormat.percent(busiest, decimals: 0)))
     let caches = cacheLines(rows: canvas.height - database.count - 1)
-    let lines =
-      Array(caches.enumerated())
-      + zip((canvas.height - database.count)..., database).map { ($0, $1) }
-    for (y, line) in lines {
-      canvas.phrase(0, y, line.0, end: canvas.width - line.1.columns)
-      canvas.textRight(canvas.width, y, line.1, .strong)
+    let bottom = zip((canvas.height - database.count)..., database)
+    for (y, (label, value)) in Array(zip(0..., caches)) + bottom {
+      canvas.phrase(0, y, label, end: canvas.width - value.columns)
+      canvas.textRight(canvas.width, y, value, .strong)
     }
   }
 
@@ -121,19 +119,13 @@ struct CacheZoom {
     ]
     for index in servers[shown] {
       let (cache, host) = (simulation.cache(index), simulation.host(simulation.cacheServers[index]))
-      lines.append(
-        (
-          .strong(index == selected ? "▸" : " ") + scene.label(host),
-          host.state == .up ? NumberFormat.percent(cache.recentRatio, decimals: 0) : "down"
-        ))
+      let ratio = host.state == .up ? NumberFormat.percent(cache.recentRatio, decimals: 0) : "down"
+      lines.append((.strong(index == selected ? "▸" : " ") + scene.label(host), ratio))
     }
     let cache = simulation.cache(selected)
+    let objects = "\(NumberFormat.count(cache.objects)) of \(NumberFormat.count(cache.capacity))"
     let counters: [(Phrase, String)] = [
-      ("", ""),
-      (
-        .soft("objects"),
-        "\(NumberFormat.count(cache.objects)) of \(NumberFormat.count(cache.capacity))"
-      ),
+      ("", ""), (.soft("objects"), objects),
       (.soft("evictions"), NumberFormat.count(cache.evictions)),
     ]
     return margins.right >= 30 && lines.count + counters.count <= rows ? lines + counters : lines

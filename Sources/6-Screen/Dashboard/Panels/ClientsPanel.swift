@@ -21,7 +21,7 @@ enum ClientsPanel: Panel {
       state.location = max(0, min(scene.simulation.locationNames.count - 1, next))
     // Let the nodes panel handle other moves. The clients panel's shortcuts act on the selected
     // node, but only the nodes panel can change that selection.
-    default: NodesPanel.move(move, &state, scene)
+    default: NodesPanel.selectNode(move, &state, scene)
     }
   }
 

@@ -10,6 +10,8 @@ enum LatencyPanel: Panel {
 
   static func detail(_ scene: Scene) -> Overlay { .details(.clients(scene.state.location)) }
 
+  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {}
+
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     drawTitle("Latency", note: .soft("brighter: more requests"), scene, &canvas)
     guard canvas.width > 20, canvas.height > 4 else { return }
@@ -39,11 +41,8 @@ enum LatencyPanel: Panel {
     let bandsPerRow = (bands + rows - 1) / rows
     let groups = (bands + bandsPerRow - 1) / bandsPerRow
     func row(_ group: Int) -> Int { 1 + (groups - 1 - group) * rows / groups }
-    canvas.textRight(
-      labelWidth - 1, 0, "failed",
-      Style(
-        record.outcomes(in: chart.slices(of: 0).lowerBound..<record.current).failed > 0
-          ? .failed : .soft))
+    let failed = record.outcomes(in: chart.slices(of: 0).lowerBound..<record.current).failed
+    canvas.textRight(labelWidth - 1, 0, "failed", Style(failed > 0 ? .failed : .soft))
     for group in 0..<groups {
       let last = min(bands - 1, group * bandsPerRow + bandsPerRow - 1)
       canvas.textRight(

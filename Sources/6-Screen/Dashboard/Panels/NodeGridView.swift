@@ -54,9 +54,9 @@ enum NodeGridView {
         canvas.clickable(grid.square(location, number), .host(scene.nodes[node.index].id))
       }
     }
-    let links =
-      scene.simulation.locationNames.count > 1 ? scene.simulation.links(from: 0, to: 1) : nil
-    guard let links, links.blocked > 0 else { return }
+    guard scene.simulation.locationNames.count > 1,
+      scene.simulation.links(from: 0, to: 1).blocked > 0
+    else { return }
     let x = (grid.frames[0].maxX + grid.frames[1].x) / 2
     for y in 2..<canvas.height { canvas.put(x, y, "╎", Style(.failed)) }
     canvas.text(x - 1, 2 + (canvas.height - 2) / 2, " ✂ ", Style(.failed, .bold))
@@ -144,9 +144,8 @@ enum NodeGridView {
     let milestones = timeline(fault, subject, scene).prefix(rows + 1)
     canvas.lines(width + 5, 1, milestones, end: canvas.width - 1)
     guard canvas.height >= 8, scene.lesson == nil else { return }
-    let isPartitioned = if case .partitioned = scene.situation.status { true } else { false }
     let suggestion: (Character, String) =
-      switch (isPartitioned, isDetectedByAll(scene)) {
+      switch (scene.situation.isPartitioned, isDetectedByAll(scene)) {
       case (true, false): ("U", "heal, and watch gossip spread")
       case (true, true): ("K", "kill another node: is it detected now?")
       case (false, false): ("P", "partition the network to block gossip")
@@ -196,6 +195,6 @@ enum NodeGridView {
   /// Formats a time as seconds, or as minutes and seconds from 100s on.
   private static func short(_ at: Instant) -> String {
     at.seconds < 99.95
-      ? NumberFormat.fixed(at.seconds, 1) + "s" : String(NumberFormat.clock(at).dropLast(2))
+      ? NumberFormat.fixed(at.seconds, 1) + "s" : NumberFormat.clock(wholeSeconds: at)
   }
 }

@@ -42,7 +42,7 @@ enum NodesPanel: Panel {
   /// Indices into `scene.nodes` in the order in which the selection moves.
   static func order(_ scene: Scene) -> [Int] { unhealthyFirst(groups(scene).flatMap { $0 }, scene) }
 
-  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
+  static func selectNode(_ move: Move, _ state: inout AppState, _ scene: Scene) {
     let order = order(scene)
     guard !order.isEmpty else { return }
     let row = scene.selected.flatMap(order.firstIndex).map { moved($0, move, count: order.count) }
@@ -169,11 +169,8 @@ enum NodesPanel: Panel {
       }
       guard location + 1 < columns.frames.count else { continue }
       let gap = columns.frames[location + 1].x - frame.maxX
-      canvas.inside(
-        Rect(
-          x: frame.maxX, y: frame.y + 1, width: gap,
-          height: frame.height - (columns.isBoxed ? 2 : 1))
-      ) {
+      let height = frame.height - (columns.isBoxed ? 2 : 1)
+      canvas.inside(Rect(x: frame.maxX, y: frame.y + 1, width: gap, height: height)) {
         drawLink(scene, from: location, &$0)
       }
     }

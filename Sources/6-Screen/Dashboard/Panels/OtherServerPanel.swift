@@ -24,10 +24,8 @@ enum OtherServerPanel {
     }
     guard canvas.height >= 5 else {
       CachePanel.drawTitle(title, scene, &canvas)
-      var x = 1
-      for metric in metrics.prefix(2) {
-        x = canvas.phrase(x, 1, .soft(metric.name + " ") + .strong(metric.value + "  "))
-      }
+      let first = metrics.prefix(2).map { Phrase.soft($0.name + " ") + .strong($0.value + "  ") }
+      canvas.phrase(1, 1, first.joined(""))
       return
     }
     CachePanel.drawTitle(title, note: .soft("since the start"), scene, &canvas)

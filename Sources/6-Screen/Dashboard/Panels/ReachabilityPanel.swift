@@ -11,10 +11,6 @@ enum ReachabilityPanel: Panel {
 
   static func detail(_ scene: Scene) -> Overlay { .details(.topology) }
 
-  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
-    NodesPanel.move(move, &state, scene)
-  }
-
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {
     let isGossip = scene.settings.actsOnGossip
     let title = isGossip ? "Gossip matrix" : "Reachability"
@@ -74,10 +70,8 @@ enum ReachabilityPanel: Panel {
       canvas.put(x, y, "■", sender.id == receiver.id ? style : scene.colors[sender])
       return
     }
-    for row in 0..<size.height {
-      let glyph: Unicode.Scalar = row > 0 && row == size.height - 1 ? "▀" : "█"
-      for cell in 0..<width { canvas.put(x + cell, y + row, glyph, style) }
-    }
+    canvas.fill(Rect(x: x, y: y, width: width, height: size.height - 1), "█", style)
+    canvas.fill(Rect(x: x, y: y + size.height - 1, width: width, height: 1), "▀", style)
   }
 }
 

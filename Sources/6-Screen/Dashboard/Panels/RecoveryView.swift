@@ -58,8 +58,7 @@ enum RecoveryView {
 
   private static func drawKeys(_ scene: Scene, _ canvas: inout Canvas, _ y: Int) {
     var keys: [(key: Character, does: String)] = []
-    let wasPartition =
-      if case .partition? = scene.simulation.lastEndedFault?.action { true } else { false }
+    let wasPartition = scene.simulation.lastEndedFault?.action.isPartition == true
     if wasPartition, scene.settings.storage.usesNumericQuorum {
       keys.append(("a", "change R and W, then partition again"))
     }

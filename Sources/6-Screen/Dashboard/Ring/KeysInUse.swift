@@ -15,10 +15,9 @@ struct KeysInUse {
   init?(_ scene: Scene, _ marks: RingMarks) {
     guard scene.simulation.isQuiet else { return nil }
     (self.scene, self.marks) = (scene, marks)
-    var seen: Set<String> = []
     let used = scene.simulation.pastActions.compactMap(\.action.requestedKey)
     let followed = scene.hidesFollowedKey ? [] : [scene.state.followedKey]
-    keys = (used + followed).filter { seen.insert($0).inserted }
+    keys = (used + followed).uniqued
   }
 
   /// Draws a title row, and the list below it.

@@ -82,13 +82,9 @@ struct ReplicaTree {
   private func drawRoot(_ canvas: inout Canvas) {
     canvas.frame(rootStyle)
     canvas.inside(canvas.bounds.inset(left: 1, top: 1, right: 2, bottom: 1)) { part in
-      guard let leader else {
-        let problem = isSplit ? "✗ split brain" : "✗ no \(scene.leaders.word)"
-        let text: Phrase = marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node"
-        part.phrase(1, 0, text)
-        return
-      }
-      drawName(leader, &part, x: 0, y: 0)
+      if let leader { return drawName(leader, &part, x: 0, y: 0) }
+      let problem = isSplit ? "✗ split brain" : "✗ no \(scene.leaders.word)"
+      part.phrase(1, 0, marks.hasLeaders ? .bold(problem, .failed) : "writes go to any node")
     }
   }
 

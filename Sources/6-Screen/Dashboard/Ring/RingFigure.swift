@@ -94,20 +94,20 @@ struct RingFigure {
       keyPosition, circle.bands, circle.outer,
     ]
     scene.pictures.draw(.panel(.ring), inputs, &canvas) { drawCircle(walk, &$0) }
-    if let key = scene.state.message?.step?.key.map(scene.simulation.keyName),
-      let position = scene.simulation.position(ofKey: key, in: model.current)
-    {
-      put("●", at: circle.cell(position, (circle.inner + circle.outer) / 2), &canvas)
+    func mark(_ key: String, _ glyph: Unicode.Scalar, _ radius: Double) {
+      guard let position = scene.simulation.position(ofKey: key, in: model.current) else { return }
+      let cell = circle.cell(position, radius)
+      canvas.put(cell.x, cell.y, glyph, .strong)
+    }
+    if let key = scene.state.message?.step?.key {
+      mark(scene.simulation.keyName(key), "●", (circle.inner + circle.outer) / 2)
     }
     guard !showsSides, let position = keyPosition else { return }
     for key in hasWalk ? KeysInUse(scene, marks)?.keys ?? [] : [] {
-      guard let position = scene.simulation.position(ofKey: key, in: model.current) else {
-        continue
-      }
-      put("○", at: circle.cell(position, circle.walkRadius), &canvas)
+      mark(key, "○", circle.walkRadius)
     }
     var taken = [circle.cell(position, hasWalk ? circle.walkRadius : circle.inner + 0.5)]
-    put("◆", at: taken[0], &canvas)
+    canvas.put(taken[0].x, taken[0].y, "◆", .strong)
     for stop in walk where !circle.isDense {
       // The key's replicas are marked with numbered labels. Move a label toward the center if it is
       // too close to another one.
@@ -130,10 +130,6 @@ struct RingFigure {
       canvas.phrase(label.frame.x, label.frame.y, label.text)
       if let owner = model.arcs[label.arc].owner { canvas.clickable(label.frame, .host(owner)) }
     }
-  }
-
-  private func put(_ glyph: Unicode.Scalar, at cell: Point, _ canvas: inout Canvas) {
-    canvas.put(cell.x, cell.y, glyph, .strong)
   }
 
   // MARK: Labels
@@ -159,14 +155,13 @@ struct RingFigure {
       }
       guard !isRepeated || model.target.form == .shards else { continue }
       let taken = labels.map(\.frame)
-      for text in texts {
-        guard
-          let frame = circle.labelFrame(
-            arc: index, atToken: positions != nil, width: text.columns, cells, avoiding: taken)
-        else { continue }
-        labels.append(Label(arc: index, text: text, frame: frame))
-        break
+      let fitting = texts.lazy.compactMap { text in
+        circle.labelFrame(
+          arc: index, atToken: positions != nil, width: text.columns, cells, avoiding: taken
+        )
+        .map { Label(arc: index, text: text, frame: $0) }
       }
+      if let label = fitting.first { labels.append(label) }
     }
     return labels
   }

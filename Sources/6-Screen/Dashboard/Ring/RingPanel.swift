@@ -10,10 +10,6 @@ enum RingPanel: Panel {
 
   static func detail(_ scene: Scene) -> Overlay { .details(.key(scene.state.followedKey)) }
 
-  static func move(_ move: Move, _ state: inout AppState, _ scene: Scene) {
-    NodesPanel.move(move, &state, scene)
-  }
-
   static func dials(_ simulation: Simulation) -> [Dial] { RingDials.all(simulation) }
 
   static func draw(_ scene: Scene, _ canvas: inout Canvas) {

@@ -42,9 +42,10 @@ struct RingPositions {
   /// The positions that change their owner, if they are one range.
   var movedRange: (positions: String, from: NodeID, to: NodeID)? {
     let moved = marks.model.arcs.filter { $0.previousOwner != nil }
-    guard moved.count == 1, let from = moved[0].previousOwner, let to = moved[0].owner,
-      case let index = marks.model.index(at: moved[0].end)
-    else { return nil }
+    guard moved.count == 1, let from = moved[0].previousOwner, let to = moved[0].owner else {
+      return nil
+    }
+    let index = marks.model.index(at: moved[0].end)
     let before = marks.model.arcs[(index + marks.model.arcs.count - 1) % marks.model.arcs.count]
     let (first, last) = ((position(before.end) + 1) % size, position(moved[0].end))
     return (first == last ? "\(last)" : "\(first) to \(last)", from, to)

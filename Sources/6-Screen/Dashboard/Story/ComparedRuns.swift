@@ -52,13 +52,9 @@ struct ComparedRuns {
 
   /// The key of a lesson's conclusion, which goes through the runs.
   static func keys(_ view: MessageViewState, _ scene: Scene) -> [ScreenKey] {
-    guard let lesson = scene.lesson, let query = lesson.messageQuery(in: scene.simulation) else {
-      return []
-    }
-    guard let runs = ComparedRuns(view, scene) ?? ComparedRuns(MessageViewState(query), scene)
-    else {
-      return []
-    }
+    guard let lesson = scene.lesson, let query = lesson.messageQuery(in: scene.simulation),
+      let runs = ComparedRuns(view, scene) ?? ComparedRuns(MessageViewState(query), scene)
+    else { return [] }
     let next = (runs.shown + 1) % runs.names.count
     let help = "Switch between your run and its replay. ≠ marks the rows that changed."
     return [

@@ -68,9 +68,8 @@ struct StoryHeader {
   private var offers: [Phrase] {
     guard !staged.isVariant else { return [.changeMark + .soft(" marks what changed")] }
     let variant = story.variant.map { Phrase.key(ComparedRuns.key) + " again with " + $0.name }
-    return [story.suggestion.map { Phrase($0.text(in: scene.simulation)) }, variant].compactMap {
-      $0
-    }
+    let suggestion = story.suggestion.map { Phrase($0.text(in: scene.simulation)) }
+    return [suggestion, variant].compactMap(\.self)
   }
 
   /// The keys that come before the screen's own.

@@ -8,10 +8,7 @@ import ScenarioFiles
 /// the top level in older files. An extra `clustertop` section assigns colors to roles. All other
 /// fields are meant for other programs.
 struct Base16Scheme {
-  private struct Value {
-    var text: String
-    var position: TextPosition
-  }
+  private typealias Value = (text: String, position: TextPosition)
 
   private var slots: [Int: RGB] = [:]
   private var roles: [(role: Role, value: Value)] = []
@@ -88,7 +85,7 @@ struct Base16Scheme {
         entry.value.position,
         "\(entry.key) has no value; expected \(wanted). A color with # needs quotes: \"#1d2021\"")
     }
-    return Value(text: text, position: entry.value.position)
+    return (text, entry.value.position)
   }
 
   /// Role names from earlier versions, mapped to the current roles.
